@@ -91,8 +91,8 @@ pub(super) fn check_link_kind() {
 
 /// Installs the window listeners for the page's lifetime.
 pub(super) fn listen(hear: &Callback<PageEvent>) {
-    for (name, meaning) in EVENTS {
-        let hear = hear.filter_reform(meaning);
+    for (name, to_event) in EVENTS {
+        let hear = hear.filter_reform(to_event);
         on(name, move |event| _ = hear.emit(event));
     }
     for name in ["dragover", "drop"] {

@@ -46,25 +46,25 @@ impl ArticleListener {
         opened: impl Fn(ArticlePort) + 'static,
         heard: impl Fn(String) + Clone + 'static,
     ) -> Option<ArticleListener> {
-        let around = parent_window()?;
-        let rings = {
-            let around = around.clone();
+        let parent = parent_window()?;
+        let on_message = {
+            let parent = parent.clone();
             Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
                 let known = event
                     .source()
-                    .is_some_and(|source| JsValue::from(source) == JsValue::from(around.clone()));
+                    .is_some_and(|source| JsValue::from(source) == JsValue::from(parent.clone()));
                 if let Some(port) = port_of(&event).filter(|_| known) {
                     opened(connect(port, heard.clone()));
                 }
             })
         };
-        let listening = rings.as_ref().unchecked_ref();
+        let listening = on_message.as_ref().unchecked_ref();
         web_sys::window()?.add_event_listener_with_callback("message", listening).ok()?;
         let hello = Object::new();
         Reflect::set(&hello, &VERSION_KEY.into(), &VERSION.into()).ok()?;
         // The message holds only the version, so any origin may receive it.
-        around.post_message(&hello, "*").ok()?;
-        Some(ArticleListener { _on_message: rings })
+        parent.post_message(&hello, "*").ok()?;
+        Some(ArticleListener { _on_message: on_message })
     }
     #[doc(hidden)]
     pub fn hang(

@@ -3,15 +3,15 @@
 use slotlab_ui::indent::{self, TextEdit};
 
 /// Applies a key's edit to `text`, in which `|` marks the cursor or both ends of the selection.
-fn typed(text: &str, stroke: impl Fn(&str, (u32, u32)) -> Option<TextEdit>) -> String {
+fn typed(text: &str, press: impl Fn(&str, (u32, u32)) -> Option<TextEdit>) -> String {
     let places: Vec<usize> = text.match_indices('|').map(|(at, _)| at).collect();
     let from = places[0];
     let to = places.get(1).map_or(from, |to| to - 1);
     let plain = text.replace('|', "");
-    let Some(stroke) = stroke(&plain, (from as u32, to as u32)) else { return text.to_owned() };
+    let Some(edit) = press(&plain, (from as u32, to as u32)) else { return text.to_owned() };
     let mut after = plain;
-    after.replace_range(stroke.from as usize..stroke.to as usize, &stroke.text);
-    let (from, to) = stroke.selected;
+    after.replace_range(edit.from as usize..edit.to as usize, &edit.text);
+    let (from, to) = edit.selected;
     if from < to {
         after.insert(to as usize, '|');
     }

@@ -8,9 +8,9 @@ use std::cell::{Cell, RefCell};
 use slotlab::internal::page::{self, Backend};
 use slotlab::protocol::internal::{Message, Request};
 use slotlab::protocol::msg::Msg;
-use slotlab::protocol::{Crossing, Hello, pack, unpack};
+use slotlab::protocol::{Hello, WireFormat, pack, unpack};
 use slotlab::session::Session;
-use slotlab::session::class::pile::LentPaper;
+use slotlab::session::class::pile::GradingJob;
 use slotlab::what_if::{Job, Runner};
 
 use crate::host::{GAUGES, read_buffer, write_buffer};
@@ -50,15 +50,17 @@ extern "C" fn hear() {
 /// Returns a student's submission for another worker to [`grade`], if many are waiting.
 #[unsafe(no_mangle)]
 extern "C" fn lend() {
-    if let Some(lent) = BACKEND.with_borrow_mut(|backend| backend.as_mut()?.classroom().lend()) {
-        write_buffer(&pack(&lent));
+    if let Some(job) =
+        BACKEND.with_borrow_mut(|backend| backend.as_mut()?.classroom().take_grading_job())
+    {
+        write_buffer(&pack(&job));
     }
 }
 
 /// Replays and grades a submission from `lend`.
 #[unsafe(no_mangle)]
 extern "C" fn grade() {
-    write_buffer(&pack(&unpack::<LentPaper>(&read_buffer()).grade()));
+    write_buffer(&pack(&unpack::<GradingJob>(&read_buffer()).grade()));
 }
 
 /// Accepts the result of `grade`.
@@ -67,7 +69,7 @@ extern "C" fn take_back() {
     let graded = unpack(&read_buffer());
     BACKEND.with_borrow_mut(|backend| {
         if let Some(backend) = backend {
-            backend.classroom().take_back(graded);
+            backend.classroom().finish_grading_job(graded);
         }
     });
 }

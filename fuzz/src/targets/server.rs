@@ -41,9 +41,9 @@ pub(super) fn resp(input: &[u8]) {
 
 /// Sends the input to a master that owns all slots.
 pub(super) fn commands(input: &[u8]) {
-    let mut talk = SERVING.with(TestServer::clone);
-    talk.send_bytes(input);
-    talk.wait(Millis(100));
+    let mut server = SERVING.with(TestServer::clone);
+    server.send_bytes(input);
+    server.wait(Millis(100));
 }
 
 /// Restores the input with a valid checksum added. If it is accepted, runs commands on the value, since an inconsistent
@@ -51,14 +51,14 @@ pub(super) fn commands(input: &[u8]) {
 pub(super) fn restore(input: &[u8]) {
     let mut payload = [input, &VERSION].concat();
     payload.extend(CHECKSUM.checksum(&payload).to_le_bytes());
-    let mut talk = SERVING.with(TestServer::clone);
+    let mut server = SERVING.with(TestServer::clone);
     let restore = Argv::new([b"RESTORE".to_vec(), b"k".to_vec(), b"0".to_vec(), payload]);
-    if talk.ask(restore) != Some(Reply::OK) {
+    if server.ask(restore) != Some(Reply::OK) {
         return;
     }
-    let Some(Reply::Simple(kind)) = talk.ask("TYPE k".into()) else { return };
-    talk.send_bytes(b"DUMP k\nMEMORY USAGE k\n");
-    talk.send_bytes(match &kind[..] {
+    let Some(Reply::Simple(kind)) = server.ask("TYPE k".into()) else { return };
+    server.send_bytes(b"DUMP k\nMEMORY USAGE k\n");
+    server.send_bytes(match &kind[..] {
         b"string" => b"PFCOUNT k\nPFADD k a\nINCR k\n",
         b"list" => b"LINDEX k -1\nRPOP k\n",
         b"set" => b"SRANDMEMBER k -2\nSPOP k\n",
@@ -76,11 +76,11 @@ pub(super) fn restore(input: &[u8]) {
 pub(super) fn dumps(root: &Path) -> Inputs {
     let mut all = Inputs::new();
     for lines in seeds::typed(root) {
-        let mut talk = SERVING.with(TestServer::clone);
+        let mut server = SERVING.with(TestServer::clone);
         for line in lines {
-            talk.send_bytes(format!("{line}\n").as_bytes());
+            server.send_bytes(format!("{line}\n").as_bytes());
             let key = line.split(' ').nth(1).unwrap_or_default().to_owned();
-            if let Some(Reply::Bulk(payload)) = talk.ask(Argv::new(["DUMP".into(), key])) {
+            if let Some(Reply::Bulk(payload)) = server.ask(Argv::new(["DUMP".into(), key])) {
                 all.push(payload[..payload.len().saturating_sub(VERSION.len() + 8)].to_vec());
             }
         }
@@ -91,12 +91,12 @@ pub(super) fn dumps(root: &Path) -> Inputs {
 
 pub(super) fn nodes_conf(input: &[u8]) {
     let nodes_conf = Some(String::from_utf8_lossy(input).into());
-    let mut talk = TestServer::boot(&Disk { nodes_conf, ..Disk::default() });
-    talk.wait(Millis(100));
-    talk.send_bytes(
+    let mut server = TestServer::boot(&Disk { nodes_conf, ..Disk::default() });
+    server.wait(Millis(100));
+    server.send_bytes(
         b"CLUSTER NODES\nCLUSTER SHARDS\nCLUSTER BUMPEPOCH\nCLUSTER FAILOVER TAKEOVER\nGET k\n",
     );
-    talk.wait(Millis(20_000));
+    server.wait(Millis(20_000));
 }
 
 /// One server and one client, driven without a simulated world, which is many times faster.
@@ -113,22 +113,22 @@ impl TestServer {
         let (now, server) =
             (Time::from_unix_s(1_726_896_968), Server { config, ..Server::default() });
         let mut out = Outbox { next_connection: 1, ..Outbox::default() };
-        let mut talk =
+        let mut server =
             TestServer { node: Node::boot(now, &server, disk, Seed(1), &mut out), now, out };
         let [peer, local] = [40_000, 6379].map(|port| ([127, 0, 0, 1], port).into());
-        talk.step(Input::Accepted { conn: CLIENT, port: Port::Client, peer, local });
-        talk
+        server.step(Input::Accepted { conn: CLIENT, port: Port::Client, peer, local });
+        server
     }
 
     fn serving() -> TestServer {
-        let mut talk = TestServer::boot(&Disk::default());
-        talk.wait(Millis(100));
+        let mut server = TestServer::boot(&Disk::default());
+        server.wait(Millis(100));
         // Like Redis, the server would create a 512 MB string on request. That is not a bug, so the limit is lowered.
-        talk.send_bytes(b"CONFIG SET proto-max-bulk-len 1mb\nCLUSTER ADDSLOTSRANGE 0 16383\n");
-        talk.wait(Millis(6000));
-        talk.wait(Millis(6000));
-        assert_eq!(talk.ask("EXISTS k".into()), Some(Reply::Int(0)), "it serves");
-        TestServer { out: Outbox { next_connection: 1, ..Outbox::default() }, ..talk }
+        server.send_bytes(b"CONFIG SET proto-max-bulk-len 1mb\nCLUSTER ADDSLOTSRANGE 0 16383\n");
+        server.wait(Millis(6000));
+        server.wait(Millis(6000));
+        assert_eq!(server.ask("EXISTS k".into()), Some(Reply::Int(0)), "it serves");
+        TestServer { out: Outbox { next_connection: 1, ..Outbox::default() }, ..server }
     }
 
     fn send_bytes(&mut self, bytes: &[u8]) {

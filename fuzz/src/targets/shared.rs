@@ -39,11 +39,11 @@ pub(super) fn page(input: &[u8]) {
     let text = String::from_utf8_lossy(input);
     let fresh = || (Session::start(&BrowserState::default(), Page::default()), 0);
     let (mut session, mut heard) = PAGE.take().unwrap_or_else(fresh);
-    let mut door = ArticleConnection::default();
-    door.receive(&text, &mut session);
+    let mut connection = ArticleConnection::default();
+    connection.receive(&text, &mut session);
     if serde_json::from_str::<ApiRequest>(&text).is_ok() {
         session.update(Msg::Frame { elapsed: 50_000 });
-        door.take_outgoing(&mut session);
+        connection.take_outgoing(&mut session);
         heard += 1;
     }
     PAGE.set((heard < MESSAGES_A_PAGE).then_some((session, heard)));

@@ -48,7 +48,7 @@ impl ResumeRequest {
             return Err("there is no exercise in the frame's address");
         }
         let texts = [self.hand_in.as_str(), self.local_copy.as_deref().unwrap_or_default()];
-        resume::resume(session, &self.name, &texts).map_err(|trouble| match trouble {
+        resume::resume(session, &self.name, &texts).map_err(|error| match error {
             HandInError::None => "the text holds no hand-in",
             HandInError::Damaged => "the hand-in is damaged or incomplete",
             HandInError::OtherForm => "the hand-in is from a newer version of Slotlab",

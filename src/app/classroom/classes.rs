@@ -40,22 +40,22 @@ pub(crate) enum ImportOutcome {
 }
 
 /// The text of a built-in or an own class.
-pub(crate) fn file<'a>(class: &'a Lessons, desk: &'a Classroom, id: &str) -> Option<&'a str> {
+pub(crate) fn file<'a>(class: &'a Lessons, classroom: &'a Classroom, id: &str) -> Option<&'a str> {
     let built_in = class.course_files.iter().find(|it| it.0 == id).map(|it| it.1.as_str());
-    built_in.or_else(|| desk.drawer.class(id).map(|it| it.text.as_str()))
+    built_in.or_else(|| classroom.drawer.class(id).map(|it| it.text.as_str()))
 }
 
 /// The teacher's exercises, if there is a class that could use them.
-pub(crate) fn own_exercises(desk: &Classroom) -> Vec<ParsedLesson> {
-    let saved = desk.drawer.exercises.iter().filter(|_| !desk.drawer.classes.is_empty());
+pub(crate) fn own_exercises(classroom: &Classroom) -> Vec<ParsedLesson> {
+    let saved = classroom.drawer.exercises.iter().filter(|_| !classroom.drawer.classes.is_empty());
     saved.filter_map(|it| parse_exercise(&it.text).ok()).collect()
 }
 
 /// Parses a class into a course. `None` if there is no such class, or its file is invalid.
-pub(crate) fn course(class: &Lessons, desk: &Classroom, id: &str) -> Option<Course> {
-    let own = own_exercises(desk);
+pub(crate) fn course(class: &Lessons, classroom: &Classroom, id: &str) -> Option<Course> {
+    let own = own_exercises(classroom);
     Course::parse_class(
-        file(class, desk, id)?,
+        file(class, classroom, id)?,
         &own.iter().chain(class.library()).collect::<Vec<_>>(),
     )
     .ok()

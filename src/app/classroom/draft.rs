@@ -74,8 +74,8 @@ impl ExerciseDraft {
     }
 
     /// Changes or downloads the draft.
-    pub(crate) fn edit(&mut self, draw: AuthorMsg, effects: &mut Effects) {
-        match draw {
+    pub(crate) fn edit(&mut self, msg: AuthorMsg, effects: &mut Effects) {
+        match msg {
             AuthorMsg::Title(title) => self.title = title,
             AuthorMsg::Task(task) => self.task = task,
             AuthorMsg::Add(check) => {

@@ -67,18 +67,18 @@ impl GradeDetails {
     pub(super) fn add_points(
         &mut self,
         lesson: &ParsedLesson,
-        judged: &TaskResult,
+        result: &TaskResult,
         (run, begin): (&Run, Begin),
         survives: bool,
     ) {
-        let Task::Exercise(exercise) = &lesson.parts[judged.part].task else { return };
-        if !judged.is_solved() {
-            let answers = judged.goals.iter().skip(exercise.goals.len());
+        let Task::Exercise(exercise) = &lesson.parts[result.part].task else { return };
+        if !result.is_solved() {
+            let answers = result.goals.iter().skip(exercise.goals.len());
             let answers =
-                answers.take(lesson.questions(judged.part).len()).filter(|it| **it).count();
+                answers.take(lesson.questions(result.part).len()).filter(|it| **it).count();
             let known = PartPoints { answers, survives, ..PartPoints::default() };
-            let points = self.points.assess((lesson, judged.part), run, begin, known);
-            self.points.parts.insert(judged.part, points);
+            let points = self.points.assess((lesson, result.part), run, begin, known);
+            self.points.parts.insert(result.part, points);
         }
     }
 

@@ -63,7 +63,7 @@ struct Playing {
 /// A part whose actions have been replayed, while its failures are tried.
 #[derive(Debug)]
 struct Replayed {
-    judged: TaskResult,
+    result: TaskResult,
     begin: Begin,
     test: Option<Box<FailureTest>>,
 }
@@ -278,17 +278,17 @@ impl Grading {
             self.replayed = Some(own);
             return;
         }
-        let Replayed { mut judged, begin, test } = own;
+        let Replayed { mut result, begin, test } = own;
         let Some(run) = &self.session.run else { return };
         let (part, survives) =
-            (&self.exercise.parts[judged.part], test.is_some_and(|it| it.passed()));
+            (&self.exercise.parts[result.part], test.is_some_and(|it| it.passed()));
         with_check_context(run, begin, |seen| {
-            judged.goals.extend(part.conditions().map(|it| it.holds(seen, survives)));
-            let score = part.score.as_ref().filter(|_| judged.is_solved());
-            self.details.scores.extend(score.and_then(|it| Some((judged.part, it.of(seen)?))));
+            result.goals.extend(part.conditions().map(|it| it.holds(seen, survives)));
+            let score = part.score.as_ref().filter(|_| result.is_solved());
+            self.details.scores.extend(score.and_then(|it| Some((result.part, it.of(seen)?))));
         });
-        self.details.add_points(&self.exercise, &judged, (run, begin), survives);
-        self.grade.tasks.push(judged);
+        self.details.add_points(&self.exercise, &result, (run, begin), survives);
+        self.grade.tasks.push(result);
     }
 
     /// Replays about `events` events of the student's actions in a part.
@@ -320,14 +320,14 @@ impl Grading {
             let Some((time, action)) = next else {
                 let setting = setting(&self.exercise, &self.grade.hand.name);
                 let (part, begin) = (&self.exercise.parts[own.work.part], own.begin);
-                let (judged, mistake) = judge(run, own, exercise, former, setting);
-                self.details.mistakes.extend(mistake.map(|at| (judged.part, at)));
+                let (result, mistake) = judge(run, own, exercise, former, setting);
+                self.details.mistakes.extend(mistake.map(|at| (result.part, at)));
                 // This also bounds the size of the cluster that is copied.
                 let is_allowed = part.design.iter().all(|it| it.check_world(run.world()).is_ok());
                 let failures = part.failures.as_ref().filter(|_| is_allowed);
                 let test = failures
                     .map(|it| Box::new(FailureTest::interleaved(run.world(), &run.hosts(), it)));
-                self.finish_part(Replayed { judged, begin, test }, events);
+                self.finish_part(Replayed { result, begin, test }, events);
                 return Ok(());
             };
             let did = describe_action(run, action);
@@ -348,11 +348,11 @@ fn grade_typed(
     keys: &[AnswerKey<'_>],
     details: &mut GradeDetails,
 ) -> Vec<bool> {
-    let judged = keys.iter().enumerate().map(|(index, key)| {
+    let by_question = keys.iter().enumerate().map(|(index, key)| {
         let omitted = log.omitted.tries(part, index).0;
         key.judge(log.typed(part, index), key.question.tries.saturating_sub(omitted))
     });
-    let mut verdicts: Vec<_> = judged.map(Vec::into_iter).collect();
+    let mut verdicts: Vec<_> = by_question.map(Vec::into_iter).collect();
     let mut solved = vec![false; keys.len()];
     for answer in log.answers.iter().filter(|it| it.part == part) {
         if let AnswerValue::Typed(index, _) = answer.response
@@ -434,7 +434,7 @@ fn judge(
     // If one action is both, the broken rule explains the grade.
     let (wrong, mistake) = own.wrong.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
     let way = describe_actions(run, &own.work.acts);
-    let judged = TaskResult {
+    let result = TaskResult {
         part: own.work.part,
         goals,
         rules,
@@ -445,7 +445,7 @@ fn judge(
         link: link(run, begin.at, setting),
         error: None,
     };
-    (judged, mistake)
+    (result, mistake)
 }
 
 /// A link for watching the run, with its clock starting where the part begins.

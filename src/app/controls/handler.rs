@@ -90,13 +90,17 @@ impl ControlsHandler<'_> {
                     Some(SlotSelection { carried, ..SlotSelection::take(run, at, key) });
             }
             SlotsMsg::All(all) => {
-                if let Some(hand) = &mut self.slot_selection {
-                    hand.slots = if all { hand.run } else { default_selection(hand.run, hand.at) };
+                if let Some(selection) = &mut self.slot_selection {
+                    selection.slots = if all {
+                        selection.run
+                    } else {
+                        default_selection(selection.run, selection.at)
+                    };
                 }
             }
             SlotsMsg::Over(over) => {
-                if let Some(hand) = &mut self.slot_selection {
-                    hand.over = over.filter(|ix| hand.takers.contains(ix));
+                if let Some(selection) = &mut self.slot_selection {
+                    selection.over = over.filter(|ix| selection.takers.contains(ix));
                 }
             }
             SlotsMsg::Drop => {
@@ -110,9 +114,9 @@ impl ControlsHandler<'_> {
 
     /// Ends the slot selection, resumes playback, and returns the slots that were selected.
     fn end_slot_selection(&mut self) -> Option<SlotSelection> {
-        let hand = self.slot_selection.take()?;
+        let selection = self.slot_selection.take()?;
         self.cx.playback.resume(Interaction::SlotSelection);
-        Some(hand)
+        Some(selection)
     }
 
     /// Applies a message to the partition draft or, if there is no draft, to the latest partition.

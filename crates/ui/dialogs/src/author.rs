@@ -49,7 +49,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     <textarea class="field" id="author-task" rows="4" value={author.task.clone()} oninput={task} />
                     <h3>{ say("author-checks") }</h3>
                     <ul class="author-checks">{ for author.checks.iter().enumerate().map(|(nth, own)| check(nth, nth + 1 == author.checks.len(), own, *lang, on_msg)) }</ul>
-                    <button class="btn" id="author-other" onclick={draw(on_msg, AuthorMsg::Add(DraftCheck::default()))}>{ say("author-other") }</button>
+                    <button class="btn" id="author-other" onclick={send(on_msg, AuthorMsg::Add(DraftCheck::default()))}>{ say("author-other") }</button>
                 </section>
                 <section>
                     <ul class="lights" role="status">{ for author.lights.iter().map(|(good, says)| html! {
@@ -57,7 +57,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     }) }</ul>
                     <h3>{ say("author-offers") }</h3>
                     <ul class="author-offers">{ for author.offers.iter().map(|own| html! {
-                        <li key={own.ask.clone()}><button onclick={draw(on_msg, AuthorMsg::Add(own.clone()))}>
+                        <li key={own.ask.clone()}><button onclick={send(on_msg, AuthorMsg::Add(own.clone()))}>
                             <IconView icon={Icon::Plus} /><span>{ &own.says }</span><code>{ &own.ask }</code>
                         </button></li>
                     }) }</ul>
@@ -65,17 +65,17 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
             </div>
             <p class="sec">{ &author.begins }</p>
             <p class="row-of">
-                <button class="btn pri" disabled={!author.works} aria-describedby="author-error" onclick={draw(on_msg, AuthorMsg::HandOut)}>{ say("desk-hand-out") }</button>
-                <button class="btn" disabled={!author.works} aria-describedby="author-error" onclick={draw(on_msg, AuthorMsg::Save)}>{ say("share-save") }</button>
-                <button class="btn" onclick={draw(on_msg, AuthorMsg::Anew)}>{ say("author-anew") }</button>
+                <button class="btn pri" disabled={!author.works} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::HandOut)}>{ say("desk-hand-out") }</button>
+                <button class="btn" disabled={!author.works} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::Save)}>{ say("share-save") }</button>
+                <button class="btn" onclick={send(on_msg, AuthorMsg::Anew)}>{ say("author-anew") }</button>
                 <span class="sec" id="author-error">{ &context.hand_out.draft_error }</span>
             </p>
         </DialogFrame>
     }
 }
 
-fn draw(on_msg: &Callback<Msg>, draw: AuthorMsg) -> Callback<MouseEvent> {
-    on_msg.reform(move |_: MouseEvent| Msg::Author(draw.clone()))
+fn send(on_msg: &Callback<Msg>, msg: AuthorMsg) -> Callback<MouseEvent> {
+    on_msg.reform(move |_: MouseEvent| Msg::Author(msg.clone()))
 }
 
 fn check(
@@ -97,7 +97,7 @@ fn check(
             <input class="field mono" value={own.ask.clone()} oninput={change(AuthorMsg::Asks)} aria-label={word("author-asks")} placeholder={EXAMPLE}
                 spellcheck="false" autocapitalize="off" autocomplete="off" />
             <small role="status">{ says }</small>
-            <button class="ib" aria-label={word("author-drop")} onclick={draw(on_msg, AuthorMsg::Drop(nth))}><IconView icon={Icon::Trash} /></button>
+            <button class="ib" aria-label={word("author-drop")} onclick={send(on_msg, AuthorMsg::Drop(nth))}><IconView icon={Icon::Trash} /></button>
         </li>
     }
 }

@@ -39,10 +39,11 @@ pub fn stage() -> Option<String> {
     for (element, copied) in all(&drawn)?.iter().zip(all(&copy)?.iter()) {
         inline_styles(element.dyn_ref()?, copied.dyn_ref()?);
     }
-    let around = document.body().and_then(|body| window_style(&body, "background-color"));
+    let background = document.body().and_then(|body| window_style(&body, "background-color"));
     // Draw the background as a rectangle: the content security policy allows no styles, even in the image from which a
     // PNG is made.
-    if let (Some(colour), Ok(ground)) = (around, document.create_element_ns(Some(SVG), "rect")) {
+    if let (Some(colour), Ok(ground)) = (background, document.create_element_ns(Some(SVG), "rect"))
+    {
         for (name, value) in [("width", "100%"), ("height", "100%"), ("fill", &*colour)] {
             let _ = ground.set_attribute(name, value);
         }
@@ -55,14 +56,14 @@ pub fn stage() -> Option<String> {
 /// The scale factor of a PNG, which matches a high-density screen.
 const PNG_SCALE: f64 = 2.0;
 
-/// Draws an SVG on a canvas, scaled by `sharp`.
-async fn painted(svg: &str, sharp: f64) -> Option<CanvasRenderingContext2d> {
+/// Draws an SVG on a canvas, scaled by `scale`.
+async fn painted(svg: &str, scale: f64) -> Option<CanvasRenderingContext2d> {
     let image = HtmlImageElement::new().ok()?;
     image.set_src(&format!("data:image/svg+xml,{}", encode_uri_component(svg)));
     JsFuture::from(image.decode()).await.ok()?;
     let canvas: HtmlCanvasElement =
         web_sys::window()?.document()?.create_element("canvas").ok()?.unchecked_into();
-    let (width, height) = (f64::from(image.width()) * sharp, f64::from(image.height()) * sharp);
+    let (width, height) = (f64::from(image.width()) * scale, f64::from(image.height()) * scale);
     canvas.set_width(width as u32);
     canvas.set_height(height as u32);
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.unchecked_into();

@@ -65,11 +65,11 @@ pub fn Term(TermProps { id, text }: &TermProps) -> Html {
     let glossary = use_context::<Glossary>();
     let place = *use_memo((), |()| next_place());
     let button = use_node_ref();
-    let hand = use_mut_ref(HoverState::default);
+    let hover = use_mut_ref(HoverState::default);
     let Some(Glossary { lang, card, on_msg }) = glossary else { return html! { text } };
     let of = OpenTerm { term: id, place };
     let card = card.as_ref().filter(|card| card.of == of);
-    let word = TermHandlers { of, is_open: card.is_some(), hand, button: button.clone(), on_msg };
+    let word = TermHandlers { of, is_open: card.is_some(), hover, button: button.clone(), on_msg };
     let name = if text.is_empty() {
         terms::find(id).map(|term| term.name(lang)).unwrap_or_default().into()
     } else {
@@ -94,7 +94,7 @@ pub fn Term(TermProps { id, text }: &TermProps) -> Html {
 struct TermHandlers {
     of: OpenTerm,
     is_open: bool,
-    hand: Rc<RefCell<HoverState>>,
+    hover: Rc<RefCell<HoverState>>,
     button: NodeRef,
     on_msg: Callback<Msg>,
 }
@@ -114,44 +114,44 @@ impl TermHandlers {
     /// Closes the card and takes the focus back.
     fn back(&self) {
         self.close();
-        *self.hand.borrow_mut() = HoverState { is_focus_returning: true, ..HoverState::default() };
+        *self.hover.borrow_mut() = HoverState { is_focus_returning: true, ..HoverState::default() };
         focus(self.button.cast());
-        self.hand.borrow_mut().is_focus_returning = false;
+        self.hover.borrow_mut().is_focus_returning = false;
     }
 
     fn reached(&self, event: PointerEvent) {
         if event.pointer_type() == "mouse" {
-            let mut hand = self.hand.borrow_mut();
-            hand.is_pinned &= self.is_open;
-            hand.timer = None;
+            let mut hover = self.hover.borrow_mut();
+            hover.is_pinned &= self.is_open;
+            hover.timer = None;
         }
     }
     /// Starts the hover timer, but only if the pointer itself moved, not if the term moved under a resting pointer.
     fn pointed(&self, event: PointerEvent) {
-        let mut hand = self.hand.borrow_mut();
+        let mut hover = self.hover.borrow_mut();
         if event.pointer_type() == "mouse"
             && has_moved(&event)
             && !self.is_open
-            && hand.timer.is_none()
+            && hover.timer.is_none()
         {
             let word = self.clone();
-            hand.timer = Some(Timeout::new(OPEN_DELAY_MS, move || word.ask()));
+            hover.timer = Some(Timeout::new(OPEN_DELAY_MS, move || word.ask()));
         }
     }
     fn left(&self, event: PointerEvent) {
         let word = self.clone();
-        let mut hand = self.hand.borrow_mut();
-        let is_asked = self.is_open || hand.timer.is_some();
-        let leaves = is_asked && !hand.is_pinned && event.pointer_type() == "mouse";
-        hand.timer = leaves.then(|| Timeout::new(CLOSE_DELAY_MS, move || word.close()));
+        let mut hover = self.hover.borrow_mut();
+        let is_asked = self.is_open || hover.timer.is_some();
+        let leaves = is_asked && !hover.is_pinned && event.pointer_type() == "mouse";
+        hover.timer = leaves.then(|| Timeout::new(CLOSE_DELAY_MS, move || word.close()));
     }
     fn pressed(&self, event: MouseEvent) {
         // A click from Enter or Space has `detail` 0. It moves the focus into an open card.
         let by_key = event.detail() == 0;
         let was_kept = {
-            let mut hand = self.hand.borrow_mut();
-            hand.timer = None;
-            std::mem::replace(&mut hand.is_pinned, true)
+            let mut hover = self.hover.borrow_mut();
+            hover.timer = None;
+            std::mem::replace(&mut hover.is_pinned, true)
         };
         match self.is_open {
             true if by_key => enter_card(&event),
@@ -163,16 +163,16 @@ impl TermHandlers {
     fn focused(&self, event: FocusEvent) {
         let by_key = element(event.target())
             .is_some_and(|element| element.matches(":focus-visible").unwrap_or(false));
-        if by_key && !self.is_open && !self.hand.borrow().is_focus_returning {
-            self.hand.borrow_mut().is_pinned = true;
+        if by_key && !self.is_open && !self.hover.borrow().is_focus_returning {
+            self.hover.borrow_mut().is_pinned = true;
             self.ask();
         }
     }
     fn blurred(&self, event: FocusEvent) {
         // The card may have been requested but not yet sent by the engine.
-        let is_asked = self.is_open || self.hand.borrow().is_pinned;
+        let is_asked = self.is_open || self.hover.borrow().is_pinned;
         if is_asked && !stays(&event) {
-            self.hand.borrow_mut().is_pinned = false;
+            self.hover.borrow_mut().is_pinned = false;
             self.close();
         }
     }

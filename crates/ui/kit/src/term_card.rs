@@ -44,9 +44,9 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
                 // In a browser without popovers, the card is still shown in its position.
                 let _ = card.show_popover();
             }
-            let around = WindowListeners::listen(element, word, close.clone());
+            let listeners = WindowListeners::listen(element, word, close.clone());
             move || {
-                drop(around);
+                drop(listeners);
                 close.emit(());
             }
         });
@@ -130,9 +130,9 @@ impl WindowListeners {
             }
         });
         let moved = Closure::<dyn FnMut()>::new(move || position_card(&card, &word));
-        let around = WindowListeners { pressed, moved };
+        let listeners = WindowListeners { pressed, moved };
         if let Some(window) = window() {
-            for (event, callback) in around.all() {
+            for (event, callback) in listeners.all() {
                 // The window outlives the card.
                 let _ = window.add_event_listener_with_callback_and_bool(
                     event,
@@ -141,7 +141,7 @@ impl WindowListeners {
                 );
             }
         }
-        around
+        listeners
     }
 
     fn all(&self) -> [(&'static str, &JsValue); 3] {

@@ -91,7 +91,7 @@ fn press(file: String, on_msg: Callback<Msg>) -> Callback<KeyboardEvent> {
             place(field.selection_start().ok().flatten()),
             place(field.selection_end().ok().flatten()),
         );
-        let stroke = match event.key().as_str() {
+        let edit = match event.key().as_str() {
             "Enter" => Some(indent::enter(&field.value(), selected, yaml)),
             "Tab" => indent::tab(&field.value(), selected, event.shift_key()),
             "Escape" => {
@@ -102,21 +102,21 @@ fn press(file: String, on_msg: Callback<Msg>) -> Callback<KeyboardEvent> {
         };
         event.prevent_default();
         // An edit that the browser typed fires an input event; any other must be sent here.
-        if stroke.is_some_and(|stroke| !apply_edit(&field, &stroke)) {
+        if edit.is_some_and(|edit| !apply_edit(&field, &edit)) {
             on_msg.emit(Msg::Edit { file: file.clone(), text: field.value() });
         }
     })
 }
 
 /// Applies the edit to the field. Returns `true` if the browser typed it, and `false` if it was set directly.
-fn apply_edit(field: &HtmlTextAreaElement, stroke: &TextEdit) -> bool {
+fn apply_edit(field: &HtmlTextAreaElement, edit: &TextEdit) -> bool {
     // These calls cannot fail: the field exists and the offsets come from its own text.
-    let _ = field.set_selection_range(stroke.from, stroke.to);
-    let typed = browser::type_text(&stroke.text);
+    let _ = field.set_selection_range(edit.from, edit.to);
+    let typed = browser::type_text(&edit.text);
     if !typed {
-        let _ = field.set_range_text(&stroke.text);
+        let _ = field.set_range_text(&edit.text);
     }
-    let _ = field.set_selection_range(stroke.selected.0, stroke.selected.1);
+    let _ = field.set_selection_range(edit.selected.0, edit.selected.1);
     typed
 }
 

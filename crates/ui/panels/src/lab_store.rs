@@ -76,7 +76,7 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
             Timeout::new(0, move || on_msg.emit(Msg::Dialog(Some(dialog)))).forget();
         })
     };
-    let door = |dialog, title: &str, says: &str| {
+    let dialog_entry = |dialog, title: &str, says: &str| {
         html! {
             <button class="lab" onclick={open(dialog)}><b>{ say(title) }</b><span>{ say(says) }</span></button>
         }
@@ -120,9 +120,9 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
                         <ul>{ for list.gone.iter().map(|lab| deleted_lab(lab, *lang, on_msg)) }</ul>
                     </details>
                 }
-                { door(Dialog::Lessons, "lesson-title", "lesson-door-says") }
+                { dialog_entry(Dialog::Lessons, "lesson-title", "lesson-door-says") }
                 <ChooseFiles class="lab" folder=true label={say("folder-door")} says={say("folder-door-says")} on_msg={take} />
-                { door(Dialog::Paste, "paste-door", "paste-door-says") }
+                { dialog_entry(Dialog::Paste, "paste-door", "paste-door-says") }
                 <h2>{ say("labs-ready") }</h2>
                 <ul>{ for list.ready.iter().map(|lab| preset_lab(lab, on_msg)) }</ul>
                 { saved_data(*lang, on_msg) }

@@ -170,7 +170,7 @@ pub fn use_ring_drag(
     stage: &Shared<Stage>,
     on_msg: &Callback<Msg>,
 ) -> DragHandlers {
-    let grasp = use_mut_ref(DragState::default);
+    let state = use_mut_ref(DragState::default);
     let dispatch = use_dispatch(on_msg);
     let (drag, boundaries) = (use_context_parts().node_drag, use_boundaries());
     let at = use_state_eq(Point::default);
@@ -179,21 +179,21 @@ pub fn use_ring_drag(
         Rc::new(move |x: i32, y: i32| browser::point_on(&layer, width, x, y))
     };
     let down = {
-        let (grasp, place, stage) = (grasp.clone(), place.clone(), stage.clone());
+        let (state, place, stage) = (state.clone(), place.clone(), stage.clone());
         Callback::from(move |event: PointerEvent| {
             let point = place(event.client_x(), event.client_y());
             let free = event.is_primary() && event.button() == 0 && !stage.drawing;
             let pressed = DragState::pressed(&stage, &drag.replicas, &boundaries, point);
-            *grasp.borrow_mut() = if free { pressed } else { DragState::Nothing };
+            *state.borrow_mut() = if free { pressed } else { DragState::Nothing };
         })
     };
     let moved = {
-        let (grasp, place, stage) = (grasp.clone(), place.clone(), stage.clone());
+        let (state, place, stage) = (state.clone(), place.clone(), stage.clone());
         let (layer, at, dispatch) = (layer.clone(), at.clone(), dispatch.clone());
         Callback::from(move |event: PointerEvent| {
             let point = place(event.client_x(), event.client_y());
-            let messages = grasp.borrow_mut().moved(&stage, point);
-            if let Some(element) = layer.cast::<Element>().filter(|_| grasp.borrow().is_dragging())
+            let messages = state.borrow_mut().moved(&stage, point);
+            if let Some(element) = layer.cast::<Element>().filter(|_| state.borrow().is_dragging())
             {
                 // Without the capture, the drag would be lost at the stage's edge.
                 let _ = element.set_pointer_capture(event.pointer_id());
@@ -203,11 +203,11 @@ pub fn use_ring_drag(
         })
     };
     let [up, cancel] = [true, false].map(|drops| {
-        let (grasp, place, stage) = (grasp.clone(), place.clone(), stage.clone());
+        let (state, place, stage) = (state.clone(), place.clone(), stage.clone());
         let dispatch = dispatch.clone();
         Callback::from(move |event: PointerEvent| {
             let point = drops.then(|| place(event.client_x(), event.client_y()));
-            let message = grasp.borrow_mut().released(&stage, point);
+            let message = state.borrow_mut().released(&stage, point);
             message.into_iter().for_each(|message| dispatch.emit(message));
         })
     });
@@ -215,7 +215,7 @@ pub fn use_ring_drag(
     let press = use_callback(
         (stage.clone(), on_msg.clone()),
         move |(event, grip): (Option<MouseEvent>, Grip), (stage, on_msg)| {
-            if std::mem::take(&mut *grasp.borrow_mut()) == DragState::Dropped {
+            if std::mem::take(&mut *state.borrow_mut()) == DragState::Dropped {
                 return;
             }
             // A click that was not made by a pointer has no position.

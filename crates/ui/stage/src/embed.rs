@@ -36,7 +36,7 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
     let say = |id: &str| word(*lang, id);
     let close = use_node_ref();
     use_focus(&close);
-    let (on_picture, developing) = use_picture_export(reel, on_msg);
+    let (on_picture, progress) = use_picture_export(reel, on_msg);
     let preview = use_debounced(embed.preview.clone());
     html! {
         <DialogFrame name="embed" title={say("embed-title")} lang={*lang} {close} {on_msg}>
@@ -54,7 +54,7 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
                         <div><iframe key={address.clone()} src={address.clone()} height={embed.height.to_string()}
                             title={say("embed-preview")} /></div>
                     }
-                    { pictures(embed.moves, &developing, *lang, &on_picture) }
+                    { pictures(embed.moves, &progress, *lang, &on_picture) }
                 </div>
             </div>
         </DialogFrame>
@@ -65,14 +65,14 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
 #[hook]
 fn use_debounced(address: Option<String>) -> Option<String> {
     const DEBOUNCE_MS: u32 = 400;
-    let calm = use_state_eq(|| address.clone());
-    let set = calm.setter();
+    let debounced = use_state_eq(|| address.clone());
+    let set = debounced.setter();
     use_effect_with(address, move |address| {
         let address = address.clone();
         let timer = Timeout::new(DEBOUNCE_MS, move || set.set(address));
         move || drop(timer)
     });
-    (*calm).clone()
+    (*debounced).clone()
 }
 
 #[derive(Properties, PartialEq)]
@@ -138,7 +138,7 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
 
 fn pictures(
     can_move: bool,
-    developing: &ExportProgress,
+    progress: &ExportProgress,
     lang: Lang,
     ask: &Callback<(PictureFormat, bool)>,
 ) -> Html {
@@ -148,7 +148,7 @@ fn pictures(
         ("picture-gif", PictureFormat::Gif, true),
         ("picture-film", PictureFormat::Svg, true),
     ];
-    let says = match developing {
+    let says = match progress {
         ExportProgress::Idle => {
             word(lang, if can_move { "picture-says" } else { "picture-no-failure" })
         }
@@ -163,7 +163,7 @@ fn pictures(
             <h3>{ word(lang, "picture-title") }</h3>
             <p class="sec" role="status">
                 { &says }
-                if let ExportProgress::Busy(done) = developing {
+                if let ExportProgress::Busy(done) = progress {
                     <progress max="100" value={done.to_string()} aria-hidden="true" />
                 }
             </p>

@@ -43,7 +43,7 @@ pub fn StageView(props: &StageViewProps) -> Html {
     let StageViewProps { stage, packets, acts, lang, on_msg } = props;
     let (on_point, tip) = use_tip(stage, packets, *acts);
     let layer = use_node_ref();
-    let hands = use_ring_drag(&layer, stage, on_msg);
+    let drag = use_ring_drag(&layer, stage, on_msg);
     let fold = on_msg.reform(|_: MouseEvent| Msg::Unfold(None));
     let focused = use_state_eq(FocusedBoundary::default);
     let opened = use_state_eq(|| None::<u64>);
@@ -63,29 +63,29 @@ pub fn StageView(props: &StageViewProps) -> Html {
         <>
         <svg class={classes!("stage-svg", carried.is_some().then_some("carrying"))} ref={layer} role="group"
             width={stage.width.to_string()} height={stage.height.to_string()} aria-label={stage.spoken.clone()}
-            onpointerdown={hands.down} onpointermove={hands.moved} onpointerup={hands.up}
-            onpointercancel={hands.cancel}>
+            onpointerdown={drag.down} onpointermove={drag.moved} onpointerup={drag.up}
+            onpointercancel={drag.cancel}>
             <rect class="ground" width="100%" height="100%" onclick={fold} />
-            <StaticLayer {stage} on_point={&on_point} on_grip={&hands.press} {on_msg} />
-            <Boundaries focused={focused.clone()} on_grip={hands.press} {on_msg} />
+            <StaticLayer {stage} on_point={&on_point} on_grip={&drag.press} {on_msg} />
+            <Boundaries focused={focused.clone()} on_grip={drag.press} {on_msg} />
             <PacketWays packets={packets} />
             { for stage.discs.iter().map(|disc| {
                 html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_msg={on_msg} on_point={&on_point} /> }
             }) }
-            <ReplicaTargets {stage} at={hands.at} />
+            <ReplicaTargets {stage} at={drag.at} />
             <PacketShapes packets={packets} on_point={&on_point} on_open={on_open} />
             <Labels {stage} />
             if stage.drawing {
                 <LineLayer {stage} {on_msg} />
             }
         </svg>
-        <ReplicaHint {stage} at={hands.at} />
+        <ReplicaHint {stage} at={drag.at} />
         if let Some(flight) = chosen {
             <PacketMenu flight={flight.clone()} {on_msg} {on_close} />
         } else if focused.is_some() {
             <Carried says={carried.map_or_else(|| word(*lang, "boundary.keys"), |it| it.says.clone())} at={stage.ring.center} width={stage.width} />
         } else if let Some(hand) = carried {
-            <Carried says={hand.says.clone()} at={hands.at} width={stage.width} />
+            <Carried says={hand.says.clone()} at={drag.at} width={stage.width} />
         } else if let Some(card) = card {
             <SlotCard card={card.clone()} lang={*lang} {on_msg} />
         } else {

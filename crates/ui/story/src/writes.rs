@@ -13,16 +13,16 @@ pub(super) fn ticks(writes: &WritesRow, width: f64) -> Html {
     writes
         .ticks
         .iter()
-        .map(|(x, fate)| {
+        .map(|(x, result)| {
             let x = format!("{:.3}%", x / width.max(1.0) * 100.0);
-            html! { <svg {x} y={ROW_Y.to_string()} overflow="visible">{ shape(*fate) }</svg> }
+            html! { <svg {x} y={ROW_Y.to_string()} overflow="visible">{ shape(*result) }</svg> }
         })
         .collect()
 }
 
 /// The mark for a write's outcome, centred on the origin.
-fn shape(fate: WriteResult) -> Html {
-    match fate {
+fn shape(result: WriteResult) -> Html {
+    match result {
         WriteResult::Fine => html! { <path class="w" d="M0-4V4" /> },
         WriteResult::Redirected => html! { <path class="w" d="M-3-4V1H3M0-2 3 1 0 4" /> },
         WriteResult::Refused => html! { <path class="w refused" d="M-5-5H5V5H-5ZM-2.5 2.5l5-5" /> },
@@ -74,8 +74,8 @@ pub fn WritesLegend(WritesLegendProps { writes, lang }: &WritesLegendProps) -> H
     html! {
         <div class="legend-of-writes">
             <b>{ word(*lang, "writes") }</b>
-            { for writes.legend.iter().map(|(fate, text)| html! {
-                <span><svg viewBox="-6 -7 12 14" aria-hidden="true">{ shape(*fate) }</svg>{ text }</span>
+            { for writes.legend.iter().map(|(result, text)| html! {
+                <span><svg viewBox="-6 -7 12 14" aria-hidden="true">{ shape(*result) }</svg>{ text }</span>
             }) }
             { for context.flagged_writes.legend.iter().map(|(flag, text)| html! {
                 <span><svg viewBox="-6 -7 12 14" aria-hidden="true">{ flag_shape(*flag) }</svg>{ text }</span>

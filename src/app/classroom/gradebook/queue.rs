@@ -73,7 +73,7 @@ impl GradingQueue {
         let (number, grading) = self.playing.as_mut()?;
         let came = match grading {
             Ok(grading) => grading.advance(EVENTS_PER_PIECE)?,
-            Err(trouble) => Err(trouble.clone()),
+            Err(error) => Err(error.clone()),
         };
         let details = grading.as_mut().map(|it| it.take_details()).unwrap_or_default();
         Some(GradingResult { number: *number, came, details })

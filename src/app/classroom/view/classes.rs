@@ -28,14 +28,14 @@ pub(crate) fn draw(session: &Session) -> Option<ClassesView> {
 
 #[inline(never)]
 fn tab(session: &Session) -> ClassesView {
-    let (lang, class, desk) = (session.page.lang, &session.class, &session.desk);
+    let (lang, class, classroom) = (session.page.lang, &session.class, &session.desk);
     if class.library().is_empty() {
         let status = word(lang, if class.failed { "map-failed" } else { "map-loading" });
         return ClassesView::List(Box::new(ClassList { status, ..list(session, Vec::new()) }));
     }
-    let (state, own) = (&desk.state.classes, own_exercises(desk));
+    let (state, own) = (&classroom.state.classes, own_exercises(classroom));
     let lessons: Vec<&ParsedLesson> = own.iter().chain(class.library()).collect();
-    if let Some(edited) = state.editor.as_ref().and_then(|(id, _)| desk.drawer.class(id)) {
+    if let Some(edited) = state.editor.as_ref().and_then(|(id, _)| classroom.drawer.class(id)) {
         return ClassesView::Editor(Box::new(editor(
             lang,
             &edited.id,
@@ -45,7 +45,8 @@ fn tab(session: &Session) -> ClassesView {
         )));
     }
     if let Some(id) = &state.plan
-        && let Some(Ok(course)) = file(class, desk, id).map(|it| Course::parse_class(it, &lessons))
+        && let Some(Ok(course)) =
+            file(class, classroom, id).map(|it| Course::parse_class(it, &lessons))
     {
         let buttons = vec![present(lang, id), button(lang, "classes-back", ClassesMsg::Plan(None))];
         return ClassesView::Plan(Box::new(plan(lang, &course, &lessons, buttons)));
@@ -63,7 +64,7 @@ fn tab(session: &Session) -> ClassesView {
         class.course_files.iter().map(|(id, text)| read(id, text, false)).collect();
     // The classes' titles are numbered.
     built_in.arrange_by(|card| (card.title == class.course.title, card.title.clone()));
-    let own = desk.drawer.classes.iter().map(|it| read(&it.id, &it.text, true));
+    let own = classroom.drawer.classes.iter().map(|it| read(&it.id, &it.text, true));
     ClassesView::List(Box::new(list(session, own.chain(built_in).collect())))
 }
 

@@ -18,14 +18,15 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
         return None;
     }
     let (lang, draft) = (session.page.lang, session.draft.as_ref()?);
-    let stands = session.draft_check_statuses();
-    let known = |which: fn(&CheckStatus) -> bool| stands.iter().all(which) && !stands.is_empty();
-    let goals = draft.checks.iter().zip(&stands).filter(|(check, _)| !check.stays);
-    let open = goals.clone().any(|(_, stand)| matches!(stand, CheckStatus::Known(false, _)));
-    let kept = draft.checks.iter().zip(&stands).filter(|(check, _)| check.stays);
-    let kept = kept.clone().all(|(_, stand)| matches!(stand, CheckStatus::Known(true, _)));
-    let solved = known(|stand| matches!(stand, CheckStatus::Known(_, Some(true))));
-    let is_unread = stands.iter().any(|stand| matches!(stand, CheckStatus::Wrong(_)));
+    let statuses = session.draft_check_statuses();
+    let known =
+        |which: fn(&CheckStatus) -> bool| statuses.iter().all(which) && !statuses.is_empty();
+    let goals = draft.checks.iter().zip(&statuses).filter(|(check, _)| !check.stays);
+    let open = goals.clone().any(|(_, status)| matches!(status, CheckStatus::Known(false, _)));
+    let kept = draft.checks.iter().zip(&statuses).filter(|(check, _)| check.stays);
+    let kept = kept.clone().all(|(_, status)| matches!(status, CheckStatus::Known(true, _)));
+    let solved = known(|status| matches!(status, CheckStatus::Known(_, Some(true))));
+    let is_unread = statuses.iter().any(|status| matches!(status, CheckStatus::Wrong(_)));
     let begins = match (goals.count(), open, kept) {
         _ if is_unread => "author-unread",
         (0, ..) => "author-no-goal",
@@ -39,7 +40,7 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
         (true, false) => "author-own-run",
     };
     let ends_well = open && ends == "author-own-run";
-    let says = |check: &DraftCheck, stand: &CheckStatus| match stand {
+    let says = |check: &DraftCheck, status: &CheckStatus| match status {
         CheckStatus::Wrong(error) => {
             let all: Vec<String> = TABLE.iter().map(Predicate::usage).collect();
             let help = text(lang, "author-help", &[("all", all.join(", ").into())]);
@@ -55,8 +56,8 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
         checks: draft
             .checks
             .iter()
-            .zip(&stands)
-            .map(|(own, stand)| (own.clone(), says(own, stand)))
+            .zip(&statuses)
+            .map(|(own, status)| (own.clone(), says(own, status)))
             .collect(),
         begins: begin(lang, session, draft),
         offers: offers(session, draft),

@@ -150,14 +150,14 @@ fn answered(lang: Lang, answer: String) -> String {
 }
 
 /// A part's points, and why a goal or an answer that is met has earned none.
-fn points_note(lang: Lang, work: &ReviewedWork, judged: &TaskResult) -> String {
+fn points_note(lang: Lang, work: &ReviewedWork, result: &TaskResult) -> String {
     let lesson = &work.wording.lesson;
-    let points = work.points.in_part(lesson, judged.part, judged.is_solved());
+    let points = work.points.in_part(lesson, result.part, result.is_solved());
     let (goals, conditions) =
-        judged.goals.split_at(lesson.goal_texts(judged.part).len().min(judged.goals.len()));
+        result.goals.split_at(lesson.goal_texts(result.part).len().min(result.goals.len()));
     let reason = match goals.iter().filter(|it| **it).count() {
         met if met <= points.0 => return points_text(lang, points),
-        _ if judged.rules.contains(&false) => "points-broken-rule",
+        _ if result.rules.contains(&false) => "points-broken-rule",
         _ if conditions.contains(&false) => "points-conditions",
         _ => "points-unaided",
     };
@@ -169,25 +169,25 @@ fn task(
     state: &FeedbackState,
     work: &ReviewedWork,
     exercise: usize,
-    judged: &TaskResult,
+    result: &TaskResult,
 ) -> TaskFeedback {
-    let (ReviewedWork { wording, findings, .. }, part) = (work, judged.part);
-    let goals = wording.lesson.graded_goals(lang, part).into_iter().zip(&judged.goals);
-    let checks = goals.chain(wording.rules(part).into_iter().zip(&judged.rules));
+    let (ReviewedWork { wording, findings, .. }, part) = (work, result.part);
+    let goals = wording.lesson.graded_goals(lang, part).into_iter().zip(&result.goals);
+    let checks = goals.chain(wording.rules(part).into_iter().zip(&result.rules));
     let mistake = findings.first_mistake(part);
     let buttons = [
         mistake.map(|_| {
             button(lang, "feedback-show-mistake", FeedbackMsg::ShowMistake(exercise, part))
         }),
-        (!judged.way.is_empty())
+        (!result.way.is_empty())
             .then(|| button(lang, "feedback-watch", FeedbackMsg::Watch(exercise, part))),
     ];
     let score = findings.scores.iter().find(|it| it.0 == part);
     let notes = [
-        state.report.exercises[exercise].points.map(|_| points_note(lang, work, judged)),
+        state.report.exercises[exercise].points.map(|_| points_note(lang, work, result)),
         score.and_then(|it| super::results::score_notes(lang, &wording.lesson, &[*it]).pop()),
         findings.solutions.contains(&part).then(|| word(lang, "feedback-solution-opened")),
-        judged.refusal().map(|why| part_refused(lang, part, why)),
+        result.refusal().map(|why| part_refused(lang, part, why)),
     ];
     build!(TaskFeedback {
         title: wording.title(lang, part),
@@ -195,7 +195,7 @@ fn task(
         checks: checks.map(|(text, holds)| (wording.rich(part, &text), *holds)).collect(),
         mistake: mistake.map(|it| first_mistake(lang, work, it)),
         notes: notes.into_iter().flatten().collect(),
-        buttons: buttons.into_iter().flatten().filter(|_| !judged.link.is_empty()).collect(),
+        buttons: buttons.into_iter().flatten().filter(|_| !result.link.is_empty()).collect(),
     })
 }
 
@@ -220,8 +220,8 @@ fn first_mistake(lang: Lang, work: &ReviewedWork, mistake: &StudentMistake) -> S
 fn watched(session: &Session) -> Option<TaskFeedback> {
     let (lang, state) = (session.page.lang, &session.desk.feedback);
     let watched = state.watched.filter(|it| it.lab == Some(session.shelf.open().lab))?;
-    let (work, judged) = state.reviews.get(watched.exercise)?.task(watched.part)?;
-    let mut view = task(lang, state, work, watched.exercise, judged);
+    let (work, result) = state.reviews.get(watched.exercise)?.task(watched.part)?;
+    let mut view = task(lang, state, work, watched.exercise, result);
     if state.origin != Some(FeedbackOrigin::Details) {
         view.buttons.push(button(lang, "feedback-return", FeedbackMsg::Return));
     }

@@ -96,12 +96,12 @@ fn row(lang: Lang, exercise: &ParsedLesson, related: &RelatedRows<'_>, nth: usiz
     let GradedHandIn { from, came, .. } = &related.marks.0[nth];
     match came {
         Ok(grade) => graded(lang, exercise, related, nth, grade),
-        Err(trouble) => GradeRow {
+        Err(error) => GradeRow {
             nth,
             name: from.clone(),
             came: GradeOutcome::Refused,
             result: word(lang, "grade-refused"),
-            way: self::hand_in_error_text(lang, trouble),
+            way: self::hand_in_error_text(lang, error),
             hints: 0,
             seconds: 0,
             time: String::new(),
@@ -232,8 +232,8 @@ fn plain(says: &str) -> String {
 }
 
 /// The message that explains why a hand-in cannot be read or graded.
-pub fn hand_in_error_text(lang: Lang, trouble: &HandInError) -> String {
-    let id = match trouble {
+pub fn hand_in_error_text(lang: Lang, error: &HandInError) -> String {
+    let id = match error {
         HandInError::None => "grade-none",
         HandInError::Damaged => "grade-damaged",
         HandInError::OtherForm => "grade-other-form",
@@ -344,7 +344,7 @@ mod tests {
     use crate::export::cell;
 
     #[test]
-    fn what_was_done_again_is_counted() {
+    fn repeated_actions_are_counted() {
         assert_eq!(summarize_actions(&["start 7001", "get a", "get a"]), "start 7001, get a (×2)");
     }
 

@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_stays_is_drawn_once_and_what_changes_has_its_time() {
+    fn shared_elements_are_written_once_and_the_others_are_animated() {
         let frame = |markup: &str| Frame { items: read(markup), duration_ms: 500 };
         let frames = [frame("<a/><b/><c/>"), frame("<a/><d/><c/>")];
         let (drawn, rules) = animate(&frames);

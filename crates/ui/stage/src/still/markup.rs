@@ -127,7 +127,7 @@ mod tests {
     use super::read;
 
     #[test]
-    fn what_is_seen_stays_and_what_is_only_touched_goes() {
+    fn invisible_elements_and_interactive_attributes_are_dropped() {
         let drawn = r#"<g class="explained" tabindex="0" aria-label="7001"><path class="reach" d="M0 0"></path><text x="1">a &lt; b</text></g><path d="M1 1"/>"#;
         let mut out = String::new();
         let items = read(drawn);

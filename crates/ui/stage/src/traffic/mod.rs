@@ -74,18 +74,18 @@ impl Painter {
         }
         // The projector layout scales the stage up.
         let zoom = if outline.on_wall { 1.5 } else { 1.0 };
-        let sharp = (web_sys::window()?.device_pixel_ratio() * zoom).min(2.0);
-        let fit = (stage.width, stage.height, sharp, outline.theme);
-        if self.surface.as_ref().is_none_or(|easel| easel.fit != fit) {
+        let scale = (web_sys::window()?.device_pixel_ratio() * zoom).min(2.0);
+        let fit = (stage.width, stage.height, scale, outline.theme);
+        if self.surface.as_ref().is_none_or(|surface| surface.fit != fit) {
             (self.surface, self.trails) = (Canvas::new(&canvas.cast()?, fit), Vec::new());
         }
         let trails = traffic.ghosts.iter().map(|ghost| self.trail(ghost, now));
         self.trails = trails.collect::<Option<_>>()?;
         self.painted = (!is_empty(traffic)).then(|| (traffic.clone(), now));
-        let easel = self.surface.as_mut()?;
-        easel.draw_paths(traffic, &self.trails, now)?;
-        easel.erase_nodes_and_labels(stage)?;
-        easel.glyphs(traffic, &self.trails, now)
+        let surface = self.surface.as_mut()?;
+        surface.draw_paths(traffic, &self.trails, now)?;
+        surface.erase_nodes_and_labels(stage)?;
+        surface.glyphs(traffic, &self.trails, now)
     }
 
     fn is_due(&self, traffic: &Traffic, now: u64) -> bool {
@@ -105,9 +105,9 @@ impl Painter {
 
 impl Canvas {
     fn new(canvas: &HtmlCanvasElement, fit: CanvasSettings) -> Option<Canvas> {
-        let (width, height, sharp, _) = fit;
-        canvas.set_width((width * sharp) as u32);
-        canvas.set_height((height * sharp) as u32);
+        let (width, height, scale, _) = fit;
+        canvas.set_width((width * scale) as u32);
+        canvas.set_height((height * scale) as u32);
         let pens = Pens::new(canvas.get_context("2d").ok()??.unchecked_into());
         Some(Canvas { fit, pens, shapes: Vec::new() })
     }
@@ -177,8 +177,8 @@ impl Canvas {
     }
 
     fn set_transform(&self, at: Point, degrees: f64) -> Option<()> {
-        let (sharp, context) = (self.fit.2, &self.pens.context);
-        context.set_transform(sharp, 0.0, 0.0, sharp, at.x * sharp, at.y * sharp).ok()?;
+        let (scale, context) = (self.fit.2, &self.pens.context);
+        context.set_transform(scale, 0.0, 0.0, scale, at.x * scale, at.y * scale).ok()?;
         context.rotate(degrees.to_radians()).ok()
     }
 }
