@@ -40,8 +40,9 @@ pub(super) struct App {
     listens: bool,
     /// A focus effect to run after the next render.
     focus: Option<Effect>,
-    /// The channel to the article that embeds the page, and below it the listener that waits for that channel.
+    /// The channel to the article that embeds the page.
     port: Option<ArticlePort>,
+    /// The listener that waits for the article to open that channel.
     article_listener: Option<ArticleListener>,
     /// Whether persistent storage was requested since the page was loaded.
     requested_persistence: bool,

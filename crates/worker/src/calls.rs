@@ -83,7 +83,8 @@ extern "C" fn set_pool() {
     }
 }
 
-/// Takes one byte: whether parts of this program have yet to be downloaded. Answers if remedies wait for them.
+/// Takes one byte: whether parts of this program have yet to be downloaded. Replies with a byte if remedies wait
+/// for them.
 #[unsafe(no_mangle)]
 extern "C" fn set_partial() {
     let is_partial = read_buffer() == [1];

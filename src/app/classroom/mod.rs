@@ -148,7 +148,8 @@ impl Classroom {
     pub fn lend(&mut self) -> Option<GradingJob> {
         self.take_grading_job()
     }
-    /// Accepts the result of a job from `lend`. It appears in `marks` once all earlier hand-ins are graded.
+    /// Accepts the result of a job from `take_grading_job`. It appears in `marks` once all earlier hand-ins are
+    /// graded.
     pub fn finish_grading_job(&mut self, graded: GradingResult) {
         self.grader.finish_job(graded);
     }

@@ -6,7 +6,7 @@ use slotlab_ui_kit::internal::connection::{offer_sibling, single_file_url};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// `xtask/src/build/site_zip.rs` writes it beside `index.html`.
+/// The zip of the site, which `xtask/src/build/site_zip.rs` writes beside `index.html`.
 const SITE_ZIP: &str = "slotlab-site.zip";
 
 #[derive(Properties, PartialEq)]

@@ -425,7 +425,7 @@ pub use self::scroll_and_focus as lead_to;
 /// false if this browser cannot do that.
 pub fn type_text(text: &str) -> bool {
     let Some(document) = document() else { return false };
-    // `execCommand` is deprecated, but the only way that undo records. An empty text is inserted by deleting.
+    // `execCommand` is deprecated, but undo records no other edit by a script. An empty text deletes the selection.
     let (name, text) = if text.is_empty() { ("delete", "") } else { ("insertText", text) };
     let typing = Reflect::get(&document, &"execCommand".into()).ok();
     let typing = typing.and_then(|typing| typing.dyn_into::<Function>().ok());

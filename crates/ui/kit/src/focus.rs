@@ -132,7 +132,7 @@ pub fn use_refocus_on_change<T: PartialEq + 'static>(panel: &NodeRef, open: bool
 #[doc(hidden)]
 pub use self::use_refocus_on_change as use_page;
 
-/// Whether a panel takes the text's place (see `side-panel.css`).
+/// Whether a panel takes the text's place (see `narrow.css`).
 fn covers() -> bool {
     browser::prefers("(max-width: 899px)")
 }

@@ -1,4 +1,4 @@
-//! The page header: the open lab or lesson, the cluster's status, Undo, Lessons, Share, the language and More.
+//! The page header: the open lab or lesson, the cluster's status, Undo, Learn, Share, the language and More.
 
 use crate::icon::{Icon, IconView};
 use crate::more::Languages;

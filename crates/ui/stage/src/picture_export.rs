@@ -1,7 +1,7 @@
 //! Exports the stage as a PNG, SVG or GIF file in the browser.
 //!
-//! The engine captures the frames (a `PictureFrames`). This module renders them one by one, yielding between them so that the
-//! page stays responsive.
+//! The engine captures the frames. This module renders them one by one, yielding between them so that the page stays
+//! responsive.
 
 use crate::shared::Shared;
 use crate::still::{self, PictureFormat, RenderedFrames, ShotView};

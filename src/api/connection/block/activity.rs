@@ -176,7 +176,7 @@ impl<'a> Activity<'a> {
         errors
     }
 
-    /// The errors of programs with a failing exit status: those within a script, or else the command line itself.
+    /// The errors of programs with a failing exit status: those within a script, or else the typed line itself.
     fn status_errors(
         &self,
         source: &CommandInfo,

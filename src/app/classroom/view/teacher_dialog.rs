@@ -104,8 +104,8 @@ pub(crate) fn tabs(session: &Session) -> TeacherView {
     TeacherView { tab, prompts, scoring, groups }
 }
 
-/// The exercises to hand out, grouped by chapter. One that the Learn page does not list is in the last group, once it
-/// was assigned or handed in.
+/// The exercises to hand out, grouped by chapter. An exercise that the Learn page does not list appears in the last
+/// group, and only once it has been assigned or handed in.
 fn groups(session: &Session, assigned: &[&ParsedLesson]) -> Vec<ExerciseGroup> {
     let (lang, course, grader) = (session.page.lang, &session.class.course, &session.desk.grader);
     let mut all = exercises(&session.desk, assigned, true);

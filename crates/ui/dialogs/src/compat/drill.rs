@@ -1,4 +1,4 @@
-//! The released dialog Practice. The page asks its questions on the Learn page.
+//! The released Practice dialog. The page does not use it, and asks these questions on the Learn page instead.
 
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;

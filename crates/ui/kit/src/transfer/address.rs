@@ -72,7 +72,7 @@ pub(crate) fn language() -> Option<Lang> {
     Lang::ALL.into_iter().find(|it| tag.split(['-', '_']).next() == Some(it.tag()))
 }
 
-/// Keeps an address that names a language in step with the visitor's choice, so that a reload does not undo that.
+/// Updates the URL's `lang` parameter, if it has one, so that a reload does not undo the visitor's choice of language.
 pub(crate) fn show_language(lang: Lang) -> Option<()> {
     language().filter(|it| *it != lang)?;
     let url = Url::new(&location()?.href().ok()?).ok()?;

@@ -1,6 +1,6 @@
 //! Turns captured frames of a run into a standalone picture: a static or animated SVG, or a GIF.
 //!
-//! The page's own components render each `PictureFrame` (frame) of a `PictureFrames`, in a browser or without one ([`print()`]).
+//! The page's own components render each frame, in a browser or without one ([`print()`]).
 //! Rasterising the SVG is left to the browser or the command line.
 
 mod animation;
@@ -41,7 +41,7 @@ pub enum PictureFormat {
     Gif,
 }
 
-/// The rendered frames of a reel, from which an SVG or a GIF is written.
+/// The rendered frames of a picture, from which an SVG or a GIF is written.
 #[derive(Debug)]
 pub struct RenderedFrames {
     frames: Vec<Frame>,
@@ -51,7 +51,7 @@ pub struct RenderedFrames {
 #[doc(hidden)]
 pub use self::RenderedFrames as Print;
 
-/// Renders a reel without a browser.
+/// Renders the captured frames without a browser.
 #[cfg(feature = "still")]
 pub fn print(reel: &PictureFrames) -> RenderedFrames {
     internal::print(reel, &[])
@@ -101,7 +101,7 @@ impl RenderedFrames {
         RenderedFrames { frames: Vec::new(), theme }
     }
 
-    /// Appends a shot, given the markup of its stage. A shot equal to the previous one only extends its duration.
+    /// Appends a frame, given the markup of its stage. A frame equal to the previous one only extends its duration.
     pub(crate) fn add(&mut self, shot: &PictureFrame, html: &str) {
         // A browser writes `&nbsp;`, which SVG does not define.
         let stage = read(&html.replace("&nbsp;", "\u{a0}")).into_iter().next();

@@ -2,7 +2,7 @@
 
 use super::{DataView, PictureFrames, RenderedFrames, ShotView, props};
 
-/// Renders a reel with the Redis keys of each shot.
+/// Renders the captured frames. `data` holds the Redis keys of each frame.
 pub fn print(reel: &PictureFrames, data: &[DataView]) -> RenderedFrames {
     let mut print = RenderedFrames::new(reel.look.theme);
     for (index, shot) in reel.shots.iter().enumerate() {

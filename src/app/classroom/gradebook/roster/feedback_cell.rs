@@ -33,7 +33,7 @@ impl FeedbackFormat<'_> {
         ));
         if let Some(link) = link {
             let [link, label] = [link, &self.labels[0]].map(|it| self.escape(it));
-            // A link without an address is pasted, so it must be visible.
+            // The student has to copy and paste a link that is only a fragment, so show it as text.
             text += &if self.is_html && !link.starts_with('#') {
                 format!(" <a href=\"{link}\">{label}</a>")
             } else {

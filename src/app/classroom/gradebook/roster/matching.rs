@@ -57,7 +57,7 @@ impl StudentIndex {
         insert_spellings(&mut self.spellings[0], name, student);
     }
 
-    /// All students with this name, whatever ID stands beside it.
+    /// All students with this name, whatever ID is written beside it.
     pub(crate) fn named(&self, text: &str) -> Vec<usize> {
         let find = |text: &str| lookup(&self.spellings[0], text);
         find(text).or_else(|| find(&without_identifiers(text))).unwrap_or_default()

@@ -202,7 +202,7 @@ fn known_header(rows: &[Vec<String>]) -> Option<(usize, usize)> {
     let candidates = top.iter().enumerate().filter_map(|(index, row)| {
         let known: Vec<usize> =
             (0..row.len()).filter(|column| vocabulary::is_header(&row[*column])).collect();
-        // A word like "Student" that also stands in other rows is a value, such as a role.
+        // A word like "Student" that also appears in other rows is a value, such as a role.
         let is_value = |column| top.iter().any(|it| it != row && it.get(column) == row.get(column));
         let is_header = match known[..] {
             [] => false,

@@ -228,7 +228,7 @@ fn roster_notes(
 ) -> Vec<String> {
     // A roster line may hold more than the name, and a student may add their number to it.
     let line = student_key(&[&student.id, &student.name, &student.id].map(String::as_str).concat());
-    // Its words may be in another order, as in "One, Alpha".
+    // The name's words may be in another order, as in "One, Alpha".
     let is_other =
         |name: &&String| name.split_whitespace().any(|it| !line.contains(&student_key(it)));
     let others: Vec<&str> = handed_in_as.iter().filter(is_other).map(String::as_str).collect();
