@@ -91,16 +91,16 @@ impl FactsSince<'_> {
 /// Measures what happened since `start`.
 pub(crate) fn of(lab: &mut Lab, start: Time) -> Measures {
     let since = |(at, _, _): &&(Time, ContainerIx, Fact)| start <= *at;
-    let story = FactsSince { start, facts: lab.watch.facts.iter().filter(since).collect() };
+    let facts = FactsSince { start, facts: lab.watch.facts.iter().filter(since).collect() };
     let mut measures = Measures::new();
     let mut note = |name: &'static str, value: Option<f64>| {
         value.into_iter().for_each(|value| _ = measures.insert(name, value));
     };
     let greatest = |values: Vec<f64>| values.into_iter().max_by(f64::total_cmp);
 
-    let suspected = story.by_node(|fact| matches!(fact, Fact::Pfail { .. }));
+    let suspected = facts.by_node(|fact| matches!(fact, Fact::Pfail { .. }));
     let first_suspect = suspected.iter().copied().min_by(f64::total_cmp);
-    let quorum = story.first(|fact| matches!(fact, Fact::Fail { .. }));
+    let quorum = facts.first(|fact| matches!(fact, Fact::Fail { .. }));
     note("nodes_that_logged_pfail", Some(suspected.len() as f64));
     note("pfail_first", first_suspect);
     note("pfail_last", greatest(suspected));
@@ -108,19 +108,20 @@ pub(crate) fn of(lab: &mut Lab, start: Time) -> Measures {
     note("fail_after_first_pfail", quorum.zip(first_suspect).map(|(fail, pfail)| fail - pfail));
     note(
         "fail_message_last",
-        greatest(story.by_node(|fact| matches!(fact, Fact::FailHeard { .. }))),
+        greatest(facts.by_node(|fact| matches!(fact, Fact::FailHeard { .. }))),
     );
-    elections(&story, &mut note);
-    let down = story.first(|fact| matches!(fact, Fact::StateFail { .. }));
-    let mut ok = story.all(|fact| matches!(fact, Fact::StateOk)).map(|(at, _)| story.ms(at));
+    elections(&facts, &mut note);
+    let down = facts.first(|fact| matches!(fact, Fact::StateFail { .. }));
+    let mut ok = facts.all(|fact| matches!(fact, Fact::StateOk)).map(|(at, _)| facts.ms(at));
     note("state_fail_first", down);
     note("state_ok_first_after_fail", down.and_then(|down| ok.find(|&at| down <= at)));
-    note("state_ok_last", story.last(|fact| matches!(fact, Fact::StateOk)));
-    note("clear_fail_first", story.first(|fact| matches!(fact, Fact::FailCleared { .. })));
-    note("reconfigured_first", story.first(|fact| matches!(fact, Fact::BecameReplica { .. })));
-    let promoted = story.all(|fact| matches!(fact, Fact::Promoted { .. }));
-    let heirs = promoted.map(|(at, heir)| (at, heir, lab.world.node_id(heir)));
-    let seen: Vec<f64> = heirs.flat_map(|(at, heir, id)| seen_by(&story, at, heir, id)).collect();
+    note("state_ok_last", facts.last(|fact| matches!(fact, Fact::StateOk)));
+    note("clear_fail_first", facts.first(|fact| matches!(fact, Fact::FailCleared { .. })));
+    note("reconfigured_first", facts.first(|fact| matches!(fact, Fact::BecameReplica { .. })));
+    let promoted = facts.all(|fact| matches!(fact, Fact::Promoted { .. }));
+    let replicas = promoted.map(|(at, replica)| (at, replica, lab.world.node_id(replica)));
+    let seen: Vec<f64> =
+        replicas.flat_map(|(at, replica, id)| seen_by(&facts, at, replica, id)).collect();
     let mut polled = || lab.rng.below(POLL_MS * 1000) as f64 / 1000.0;
     let seen = seen.into_iter().map(|at| at + polled()).max_by(f64::total_cmp);
     seen.into_iter().for_each(|at| _ = measures.insert("promotion_seen_by_all", at));
@@ -128,15 +129,15 @@ pub(crate) fn of(lab: &mut Lab, start: Time) -> Measures {
     measures
 }
 
-fn elections(story: &FactsSince<'_>, note: &mut impl FnMut(&'static str, Option<f64>)) {
-    let scheduled = story.first(|fact| matches!(fact, Fact::ElectionScheduled { .. }));
-    let started = story.first(|fact| matches!(fact, Fact::ElectionStarted { .. }));
-    let won = story.first(|fact| matches!(fact, Fact::ElectionWon { .. }));
-    let delay = story.facts.iter().find_map(|(_, _, fact)| match fact {
+fn elections(facts: &FactsSince<'_>, note: &mut impl FnMut(&'static str, Option<f64>)) {
+    let scheduled = facts.first(|fact| matches!(fact, Fact::ElectionScheduled { .. }));
+    let started = facts.first(|fact| matches!(fact, Fact::ElectionStarted { .. }));
+    let won = facts.first(|fact| matches!(fact, Fact::ElectionWon { .. }));
+    let delay = facts.facts.iter().find_map(|(_, _, fact)| match fact {
         Fact::ElectionScheduled { delay, .. } => Some(*delay as f64),
         _ => None,
     });
-    let epoch = story.facts.iter().find_map(|(_, _, fact)| match fact {
+    let epoch = facts.facts.iter().find_map(|(_, _, fact)| match fact {
         Fact::ElectionWon { epoch } => Some(epoch.0 as f64),
         _ => None,
     });
@@ -147,7 +148,7 @@ fn elections(story: &FactsSince<'_>, note: &mut impl FnMut(&'static str, Option<
     note("won", won);
     note("vote_round", won.zip(started).map(|(won, started)| won - started));
     note("epoch_new_master", epoch);
-    let mut count = |name, pick: fn(&Fact) -> bool| note(name, Some(story.count(pick)));
+    let mut count = |name, pick: fn(&Fact) -> bool| note(name, Some(facts.count(pick)));
     count("elections_started_count", |fact| matches!(fact, Fact::ElectionStarted { .. }));
     count("votes_granted_count", |fact| matches!(fact, Fact::Voted { .. }));
     count("votes_denied_count", is_logged_denial);
@@ -163,26 +164,26 @@ fn is_logged_denial(fact: &Fact) -> bool {
     }
 }
 
-/// When each node that never restarted first saw slots move to the promoted replica `heir`.
+/// When each node that never restarted first saw slots move to the promoted `replica`.
 fn seen_by(
-    story: &FactsSince<'_>,
+    facts: &FactsSince<'_>,
     promoted: Time,
-    heir: ContainerIx,
+    replica: ContainerIx,
     id: Option<NodeId>,
 ) -> Vec<f64> {
     let mut firsts = BTreeMap::new();
     let restarted =
-        |node| story.all(|fact| matches!(fact, Fact::Started { .. })).any(|(_, ix)| ix == node);
-    for (at, ix, fact) in &story.facts {
+        |node| facts.all(|fact| matches!(fact, Fact::Started { .. })).any(|(_, ix)| ix == node);
+    for (at, ix, fact) in &facts.facts {
         let seen = *at >= promoted
             && !restarted(*ix)
             && match fact {
                 Fact::SlotsMoved { to, .. } => Some(*to) == id,
-                Fact::Promoted { .. } => *ix == heir,
+                Fact::Promoted { .. } => *ix == replica,
                 _ => false,
             };
         if seen {
-            firsts.entry(*ix).or_insert(story.ms(*at));
+            firsts.entry(*ix).or_insert(facts.ms(*at));
         }
     }
     firsts.into_values().collect()

@@ -21,38 +21,38 @@ pub(crate) fn report(seeds: u64) -> String {
     let rows =
         || played.iter().flat_map(|(name, _, played)| played.rows.iter().map(move |r| (*name, r)));
     let p_values: Vec<f64> = rows().map(|(_, row)| row.p).collect();
-    let believed = statistics::significance_threshold(&p_values, FALSE_DISCOVERY_RATE);
+    let threshold = statistics::significance_threshold(&p_values, FALSE_DISCOVERY_RATE);
     let mut text = format!("{TITLE}Each experiment is simulated with its own {seeds} seeds.\n");
-    text += &tally(&rows().map(|(_, row)| row).collect::<Vec<_>>(), believed);
+    text += &tally(&rows().map(|(_, row)| row).collect::<Vec<_>>(), threshold);
     text += "\n## Differences\n\nSignificant, or without overlap:\n\n| Experiment ";
     text += HEAD;
     text.push_str("|---");
     text += RULE;
-    for (name, row) in rows().filter(|(_, row)| row.p <= believed || !row.overlap) {
-        writeln!(text, "| {name} {}", row.cells(believed)).expect("a String");
+    for (name, row) in rows().filter(|(_, row)| row.p <= threshold || !row.overlap) {
+        writeln!(text, "| {name} {}", row.cells(threshold)).expect("a String");
     }
     text += WHY;
     for (name, experiment, played) in &played {
-        text += &table(name, experiment, played, seeds, believed);
+        text += &table(name, experiment, played, seeds, threshold);
     }
     text
 }
 
-fn tally(rows: &[&Row], believed: f64) -> String {
+fn tally(rows: &[&Row], threshold: f64) -> String {
     let count = |what: &dyn Fn(&Row) -> bool| rows.iter().filter(|row| what(row)).count();
     let quantities = count(&|row| row.near != Closeness::NoMedian);
     let tenth = count(&|row| row.near == Closeness::WithinTenPercent);
-    let grain = count(&|row| row.near == Closeness::WithinFiveMs);
+    let close = count(&|row| row.near == Closeness::WithinFiveMs);
     let far = count(&|row| row.near == Closeness::Far);
-    let far_by_chance = count(&|row| row.near == Closeness::Far && believed < row.p);
+    let far_by_chance = count(&|row| row.near == Closeness::Far && threshold < row.p);
     let unlikely = count(&|row| row.p < 0.05);
-    let apart = count(&|row| row.p <= believed);
+    let apart = count(&|row| row.p <= threshold);
     let overlap = count(&|row| row.overlap);
     let tests = rows.len();
     let by_chance = tests as f64 * 0.05;
     format!(
         "\n**Medians.** Of {quantities} quantities in {} experiments, {tenth} medians are within 10% of the \
-         real one, and {grain} more within 5 ms. The other {far} differ by more, {far_by_chance} of them without a \
+         real one, and {close} more within 5 ms. The other {far} differ by more, {far_by_chance} of them without a \
          significant difference between the samples.\n\n\
          **Ranges.** Of {tests} quantities and outcomes, {overlap} overlap.\n\n\
          **Distributions.** Of {tests} tests, {unlikely} give a p-value below 0.05, where chance alone gives \
@@ -63,7 +63,13 @@ fn tally(rows: &[&Row], believed: f64) -> String {
     )
 }
 
-fn table(name: &str, experiment: &Value, played: &Comparison, seeds: u64, believed: f64) -> String {
+fn table(
+    name: &str,
+    experiment: &Value,
+    played: &Comparison,
+    seeds: u64,
+    threshold: f64,
+) -> String {
     let about = experiment["about"].as_str().unwrap_or_default();
     let repeats = &experiment["repeats"];
     let fits = played
@@ -77,7 +83,7 @@ fn table(name: &str, experiment: &Value, played: &Comparison, seeds: u64, believ
     text += HEAD;
     text += RULE;
     for row in &played.rows {
-        writeln!(text, "{}", row.cells(believed)).expect("a String");
+        writeln!(text, "{}", row.cells(threshold)).expect("a String");
     }
     text
 }

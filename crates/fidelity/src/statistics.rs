@@ -59,29 +59,29 @@ pub(crate) fn fisher_exact<K: Ord>(one: &BTreeMap<K, usize>, other: &BTreeMap<K,
     let ways = |(n, k): (&usize, usize)| logs.choose(*n, k);
     let seen: f64 = totals.iter().zip(columns.iter().map(|c| c.0)).map(ways).sum();
     let mut rarer = 0.0;
-    for_each_split(&totals, drawn, 0.0, &logs, &mut |deal| {
-        if deal <= seen + EPSILON {
-            rarer += (deal - all).exp();
+    for_each_split(&totals, drawn, 0.0, &logs, &mut |split| {
+        if split <= seen + EPSILON {
+            rarer += (split - all).exp();
         }
     });
     rarer.min(1.0)
 }
 
-/// Calls `tell` for each way to draw `left` items from categories of sizes `totals`, with the logarithm of its number
+/// Calls `visit` for each way to draw `left` items from categories of sizes `totals`, with the logarithm of its number
 /// of combinations.
 fn for_each_split(
     totals: &[usize],
     left: usize,
     so_far: f64,
     logs: &LogFactorials,
-    tell: &mut impl FnMut(f64),
+    visit: &mut impl FnMut(f64),
 ) {
     match totals {
         [] => {}
-        [last] if left <= *last => tell(so_far + logs.choose(*last, left)),
+        [last] if left <= *last => visit(so_far + logs.choose(*last, left)),
         [_] => {}
         [first, rest @ ..] => (0..=left.min(*first)).for_each(|taken| {
-            for_each_split(rest, left - taken, so_far + logs.choose(*first, taken), logs, tell);
+            for_each_split(rest, left - taken, so_far + logs.choose(*first, taken), logs, visit);
         }),
     }
 }
@@ -144,9 +144,9 @@ mod tests {
 
     #[test]
     fn three_kinds_are_as_good_as_two() {
-        let deal = |a, b, c| BTreeMap::from([('a', a), ('b', b), ('c', c)]);
+        let split = |a, b, c| BTreeMap::from([('a', a), ('b', b), ('c', c)]);
         // There are 6! / (3! 3!) = 20 splits. Eight give {1,1,1}; the other twelve are as extreme as {2,1,0}.
-        near(fisher_exact(&deal(2, 1, 0), &deal(0, 1, 2)), 12.0 / 20.0);
+        near(fisher_exact(&split(2, 1, 0), &split(0, 1, 2)), 12.0 / 20.0);
     }
 
     #[test]

@@ -27,9 +27,9 @@ pub use self::UnloadUpdate as Parting;
 
 impl UnloadEffects {
     /// Applies a change from the engine.
-    pub fn apply_update(&mut self, news: UnloadUpdate) {
-        match news {
-            UnloadUpdate::Whole(farewell) => *self = farewell,
+    pub fn apply_update(&mut self, update: UnloadUpdate) {
+        match update {
+            UnloadUpdate::Whole(effects) => *self = effects,
             UnloadUpdate::Postscript(effect) => {
                 self.0.retain(|old| old.key() != effect.key());
                 self.0.push(effect);
@@ -37,8 +37,8 @@ impl UnloadEffects {
         }
     }
     #[doc(hidden)]
-    pub fn follow(&mut self, news: UnloadUpdate) {
-        self.apply_update(news)
+    pub fn follow(&mut self, update: UnloadUpdate) {
+        self.apply_update(update)
     }
     /// Drops the effects for this key, because a newer value was stored under it.
     pub fn remove_key(&mut self, key: &str) {

@@ -101,26 +101,26 @@ fn run(db: &mut Db<'_>, argv: &Argv, form: Form) -> CommandResult {
     let source = &argv[if form == Form::SearchStore { 2 } else { 1 }];
     let exists = db.get::<Zset>(source)?.is_some();
     db.stop_counting_lookups();
-    let mut asked = SearchArgs { unit: 1.0, ..SearchArgs::default() };
-    let options = asked.fixed_words(db, argv, form, exists)?;
+    let mut query = SearchArgs { unit: 1.0, ..SearchArgs::default() };
+    let options = query.fixed_words(db, argv, form, exists)?;
     let mut words = &argv[options..];
     while !words.is_empty() {
-        words = asked.option(db, source, exists, words, form)?;
+        words = query.option(db, source, exists, words, form)?;
     }
-    asked.check(argv, form)?;
-    let found = match (asked.middle, asked.shape) {
+    query.check(argv, form)?;
+    let found = match (query.middle, query.shape) {
         (Some(Centre::At(middle)), Some(shape)) if exists => {
-            asked.find(db, source, middle, shape)?
+            query.find(db, source, middle, shape)?
         }
         _ => Vec::new(),
     };
-    match asked.target.clone() {
+    match query.target.clone() {
         Some(target) => {
             let search = form == Form::SearchStore;
             let event = if search { "geosearchstore" } else { "georadiusstore" };
-            asked.store(db, &target, &found, event)
+            query.store(db, &target, &found, event)
         }
-        None => Ok(Reply::Array(found.iter().map(|found| asked.reply(found)).collect())),
+        None => Ok(Reply::Array(found.iter().map(|found| query.reply(found)).collect())),
     }
 }
 

@@ -220,9 +220,9 @@ fn scan_slots(db: &Db<'_>, cursor: u64, count: usize) -> (u64, Vec<Bytes>) {
 
 fn randomkey(db: &mut Db<'_>, _: &Argv) -> CommandResult {
     let mut all = all(db);
-    let only_mortals = all.len() == db.keys.expiring();
+    let all_volatile = all.len() == db.keys.expiring();
     let mut tries =
-        if only_mortals && db.hides_expired_keys() { RANDOMKEY_TRIES } else { u32::MAX };
+        if all_volatile && db.hides_expired_keys() { RANDOMKEY_TRIES } else { u32::MAX };
     while !all.is_empty() {
         let at = db.rng.below(all.len() as u64) as usize;
         tries -= 1;

@@ -156,11 +156,11 @@ fn above_zero(word: &[u8], what: &str) -> Result<usize, CommandError> {
 }
 
 /// Pops, or blocks if all keys are empty. `timeout` is the index of the timeout argument.
-fn wait(db: &mut Db<'_>, argv: &Argv, asked: &PopArgs, timeout: usize) -> CommandResult {
+fn wait(db: &mut Db<'_>, argv: &Argv, args: &PopArgs, timeout: usize) -> CommandResult {
     let until = deadline(db.now, &argv[timeout])?;
-    let reply = asked.pop(db)?;
+    let reply = args.pop(db)?;
     if reply == Reply::NilArray {
-        db.wait = Some(KeyWait::to_pop(argv, &asked.keys, until));
+        db.wait = Some(KeyWait::to_pop(argv, &args.keys, until));
     }
     Ok(reply)
 }
@@ -169,6 +169,6 @@ fn wait(db: &mut Db<'_>, argv: &Argv, asked: &PopArgs, timeout: usize) -> Comman
 fn wait_for_one(db: &mut Db<'_>, argv: &Argv, highest: bool) -> CommandResult {
     let timeout = argv.len() - 1;
     let keys = argv[1..timeout].to_vec();
-    let asked = PopArgs { keys, from: From::Zset { highest }, count: None };
-    wait(db, argv, &asked, timeout)
+    let args = PopArgs { keys, from: From::Zset { highest }, count: None };
+    wait(db, argv, &args, timeout)
 }

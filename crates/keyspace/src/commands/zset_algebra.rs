@@ -121,7 +121,7 @@ enum Form {
     Counted,
 }
 
-fn asked(
+fn parse_args(
     db: &mut Db<'_>,
     argv: &Argv,
     at: usize,
@@ -140,10 +140,10 @@ fn asked(
     let (keys, words) = rest.split_at(count);
     let sources: Result<Vec<Source>, CommandError> =
         keys.iter().map(|key| source(db, key)).collect();
-    let mut asked =
+    let mut parsed =
         CombineArgs { sources: sources?, aggregate: Aggregate::Sum, with_scores: false, limit: 0 };
-    asked.options(words, operation, form)?;
-    Ok(asked)
+    parsed.options(words, operation, form)?;
+    Ok(parsed)
 }
 
 fn source(db: &mut Db<'_>, key: &Bytes) -> Result<Source, CommandError> {
@@ -275,9 +275,9 @@ fn zset<'a>(rows: impl Iterator<Item = (&'a Bytes, f64)>) -> Zset {
 }
 
 fn reply_with_result(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> CommandResult {
-    let asked = asked(db, argv, 1, operation, Form::Shown)?;
-    let with_scores = asked.with_scores;
-    let zset = asked.result(operation);
+    let parsed = parse_args(db, argv, 1, operation, Form::Shown)?;
+    let with_scores = parsed.with_scores;
+    let zset = parsed.result(operation);
     let rows = zset.iter().cloned();
     Ok(if with_scores {
         Reply::pairs(rows.map(pair))
@@ -287,7 +287,7 @@ fn reply_with_result(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> Comm
 }
 
 fn stored(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> CommandResult {
-    let zset = asked(db, argv, 2, operation, Form::Stored)?.result(operation);
+    let zset = parse_args(db, argv, 2, operation, Form::Stored)?.result(operation);
     let event = match operation {
         Operation::Union => "zunionstore",
         Operation::Inter => "zinterstore",
@@ -297,8 +297,8 @@ fn stored(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> CommandResult {
 }
 
 fn zintercard(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let asked = asked(db, argv, 1, Operation::Inter, Form::Counted)?;
-    let limit = if asked.limit == 0 { usize::MAX } else { asked.limit };
-    let len = asked.result(Operation::Inter).len().min(limit);
+    let parsed = parse_args(db, argv, 1, Operation::Inter, Form::Counted)?;
+    let limit = if parsed.limit == 0 { usize::MAX } else { parsed.limit };
+    let len = parsed.result(Operation::Inter).len().min(limit);
     Ok(Reply::Int(len as i64))
 }

@@ -176,24 +176,24 @@ impl RangeOptions {
         reversed: bool,
     ) -> Result<RangeOptions, CommandError> {
         let (any, store) = (name == "zrange" || name == "zrangestore", name == "zrangestore");
-        let mut asked = RangeOptions { by, reversed, with_scores: false, offset: 0, count: -1 };
+        let mut opts = RangeOptions { by, reversed, with_scores: false, offset: 0, count: -1 };
         let mut words = words.iter();
         while let Some(word) = words.next() {
             match lower(word).as_str() {
-                "withscores" if !store => asked.with_scores = true,
+                "withscores" if !store => opts.with_scores = true,
                 "limit" => match (words.next(), words.next()) {
                     (Some(offset), Some(count)) => {
-                        (asked.offset, asked.count) = (int(offset)?, int(count)?);
+                        (opts.offset, opts.count) = (int(offset)?, int(count)?);
                     }
                     _ => return Err(CommandError::Syntax),
                 },
-                "rev" if any => asked.reversed = true,
-                "byscore" if any => asked.by = RangeKind::Score,
-                "bylex" if any => asked.by = RangeKind::Member,
+                "rev" if any => opts.reversed = true,
+                "byscore" if any => opts.by = RangeKind::Score,
+                "bylex" if any => opts.by = RangeKind::Member,
                 _ => return Err(CommandError::Syntax),
             }
         }
-        asked.check()
+        opts.check()
     }
 
     fn check(self) -> Result<RangeOptions, CommandError> {
@@ -233,9 +233,9 @@ impl RangeOptions {
 }
 
 fn zrange(db: &mut Db<'_>, argv: &Argv, by: RangeKind, reversed: bool) -> CommandResult {
-    let asked = RangeOptions::parse(&lower(&argv[0]), &argv[4..], by, reversed)?;
-    let rows = asked.rows(db, &argv[1], (&argv[2], &argv[3]))?.into_iter();
-    Ok(if asked.with_scores {
+    let opts = RangeOptions::parse(&lower(&argv[0]), &argv[4..], by, reversed)?;
+    let rows = opts.rows(db, &argv[1], (&argv[2], &argv[3]))?.into_iter();
+    Ok(if opts.with_scores {
         Reply::pairs(rows.map(pair))
     } else {
         Reply::Array(rows.map(|(_, member)| Reply::Bulk(member)).collect())
@@ -243,8 +243,8 @@ fn zrange(db: &mut Db<'_>, argv: &Argv, by: RangeKind, reversed: bool) -> Comman
 }
 
 fn zrangestore(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let asked = RangeOptions::parse("zrangestore", &argv[5..], RangeKind::Rank, false)?;
-    let rows = asked.rows(db, &argv[2], (&argv[3], &argv[4]))?;
+    let opts = RangeOptions::parse("zrangestore", &argv[5..], RangeKind::Rank, false)?;
+    let rows = opts.rows(db, &argv[2], (&argv[3], &argv[4]))?;
     let mut zset = Zset::default();
     for (score, member) in &rows {
         zset.set(member, *score);

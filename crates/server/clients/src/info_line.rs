@@ -70,11 +70,11 @@ impl Clients {
     #[doc(hidden)]
     pub fn describe(
         &self,
-        occasion: ClientLineContext<'_>,
+        line_cx: ClientLineContext<'_>,
         conn: ConnId,
         client: &Client,
     ) -> String {
-        let now = occasion.now;
+        let now = line_cx.now;
         let [channels, patterns, shard_channels] = self.subscriptions.counts(conn);
         let queued = client.transaction.as_ref().map(|queue| queue.commands.len());
         let queued = queued.or(client.executing_count).map_or(-1, |count| count as i64);
@@ -90,8 +90,8 @@ impl Clients {
             text(&client.name),
             seconds(client.since),
             seconds(client.asked),
-            self.flags(occasion, conn, client),
-            memory(occasion, conn, client),
+            self.flags(line_cx, conn, client),
+            memory(line_cx, conn, client),
             if client.output.waits() { "rw" } else { "r" },
             client.last_command,
             text(&client.user),
@@ -101,12 +101,12 @@ impl Clients {
     }
 
     /// The `flags` field, with one letter per flag.
-    fn flags(&self, occasion: ClientLineContext<'_>, conn: ConnId, client: &Client) -> String {
+    fn flags(&self, line_cx: ClientLineContext<'_>, conn: ConnId, client: &Client) -> String {
         let in_transaction = client.transaction.is_some() || client.executing_count.is_some();
         let tracking = client.tracking.iter().flat_map(Tracking::letters);
         let first = [
             (self.is_monitor(conn), 'O'),
-            (occasion.replicas.has(conn), 'S'),
+            (line_cx.replicas.has(conn), 'S'),
             (self.is_subscriber(conn), 'P'),
             (in_transaction, 'x'),
             (client.blocked.is_some(), 'b'),
@@ -127,16 +127,16 @@ impl Clients {
 }
 
 /// The memory fields, which cover the running request if it is this client's, and its pending replies.
-fn memory(occasion: ClientLineContext<'_>, conn: ConnId, client: &Client) -> String {
-    let own = occasion.request.filter(|(by, _)| *by == conn && client.executing_count.is_none());
+fn memory(line_cx: ClientLineContext<'_>, conn: ConnId, client: &Client) -> String {
+    let own = line_cx.request.filter(|(by, _)| *by == conn && client.executing_count.is_none());
     let (qbuf, words, pointers) = own.map_or((0, 0, 0), |(_, argv)| {
         let words = argv.iter().map(|word| word.len() as u64).sum::<u64>();
         (argv.encoded_len(), words, 8 * argv.len() as u64)
     });
-    let now = occasion.now;
+    let now = line_cx.now;
     let free = query_buffer_capacity(now, client).saturating_sub(qbuf);
     let buffer = &client.output.buffer;
-    let (blocks, unsent) = occasion.replicas.unsent(conn);
+    let (blocks, unsent) = line_cx.replicas.unsent(conn);
     let (list, omem) = (buffer.list_len() as u64 + blocks, buffer.memory() + unsent);
     let (rbs, rbp, obl) = (buffer.usable, buffer.peak, buffer.filled);
     let asks = size_class(qbuf + free + SDS_BYTES);

@@ -48,9 +48,9 @@ impl Clients {
         self.stats.says(reply.encoded_len(client.protocol));
         let reply = match client.incomplete_array.take() {
             None => reply,
-            Some(owed) => match owed.with(reply) {
+            Some(array) => match array.with(reply) {
                 Ok(whole) => whole,
-                Err(owed) => return client.incomplete_array = Some(owed),
+                Err(array) => return client.incomplete_array = Some(array),
             },
         };
         self.buffer_reply(conn, reply, cx);
@@ -136,8 +136,8 @@ impl Clients {
             ClientType::Pubsub => (ClientClass::Pubsub, client.output.buffer.memory()),
         };
         let address = client.peer.to_string();
-        let occasion = ClientLineContext { now: cx.now, request: None, replicas: cx.beside };
-        let line = self.describe(occasion, conn, client);
+        let line_cx = ClientLineContext { now: cx.now, request: None, replicas: cx.beside };
+        let line = self.describe(line_cx, conn, client);
         let text = format!("Client {line} {what} for overcoming of output buffer limits.");
         cx.out.log.write(Warning, text);
         self.stats.over_output_limit += 1;

@@ -110,21 +110,21 @@ impl Clients {
     /// Sends the collected replies of a finished transaction as its `EXEC` reply.
     pub fn answer_exec(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         let Some(execution) = self.execution.take() else { return };
-        let Execution { length, replies: said, .. } = execution;
+        let Execution { length, replies, .. } = execution;
         let now = self.get(conn).map(|client| client.protocol);
-        let as_said = |(then, reply)| match now {
+        let convert = |(then, reply)| match now {
             Some(now) if now != then => Reply::Said(then, Box::new(reply)),
             _ => reply,
         };
-        let mut said: Vec<Reply> = said.into_iter().map(as_said).collect();
+        let mut replies: Vec<Reply> = replies.into_iter().map(convert).collect();
         let after = match length {
-            None => said,
-            Some(length) if said.len() < length => {
-                return self.store_incomplete_array(conn, length, said);
+            None => replies,
+            Some(length) if replies.len() < length => {
+                return self.store_incomplete_array(conn, length, replies);
             }
             Some(length) => {
-                let after = said.split_off(length);
-                self.send_reply(conn, Reply::Array(said), cx);
+                let after = replies.split_off(length);
+                self.send_reply(conn, Reply::Array(replies), cx);
                 after
             }
         };

@@ -76,7 +76,7 @@ impl PeerCheckSchedule {
     /// Takes back the list from `begin`, with its updated due times.
     #[inline]
     pub(super) fn end(&mut self, soon: Vec<PeerCheck>) {
-        self.earliest = soon.iter().map(|watch| watch.due).min().unwrap_or(u64::MAX);
+        self.earliest = soon.iter().map(|check| check.due).min().unwrap_or(u64::MAX);
         self.soon = soon;
     }
     /// Makes the next tick rebuild the list.
@@ -99,15 +99,15 @@ impl PeerCheckSchedule {
         self.soon.clear();
         self.earliest = 0;
         prefetch(roster.all_bits());
-        for seats in roster.directory().hash_order().chunks(RowMask::MAX) {
+        for chunk in roster.directory().hash_order().chunks(RowMask::MAX) {
             let is_listed = |&word: &u16| {
                 let index = RawPeerIx(word).index();
                 !roster.all_bits()[index].has_answered_since(lately)
                     | (index == PeerIx::index_or_none(hurried))
             };
-            for ix in RowMask::of(seats, is_listed).map(|at| RawPeerIx(seats[at]).ix()) {
-                let watch = PeerCheck::at(ix, roster.get(ix), self.timeout);
-                self.soon.push(if Some(ix) == hurried { PeerCheck { ix, due: 0 } } else { watch });
+            for ix in RowMask::of(chunk, is_listed).map(|at| RawPeerIx(chunk[at]).ix()) {
+                let check = PeerCheck::at(ix, roster.get(ix), self.timeout);
+                self.soon.push(if Some(ix) == hurried { PeerCheck { ix, due: 0 } } else { check });
             }
         }
     }

@@ -98,9 +98,9 @@ impl BusConnections {
     }
     /// Clears the list of recent writes after a cron tick, except for connections that are not bound to a peer yet.
     pub(super) fn forget_written(&mut self) {
-        let BusConnections { by_conn, outgoing, unbound: strangers, .. } = self;
-        let is_strangers = |conn| by_conn.get(conn).is_some_and(|wire| wire.peer.is_none());
-        outgoing.forget_written((*strangers != 0).then_some(is_strangers));
+        let BusConnections { by_conn, outgoing, unbound, .. } = self;
+        let is_unbound = |conn| by_conn.get(conn).is_some_and(|wire| wire.peer.is_none());
+        outgoing.forget_written((*unbound != 0).then_some(is_unbound));
     }
     /// The address at the other end of an accepted connection.
     pub(super) fn remote(&self, conn: ConnId) -> Option<Host> {

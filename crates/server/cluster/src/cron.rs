@@ -127,16 +127,16 @@ impl Cluster {
         let soon = self.rounds.begin(stamp, Millis(timeout), &self.roster, waiting);
         debug_assert!(
             self.lists_all_due_peers(soon.as_deref().unwrap_or_default(), stamp, timeout),
-            "whoever is due is listed"
+            "every due peer is listed"
         );
         let Some(mut soon) = soon else { return false };
-        for watches in soon.chunks_mut(RowMask::MAX) {
-            let due = RowMask::of(watches, |watch| watch.is_due(stamp));
+        for checks in soon.chunks_mut(RowMask::MAX) {
+            let due = RowMask::of(checks, |check| check.is_due(stamp));
             for at in due.clone() {
-                self.prefetch_rows_of(watches[at].ix);
+                self.prefetch_rows_of(checks[at].ix);
             }
             for at in due {
-                let ix = watches[at].ix;
+                let ix = checks[at].ix;
                 if self.peer(ix).link_stalls(stamp, timeout) {
                     self.free_link(ix, cx.out);
                 }
@@ -148,7 +148,7 @@ impl Cluster {
                         self.suspect(ix, cx);
                     }
                 }
-                watches[at] = PeerCheck::at(ix, self.peer(ix), Millis(timeout));
+                checks[at] = PeerCheck::at(ix, self.peer(ix), Millis(timeout));
             }
         }
         self.rounds.end(soon);
@@ -158,7 +158,7 @@ impl Cluster {
     /// Debug check that every peer that needs an action is due in `soon`. It is skipped above 64 nodes, where it is too
     /// slow even for tests.
     fn lists_all_due_peers(&self, soon: &[PeerCheck], now: Stamp, timeout: u64) -> bool {
-        let is_due = |ix| soon.iter().any(|watch| watch.ix == ix && watch.is_due(now));
+        let is_due = |ix| soon.iter().any(|check| check.ix == ix && check.is_due(now));
         let is_fine = |peer: Peer<'_>| {
             !peer.link_stalls(now, timeout)
                 && peer.required_action(now, timeout, false) == PeerAction::Nothing

@@ -35,7 +35,7 @@ pub(super) trait CardIndex: Copy {
     /// peer table.
     fn index(self, number: CardNo) -> usize;
     /// The card number of a peer. Must not be called for the node itself.
-    fn number(self, seat: RawPeerIx) -> Option<CardNo>;
+    fn number(self, peer: RawPeerIx) -> Option<CardNo>;
 }
 
 /// The mapping when peer indices follow the card numbers without gaps, except that the node itself is moved to index 0.
@@ -67,8 +67,9 @@ pub(super) struct PeerSampler<'a> {
 
 impl Directory {
     pub(super) fn of(order: &HashOrder, numbering: &Numbering) -> Directory {
-        let (as_filed, mut words, mut numbers_at) = (FileOrderIndex::of(numbering), Vec::new(), 0);
-        if as_filed.is_none() {
+        let file_order_index = FileOrderIndex::of(numbering);
+        let (mut words, mut numbers_at) = (Vec::new(), 0);
+        if file_order_index.is_none() {
             words.extend(numbering.places().iter().map(|place| place.map_or(0, PeerIx::word)));
             numbers_at = words.len();
             words.extend(
@@ -77,15 +78,9 @@ impl Directory {
         }
         let chains_at = words.len();
         words.extend(order.chains());
-        let seats_at = words.len();
+        let hash_order_at = words.len();
         words.extend(order.indices().iter().map(|ix| ix.word()));
-        Directory {
-            words: words.into(),
-            file_order_index: as_filed,
-            numbers_at,
-            chains_at,
-            hash_order_at: seats_at,
-        }
+        Directory { words: words.into(), file_order_index, numbers_at, chains_at, hash_order_at }
     }
     /// The number of known nodes.
     #[inline]
@@ -118,14 +113,14 @@ impl Directory {
     }
     /// The card number of a peer; `None` for the node itself.
     pub(super) fn number(&self, ix: PeerIx) -> Option<CardNo> {
-        let seat = Some(RawPeerIx(ix.word())).filter(|_| ix != PeerIx::MYSELF)?;
+        let peer = Some(RawPeerIx(ix.word())).filter(|_| ix != PeerIx::MYSELF)?;
         self.file_order_index
-            .map_or_else(|| self.table_index().number(seat), |filed| filed.number(seat))
+            .map_or_else(|| self.table_index().number(peer), |filed| filed.number(peer))
     }
     #[inline]
     pub(super) fn sampler(&self) -> PeerSampler<'_> {
-        let (before, seats) = self.words.split_at(self.hash_order_at);
-        PeerSampler { peers: seats, bounds: &before[self.chains_at..] }
+        let (before, peers) = self.words.split_at(self.hash_order_at);
+        PeerSampler { peers, bounds: &before[self.chains_at..] }
     }
     /// Loads the tables that building a gossip section reads into the CPU cache.
     #[inline]
@@ -153,9 +148,9 @@ impl CardIndex for FileOrderIndex {
         select_unpredictable(line == own, 0, line + usize::from(line < own))
     }
     #[inline(always)]
-    fn number(self, seat: RawPeerIx) -> Option<CardNo> {
-        let word = u32::from(seat.0);
-        NonZeroU32::new(word - u32::from(seat.index() as u32 <= self.own)).map(CardNo::from)
+    fn number(self, peer: RawPeerIx) -> Option<CardNo> {
+        let word = u32::from(peer.0);
+        NonZeroU32::new(word - u32::from(peer.index() as u32 <= self.own)).map(CardNo::from)
     }
 }
 
@@ -173,8 +168,8 @@ impl CardIndex for TableIndex<'_> {
         RawPeerIx(self.places.get(number.index()).copied().unwrap_or(0)).index()
     }
     #[inline(always)]
-    fn number(self, seat: RawPeerIx) -> Option<CardNo> {
-        ShortCardNo::from_word(*self.numbers.get(seat.index())?).map(ShortCardNo::long)
+    fn number(self, peer: RawPeerIx) -> Option<CardNo> {
+        ShortCardNo::from_word(*self.numbers.get(peer.index())?).map(ShortCardNo::long)
     }
 }
 
@@ -186,7 +181,7 @@ impl RawPeerIx {
     }
     #[inline]
     pub(super) fn ix(self) -> PeerIx {
-        PeerIx::from_word(self.0).expect("somebody has each seat")
+        PeerIx::from_word(self.0).expect("the hash order has no empty entry")
     }
 }
 

@@ -46,15 +46,15 @@ impl Cluster {
         mut rest: &[Gossip],
         cx: &mut BusContext<'_>,
     ) {
-        let judge = sender.filter(|&ix| self.may_report(ix));
-        while let [said, behind @ ..] = rest {
+        let reporter = sender.filter(|&ix| self.may_report(ix));
+        while let [entry, behind @ ..] = rest {
             rest = behind;
             let roster = &mut self.roster;
-            let known = roster.peer_by_card(said.card);
-            let known = known.or_else(|| roster.look_up(said.card, cx.out.cards.get(said.card)));
+            let known = roster.peer_by_card(entry.card);
+            let known = known.or_else(|| roster.look_up(entry.card, cx.out.cards.get(entry.card)));
             match (known, sender) {
-                (Some(node), _) => self.apply_gossip_entry(judge, node, said, cx),
-                (None, Some(_)) => self.add_gossiped_node(cx.now, said, cx.out),
+                (Some(node), _) => self.apply_gossip_entry(reporter, node, entry, cx),
+                (None, Some(_)) => self.add_gossiped_node(cx.now, entry, cx.out),
                 (None, None) => {}
             }
             rest = self.apply_healthy_gossip(rest, cx.now);
@@ -70,54 +70,54 @@ impl Cluster {
         }
         let latest_s = max_accepted_pong_s(now);
         let (directory, table) = self.roster.gossip_tables_mut();
-        let (usual, rows) = (table.compact_range(latest_s), table.rows_mut());
+        let (range, rows) = (table.compact_range(latest_s), table.rows_mut());
         let left = match directory.file_order_index() {
-            Some(filed) => update_pong_times_outlined(section, filed, rows, usual),
+            Some(filed) => update_pong_times_outlined(section, filed, rows, range),
             None => {
                 // The peer rows need no prefetch: they were read to build the packet that this one answers, or the
                 // reply to this one.
                 directory.table_index().prefetch_for_receiving();
-                update_pong_times(section, directory.table_index(), rows, usual)
+                update_pong_times(section, directory.table_index(), rows, range)
             }
         };
         &section[section.len() - left..]
     }
 
-    /// Applies one entry about a known node. `judge` is the sender, if its failure reports count.
+    /// Applies one entry about a known node. `reporter` is the sender, if its failure reports count.
     fn apply_gossip_entry(
         &mut self,
-        judge: Option<PeerIx>,
+        reporter: Option<PeerIx>,
         node: PeerIx,
-        said: &Gossip,
+        entry: &Gossip,
         cx: &mut BusContext<'_>,
     ) {
-        let failing = said.flags.has(FAILING);
-        if let Some(judge) = judge.filter(|_| node != PeerIx::MYSELF) {
+        let failing = entry.flags.has(FAILING);
+        if let Some(reporter) = reporter.filter(|_| node != PeerIx::MYSELF) {
             if failing {
-                self.add_failure_report(node, judge, cx);
+                self.add_failure_report(node, reporter, cx);
             } else if self.is_reported(node) {
-                self.drop_report(node, judge, cx);
+                self.drop_report(node, reporter, cx);
             }
         }
         if !failing {
             let timeout = cx.config.cluster_node_timeout;
             let is_well = !self.is_reported(node) || self.valid_reports(cx.now, node, timeout) == 0;
-            if is_well && said.pong_received_s <= max_accepted_pong_s(cx.now) {
-                self.roster.apply_gossiped_pong(node, said.pong_received_s);
+            if is_well && entry.pong_received_s <= max_accepted_pong_s(cx.now) {
+                self.roster.apply_gossiped_pong(node, entry.pong_received_s);
             }
-            self.apply_gossiped_address(node, said, cx);
+            self.apply_gossiped_address(node, entry, cx);
         }
     }
 
     /// Adopts the gossiped address of a node that is failing here but healthy for the sender at another address.
     #[inline]
-    fn apply_gossiped_address(&mut self, node: PeerIx, said: &Gossip, cx: &mut BusContext<'_>) {
+    fn apply_gossiped_address(&mut self, node: PeerIx, entry: &Gossip, cx: &mut BusContext<'_>) {
         let out = &mut *cx.out;
         let peer = self.roster.get(node);
-        if !peer.flags().has(FAILING) || said.flags.has(Flags::NOADDR) {
+        if !peer.flags().has(FAILING) || entry.flags.has(Flags::NOADDR) {
             return;
         }
-        let Card { ip, port, bus_port, .. } = **out.cards.get(said.card);
+        let Card { ip, port, bus_port, .. } = **out.cards.get(entry.card);
         if (peer.ip(), peer.port(), peer.bus_port()) == (ip, port, bus_port) {
             return;
         }
@@ -129,16 +129,16 @@ impl Cluster {
     }
 
     /// Adds an unknown node that a known sender gossips about, with the gossiped flags and without a handshake.
-    fn add_gossiped_node(&mut self, now: Time, said: &Gossip, out: &mut Outbox) {
-        if said.flags.has(Flags::NOADDR) || self.is_banned(now, &out.cards.get(said.card).node) {
+    fn add_gossiped_node(&mut self, now: Time, entry: &Gossip, out: &mut Outbox) {
+        if entry.flags.has(Flags::NOADDR) || self.is_banned(now, &out.cards.get(entry.card).node) {
             return;
         }
         if self.roster.is_full() {
             return;
         }
-        let card = out.cards.get(said.card).clone();
+        let card = out.cards.get(entry.card).clone();
         let peer = card.node;
-        self.add_peer(said.flags, PeerRecord::new(card, Stamp::from(now)));
+        self.add_peer(entry.flags, PeerRecord::new(card, Stamp::from(now)));
         out.note(Fact::NodeJoined { peer });
     }
 }
@@ -150,9 +150,9 @@ fn update_pong_times_outlined(
     section: &[Gossip],
     cards: FileOrderIndex,
     rows: &mut [PeerBits],
-    usual: CompactRange,
+    range: CompactRange,
 ) -> usize {
-    update_pong_times(section, cards, rows, usual)
+    update_pong_times(section, cards, rows, range)
 }
 
 /// Updates pong times up to the first entry that needs the slow path. Returns the number of entries left, including
@@ -162,12 +162,12 @@ fn update_pong_times(
     section: &[Gossip],
     cards: impl CardIndex,
     rows: &mut [PeerBits],
-    usual: CompactRange,
+    range: CompactRange,
 ) -> usize {
     let mut rest = section.iter();
-    while let Some(said) = rest.next() {
-        match (rows.get_mut(cards.index(said.card)), usual.short(said.pong_received_s)) {
-            (Some(bits), Some(second)) if !bits.flags().with(said.flags).has(FAILING) => {
+    while let Some(entry) = rest.next() {
+        match (rows.get_mut(cards.index(entry.card)), range.short(entry.pong_received_s)) {
+            (Some(bits), Some(second)) if !bits.flags().with(entry.flags).has(FAILING) => {
                 bits.merge_gossip_pong(second);
             }
             _ => return rest.len() + 1,

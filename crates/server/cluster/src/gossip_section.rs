@@ -68,11 +68,11 @@ impl Cluster {
                         filled,
                     ),
                 };
-                let ([seat, behind @ ..], true) = (&rest[rest.len() - left..], filled < room)
+                let ([peer, behind @ ..], true) = (&rest[rest.len() - left..], filled < room)
                 else {
                     break;
                 };
-                let ix = RawPeerIx(*seat).ix();
+                let ix = RawPeerIx(*peer).ix();
                 rest = behind;
                 if !is_gossip_candidate(roster.bits(ix)) {
                     hoped_for -= usize::from(!roster.bits(ix).flags().has(NEVER_DRAWN));
@@ -131,26 +131,26 @@ fn fill_entries_fast<const AWAITS: bool>(
     mut filled: usize,
 ) -> (usize, usize) {
     let (all_bits, origin_s) = (roster.all_bits(), roster.bits_table().origin_s());
-    let (pulses, mut sample) =
+    let (activities, mut sample) =
         (&roster.all_activities()[..all_bits.len()], sample.of(all_bits.len()));
     let mut rest = drawn.iter();
-    while let Some(seat) = rest.next().copied().map(RawPeerIx) {
-        let bits = all_bits[seat.index()];
+    while let Some(peer) = rest.next().copied().map(RawPeerIx) {
+        let bits = all_bits[peer.index()];
         let second = bits.pong().second;
         let is_usual = bits.is_linked_without(NEVER_DRAWN.with(NEVER_GOSSIPED)) && second != 0;
         let (true, Some(card), Some(entry)) =
-            (is_usual, cards.number(seat), section.get_mut(filled))
+            (is_usual, cards.number(peer), section.get_mut(filled))
         else {
             return (filled, rest.len() + 1);
         };
         let ping_sent_s = select_unpredictable(
             AWAITS && bits.is_awaited(),
-            &pulses[seat.index()].ping_sent_s,
+            &activities[peer.index()].ping_sent_s,
             &0,
         );
         let pong_received_s = origin_s.wrapping_add(second);
         *entry = Gossip { card, ping_sent_s: *ping_sent_s, pong_received_s, flags: bits.flags() };
-        filled += usize::from(sample.insert(seat.index()));
+        filled += usize::from(sample.insert(peer.index()));
     }
     (filled, 0)
 }

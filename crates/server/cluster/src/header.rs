@@ -15,7 +15,7 @@ pub(super) struct SharedHeader {
     header: Arc<Header>,
     cards: HeaderCards,
     /// The roster's `revision` when the header was built. A configuration change also increments it.
-    edition: u64,
+    revision: u64,
     knows_own_ip: bool,
 }
 
@@ -53,7 +53,7 @@ impl Cluster {
 
     #[inline]
     fn shared(&self) -> Option<&SharedHeader> {
-        self.shared_header.as_ref().filter(|shared| shared.edition == self.roster.revision())
+        self.shared_header.as_ref().filter(|shared| shared.revision == self.roster.revision())
     }
 
     #[inline(never)]
@@ -65,9 +65,9 @@ impl Cluster {
             sender: roster.known_number(PeerIx::MYSELF).filter(|_| is_as_announced),
             owner: roster.known_number(self.advertised_master().unwrap_or(PeerIx::MYSELF)),
         };
-        let (edition, knows_own_ip) = (roster.revision(), me.ip().is_some());
+        let (revision, knows_own_ip) = (roster.revision(), me.ip().is_some());
         self.shared_header =
-            Some(SharedHeader { header: header.clone(), cards, edition, knows_own_ip });
+            Some(SharedHeader { header: header.clone(), cards, revision, knows_own_ip });
         (header, cards)
     }
 

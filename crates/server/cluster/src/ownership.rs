@@ -91,17 +91,17 @@ impl Cluster {
                 new.iter().filter(|&slot| self.claim_wins(slot, self.owner(slot), epoch)).collect();
             self.close_moved_slots(claimant, &taken, cx.out);
         }
-        let rebound = self.rebind(claimant, epoch, slots, my_master);
-        if !rebound.taken.is_empty() {
+        let changes = self.rebind(claimant, epoch, slots, my_master);
+        if !changes.taken.is_empty() {
             self.redirect_open_slots(claimant, cx.out);
         }
         self.share_claim(claimant, slots);
-        self.note_moved(claimant, epoch, &rebound, cx.out);
+        self.note_moved(claimant, epoch, &changes, cx.out);
         if self.rules.takes_abandoned_slots {
             self.take_abandoned_slots(claimant, cx);
         }
-        if rebound.from_my_master > 0
-            && self.should_follow_claimant(my_master, claimant, slots, &rebound, cx)
+        if changes.from_my_master > 0
+            && self.should_follow_claimant(my_master, claimant, slots, &changes, cx)
         {
             let why = if my_master == Some(PeerIx::MYSELF) {
                 ReplicaWhy::LostItsSlots
@@ -114,7 +114,7 @@ impl Cluster {
         } else if let Some(head) = self.master_of_master() {
             self.become_replica_of(head, ReplicaWhy::MasterIsReplica, cx);
         } else {
-            for slot in rebound
+            for slot in changes
                 .mine
                 .iter()
                 .filter(|&slot| self.rules.logs_topology && cx.beside.has_keys_in(slot))
@@ -126,7 +126,7 @@ impl Cluster {
                     )
                 });
             }
-            Consequence::DropKeys(&rebound.mine).apply(cx);
+            Consequence::DropKeys(&changes.mine).apply(cx);
         }
     }
 
@@ -137,24 +137,24 @@ impl Cluster {
         my_master: Option<PeerIx>,
         claimant: PeerIx,
         claimed: &SlotSet,
-        rebound: &ReassignedSlots,
+        changes: &ReassignedSlots,
         cx: &BusContext<'_>,
     ) -> bool {
         my_master.is_some_and(|master| self.peer(master).slots().is_empty())
             && (cx.config.allow_replica_migration
                 || self.share_a_shard(claimant, PeerIx::MYSELF)
-                || claimed.len() == rebound.from_my_master && !self.rules.replicated_setslot)
+                || claimed.len() == changes.from_my_master && !self.rules.replicated_setslot)
     }
 
     fn note_moved(
         &mut self,
         to: PeerIx,
         epoch: Epoch,
-        rebound: &ReassignedSlots,
+        changes: &ReassignedSlots,
         out: &mut Outbox,
     ) {
-        let Some(first) = rebound.taken.iter().next() else { return };
-        let (to, count) = (self.peer(to).id(), u32::from(rebound.taken.len()));
+        let Some(first) = changes.taken.iter().next() else { return };
+        let (to, count) = (self.peer(to).id(), u32::from(changes.taken.len()));
         out.note(Fact::SlotsMoved { to, first, count, epoch });
         self.save_and_fsync();
         self.save_and_update_state();
@@ -189,10 +189,10 @@ impl Cluster {
         claimed: &SlotSet,
         my_master: Option<PeerIx>,
     ) -> ReassignedSlots {
-        if let Some(rebound) = self.rebind_whole(claimant, epoch, claimed, my_master) {
-            return rebound;
+        if let Some(changes) = self.rebind_whole(claimant, epoch, claimed, my_master) {
+            return changes;
         }
-        let mut rebound =
+        let mut changes =
             ReassignedSlots { taken: SlotSet::EMPTY, from_my_master: 0, mine: SlotSet::EMPTY };
         let held = self.peer(claimant).slots().clone();
         // A claim usually changes one or two of thousands of slots, so only the differences are visited.
@@ -208,15 +208,15 @@ impl Cluster {
             if !self.claim_wins(slot, owner, epoch) {
                 continue;
             }
-            rebound.taken.insert(slot);
-            rebound.from_my_master += u16::from(owner.is_some() && owner == my_master);
+            changes.taken.insert(slot);
+            changes.from_my_master += u16::from(owner.is_some() && owner == my_master);
             if owner == Some(PeerIx::MYSELF) {
-                rebound.mine.insert(slot);
+                changes.mine.insert(slot);
             }
             self.slots.give(&mut self.roster, slot, claimant);
             self.slots.set_unclaimed(slot, false);
         }
-        rebound
+        changes
     }
 
     /// The fast path of `rebind` for a claimant without slots that claims only unassigned slots (cluster creation) or

@@ -19,8 +19,8 @@ const MIN_PREFETCH_ROWS: usize = 200;
 /// The rows that processing a packet will read, for prefetching.
 #[derive(Clone, Copy)]
 pub struct SenderRows<'a> {
-    ties: [&'a PeerRelations; 2],
-    pulse: &'a PeerActivity,
+    relations: [&'a PeerRelations; 2],
+    activity: &'a PeerActivity,
 }
 
 impl Cluster {
@@ -38,17 +38,17 @@ impl Cluster {
         let directory = roster.directory();
         let (sender, owner) =
             (directory.peer_by_card(cards.sender?)?, directory.peer_by_card(cards.owner?)?);
-        let ties = [roster.tie(sender), roster.tie(owner)];
-        Some(SenderRows { ties, pulse: roster.activity(sender) })
+        let relations = [roster.tie(sender), roster.tie(owner)];
+        Some(SenderRows { relations, activity: roster.activity(sender) })
     }
 }
 
 impl SenderRows<'_> {
     #[inline]
     pub fn warm(&self) {
-        black_box(self.ties[0].master);
-        black_box(self.ties[1].master);
-        black_box(self.pulse.offset);
+        black_box(self.relations[0].master);
+        black_box(self.relations[1].master);
+        black_box(self.activity.offset);
     }
 }
 

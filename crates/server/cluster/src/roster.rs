@@ -219,8 +219,8 @@ impl Roster {
     }
     #[inline]
     pub(super) fn set_ping_sent(&mut self, ix: PeerIx, at: Stamp) {
-        let pulse = &mut self.activities[ix.index()];
-        (pulse.ping_sent, pulse.ping_sent_s) = (at, (at.ms() / 1000) as u32);
+        let activity = &mut self.activities[ix.index()];
+        (activity.ping_sent, activity.ping_sent_s) = (at, (at.ms() / 1000) as u32);
         self.awaited =
             self.awaited + usize::from(at.is_set()) - usize::from(self.bits(ix).is_awaited());
         self.pings_sent += u64::from(at.is_set());

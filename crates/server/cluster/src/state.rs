@@ -97,14 +97,14 @@ impl Cluster {
     }
 
     fn count_masters(&self) -> MasterCounts {
-        let mut census = MasterCounts { size: 0, reachable: 0 };
+        let mut counts = MasterCounts { size: 0, reachable: 0 };
         for (_, peer) in self.peers() {
             if peer.is_master() && peer.owns_slots() {
-                census.size += 1;
-                census.reachable += u32::from(!peer.flags().has(Flags::PFAIL.with(Flags::FAIL)));
+                counts.size += 1;
+                counts.reachable += u32::from(!peer.flags().has(Flags::PFAIL.with(Flags::FAIL)));
             }
         }
-        census
+        counts
     }
 
     /// The first slot that is unassigned or whose owner is flagged `FAIL`.

@@ -6,9 +6,9 @@
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
 use super::{DiskContext, Persistence};
-use crate::context::dataset::{Saved, Snapshot, log_keys_saved};
 use crate::context::dataset::{
-    log_fork_cow, log_keys_loaded, log_rdb_header, log_rdb_refusal, used_memory,
+    Saved, Snapshot, log_fork_cow, log_keys_loaded, log_keys_saved, log_rdb_header,
+    log_rdb_refusal, used_memory,
 };
 use crate::context::log::Level::{Notice, Warning};
 use crate::context::log::LogWriter;

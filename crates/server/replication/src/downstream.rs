@@ -6,8 +6,7 @@
 //! `replicaStartCommandStream`. Spec: replication 3 to 5.
 
 use super::{Replication, SyncContext};
-use crate::context::dataset::log_keys_saved;
-use crate::context::dataset::{Saved, Snapshot, log_fork_cow, travel_time};
+use crate::context::dataset::{Saved, Snapshot, log_fork_cow, log_keys_saved, travel_time};
 use crate::context::io::{ConnId, Outbox};
 use crate::context::log::Level::{Notice, Warning};
 use crate::context::log::LogWriter;

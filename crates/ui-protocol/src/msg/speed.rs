@@ -52,18 +52,18 @@ impl PlaybackSpeed {
     }
     /// The next faster or slower speed. From Auto, it steps from real time.
     pub fn step(self, faster: bool) -> PlaybackSpeed {
-        let rung = self.speed_index();
+        let index = self.speed_index();
         PlaybackSpeed::Fixed(if faster {
-            (rung + 1).min(FIXED_SPEEDS.len() - 1)
+            (index + 1).min(FIXED_SPEEDS.len() - 1)
         } else {
-            rung.saturating_sub(1)
+            index.saturating_sub(1)
         })
     }
     /// Its index in `FIXED_SPEEDS`; that of real time for Auto.
     pub fn speed_index(self) -> usize {
         match self {
             PlaybackSpeed::Auto => REAL_TIME,
-            PlaybackSpeed::Fixed(rung) => rung,
+            PlaybackSpeed::Fixed(index) => index,
         }
     }
     #[doc(hidden)]
@@ -74,8 +74,8 @@ impl PlaybackSpeed {
     pub fn to_stored(self) -> String {
         match self {
             PlaybackSpeed::Auto => "auto".into(),
-            PlaybackSpeed::Fixed(rung) => {
-                format!("{}/{}", FIXED_SPEEDS[rung].virtual_part, FIXED_SPEEDS[rung].wall_part)
+            PlaybackSpeed::Fixed(index) => {
+                format!("{}/{}", FIXED_SPEEDS[index].virtual_part, FIXED_SPEEDS[index].wall_part)
             }
         }
     }
@@ -85,7 +85,7 @@ impl PlaybackSpeed {
     }
     /// Parses the stored form. An unknown speed gives Auto.
     pub fn from_stored(kept: &str) -> PlaybackSpeed {
-        PlaybackSpeed::all().find(|tempo| tempo.to_stored() == kept).unwrap_or_default()
+        PlaybackSpeed::all().find(|speed| speed.to_stored() == kept).unwrap_or_default()
     }
     #[doc(hidden)]
     pub fn of_kept(kept: &str) -> PlaybackSpeed {
@@ -127,8 +127,8 @@ mod tests {
 
     #[test]
     fn what_was_kept_is_chosen_again() {
-        for tempo in PlaybackSpeed::all() {
-            assert_eq!(PlaybackSpeed::from_stored(&tempo.to_stored()), tempo);
+        for speed in PlaybackSpeed::all() {
+            assert_eq!(PlaybackSpeed::from_stored(&speed.to_stored()), speed);
         }
         assert_eq!(PlaybackSpeed::from_stored("3/7"), PlaybackSpeed::Auto);
         assert_eq!(FIXED_SPEEDS[0].text(), "0.0001×");

@@ -17,6 +17,6 @@ pub struct Transport {
 pub fn speed(lang: Lang, tempo: PlaybackSpeed) -> String {
     match tempo {
         PlaybackSpeed::Auto => word(lang, "speed-auto"),
-        PlaybackSpeed::Fixed(rung) => FIXED_SPEEDS[rung].text(),
+        PlaybackSpeed::Fixed(index) => FIXED_SPEEDS[index].text(),
     }
 }

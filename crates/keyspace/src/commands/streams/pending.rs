@@ -26,7 +26,7 @@ pub(super) fn xack(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 
 /// `XPENDING key group [[IDLE ms] start end count [consumer]]`.
 pub(super) fn xpending(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let asked = match argv.len() {
+    let query = match argv.len() {
         3 => None,
         6..=9 => Some(PendingFilter::parse(&argv[3..])?),
         _ => return Err(CommandError::Syntax),
@@ -34,9 +34,9 @@ pub(super) fn xpending(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let now_ms = db.now_ms() as i64;
     let group = db.get::<Stream>(&argv[1])?.and_then(|stream| stream.group(&argv[2]));
     let group = group.ok_or_else(|| no_group(&argv[1], &argv[2]))?;
-    Ok(match asked {
+    Ok(match query {
         None => summary(group),
-        Some(asked) => asked.rows(group, now_ms),
+        Some(query) => query.rows(group, now_ms),
     })
 }
 
