@@ -137,7 +137,7 @@ fn analyse(
     }
     match &options.tool {
         &Tool::Check { pairs, isolates, fix } => {
-            // A fix would rest on the same guesses as the remedies.
+            // If the listing lacks the facts that remedies need, a fix would be a guess too, so none is searched for.
             let outage = diagnosed.findings.outage.as_ref().filter(|it| it.is_down());
             let fixes =
                 fix.runs(is_large_cluster(&cluster)) && outage.is_none_or(Outage::can_try_remedies);
@@ -182,7 +182,8 @@ fn check(
     let is_shown = !diagnosed.is_printed || options.verbose || options.save_fix.is_some();
     let is_full_text = is_shown && printing::is_full_text(options);
     let is_json = options.format == Format::Json;
-    // Client options are part of a headline, and of a pass.
+    // The cases always run. The trials of client options run too if only the headline is printed, because it names
+    // them, or if the cases pass, because the trials can still make the report fail.
     start(&mut report, options, |it| match Stage::of(it) {
         Stage::ClientOptions => !is_full_text || it.passes(),
         stage => stage == Stage::Cases,

@@ -67,7 +67,7 @@ pub enum FrameCadence {
 #[doc(hidden)]
 pub use self::FrameCadence as Cadence;
 
-wire_format::crossing!(Hello);
+wire_format::impl_wire_format!(Hello);
 
 #[doc(hidden)]
 pub use self::effect as wish;

@@ -1,7 +1,7 @@
 //! What the backend sends to the page: the parts of the view that changed, and effects.
 
 use crate::effect::Effect;
-use crate::wire_format::{WireFormat, crossing};
+use crate::wire_format::{WireFormat, impl_wire_format};
 use crate::{FrameCadence, Packed, UnloadUpdate, view};
 use serde::{Deserialize, Serialize};
 
@@ -126,7 +126,7 @@ macro_rules! view_changes {
             $($(pub $name: Packed<$part>,)*)*
         }
 
-        crossing!(Update $($(, $part)*)*);
+        impl_wire_format!(Update $($(, $part)*)*);
 
         impl ViewChanges {
             /// Removes the parts that equal those in `sent`, and stores the others there.

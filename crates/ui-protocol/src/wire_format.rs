@@ -16,7 +16,7 @@ pub trait WireFormat {
 #[doc(hidden)]
 pub use self::WireFormat as Crossing;
 
-macro_rules! crossing {
+macro_rules! impl_wire_format {
     ($($type:ty),*) => {$(
         impl WireFormat for $type {
             fn to_bytes(&self) -> Vec<u8> {
@@ -28,7 +28,7 @@ macro_rules! crossing {
         }
     )*};
 }
-pub(crate) use crossing;
+pub(crate) use impl_wire_format;
 
 /// Serializes any value.
 pub fn pack(value: &impl Serialize) -> Vec<u8> {

@@ -55,7 +55,7 @@ impl ClassroomHandler<'_> {
         self.classroom.drawer.taken = Some(RemovedWork::of(Some(&exercise), hand_ins));
         self.classroom.state.editor = None;
         self.forget_exercise(&exercise.digest);
-        self.class.forget_own(&exercise.digest);
+        self.class.forget_custom_exercise(&exercise.digest);
         self.cx.effects.push(Effect::Focus("desk-restore"));
     }
 

@@ -188,7 +188,7 @@ impl LessonHandler<'_> {
 
 impl super::Lessons {
     /// Parses an exercise that was handed out as a file, and stores the lesson or its error.
-    pub(crate) fn take_own(&mut self, handout: &Handout) {
+    pub(crate) fn set_custom_exercise(&mut self, handout: &Handout) {
         if let Handout::File(text) = handout {
             (self.custom_exercise, self.flaw) = match parse_exercise(text) {
                 Ok(lesson) => (Some(lesson), None),
@@ -197,11 +197,11 @@ impl super::Lessons {
         }
     }
     /// Forgets the exercise file with this digest, unless it is open.
-    pub(crate) fn forget_own(&mut self, digest: &str) {
-        let is_open = self.is_own_open();
+    pub(crate) fn forget_custom_exercise(&mut self, digest: &str) {
+        let is_open = self.is_custom_exercise_open();
         self.custom_exercise.take_if(|own| own.digest == digest && !is_open);
     }
-    pub(crate) fn is_own_open(&self) -> bool {
+    pub(crate) fn is_custom_exercise_open(&self) -> bool {
         self.at.as_ref().is_some_and(|at| at.id == OWN)
     }
     /// The exercise that was handed out and not started yet, once its lesson is loaded.

@@ -26,7 +26,7 @@ impl<'a> LessonState<'a> {
     }
 
     /// Whether a prediction's pre-simulated run is being played, during which nothing may reveal its outcome.
-    pub(crate) fn is_foreseen(self) -> bool {
+    pub(crate) fn is_watching_prediction(self) -> bool {
         self.class.at.as_ref().is_some_and(|at| matches!(at.stage, PartPhase::Watch(_)))
     }
 

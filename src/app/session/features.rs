@@ -65,7 +65,7 @@ impl Session {
     }
 
     pub(crate) fn playback_handler(&mut self) -> PlaybackHandler<'_> {
-        PlaybackHandler { lens: &mut self.lens, card: &mut self.card, cx: context!(self) }
+        PlaybackHandler { zoom: &mut self.lens, card: &mut self.card, cx: context!(self) }
     }
 
     pub(super) fn prompt(&self) -> Prompt<'_> {
@@ -74,7 +74,7 @@ impl Session {
             page: &self.page,
             asked: self.asked,
             follow: self.follow,
-            detour: self.fallback_node,
+            fallback_node: self.fallback_node,
             typing: &self.typing,
             in_lesson: self.class.at.is_some(),
         }
@@ -84,11 +84,11 @@ impl Session {
         ConsoleHandler {
             asked: &mut self.asked,
             follow: self.follow,
-            detour: &mut self.fallback_node,
+            fallback_node: &mut self.fallback_node,
             typing: &mut self.typing,
             queue: &mut self.queue,
             files: self.bench.files(),
-            open_panel_for_long_reply: &mut self.unfold,
+            panel_auto_open: &mut self.unfold,
             wiped: &mut self.wiped,
             in_lesson: self.class.at.is_some(),
             cx: context!(self),

@@ -124,7 +124,7 @@ impl Session {
     }
     /// Whether the learner is watching a prediction that was simulated ahead, so its outcome must stay hidden.
     pub fn is_watching_prediction(&self) -> bool {
-        self.lesson_state().is_foreseen()
+        self.lesson_state().is_watching_prediction()
     }
     /// Calls `look` with the run as the open part's checks see it.
     pub fn with_seen<T>(&self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
@@ -160,7 +160,7 @@ impl Session {
     }
     /// The next line of the exercise's solution that has not been run yet.
     pub fn next_solution_line(&self) -> Option<&LessonLine> {
-        self.lesson_state().next_of_answer()
+        self.lesson_state().next_solution_line()
     }
     /// The number of parts that the learner has passed. Reaching the hand-in counts as passing all of them.
     pub fn parts_passed(&self) -> usize {

@@ -343,7 +343,7 @@ impl World {
         }
         hurried.arrange(Ord::cmp);
         for (_, slot) in hurried {
-            self.agenda.add_arrival(now, slot);
+            self.event_queue.add_arrival(now, slot);
         }
     }
 }

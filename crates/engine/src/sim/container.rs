@@ -78,7 +78,7 @@ impl World {
         if !plain {
             self.life_entry(ix, Life::Starting, trace);
         }
-        self.agenda.add(self.now.plus_micros(delay), Event::Started(pid));
+        self.event_queue.add(self.now.plus_micros(delay), Event::Started(pid));
     }
 
     pub(in crate::sim) fn container_started(&mut self, pid: Pid, log: &mut dyn Log) {
@@ -109,15 +109,15 @@ impl World {
                 let runtime = self.runtime_mut(ix);
                 runtime.state = RuntimeState::Loading;
                 let reading = if together { READING_US } else { 4000 + runtime.rng.below(8000) };
-                self.agenda.add(self.now.plus_micros(reading), Event::Ready(pid));
+                self.event_queue.add(self.now.plus_micros(reading), Event::Ready(pid));
             }
             Program::Cli { sleep, .. } => {
                 self.runtime_mut(ix).state = RuntimeState::Idle;
-                self.agenda.add(self.now + sleep, Event::JobStarts(pid));
+                self.event_queue.add(self.now + sleep, Event::JobStarts(pid));
             }
             Program::Shell(_) => {
                 self.runtime_mut(ix).state = RuntimeState::Idle;
-                self.agenda.add(self.now.plus_micros(1000), Event::JobStarts(pid));
+                self.event_queue.add(self.now.plus_micros(1000), Event::JobStarts(pid));
             }
             Program::Other { .. } => self.runtime_mut(ix).state = RuntimeState::Idle,
         }
@@ -262,7 +262,7 @@ impl World {
             runtime.state = RuntimeState::Starting;
             let pid = runtime.pid(ix);
             self.life_entry(ix, Life::RestartPlanned { in_ms }, &mut Trace::after(exited, log));
-            self.agenda.add(self.now + Millis(in_ms), Event::Start(pid));
+            self.event_queue.add(self.now + Millis(in_ms), Event::Start(pid));
         }
     }
 
@@ -297,7 +297,7 @@ impl World {
         runtime.stopped = then_kill;
         let pid = runtime.pid(ix);
         if then_kill {
-            self.agenda.add(self.now + STOP_TIMEOUT, Event::KillStopped(pid));
+            self.event_queue.add(self.now + STOP_TIMEOUT, Event::KillStopped(pid));
         }
         match &self.runtime(ix).state {
             RuntimeState::Serving(_) => {

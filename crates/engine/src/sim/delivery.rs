@@ -23,7 +23,7 @@ impl World {
     pub(in crate::sim) fn deliver(&mut self, slot: u32, turn: u64, log: &mut dyn Log) {
         let Some(packet) = self.network.packets.get_for_event(slot, turn) else { return };
         if self.now < packet.arrives_at {
-            return self.agenda.add_arrival(packet.arrives_at, slot);
+            return self.event_queue.add_arrival(packet.arrives_at, slot);
         }
         let is_of_the_bus = matches!(packet.payload, Payload::Bus(_));
         if log.wants_packets() || self.network.arrived.is_some() {

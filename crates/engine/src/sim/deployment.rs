@@ -146,7 +146,7 @@ impl World {
         (self.network.holders, self.network.configured) =
             (Arc::new(holders(&spec)), Arc::new(configured(&spec)));
         self.spec = Arc::new(spec);
-        self.stirs += 1;
+        self.service_revision += 1;
         self.spec_revision += 1;
     }
 

@@ -163,19 +163,19 @@ mod tests {
 
     #[test]
     fn items_come_in_order_of_time_then_insertion_at_any_queue_length() {
-        let (mut rng, mut agenda, mut now) = (Rng::new(Seed(3), 0), EventQueue::default(), Time(0));
+        let (mut rng, mut queue, mut now) = (Rng::new(Seed(3), 0), EventQueue::default(), Time(0));
         let mut expected = std::collections::BTreeSet::new();
         for turn in 1..20_000_u32 {
             let longest_us = if turn / 3000 % 2 == 0 { 50 } else { 300 };
             let at = now.plus_micros(rng.below(longest_us));
             expected.insert((at, turn));
             match rng.below(5) {
-                0 => agenda.add(at, Event::SendBufferSpace { to: ConnId(turn) }),
-                _ => agenda.add_arrival(at, turn),
+                0 => queue.add(at, Event::SendBufferSpace { to: ConnId(turn) }),
+                _ => queue.add_arrival(at, turn),
             }
             while (turn as usize / 2500 % 4).pow(2) * 8 < expected.len() {
                 let (QueuePosition { at, .. }, next) =
-                    agenda.take(Time(u64::MAX)).expect("there are some");
+                    queue.take(Time(u64::MAX)).expect("there are some");
                 let which = match next {
                     QueueItem::Arrival(slot) => slot,
                     QueueItem::Event(Event::SendBufferSpace { to }) => to.0,

@@ -91,8 +91,8 @@ impl World {
     fn schedule_packet(&mut self, to: ConnId, own: Unsent, arrives_at: Time, log: &mut dyn Log) {
         let ((id, payload, because), sent_at) = (own, self.now);
         let packet = Packet { id, to, sent_at, arrives_at, payload, because };
-        let slot = self.network.packets.insert(packet, self.agenda.next_turn());
-        self.agenda.add_arrival(arrives_at, slot);
+        let slot = self.network.packets.insert(packet, self.event_queue.next_turn());
+        self.event_queue.add_arrival(arrives_at, slot);
         if log.wants_packets() {
             self.report_departure(slot, log);
         }

@@ -62,7 +62,7 @@ impl World {
     /// Schedules the restoration of a server's links for right after all servers that start at this instant.
     pub(in crate::sim) fn schedule_link_restore(&mut self, ix: ContainerIx) {
         if self.was_up_before(ix) && self.network.rules.is_empty() {
-            self.agenda.add(self.now, Event::RestoreLinks { ix });
+            self.event_queue.add(self.now, Event::RestoreLinks { ix });
         }
     }
 

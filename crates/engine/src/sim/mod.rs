@@ -141,7 +141,7 @@ pub struct World {
     spec: Arc<Spec>,
     seed: Seed,
     now: Time,
-    agenda: EventQueue,
+    event_queue: EventQueue,
     containers: Vec<Runtime>,
     /// The files of stopped servers, by data directory.
     disks: BTreeMap<String, Disk>,
@@ -170,7 +170,7 @@ pub struct World {
     /// The last slot claims of servers whose process is gone. They stay valid until another node claims the slots.
     stopped_claims: Arc<BTreeMap<NodeId, (ContainerIx, ServingState)>>,
     /// A counter that increases whenever slot availability may have changed.
-    stirs: u64,
+    service_revision: u64,
     /// The number of event loop iterations finished by all processes. The output of one iteration counts as a single
     /// `write` per socket.
     rounds: u64,
@@ -216,7 +216,7 @@ impl World {
         let stream = |ix: usize| Rng::new(seed, CONTAINERS_STREAM + ix as u64);
         let mut world = World {
             now: spec.start,
-            agenda: EventQueue::default(),
+            event_queue: EventQueue::default(),
             containers: (0..spec.containers.len()).map(|ix| Runtime::new(stream(ix))).collect(),
             disks: BTreeMap::new(),
             shared_conf: None,
@@ -233,7 +233,7 @@ impl World {
             ids: Arc::default(),
             pins: None,
             stopped_claims: Arc::default(),
-            stirs: 0,
+            service_revision: 0,
             rounds: 0,
             outbox: Outbox::for_world(),
             hosts: None,
@@ -302,7 +302,7 @@ impl World {
     }
     /// The time of the next scheduled event, or `None` if there is none.
     pub fn next_event_time(&self) -> Option<Time> {
-        self.agenda.next_time()
+        self.event_queue.next_time()
     }
     /// The number of timer and packet events processed so far. Most events write no log entry.
     pub fn events_handled(&self) -> u64 {
@@ -320,7 +320,7 @@ impl World {
     ///
     /// Returns `false`, and leaves the clock unchanged, if there is no such event.
     pub fn step_event(&mut self, until: Time, log: &mut dyn Log) -> bool {
-        let Some((QueuePosition { at, turn }, next)) = self.agenda.take(until) else {
+        let Some((QueuePosition { at, turn }, next)) = self.event_queue.take(until) else {
             return false;
         };
         assert!(self.now <= at, "simulated time never runs backwards");
@@ -336,7 +336,7 @@ impl World {
 
     #[inline(never)]
     fn handle(&mut self, event: Event, log: &mut dyn Log) {
-        self.warm_next_to_wake();
+        self.prefetch_next_to_wake();
         match event {
             Event::Cron(pid) => self.cron_due(pid, log),
             Event::Wake(pid) => self.sleep_over(pid, log),
@@ -376,7 +376,7 @@ impl World {
         self.entries += 1;
         match (&entry.what, entry.who) {
             (What::Life(_), _) => self.note_claim_change(),
-            (What::Action(_), _) => self.stirs += 1,
+            (What::Action(_), _) => self.service_revision += 1,
             (What::Fact(Fact::Forgotten { peer }), _) => self.drop_preserved_claim(*peer),
             (What::Fact(Fact::DirtyKeysDeleted { .. }), Who::Container(ix)) => {
                 self.track_dropped_keys(ix)

@@ -59,7 +59,7 @@ impl World {
         if !corked {
             let slack = self.network.rng.below(TIMER_SLACK_US);
             let at = (arrives_at + DELAYED_ACK).plus_micros(slack).max(now);
-            self.agenda.add(at, Event::Acknowledged { to });
+            self.event_queue.add(at, Event::Acknowledged { to });
         }
         true
     }

@@ -133,7 +133,7 @@ impl World {
                 (RuntimeState::Starting, false, None);
             let event = LogEvent::NewAddressAssigned { ip, in_ms };
             self.emit(Who::Container(ix), event, &mut Trace::after(because, log));
-            self.agenda.add(self.now + NewAddress::DELAY, Event::Start(self.pid(ix)));
+            self.event_queue.add(self.now + NewAddress::DELAY, Event::Start(self.pid(ix)));
         }
     }
 

@@ -22,10 +22,10 @@ impl World {
     /// Prefetches the node whose timer is next, because a tick touches all of its subsystems. Does nothing on wasm,
     /// which has no prefetch instruction.
     #[inline]
-    pub(in crate::sim) fn warm_next_to_wake(&self) {
+    pub(in crate::sim) fn prefetch_next_to_wake(&self) {
         if !cfg!(target_arch = "wasm32")
             && PREFETCH_MIN_NODES <= self.containers.len()
-            && let Some(pid) = self.agenda.next_to_wake()
+            && let Some(pid) = self.event_queue.next_to_wake()
             && let RuntimeState::Serving(process) = &self.runtime(pid.ix).state
         {
             let node = process.node.as_ptr().cast::<u8>();
@@ -36,15 +36,15 @@ impl World {
     }
 
     #[inline]
-    pub(in crate::sim) fn warm_for_packets(&self, effects: &[Effect]) {
+    pub(in crate::sim) fn prefetch_for_packets(&self, effects: &[Effect]) {
         if 1 < effects.len() {
-            effects.chunks(BATCH_SIZE).for_each(|effects| self.warm_for_some(effects));
+            effects.chunks(BATCH_SIZE).for_each(|effects| self.prefetch_for_some(effects));
         }
     }
 
     /// Prefetches for one batch. For each kind of data, it first locates it for every packet, then reads all of it.
     #[inline(never)]
-    fn warm_for_some(&self, effects: &[Effect]) {
+    fn prefetch_for_some(&self, effects: &[Effect]) {
         let (mut ends, mut rows) = ([None; BATCH_SIZE], [None; BATCH_SIZE]);
         for (effect, end) in effects.iter().zip(&mut ends) {
             if let Effect::SendBus { conn, .. } = effect {

@@ -85,7 +85,7 @@ impl World {
             servers.into_iter().for_each(|ix| self.runtime_mut(ix).lost_its_id = false);
         }
         self.stopped_claims = Arc::new(left);
-        self.stirs += 1;
+        self.service_revision += 1;
     }
 
     /// Whether `docker compose up` must create the container before starting it.
@@ -96,6 +96,6 @@ impl World {
     /// Schedules a container's creation. It then starts once its dependencies are met.
     pub(in crate::sim) fn schedule_creation(&mut self, ix: ContainerIx) {
         let takes = 20_000 + self.runtime_mut(ix).rng.below(60_000);
-        self.agenda.add(self.now.plus_micros(takes), Event::Create { ix });
+        self.event_queue.add(self.now.plus_micros(takes), Event::Create { ix });
     }
 }

@@ -52,7 +52,7 @@ impl World {
     fn plan_cron(&mut self, pid: Pid) {
         let drift = self.containers[usize::from(pid.ix.0)].rng.below(CRON_DRIFT_US);
         let at = (self.now + CRON_PERIOD).plus_micros(drift);
-        self.agenda.add(at, Event::Cron(pid));
+        self.event_queue.add(at, Event::Cron(pid));
     }
 
     /// Runs one round of a live process with a single input.
@@ -176,7 +176,7 @@ impl World {
         self.read_journal(pid);
         let syncs = self.end_round();
         let mut effects = take(&mut self.outbox.effects);
-        self.warm_for_packets(&effects);
+        self.prefetch_for_packets(&effects);
         self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);
         self.outbox.effects = effects;
     }
@@ -233,8 +233,8 @@ impl World {
     pub(in crate::sim) fn sleep_until(&mut self, pid: Pid, until: Time, within: BlockedIn) {
         if let Some(process) = self.process_mut(pid) {
             process.mode = Mode::Asleep { until, within };
-            self.agenda.add(until, Event::Wake(pid));
-            self.stirs += u64::from(within == BlockedIn::Command);
+            self.event_queue.add(until, Event::Wake(pid));
+            self.service_revision += u64::from(within == BlockedIn::Command);
         }
     }
 
@@ -244,7 +244,7 @@ impl World {
         let Some(process) = self.process_mut(pid) else { return };
         match process.mode {
             Mode::Asleep { until, within } if until <= now => {
-                self.stirs += u64::from(within == BlockedIn::Command);
+                self.service_revision += u64::from(within == BlockedIn::Command);
                 self.run_again(pid, within == BlockedIn::Command, log);
             }
             Mode::Frozen { asleep: Some((until, _)) } if until <= now => {

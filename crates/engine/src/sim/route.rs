@@ -21,8 +21,14 @@ pub(in crate::sim) struct NamespaceRef {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum NetworkRoute {
     /// It reaches the address `at` in the namespace `there`. The opener's address is `local`, and the acceptor sees it
-    /// as `seen`. `wired` is true if the connection crosses namespaces.
-    To { there: NamespaceRef, at: SocketAddrV4, local: Ipv4Addr, seen: Ipv4Addr, wired: bool },
+    /// as `seen`.
+    To {
+        there: NamespaceRef,
+        at: SocketAddrV4,
+        local: Ipv4Addr,
+        seen: Ipv4Addr,
+        crosses_namespaces: bool,
+    },
     /// There is no route, so it fails immediately.
     Nowhere,
     /// No host has the address, so it fails after a delay.
@@ -56,7 +62,7 @@ impl World {
         let mine = self.namespace(here.namespace);
         let inside = |own: Ipv4Addr| {
             let local = source.unwrap_or(own);
-            NetworkRoute::To { there: here, at: to, local, seen: local, wired: false }
+            NetworkRoute::To { there: here, at: to, local, seen: local, crosses_namespaces: false }
         };
         if to.ip().is_loopback() || to.ip().is_unspecified() {
             return match self.published_on_host(here, to) {
@@ -97,7 +103,13 @@ impl World {
                 return forwarded;
             }
             let local = *to.ip();
-            return NetworkRoute::To { there: host, at: to, local, seen: local, wired: false };
+            return NetworkRoute::To {
+                there: host,
+                at: to,
+                local,
+                seen: local,
+                crosses_namespaces: false,
+            };
         }
         match self.owner_of(*to.ip()) {
             Some((ix, gateway)) => self.reach(ix, to, gateway, gateway),
@@ -133,9 +145,15 @@ impl World {
         let host = NamespaceRef { namespace: self.network.host, generation: 0 };
         match self.published_on_host(host, to) {
             Some(NetworkRoute::To { there, at, seen, .. }) => {
-                NetworkRoute::To { there, at, local: own, seen, wired: true }
+                NetworkRoute::To { there, at, local: own, seen, crosses_namespaces: true }
             }
-            _ => NetworkRoute::To { there: host, at: to, local: own, seen: own, wired: true },
+            _ => NetworkRoute::To {
+                there: host,
+                at: to,
+                local: own,
+                seen: own,
+                crosses_namespaces: true,
+            },
         }
     }
 
@@ -158,7 +176,7 @@ impl World {
         let state = self.network.namespace(ix);
         let there = NamespaceRef { namespace: ix, generation: state.generation };
         if state.up {
-            NetworkRoute::To { there, at, local, seen, wired: true }
+            NetworkRoute::To { there, at, local, seen, crosses_namespaces: true }
         } else {
             NetworkRoute::Unreachable
         }

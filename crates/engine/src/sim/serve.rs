@@ -78,7 +78,7 @@ impl World {
         self.runtime_mut(ix).state = RuntimeState::Serving(ServerProcess::new(node));
         self.finish_round(pid, &mut Trace::of(None, log));
         self.schedule_link_restore(ix);
-        self.agenda.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
+        self.event_queue.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
     }
 
     /// Returns a starting server's files, and its parsed `nodes.conf` if that is already available. While the server

@@ -230,12 +230,12 @@ impl World {
     /// A counter that increases whenever the result of [`World::service`] may have changed.
     #[inline]
     pub fn stirs(&self) -> u64 {
-        self.stirs
+        self.service_revision
     }
 
     /// Records that a slot's owner, or its availability, may have changed.
     pub(in crate::sim) fn note_claim_change(&mut self) {
-        self.stirs += 1;
+        self.service_revision += 1;
         self.tracker.invalidate_owners();
     }
 

@@ -320,7 +320,7 @@ impl World {
         {
             waiting.check_scheduled = true;
             let at = self.now.plus_micros(self.network.draw_latency());
-            self.agenda.add(at, Event::SendBufferSpace { to });
+            self.event_queue.add(at, Event::SendBufferSpace { to });
         }
     }
 

@@ -54,7 +54,7 @@ impl World {
             None => self.transmit(dial.conn.other(), Payload::Syn, because, log),
             Some(wait) => {
                 let event = Event::Unreachable { conn: dial.conn };
-                self.agenda.add(self.now.plus_micros(wait), event);
+                self.event_queue.add(self.now.plus_micros(wait), event);
             }
         }
     }
@@ -83,12 +83,12 @@ impl World {
             {
                 ARP_TIMEOUT_US
             }
-            NetworkRoute::To { there, at, local, seen, wired } => {
+            NetworkRoute::To { there, at, local, seen, crosses_namespaces } => {
                 connection.local.set_ip(local);
                 connection.seen.set_ip(seen);
                 connection.at = at;
                 connection.namespaces = [here, there];
-                connection.crosses_namespaces = wired;
+                connection.crosses_namespaces = crosses_namespaces;
                 connection.places[1] = self.place_at(there, at);
                 return (connection, None);
             }
@@ -286,7 +286,7 @@ impl World {
         }
         let held = RetransmitQueue { since: self.now, round: 0, one_way, queue: [waiting].into() };
         self.network.held.insert(to, held);
-        self.agenda.add(self.now.plus_micros(first), Event::Retransmit { to, round: 0 });
+        self.event_queue.add(self.now.plus_micros(first), Event::Retransmit { to, round: 0 });
     }
 
     /// Starts retransmission for a partly written packet, if the network drops this connection's traffic.
@@ -309,7 +309,7 @@ impl World {
         let held = RetransmitQueue { since: self.now, round: 0, one_way, queue: [].into() };
         self.network.held.insert(to, held);
         let at = self.now.plus_micros(FIRST_RETRANSMISSION_US);
-        self.agenda.add(at, Event::Retransmit { to, round: 0 });
+        self.event_queue.add(at, Event::Retransmit { to, round: 0 });
     }
 
     /// Retransmits dropped data. If it gets through, all queued packets follow.
@@ -367,7 +367,7 @@ impl World {
         }
         let wait = (first << (round + 1)).min(LONGEST_RETRANSMISSION_US);
         let at = self.now.plus_micros(wait);
-        self.agenda.add(at, Event::Retransmit { to, round: round + 1 });
+        self.event_queue.add(at, Event::Retransmit { to, round: round + 1 });
     }
 
     fn give_up(&mut self, to: ConnId, opens: bool, log: &mut dyn Log) {

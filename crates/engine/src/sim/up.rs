@@ -31,10 +31,10 @@ impl World {
             } else {
                 20_000 + rng.below(60_000)
             });
-            self.agenda.add(created, Event::Create { ix });
+            self.event_queue.add(created, Event::Create { ix });
         }
         if !plain {
-            self.agenda.add(created.plus_micros(10_000), Event::StartWaiting);
+            self.event_queue.add(created.plus_micros(10_000), Event::StartWaiting);
         }
     }
 
@@ -61,7 +61,7 @@ impl World {
         self.life_entry(ix, Life::Created, &mut Trace::of(None, log));
         // A container recreated after removal is not covered by the initial start event, so schedule one.
         if 0 < self.runtime(ix).incarnation {
-            self.agenda.add(self.now.plus_micros(10_000), Event::StartWaiting);
+            self.event_queue.add(self.now.plus_micros(10_000), Event::StartWaiting);
         }
     }
 
@@ -131,7 +131,7 @@ impl World {
             matches!(self.containers[n].state, RuntimeState::Absent | RuntimeState::Created)
         };
         if waiting.any(|(n, _)| waits(n)) {
-            self.agenda.add(self.now.plus_micros(5000), Event::StartWaiting);
+            self.event_queue.add(self.now.plus_micros(5000), Event::StartWaiting);
         }
     }
 
@@ -143,7 +143,7 @@ impl World {
             Until::Started | Until::Completed => None,
         });
         if let Some(interval) = interval {
-            self.agenda.add(self.now + interval, Event::HealthCheck(pid));
+            self.event_queue.add(self.now + interval, Event::HealthCheck(pid));
         }
     }
 

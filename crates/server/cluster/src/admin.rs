@@ -135,7 +135,7 @@ impl Cluster {
             self.roster.rename(PeerIx::MYSELF, id);
             self.start_shard(cx);
             cx.out.log.write(Level::Notice, format_args!("Node hard reset, now I'm {id}"));
-            self.rounds.invalidate();
+            self.check_schedule.invalidate();
         }
         self.save_and_update_state();
     }

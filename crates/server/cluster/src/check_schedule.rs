@@ -8,6 +8,8 @@
 //! in the meantime is picked up in time by the next list. Anything else that could make a peer due earlier rebuilds the
 //! list: a new link, a new address, a completed handshake, or a change of the node timeout or the hash order. After the
 //! clock is set back, the list is rebuilt at every tick until the clock has caught up.
+//!
+//! The schedule also records whether the cron may skip its scan for missing links (`settled`).
 //! Redis has no equivalent: `clusterCron` checks every node.
 
 use super::directory::RawPeerIx;
@@ -53,23 +55,23 @@ pub(super) struct PeerCheckSchedule {
 }
 
 impl PeerCheckSchedule {
-    /// Takes the list of peers to check at this tick, or returns `None` if none is due. `hurried` is always due. The
-    /// caller must hand the list back to `end`.
+    /// Takes the list of peers to check at this tick, or returns `None` if none is due. `forced_peer` is always due.
+    /// The caller must hand the list back to `end`.
     #[inline]
     pub(super) fn begin(
         &mut self,
         now: Stamp,
         timeout: Millis,
         roster: &Roster,
-        hurried: Option<PeerIx>,
+        forced_peer: Option<PeerIx>,
     ) -> Option<Vec<PeerCheck>> {
         if self.until <= now
             || now < self.clock_replay_until
             || self.timeout != timeout
-            || hurried.is_some()
+            || forced_peer.is_some()
         {
             self.timeout = timeout;
-            self.list(now, roster, hurried);
+            self.list(now, roster, forced_peer);
         }
         (self.earliest <= now.ms()).then(|| std::mem::take(&mut self.soon))
     }
@@ -89,25 +91,29 @@ impl PeerCheckSchedule {
         self.invalidate();
     }
 
-    fn list(&mut self, now: Stamp, roster: &Roster, hurried: Option<PeerIx>) {
+    fn list(&mut self, now: Stamp, roster: &Roster, forced_peer: Option<PeerIx>) {
         let half = self.timeout.0 / 2;
         let ahead =
             if roster.len() < SMALL_CLUSTER_NODES { half } else { half / LOOKAHEAD_DIVISOR };
         self.until = Stamp::new(now.ms().saturating_add(ahead));
-        let lately = Stamp::new(now.ms().saturating_sub(half - ahead));
-        let lately = roster.bits_table().surely_since(lately);
+        let recent = Stamp::new(now.ms().saturating_sub(half - ahead));
+        let recent = roster.bits_table().surely_since(recent);
         self.soon.clear();
         self.earliest = 0;
         prefetch(roster.all_bits());
         for chunk in roster.directory().hash_order().chunks(RowMask::MAX) {
             let is_listed = |&word: &u16| {
                 let index = RawPeerIx(word).index();
-                !roster.all_bits()[index].has_answered_since(lately)
-                    | (index == PeerIx::index_or_none(hurried))
+                !roster.all_bits()[index].has_answered_since(recent)
+                    | (index == PeerIx::index_or_none(forced_peer))
             };
             for ix in RowMask::of(chunk, is_listed).map(|at| RawPeerIx(chunk[at]).ix()) {
                 let check = PeerCheck::at(ix, roster.get(ix), self.timeout);
-                self.soon.push(if Some(ix) == hurried { PeerCheck { ix, due: 0 } } else { check });
+                self.soon.push(if Some(ix) == forced_peer {
+                    PeerCheck { ix, due: 0 }
+                } else {
+                    check
+                });
             }
         }
     }
@@ -179,7 +185,7 @@ bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb 127.0.0.1:7001@17001 master - 0 0 2 con
         cx.now = now + Millis(5000);
         cluster.roster.set_ping_sent(other, super::Stamp::NEVER);
         cluster.roster.set_pong_received(other, (cx.now + Millis(500)).into());
-        cluster.rounds.invalidate();
+        cluster.check_schedule.invalidate();
         cluster.cron(cx);
         cluster.send_ping(other, cx);
 

@@ -99,7 +99,8 @@ impl BusConnections {
     /// Clears the list of recent writes after a cron tick, except for connections that are not bound to a peer yet.
     pub(super) fn forget_written(&mut self) {
         let BusConnections { by_conn, outgoing, unbound, .. } = self;
-        let is_unbound = |conn| by_conn.get(conn).is_some_and(|wire| wire.peer.is_none());
+        let is_unbound =
+            |conn| by_conn.get(conn).is_some_and(|connection| connection.peer.is_none());
         outgoing.forget_written((*unbound != 0).then_some(is_unbound));
     }
     /// The address at the other end of an accepted connection.
@@ -115,26 +116,26 @@ impl BusConnections {
         self.ends.get(conn).map(|ends| BusLink { conn, up: true, created: ends.since })
     }
     pub(super) fn opened(&mut self, conn: ConnId, peer: PeerIx) {
-        let wire = BusConnection { peer: Some(peer), outbound: true };
-        Arc::make_mut(&mut self.by_conn).insert(conn, wire);
+        let connection = BusConnection { peer: Some(peer), outbound: true };
+        Arc::make_mut(&mut self.by_conn).insert(conn, connection);
     }
     /// Registers an accepted connection with its remote and local addresses. It is not bound to a peer yet.
     pub(super) fn accept(&mut self, now: Time, conn: ConnId, [remote, local]: [SocketAddr; 2]) {
         let ends = Ends { remote: remote.ip(), local: local.ip(), since: Stamp::from(now) };
-        let wire = BusConnection { peer: None, outbound: false };
-        Arc::make_mut(&mut self.by_conn).insert(conn, wire);
+        let connection = BusConnection { peer: None, outbound: false };
+        Arc::make_mut(&mut self.by_conn).insert(conn, connection);
         Arc::make_mut(&mut self.ends).insert(conn, ends);
         self.unbound += 1;
     }
     fn bind(&mut self, conn: ConnId, peer: PeerIx) {
-        if let Some(wire) = Arc::make_mut(&mut self.by_conn).get_mut(conn) {
-            wire.peer = Some(peer);
+        if let Some(connection) = Arc::make_mut(&mut self.by_conn).get_mut(conn) {
+            connection.peer = Some(peer);
             self.unbound -= 1;
         }
     }
     pub(super) fn forget(&mut self, conn: ConnId) {
         let was = self.by_conn.get(conn);
-        self.unbound -= usize::from(was.is_some_and(|wire| wire.peer.is_none()));
+        self.unbound -= usize::from(was.is_some_and(|connection| connection.peer.is_none()));
         Arc::make_mut(&mut self.by_conn).remove(conn);
         Arc::make_mut(&mut self.ends).remove(conn);
         self.outgoing.forget(conn);
@@ -147,24 +148,24 @@ impl Cluster {
     pub(super) fn open_link(&mut self, peer: PeerIx, ip: Host, now: Stamp, out: &mut Outbox) {
         let conn = out.connect(HostPort::new(ip, self.peer(peer).bus_port()), Port::Bus);
         self.roster.set_link(peer, Some(BusLink { conn, up: false, created: now }));
-        self.wires.opened(conn, peer);
-        self.rounds.invalidate();
+        self.connections.opened(conn, peer);
+        self.check_schedule.invalidate();
     }
 
     /// Closes this node's link to a peer, if there is one; it is opened again at the next tick.
     pub(super) fn free_link(&mut self, peer: PeerIx, out: &mut Outbox) {
         if let Some(link) = self.peer(peer).link() {
             self.roster.set_link(peer, None);
-            self.rounds.settled = false;
-            self.wires.forget(link.conn);
+            self.check_schedule.settled = false;
+            self.connections.forget(link.conn);
             out.close(link.conn);
         }
     }
 
     /// Closes the connection a peer opened, if there is one.
     pub(super) fn free_inbound(&mut self, peer: PeerIx, out: &mut Outbox) {
-        if let Some(link) = self.roster.tie_mut(peer).inbound.take() {
-            self.wires.forget(link.conn);
+        if let Some(link) = self.roster.relations_mut(peer).inbound.take() {
+            self.connections.forget(link.conn);
             out.close(link.conn);
         }
     }
@@ -178,56 +179,58 @@ impl Cluster {
     /// Like [`Cluster::bind_inbound`], for a peer that has no inbound connection yet.
     pub(super) fn take_inbound(&mut self, conn: ConnId, peer: PeerIx) {
         let from_its_ip =
-            self.peer(peer).ip().is_some_and(|ip| self.wires.remote(conn) == Some(ip));
-        match self.wires.accepted_link(conn) {
+            self.peer(peer).ip().is_some_and(|ip| self.connections.remote(conn) == Some(ip));
+        match self.connections.accepted_link(conn) {
             Some(link) => self.roster.set_inbound(peer, link, from_its_ip),
-            None => self.roster.tie_mut(peer).inbound = None,
+            None => self.roster.relations_mut(peer).inbound = None,
         }
-        self.wires.bind(conn, peer);
+        self.connections.bind(conn, peer);
     }
 
     /// The `BusLink` of a connection, outbound or inbound.
     pub(super) fn link_of(&self, conn: ConnId) -> Option<BusLink> {
-        let wire = self.wires.get(conn)?;
-        match wire.peer {
-            Some(peer) if wire.outbound => self.peer(peer).link(),
-            Some(_) | None => self.wires.accepted_link(conn),
+        let connection = self.connections.get(conn)?;
+        match connection.peer {
+            Some(peer) if connection.outbound => self.peer(peer).link(),
+            Some(_) | None => self.connections.accepted_link(conn),
         }
     }
 
     /// Invalidates what was cached about a peer after its address changed or became unknown.
     pub(super) fn address_changed(&mut self, peer: PeerIx) {
         self.roster.set_comes_from_its_ip(peer, false);
-        self.rounds.invalidate();
-        self.rounds.settled = false;
+        self.check_schedule.invalidate();
+        self.check_schedule.settled = false;
     }
 
     /// Handles a connection that closed or failed to connect. The time of a pending ping is unchanged.
     pub fn closed(&mut self, conn: ConnId) {
-        let Some(wire) = self.wires.get(conn) else { return };
-        self.wires.forget(conn);
-        if let Some(peer) = wire.peer {
-            if wire.outbound {
+        let Some(connection) = self.connections.get(conn) else { return };
+        self.connections.forget(conn);
+        if let Some(peer) = connection.peer {
+            if connection.outbound {
                 self.roster.set_link(peer, None)
             } else {
-                self.roster.tie_mut(peer).inbound = None
+                self.roster.relations_mut(peer).inbound = None
             }
-            self.rounds.settled &= !wire.outbound;
+            self.check_schedule.settled &= !connection.outbound;
         }
     }
 
     /// Handles an outbound link that has connected by sending a packet at once. A pending ping keeps its time, so that
     /// reconnecting does not hide a failure. In Redis: `clusterLinkConnectHandler`.
     pub fn connected(&mut self, conn: ConnId, cx: &mut BusContext<'_>) {
-        let Some(peer) = self.wires.get(conn).and_then(|wire| wire.peer) else { return };
-        let waits = self.wires.outgoing.has_unsent(conn);
+        let Some(peer) = self.connections.get(conn).and_then(|connection| connection.peer) else {
+            return;
+        };
+        let waits = self.connections.outgoing.has_unsent(conn);
         if waits {
             self.send_first_packet(peer, cx);
         }
         let link = self.peer(peer).link().map(|link| BusLink { up: true, ..link });
         self.roster.set_link(peer, link);
         if waits {
-            self.wires.outgoing.write(conn, cx.out)
+            self.connections.outgoing.write(conn, cx.out)
         } else {
             self.send_first_packet(peer, cx)
         }
@@ -235,6 +238,6 @@ impl Cluster {
 
     /// Registers an inbound connection, whoever it comes from. In Redis: `clusterAcceptHandler`.
     pub fn accepted(&mut self, now: Time, conn: ConnId, peer: SocketAddr, local: SocketAddr) {
-        self.wires.accept(now, conn, [peer, local]);
+        self.connections.accept(now, conn, [peer, local]);
     }
 }

@@ -66,7 +66,7 @@ impl Cluster {
     /// Step 2: counts the `PFAIL` peers, drops handshakes that timed out, and opens missing links.
     fn reconnect(&mut self, cx: &mut BusContext<'_>) {
         self.pfail_count = 0;
-        if self.rounds.settled {
+        if self.check_schedule.settled {
             return;
         }
         let now = Stamp::from(cx.now);
@@ -81,7 +81,7 @@ impl Cluster {
                 missing.push(ix);
             }
         }
-        self.rounds.settled = missing.is_empty() && self.pfail_count == 0;
+        self.check_schedule.settled = missing.is_empty() && self.pfail_count == 0;
         for ix in missing {
             let peer = self.peer(ix);
             if peer.in_handshake() && now.since(peer.created()) > timeout.0 {
@@ -124,7 +124,7 @@ impl Cluster {
         let timeout = cx.config.cluster_node_timeout.0;
         let waiting = self.manual.waiting_replica().filter(|_| self.me().is_master());
         let mut suspected = false;
-        let soon = self.rounds.begin(stamp, Millis(timeout), &self.roster, waiting);
+        let soon = self.check_schedule.begin(stamp, Millis(timeout), &self.roster, waiting);
         debug_assert!(
             self.lists_all_due_peers(soon.as_deref().unwrap_or_default(), stamp, timeout),
             "every due peer is listed"
@@ -151,7 +151,7 @@ impl Cluster {
                 checks[at] = PeerCheck::at(ix, self.peer(ix), Millis(timeout));
             }
         }
-        self.rounds.end(soon);
+        self.check_schedule.end(soon);
         suspected
     }
 
@@ -191,7 +191,7 @@ impl Cluster {
         debug_assert!(ix != PeerIx::MYSELF, "a node never suspects itself");
         let saves = self.file.saves();
         self.suspected.insert(ix, saves);
-        self.rounds.settled = false;
+        self.check_schedule.settled = false;
         self.roster.bits_mut(ix).insert(Flags::PFAIL);
         let fact = Fact::Pfail { peer: self.peer(ix).id() };
         if self.rules.only_voters_report && self.may_report(PeerIx::MYSELF) {

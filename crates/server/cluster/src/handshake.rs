@@ -65,14 +65,16 @@ impl Cluster {
         let me = self.me();
         let may_learn =
             (kind == MessageKind::Meet || me.ip().is_none()) && cx.config.announce_ip.is_none();
-        let local = if may_learn { self.wires.local(conn) } else { None };
+        let local = if may_learn { self.connections.local(conn) } else { None };
         if let Some(ip) = local.filter(|&ip| me.ip() != Some(ip)) {
             self.roster.card_mut(PeerIx::MYSELF).ip = Some(ip);
             cx.out.note(Fact::OwnAddress { ip });
             self.save();
         }
         if sender.is_none() && kind == MessageKind::Meet {
-            let Some(ip) = header.announced_ip.or_else(|| self.wires.remote(conn)) else { return };
+            let Some(ip) = header.announced_ip.or_else(|| self.connections.remote(conn)) else {
+                return;
+            };
             self.start_handshake(Flags::HANDSHAKE, ip, header.port, header.bus_port, cx);
             self.save();
         }
@@ -109,7 +111,7 @@ impl Cluster {
                 format!("Successfully completed handshake with {}", it.label(node))
             });
         }
-        self.rounds.invalidate();
+        self.check_schedule.invalidate();
         self.save();
         self.orphans = None;
         true
@@ -130,19 +132,21 @@ impl Cluster {
     pub(super) fn update_address(
         &mut self,
         conn: ConnId,
-        wire: &BusConnection,
+        connection: &BusConnection,
         node: PeerIx,
         header: &Header,
         cx: &mut BusContext<'_>,
     ) {
-        if wire.outbound {
+        if connection.outbound {
             return;
         }
-        let Some(ip) = header.announced_ip.or_else(|| self.wires.remote(conn)) else { return };
+        let Some(ip) = header.announced_ip.or_else(|| self.connections.remote(conn)) else {
+            return;
+        };
         if !self.is_at(node, ip, header) {
             return self.move_to(node, ip, header, cx);
         }
-        let inbound = self.roster.tie(node).inbound;
+        let inbound = self.roster.relations(node).inbound;
         let is_news = inbound.is_some_and(|own| { own.conn } == conn && !own.comes_from_its_ip);
         if is_news && header.announced_ip.is_none() {
             self.roster.set_comes_from_its_ip(node, true);

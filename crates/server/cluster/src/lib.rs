@@ -101,8 +101,8 @@ pub struct Cluster {
     meeting: Vec<PeerIx>,
     roster: Roster,
     slots: SlotTable,
-    wires: BusConnections,
-    rounds: PeerCheckSchedule,
+    connections: BusConnections,
+    check_schedule: PeerCheckSchedule,
     current_epoch: Epoch,
     last_vote_epoch: Epoch,
     state: ClusterState,
@@ -173,9 +173,9 @@ impl Cluster {
             self.roster.check(ix);
             for link in peer.link().into_iter().chain(peer.inbound()) {
                 assert_eq!(
-                    self.wires.get(link.conn).and_then(|wire| wire.peer),
+                    self.connections.get(link.conn).and_then(|connection| connection.peer),
                     Some(ix),
-                    "a link's wire names its peer"
+                    "a link's connection names its peer"
                 );
             }
         }
@@ -186,7 +186,7 @@ impl Cluster {
     /// Handles a jump of the wall clock from `before` to `after`. The next cron ticks check every node.
     #[doc(hidden)]
     pub fn clock_was_set(&mut self, before: Time, after: Time) {
-        self.rounds.clock_was_set(Stamp::from(before.max(after)));
+        self.check_schedule.clock_was_set(Stamp::from(before.max(after)));
     }
     /// Schedules a save of `nodes.conf` before the process sleeps.
     fn save(&mut self) {

@@ -26,8 +26,8 @@ impl Cluster {
     pub(super) fn add_peer(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
         let record = PeerRecord { added: self.file.saves(), ..record };
         self.orphans = None;
-        self.rounds.settled = false;
-        self.rounds.invalidate();
+        self.check_schedule.settled = false;
+        self.check_schedule.invalidate();
         self.roster.add(flags, record)
     }
 
@@ -54,7 +54,7 @@ impl Cluster {
         self.free_link(gone, out);
         self.free_inbound(gone, out);
         self.roster.remove(gone);
-        self.rounds.invalidate();
+        self.check_schedule.invalidate();
         self.orphans = None;
     }
 

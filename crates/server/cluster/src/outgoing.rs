@@ -146,50 +146,51 @@ impl Cluster {
     /// Trims the send buffers, closes links over the limit and updates `mem_cluster_links`. Runs before the cron opens
     /// missing links.
     pub(super) fn trim_send_buffers(&mut self, now: Stamp, limit: u64, out: &mut Outbox) {
-        for (conn, bytes) in self.wires.outgoing.trim(now, limit) {
-            let Some(wire) = self.wires.get(conn) else { continue };
-            let Some(peer) = wire.peer else { continue };
-            let (id, outbound) = (self.peer(peer).id(), wire.outbound);
+        for (conn, bytes) in self.connections.outgoing.trim(now, limit) {
+            let Some(connection) = self.connections.get(conn) else { continue };
+            let Some(peer) = connection.peer else { continue };
+            let (id, outbound) = (self.peer(peer).id(), connection.outbound);
             out.note(Fact::LinkOverLimit { peer: id, outbound, bytes });
             if outbound {
                 self.free_link(peer, out)
             } else {
                 self.free_inbound(peer, out)
             }
-            self.wires.outgoing.exceeded += 1;
+            self.connections.outgoing.exceeded += 1;
         }
         // Writes to a connection from an unknown node are kept until that node is identified.
-        self.wires.forget_written();
-        let buffers: u64 = self.wires.outgoing.buffers.values().map(|b| b.room().allocated).sum();
-        self.wires.outgoing.memory = self.wires.known() as u64 * LINK_BYTES + buffers;
+        self.connections.forget_written();
+        let buffers: u64 =
+            self.connections.outgoing.buffers.values().map(|b| b.room().allocated).sum();
+        self.connections.outgoing.memory = self.connections.known() as u64 * LINK_BYTES + buffers;
     }
 
     /// `send-buffer-used` and `send-buffer-allocated` of a link, in bytes.
     pub fn send_buffer(&self, link: BusLink) -> (u64, u64) {
         let BufferSize { used, allocated } =
-            self.wires.outgoing.buffer_size(link, Some(self.sent_at_last_sleep));
+            self.connections.outgoing.buffer_size(link, Some(self.sent_at_last_sleep));
         (used, allocated)
     }
     /// The memory used by all bus links at the last cron tick, in bytes.
     pub fn links_memory(&self) -> u64 {
-        self.wires.outgoing.memory
+        self.connections.outgoing.memory
     }
     /// How many links were closed for exceeding `cluster-link-sendbuf-limit`.
     pub fn links_over_limit(&self) -> u64 {
-        self.wires.outgoing.exceeded
+        self.connections.outgoing.exceeded
     }
 
     /// The kernel took only `written` bytes of the first of these packets, and none of the rest.
     #[doc(hidden)]
     pub fn unsent(&mut self, conn: ConnId, unsent: Vec<Arc<Message>>, written: u64) {
         if let Some(link) = self.link_of(conn) {
-            self.wires.outgoing.buffer_unsent(link, unsent, written);
+            self.connections.outgoing.buffer_unsent(link, unsent, written);
         }
     }
 
     /// Sends the queued packets of a connection that has become writable. In Redis: `clusterWriteHandler`.
     #[doc(hidden)]
     pub fn writable(&mut self, conn: ConnId, out: &mut Outbox) {
-        self.wires.outgoing.write(conn, out);
+        self.connections.outgoing.write(conn, out);
     }
 }

@@ -27,7 +27,7 @@ impl Cluster {
     /// Prefetches the rows needed to ping a peer.
     #[inline]
     pub(super) fn prefetch_rows_of(&self, ix: PeerIx) {
-        black_box(self.roster.tie(ix).master);
+        black_box(self.roster.relations(ix).master);
         black_box(self.roster.activity(ix).offset);
     }
     /// The rows to prefetch for a packet. `None` if its sender or the sender's master cannot be found by card number.
@@ -38,7 +38,7 @@ impl Cluster {
         let directory = roster.directory();
         let (sender, owner) =
             (directory.peer_by_card(cards.sender?)?, directory.peer_by_card(cards.owner?)?);
-        let relations = [roster.tie(sender), roster.tie(owner)];
+        let relations = [roster.relations(sender), roster.relations(owner)];
         Some(SenderRows { relations, activity: roster.activity(sender) })
     }
 }

@@ -27,20 +27,20 @@ impl Cluster {
     /// The general path, which handles any packet.
     #[inline(never)]
     fn receive_general(&mut self, conn: ConnId, message: &Message, cx: &mut BusContext<'_>) {
-        let Some(wire) = self.wires.get(conn) else { return };
+        let Some(connection) = self.connections.get(conn) else { return };
         self.counters.count_received(message.kind());
         self.count_bytes_received(message);
         if self.dropped_packet_type == Some(message.kind().number()) {
             return;
         }
         let header = &*message.header;
-        let sender = self.identify(&wire, conn, header, cx.out);
+        let sender = self.identify(&connection, conn, header, cx.out);
         if let Some(sender) = sender {
             self.note_sender(sender, header, cx);
         }
         match &message.body {
             Body::Ping(gossip) | Body::Pong(gossip) | Body::Meet(gossip) => {
-                self.heartbeat(conn, &wire, sender, message, gossip, cx);
+                self.heartbeat(conn, &connection, sender, message, gossip, cx);
             }
             Body::Publish { channel, message, shard } => {
                 if sender.is_some() {
@@ -102,7 +102,7 @@ impl Cluster {
     fn heartbeat(
         &mut self,
         conn: ConnId,
-        wire: &BusConnection,
+        connection: &BusConnection,
         sender: Option<PeerIx>,
         message: &Message,
         gossip: &[Gossip],
@@ -116,7 +116,7 @@ impl Cluster {
             }
             self.answer(conn, MessageKind::Pong, cx);
         }
-        if let Some(peer) = wire.peer.filter(|_| wire.outbound)
+        if let Some(peer) = connection.peer.filter(|_| connection.outbound)
             && !self.check_identity(peer, sender, header, cx)
         {
             return;
@@ -124,10 +124,11 @@ impl Cluster {
         if let Some(sender) = sender {
             self.note_nofailover(sender, header);
             if kind == MessageKind::Ping && !self.peer(sender).in_handshake() {
-                self.update_address(conn, wire, sender, header, cx);
+                self.update_address(conn, connection, sender, header, cx);
             }
         }
-        if let (MessageKind::Pong, true, Some(peer)) = (kind, wire.outbound, wire.peer) {
+        if let (MessageKind::Pong, true, Some(peer)) = (kind, connection.outbound, connection.peer)
+        {
             self.pong_arrived(peer, cx);
         }
         if let Some(sender) = sender {
@@ -224,16 +225,16 @@ impl Cluster {
     /// The sender of a packet, if it is a known node. An inbound connection is bound to it on first use.
     fn identify(
         &mut self,
-        wire: &BusConnection,
+        connection: &BusConnection,
         conn: ConnId,
         header: &Header,
         out: &mut Outbox,
     ) -> Option<PeerIx> {
-        if let Some(peer) = wire.peer.filter(|&peer| !self.peer(peer).in_handshake()) {
+        if let Some(peer) = connection.peer.filter(|&peer| !self.peer(peer).in_handshake()) {
             return Some(peer);
         }
         let sender = self.find(&header.sender)?;
-        if wire.peer.is_none() {
+        if connection.peer.is_none() {
             self.bind_inbound(conn, sender, out);
         }
         Some(sender)

@@ -33,9 +33,9 @@ impl Cluster {
         let Some(ix) = self.find(peer) else { return };
         // A node that came up earlier is already connecting. The end of that attempt must not end this link.
         if let Some(attempt) = self.peer(ix).link() {
-            self.wires.forget(attempt.conn);
+            self.connections.forget(attempt.conn);
         }
-        self.rounds.invalidate();
+        self.check_schedule.invalidate();
         let silent = rng.below((timeout.0 / 2).max(1));
         let heard = Stamp::new(now.unix_ms().saturating_sub(silent));
         let roster = &mut self.roster;
@@ -44,7 +44,7 @@ impl Cluster {
         roster.set_data_received(ix, heard);
         // Intern the peer's ID and address, so that all nodes share one copy.
         roster.number(ix, cards);
-        self.wires.opened(conn, ix);
+        self.connections.opened(conn, ix);
     }
 
     /// Installs an established inbound link from a known peer. `ends` holds the remote address, then the local one.
@@ -57,7 +57,7 @@ impl Cluster {
         ends: [SocketAddr; 2],
     ) {
         let Some(ix) = self.find(peer) else { return };
-        self.wires.accept(now, conn, ends);
+        self.connections.accept(now, conn, ends);
         self.take_inbound(conn, ix);
     }
 }

@@ -2,10 +2,10 @@
 //!
 //! A thousand nodes have a million rows in total, so each row is split by access pattern. Gossip touches `bits` (four
 //! bytes per peer) and `directory`. Every packet updates its sender's entry in `activities` and checks the one in
-//! `ties` (links, master and slots). The rest is in `records`, and data that few peers have is in separate maps.
-//! Snapshots share the rarely changing tables whole, and `ties` and `records` page by page.
+//! `relations` (links, master and slots). The rest is in `records`, and data that few peers have is in separate maps.
+//! Snapshots share the rarely changing tables whole, and `relations` and `records` page by page.
 //!
-//! Invariants: index 0 is the node itself; the marks in a peer's `bits` agree with its entry in `ties`; a master's list
+//! Invariants: index 0 is the node itself; the marks in a peer's `bits` agree with its entry in `relations`; a master's list
 //! of replicas holds exactly the nodes that have it as their master.
 //! In Redis: `server.cluster->nodes`.
 
@@ -40,7 +40,7 @@ pub(super) struct Roster {
     directory: Directory,
     /// Whether a card number was recorded since `directory` was built.
     directory_is_stale: bool,
-    ties: Pages<PeerRelations>,
+    relations: Pages<PeerRelations>,
     records: Pages<PeerRecord>,
     /// The empty slot set, shared by all peers without slots.
     empty_slots: Arc<SlotSet>,
@@ -64,7 +64,7 @@ impl Roster {
             numbering: Arc::default(),
             directory: Directory::default(),
             directory_is_stale: false,
-            ties: Pages::new(),
+            relations: Pages::new(),
             records: Pages::new(),
             empty_slots: nothing,
             hostnames: BTreeMap::new(),
@@ -80,19 +80,19 @@ impl Roster {
 
     /// Panics if the redundant copies of a peer's data disagree.
     pub(super) fn check(&self, ix: PeerIx) {
-        let (bits, tie) = (self.bits(ix), self.tie(ix));
+        let (bits, relations) = (self.bits(ix), self.relations(ix));
         assert_eq!(bits.is_awaited(), self.activity(ix).ping_sent.is_set(), "the mark of a ping");
-        assert_eq!(bits.is_linked(), tie.outbound.is_some(), "the mark of a link");
-        assert_eq!(bits.owns_slots(), !tie.slots.is_empty(), "the mark of slots");
+        assert_eq!(bits.is_linked(), relations.outbound.is_some(), "the mark of a link");
+        assert_eq!(bits.owns_slots(), !relations.slots.is_empty(), "the mark of slots");
         let listed = self.known_number(ix).and_then(|number| self.directory.peer_by_card(number));
         let may_be_missing = self.directory_is_stale || self.known_number(ix).is_none();
         assert!(listed.map_or(may_be_missing, |at| at == ix), "the directory has its card");
         let number = self.directory.number(ix);
         assert!(number.is_none_or(|it| self.known_number(ix) == Some(it)), "and no other");
-        let follows = |replica| self.tie(replica).master == Some(ix);
+        let follows = |replica| self.relations(replica).master == Some(ix);
         assert!(self.get(ix).replicas().all(follows), "a master's replicas follow it");
         let has_it = |master| self.get(master).replicas().any(|replica| replica == ix);
-        assert!(tie.master.is_none_or(has_it), "a replica is among its master's");
+        assert!(relations.master.is_none_or(has_it), "a replica is among its master's");
     }
 
     /// How many nodes are known, the node itself and handshakes included.
@@ -177,13 +177,13 @@ impl Roster {
         &mut self.bits.rows_mut()[ix.index()]
     }
     #[inline]
-    pub(super) fn tie(&self, ix: PeerIx) -> &PeerRelations {
-        self.ties.get(ix.index())
+    pub(super) fn relations(&self, ix: PeerIx) -> &PeerRelations {
+        self.relations.get(ix.index())
     }
     /// Mutable access to a peer's `PeerRelations`. Use it only for fields that no other table duplicates.
-    pub(super) fn tie_mut(&mut self, ix: PeerIx) -> &mut PeerRelations {
+    pub(super) fn relations_mut(&mut self, ix: PeerIx) -> &mut PeerRelations {
         self.revision += 1;
-        self.ties.get_mut(ix.index())
+        self.relations.get_mut(ix.index())
     }
     #[inline]
     pub(super) fn record(&self, ix: PeerIx) -> &PeerRecord {
@@ -194,7 +194,7 @@ impl Roster {
         self.revision += 1;
         self.records.get_mut(ix.index())
     }
-    /// A change counter. While it is unchanged, so are `ties`, `records`, the hostnames and the config epoch in this
+    /// A change counter. While it is unchanged, so are `relations`, `records`, the hostnames and the config epoch in this
     /// node's header.
     #[inline]
     pub(super) fn revision(&self) -> u64 {
@@ -214,7 +214,8 @@ impl Roster {
     }
     pub(super) fn set_config_epoch(&mut self, ix: PeerIx, epoch: Epoch) {
         self.activities[ix.index()].config_epoch = epoch;
-        let is_presented = ix == PeerIx::MYSELF || self.tie(PeerIx::MYSELF).master == Some(ix);
+        let is_presented =
+            ix == PeerIx::MYSELF || self.relations(PeerIx::MYSELF).master == Some(ix);
         self.revision += u64::from(is_presented);
     }
     #[inline]
@@ -227,25 +228,26 @@ impl Roster {
         self.bits_mut(ix).mark_awaited(at.is_set());
     }
     pub(super) fn set_link(&mut self, ix: PeerIx, link: Option<BusLink>) {
-        self.tie_mut(ix).outbound = link.map(|BusLink { conn, up, .. }| Outbound { conn, up });
+        self.relations_mut(ix).outbound =
+            link.map(|BusLink { conn, up, .. }| Outbound { conn, up });
         if let Some(link) = link {
             self.record_mut(ix).outbound_created = link.created;
         }
         self.bits_mut(ix).mark_linked(link.is_some());
     }
     pub(super) fn set_inbound(&mut self, ix: PeerIx, link: BusLink, comes_from_its_ip: bool) {
-        self.tie_mut(ix).inbound = Some(Inbound { conn: link.conn, comes_from_its_ip });
+        self.relations_mut(ix).inbound = Some(Inbound { conn: link.conn, comes_from_its_ip });
         self.record_mut(ix).inbound_created = link.created;
     }
     /// Records whether the peer's inbound connection, if any, is known to come from its stored IP address.
     pub(super) fn set_comes_from_its_ip(&mut self, ix: PeerIx, is_known: bool) {
-        if let Some(inbound) = &mut self.tie_mut(ix).inbound {
+        if let Some(inbound) = &mut self.relations_mut(ix).inbound {
             inbound.comes_from_its_ip = is_known;
         }
     }
     pub(super) fn set_slots(&mut self, ix: PeerIx, slots: Arc<SlotSet>) {
         self.bits_mut(ix).mark_slots(!slots.is_empty());
-        self.tie_mut(ix).slots = slots;
+        self.relations_mut(ix).slots = slots;
     }
     pub(super) fn clear_slots(&mut self, ix: PeerIx) {
         self.set_slots(ix, self.empty_slots.clone());
@@ -340,7 +342,7 @@ impl Roster {
             Some(ix) => {
                 self.bits.enter(ix, flags);
                 self.activities[ix.index()] = PeerActivity::default();
-                *self.tie_mut(ix) = PeerRelations::empty(self.empty_slots.clone());
+                *self.relations_mut(ix) = PeerRelations::empty(self.empty_slots.clone());
                 *self.record_mut(ix) = record;
                 ix
             }
@@ -368,7 +370,7 @@ impl Roster {
         let ix = PeerIx::from_index(self.row_count());
         self.bits.enter(ix, flags);
         self.activities.push(PeerActivity::default());
-        self.ties.push(PeerRelations::empty(self.empty_slots.clone()));
+        self.relations.push(PeerRelations::empty(self.empty_slots.clone()));
         self.records.push(record);
         Arc::make_mut(&mut self.numbering).add_place();
         ix
@@ -396,17 +398,17 @@ impl Roster {
 
     /// Appends `replica` to the replicas of `master`.
     pub(super) fn add_replica(&mut self, master: PeerIx, replica: PeerIx) {
-        debug_assert!(self.tie(replica).master.is_none(), "it follows nobody yet");
+        debug_assert!(self.relations(replica).master.is_none(), "it follows nobody yet");
         match self.get(master).replicas().last() {
             Some(last) => self.record_mut(last).next_replica = Some(replica),
             None => self.record_mut(master).first_replica = Some(replica),
         }
         self.record_mut(replica).next_replica = None;
-        self.tie_mut(replica).master = Some(master);
+        self.relations_mut(replica).master = Some(master);
     }
     /// Detaches `replica` from its master and returns that master.
     pub(super) fn remove_replica(&mut self, replica: PeerIx) -> Option<PeerIx> {
-        let master = self.tie_mut(replica).master.take()?;
+        let master = self.relations_mut(replica).master.take()?;
         let next = self.record_mut(replica).next_replica.take();
         let before = self.get(master).replicas().take_while(|&ix| ix != replica).last();
         match before {

@@ -27,11 +27,13 @@ impl Cluster {
     #[inline(always)]
     pub(super) fn routine_sender(&self, conn: ConnId, message: &Message) -> Option<PeerIx> {
         let sender = self.roster.directory().peer_by_card(message.cards.sender?)?;
-        let tie = self.roster.tie(sender);
+        let relations = self.roster.relations(sender);
         let is_its_connection = match message.body {
-            Body::Pong(_) => tie.outbound.is_some_and(|Outbound { conn: own, .. }| own == conn),
+            Body::Pong(_) => {
+                relations.outbound.is_some_and(|Outbound { conn: own, .. }| own == conn)
+            }
             Body::Ping(_) => {
-                tie.inbound.is_some_and(|Inbound { conn: own, comes_from_its_ip }| {
+                relations.inbound.is_some_and(|Inbound { conn: own, comes_from_its_ip }| {
                     own == conn && (comes_from_its_ip || message.header.announced_ip.is_some())
                 }) && self.surely_knows_own_ip()
             }

@@ -18,13 +18,13 @@ impl Cluster {
     /// Puts a packet on this node's link to a peer, if it has one.
     #[inline]
     pub(super) fn send_to(&mut self, peer: PeerIx, message: Arc<Message>, out: &mut Outbox) {
-        let Some(link) = self.roster.tie(peer).outbound else { return };
+        let Some(link) = self.roster.relations(peer).outbound else { return };
         if link.up {
             self.put(link.conn, message, out)
         } else {
             self.counters.count_sent(message.kind());
             self.count_bytes_sent(&message);
-            self.wires.outgoing.wait_for_connection(link.conn, message);
+            self.connections.outgoing.wait_for_connection(link.conn, message);
         }
     }
 
@@ -33,7 +33,7 @@ impl Cluster {
     fn put(&mut self, conn: ConnId, message: Arc<Message>, out: &mut Outbox) {
         self.counters.count_sent(message.kind());
         self.count_bytes_sent(&message);
-        if !self.wires.outgoing.queue_if_blocked(conn, &message, self.sent_at_last_sleep) {
+        if !self.connections.outgoing.queue_if_blocked(conn, &message, self.sent_at_last_sleep) {
             out.send_bus(conn, message);
         }
     }

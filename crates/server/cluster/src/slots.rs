@@ -89,7 +89,7 @@ impl SlotTable {
         Arc::make_mut(&mut self.owners).set(slot, Some(to));
         self.assigned += 1;
         let first = !roster.get(to).owns_slots();
-        Arc::make_mut(&mut roster.tie_mut(to).slots).insert(slot);
+        Arc::make_mut(&mut roster.relations_mut(to).slots).insert(slot);
         roster.bits_mut(to).mark_slots(true);
         if first && roster.iter().any(|(_, peer)| !peer.is_replica() && peer.has_replicas()) {
             roster.bits_mut(to).insert(Flags::MIGRATE_TO);
@@ -139,7 +139,7 @@ impl SlotTable {
             self.lost.push(slot);
         }
         self.assigned -= 1;
-        let slots = &mut roster.tie_mut(owner).slots;
+        let slots = &mut roster.relations_mut(owner).slots;
         Arc::make_mut(slots).remove(slot);
         if slots.is_empty() {
             roster.clear_slots(owner);

@@ -10,7 +10,7 @@ use crate::msg::lesson::LessonMsg;
 use crate::msg::message::{Message, Navigation, Request};
 use crate::msg::navigation::NavigationMsg;
 use crate::msg::requests::RequestsMsg;
-use crate::wire_format::{WireFormat, crossing};
+use crate::wire_format::{WireFormat, impl_wire_format};
 use serde::{Deserialize, Serialize};
 
 /// A request from the page to the engine, after the initial `Hello`.
@@ -31,7 +31,7 @@ pub enum Down {
     Asked(String),
 }
 
-crossing!(Down);
+impl_wire_format!(Down);
 
 impl From<Down> for Request {
     fn from(down: Down) -> Request {

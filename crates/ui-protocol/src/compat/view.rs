@@ -2,7 +2,7 @@
 
 use crate::effect::Effect;
 use crate::internal::{Update, ViewChanges};
-use crate::wire_format::{WireFormat, crossing};
+use crate::wire_format::{WireFormat, impl_wire_format};
 use crate::{FrameCadence, Packed, UnloadUpdate, view};
 use serde::{Deserialize, Serialize};
 use std::mem::take;
@@ -45,7 +45,7 @@ impl From<Update> for Response {
     }
 }
 
-crossing!(Up, Response);
+impl_wire_format!(Up, Response);
 
 /// Calls a macro with the list of all view parts, so that the engine and the page are generated from one list: first
 /// the parts of a `View`, then those that are computed separately. `view` must be in scope.

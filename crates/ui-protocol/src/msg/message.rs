@@ -25,7 +25,7 @@ use crate::view::lesson_controls::LessonControlsMessage;
 use crate::view::lesson_input::LessonInputMessage;
 use crate::view::navigation::SideTab;
 use crate::view::presentation::PresentationMessage;
-use crate::wire_format::{WireFormat, crossing};
+use crate::wire_format::{WireFormat, impl_wire_format};
 use serde::{Deserialize, Serialize};
 
 /// An input of the backend, after its `Hello`.
@@ -41,7 +41,7 @@ pub enum Request {
     Article(String),
 }
 
-crossing!(Request);
+impl_wire_format!(Request);
 
 /// Everything that the user does or the browser reports. A new feature adds a variant here.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

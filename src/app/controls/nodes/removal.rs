@@ -1,6 +1,6 @@
 //! Removes a node: the cluster forgets it, and its server stops. `run::removed` then hides it.
 //!
-//! In a lesson, removal ends with `del-node`, because checks count a stopped server as a fault.
+//! In a lesson, the caller runs only `del-node` and leaves the server running, because checks count a stopped server as a fault.
 
 use super::cluster::{connected, is_connected, unreachable};
 use crate::app::context::Context;
@@ -17,7 +17,8 @@ pub(crate) fn needs_drain(world: &World, node: ContainerIx) -> bool {
     drain::has_slots(world, node) && world.service().owners().contains(&node)
 }
 
-/// The commands after which no connected node knows this one. None for the last master, and if it never joined.
+/// The commands after which no connected node knows this one. Returns `None` if it is the last master, or if it never
+/// joined the cluster.
 pub(super) fn commands(run: &Run, node: ContainerIx) -> Option<Vec<String>> {
     let world = run.world();
     let is_connected = is_connected(world, node);

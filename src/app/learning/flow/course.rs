@@ -26,9 +26,10 @@ use slotlab_protocol::msg::classroom::ClassroomMsg;
 impl Session {
     /// Offers the exercise from a link or a file in a dialog that first asks for the student's name.
     pub(crate) fn open_handout(&mut self, handout: Handout) {
-        let open = self.class.custom_exercise.clone().filter(|_| self.class.is_own_open());
+        let open =
+            self.class.custom_exercise.clone().filter(|_| self.class.is_custom_exercise_open());
         self.class.flaw = None;
-        self.class.take_own(&handout);
+        self.class.set_custom_exercise(&handout);
         self.class.offered_file = self.class.custom_exercise.clone();
         self.class.custom_exercise = open.or(self.class.custom_exercise.take());
         self.lessons().find_legacy_attempts();

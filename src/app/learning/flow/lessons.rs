@@ -351,7 +351,7 @@ impl Session {
                 }
                 let LessonVisit { id, given, .. } = visit;
                 if let Some(given) = given.as_ref().filter(|_| id == OWN) {
-                    self.class.take_own(&Handout::File(given.text.clone()));
+                    self.class.set_custom_exercise(&Handout::File(given.text.clone()));
                 }
                 if self.class.named(&id).is_some() && self.open_at_bookmark().is_none() {
                     self.start_lesson(&id, given.map(|given| *given), None);

@@ -52,7 +52,7 @@ impl<'a> LessonState<'a> {
             .unwrap_or_default()
     }
 
-    pub(crate) fn next_of_answer(self) -> Option<&'a LessonLine> {
+    pub(crate) fn next_solution_line(self) -> Option<&'a LessonLine> {
         self.remaining_lines().first()
     }
 
@@ -102,7 +102,7 @@ impl<'a> LessonState<'a> {
         let has_solution = !exercise.solution.is_empty() || 0 < questions;
         if hints < exercise.hints_before_solution() + usize::from(has_solution) {
             Some(Press::Hint)
-        } else if let Some(line) = self.next_of_answer() {
+        } else if let Some(line) = self.next_solution_line() {
             Some(Press::Line(line.clone()))
         } else if answers < questions {
             Some(Press::FillAnswer)

@@ -62,12 +62,12 @@ const WAIT_TIMEOUT: Millis = Millis(100);
 pub(crate) struct ConsoleHandler<'a> {
     pub(crate) asked: &'a mut Option<ContainerIx>,
     pub(crate) follow: bool,
-    pub(crate) detour: &'a mut FallbackNode,
+    pub(crate) fallback_node: &'a mut FallbackNode,
     pub(crate) typing: &'a mut LineEditor,
     pub(crate) queue: &'a mut CommandQueue,
     /// The project as the editor has it.
     pub(crate) files: &'a Files,
-    pub(crate) open_panel_for_long_reply: &'a mut PanelAutoOpen,
+    pub(crate) panel_auto_open: &'a mut PanelAutoOpen,
     pub(crate) wiped: &'a mut Option<EntryId>,
     pub(crate) in_lesson: bool,
     pub(crate) cx: Context<'a>,
@@ -80,7 +80,7 @@ impl ConsoleHandler<'_> {
             page: self.cx.page,
             asked: *self.asked,
             follow: self.follow,
-            detour: *self.detour,
+            fallback_node: *self.fallback_node,
             typing: self.typing,
             in_lesson: self.in_lesson,
         }
@@ -234,25 +234,22 @@ impl ConsoleHandler<'_> {
             return;
         };
         // In a lesson the panel would cover the text and the questions.
-        if *self.open_panel_for_long_reply == PanelAutoOpen::May
-            && !self.in_lesson
-            && has_long_answer(run)
-        {
-            *self.open_panel_for_long_reply = PanelAutoOpen::Did;
+        if *self.panel_auto_open == PanelAutoOpen::May && !self.in_lesson && has_long_answer(run) {
+            *self.panel_auto_open = PanelAutoOpen::Did;
             self.cx.page.update(Msg::Console(ConsoleTab::Cli));
         }
     }
 
     pub(super) fn await_answer(&mut self, auto_open: PanelAutoOpen) {
-        if *self.open_panel_for_long_reply != PanelAutoOpen::Never {
-            *self.open_panel_for_long_reply = auto_open;
+        if *self.panel_auto_open != PanelAutoOpen::Never {
+            *self.panel_auto_open = auto_open;
         }
     }
 
     /// Opens or closes the panel at the learner's request.
     pub(crate) fn toggle_panel(&mut self) {
-        if self.cx.page.open.console && *self.open_panel_for_long_reply == PanelAutoOpen::Did {
-            *self.open_panel_for_long_reply = PanelAutoOpen::Never;
+        if self.cx.page.open.console && *self.panel_auto_open == PanelAutoOpen::Did {
+            *self.panel_auto_open = PanelAutoOpen::Never;
         }
         self.cx.page.update(Msg::Panel(Panel::Console));
     }
@@ -386,19 +383,19 @@ impl ConsoleHandler<'_> {
     /// stopped answering.
     pub(crate) fn update_fallback_node(&mut self, is_frame: bool) {
         let log_len = self.cx.run.as_ref().map_or(0, |run| run.log().len());
-        if is_frame && log_len == self.detour.log_len {
+        if is_frame && log_len == self.fallback_node.log_len {
             return;
         }
         // Forget the fallback after a rewind, because other nodes may have owned the slots then.
         let at = self.cx.run.as_ref().map_or(Time::default(), |run| run.world().now());
-        if at < self.detour.at {
-            *self.detour = FallbackNode::default();
+        if at < self.fallback_node.at {
+            *self.fallback_node = FallbackNode::default();
         }
         let nodes = match self.prompt().offer() {
             Some(Suggestion::GoOn { silent, to, .. }) => Some((silent, to)),
             Some(Suggestion::Line(_)) | None => None,
         };
-        *self.detour = FallbackNode { nodes, log_len, at };
+        *self.fallback_node = FallbackNode { nodes, log_len, at };
     }
 
     /// Switches the prompt to the fallback node `to`, with the unanswered line filled in.

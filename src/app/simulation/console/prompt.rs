@@ -21,7 +21,7 @@ pub(crate) struct Prompt<'a> {
     pub(crate) page: &'a Page,
     pub(crate) asked: Option<ContainerIx>,
     pub(crate) follow: bool,
-    pub(crate) detour: FallbackNode,
+    pub(crate) fallback_node: FallbackNode,
     pub(crate) typing: &'a LineEditor,
     pub(crate) in_lesson: bool,
 }
@@ -72,8 +72,8 @@ impl Prompt<'_> {
         let run = self.run.as_ref()?;
         match suggest::offer(run, self.foreground()?, self.follow) {
             Some(Suggestion::GoOn { silent, why, since, to, line }) => {
-                let known =
-                    suggest::last_key_owner(run).or_else(|| self.detour.fallback_for(run, silent));
+                let known = suggest::last_key_owner(run)
+                    .or_else(|| self.fallback_node.fallback_for(run, silent));
                 let to = known.unwrap_or(to);
                 Some(Suggestion::GoOn { silent, why, since, to, line })
             }

@@ -37,18 +37,18 @@ const ADDING_BUDGET: u64 = 6_000;
 
 /// Handles the playback messages: frames, seeking, speed and zoom.
 pub(crate) struct PlaybackHandler<'a> {
-    pub(crate) lens: &'a mut TimelineZoom,
+    pub(crate) zoom: &'a mut TimelineZoom,
     pub(crate) card: &'a mut NarrationState,
     pub(crate) cx: Context<'a>,
 }
 
 impl PlaybackHandler<'_> {
-    /// Advances virtual time for a frame that took `really` wall microseconds, within a budget that keeps the page
+    /// Advances virtual time for a frame that took `wall_us` microseconds of real time, within a budget that keeps the page
     /// responsive. With `can_wait`, a chapter may wait for the Next button.
-    pub(crate) fn frame(&mut self, really: u64, can_wait: bool) {
+    pub(crate) fn frame(&mut self, wall_us: u64, can_wait: bool) {
         let playback = &mut *self.cx.playback;
         let (elapsed, behind) =
-            (playback.record_frame(really), std::mem::take(&mut playback.behind));
+            (playback.record_frame(wall_us), std::mem::take(&mut playback.behind));
         playback.seen.is_enabled = can_wait;
         let Some(run) = &mut self.cx.run else { return };
         run.expire_arrived_packets(playback.wall);
@@ -70,14 +70,14 @@ impl PlaybackHandler<'_> {
                 // Catch up at no more than twice the normal speed.
                 let target = from.plus_micros(step + behind.min(step));
                 advance_within(run, target, playback.wall, playback.budget);
-                if step == elapsed && really < MAX_BEHIND_US {
+                if step == elapsed && wall_us < MAX_BEHIND_US {
                     let done = run.world().now().micros_since(from);
-                    playback.behind = (behind + really).saturating_sub(done).min(MAX_BEHIND_US);
+                    playback.behind = (behind + wall_us).saturating_sub(done).min(MAX_BEHIND_US);
                 }
                 playback.director.follow(elapsed, run.beats());
             }
         }
-        self.lens.follow(run.world().now());
+        self.zoom.follow(run.world().now());
         self.card.update(run, playback);
         playback.seen.store(self.cx.effects);
     }
@@ -108,7 +108,7 @@ impl PlaybackHandler<'_> {
             Msg::Event(false) => self.previous_event(),
             Msg::Watch(story) => self.watch(story),
             Msg::Hold(held) => self.cx.playback.held = held,
-            Msg::Zoom(zoom) => self.cx.run.iter().for_each(|run| self.lens.zoom(run, zoom)),
+            Msg::Zoom(zoom) => self.cx.run.iter().for_each(|run| self.zoom.zoom(run, zoom)),
             Msg::Start => self.back_to_start(),
             Msg::Seek(to) => self.seek(to),
             Msg::Nudge(micros) => self.nudge(micros),
@@ -221,7 +221,7 @@ impl PlaybackHandler<'_> {
             run.seek(to)
         }
         self.cx.playback.director.jump_to_beat(run.all_beats(), place + 1);
-        self.lens.follow(run.world().now());
+        self.zoom.follow(run.world().now());
         self.card.read();
     }
 
@@ -282,7 +282,7 @@ impl PlaybackHandler<'_> {
     pub(crate) fn follow_cursor(&mut self) {
         if let Some(run) = &self.cx.run {
             self.cx.playback.director.follow(0, run.beats());
-            self.lens.follow(run.world().now());
+            self.zoom.follow(run.world().now());
         }
     }
 
@@ -300,7 +300,7 @@ impl PlaybackHandler<'_> {
 fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
     // Keys arrive in real time, also during a chapter. Looking ahead would write them all a second time.
     let is_adding = is_adding_keys(run.world());
-    let next = if is_adding { Next::Far } else { Lookahead::ask(&mut playback.scout, run) };
+    let next = if is_adding { Next::Far } else { Lookahead::ask(&mut playback.lookahead, run) };
     let director = &mut playback.director;
     let done = run.timeline().actions_played();
     match done.last().filter(|_| playback.done < done.len()) {

@@ -39,7 +39,7 @@ pub struct Playback {
     pub(crate) hides_chapters: bool,
     /// Whether playback was paused when the learner left the end of the timeline.
     pub(super) was_paused_at_end: bool,
-    pub(super) scout: Option<Lookahead>,
+    pub(super) lookahead: Option<Lookahead>,
     /// How many actions had been done when the last frame was drawn.
     pub(super) done: usize,
     pub(super) carry: u64,
@@ -72,7 +72,7 @@ impl Playback {
             held: false,
             hides_chapters: false,
             was_paused_at_end: false,
-            scout: None,
+            lookahead: None,
             done: 0,
             carry: 0,
             behind: 0,

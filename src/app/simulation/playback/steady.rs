@@ -25,7 +25,7 @@ impl PlaybackHandler<'_> {
         }
         playback.done = run.timeline().actions_played().len();
         playback.director.follow(elapsed, run.beats());
-        self.lens.follow(run.world().now());
+        self.zoom.follow(run.world().now());
         self.card.update(run, playback);
     }
 }

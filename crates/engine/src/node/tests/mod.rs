@@ -42,7 +42,7 @@ struct Process {
 pub(super) struct TestCluster {
     pub(super) now: Time,
     processes: Vec<Process>,
-    agenda: BTreeMap<(Time, u64), Event>,
+    event_queue: BTreeMap<(Time, u64), Event>,
     scheduled: u64,
     owners: BTreeMap<ConnId, usize>,
     next_connection: u32,
@@ -58,7 +58,7 @@ impl TestCluster {
         let mut ring = TestCluster {
             now: Time::from_unix_s(1_700_000_000),
             processes: Vec::new(),
-            agenda: BTreeMap::new(),
+            event_queue: BTreeMap::new(),
             scheduled: 0,
             owners: BTreeMap::new(),
             next_connection: 0,
@@ -185,7 +185,7 @@ impl TestCluster {
 
     pub(super) fn run(&mut self, ms: u64) {
         let until = self.now + Millis(ms);
-        while let Some(entry) = self.agenda.first_entry() {
+        while let Some(entry) = self.event_queue.first_entry() {
             if entry.key().0 > until {
                 break;
             }
@@ -236,7 +236,7 @@ impl TestCluster {
     }
     fn schedule_at(&mut self, at: Time, event: Event) {
         self.scheduled += 1;
-        self.agenda.insert((at, self.scheduled), event);
+        self.event_queue.insert((at, self.scheduled), event);
     }
     fn handle(&mut self, event: Event) {
         match event {

@@ -257,7 +257,7 @@ impl World {
                 self.close(socket.conn, trace.because(), trace.log);
             }
             ClientEffect::Timer(turn, after) => {
-                self.agenda.add(self.now + after, Event::ProgramWakes { client, turn });
+                self.event_queue.add(self.now + after, Event::ProgramWakes { client, turn });
             }
             ClientEffect::Routed(call, address) => {
                 let operation = self.application_mut(client)?.operation(call)?;

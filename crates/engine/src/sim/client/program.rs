@@ -272,7 +272,7 @@ impl World {
             Request::Sleep(span) => {
                 let at = self.now + *span;
                 let turn = self.program_mut(client)?.turn;
-                self.agenda.add(at, Event::ProgramWakes { client, turn });
+                self.event_queue.add(at, Event::ProgramWakes { client, turn });
                 None
             }
             Request::Resolve { host } => {
@@ -294,7 +294,7 @@ impl World {
                 let program = self.program_mut(client)?;
                 if program.read_the_end {
                     let (at, turn) = (self.now + READ_AT_EOF_DELAY, self.program_mut(client)?.turn);
-                    self.agenda.add(at, Event::ProgramWakes { client, turn });
+                    self.event_queue.add(at, Event::ProgramWakes { client, turn });
                     return None;
                 }
                 program.read_bytes(*most)

@@ -241,7 +241,7 @@ impl World {
         {
             job.turn += 1;
             let turn = job.turn;
-            self.agenda.add(at.max(self.now), Event::ProgramWakes { client, turn });
+            self.event_queue.add(at.max(self.now), Event::ProgramWakes { client, turn });
         }
     }
 
@@ -336,7 +336,7 @@ impl World {
         let at = job.deadline().map_or(now + span, |at| at.clamp(now, now + span));
         (job.waiting, job.turn) = (waiting, job.turn + 1);
         let turn = job.turn;
-        self.agenda.add(at, Event::ProgramWakes { client, turn });
+        self.event_queue.add(at, Event::ProgramWakes { client, turn });
     }
 
     pub(in crate::sim) fn script_wakes(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {

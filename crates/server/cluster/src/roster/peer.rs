@@ -43,8 +43,8 @@ impl<'a> Peer<'a> {
         self.roster.bits(self.ix)
     }
     #[inline]
-    fn tie(self) -> &'a PeerRelations {
-        self.roster.tie(self.ix)
+    fn relations(self) -> &'a PeerRelations {
+        self.roster.relations(self.ix)
     }
     #[inline]
     fn record(self) -> &'a PeerRecord {
@@ -154,7 +154,7 @@ impl<'a> Peer<'a> {
     /// The slots it owns in this node's view.
     #[inline]
     pub fn slots(self) -> &'a Arc<SlotSet> {
-        &self.tie().slots
+        &self.relations().slots
     }
     /// Whether the peer owns any slots.
     #[inline]
@@ -164,7 +164,7 @@ impl<'a> Peer<'a> {
     /// Its master, if it is a replica of a known one.
     #[inline]
     pub fn master(self) -> Option<PeerIx> {
-        self.tie().master
+        self.relations().master
     }
     /// Its replicas, in the order in which this node learnt of them.
     pub fn replicas(self) -> impl Iterator<Item = PeerIx> + 'a {
@@ -180,7 +180,7 @@ impl<'a> Peer<'a> {
     /// The connection this node opened to it.
     #[inline]
     pub fn link(self) -> Option<BusLink> {
-        let Outbound { conn, up } = self.tie().outbound?;
+        let Outbound { conn, up } = self.relations().outbound?;
         Some(BusLink { conn, up, created: self.record().outbound_created })
     }
     /// Whether an outbound link to the peer exists, even if it is still connecting.
@@ -190,7 +190,7 @@ impl<'a> Peer<'a> {
     }
     /// The connection it opened to this node.
     pub fn inbound(self) -> Option<BusLink> {
-        let Inbound { conn, .. } = self.tie().inbound?;
+        let Inbound { conn, .. } = self.relations().inbound?;
         Some(BusLink { conn, up: true, created: self.record().inbound_created })
     }
     /// Whether `CLUSTER NODES` shows `connected`: an outbound link exists, or the peer is this
