@@ -348,39 +348,62 @@ fn lcs(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     db.stop_counting_lookups();
     let a = bytes_of(db, &argv[1]).map_err(strings)?;
     let b = bytes_of(db, &argv[2]).map_err(strings)?;
-    let only_length = match argv.len() {
-        3 => false,
-        4 if is(&argv[3], "len") => true,
-        _ => return Err(CommandError::Syntax),
-    };
+    let only_length = lcs_asks_for_length(&argv[3..])?;
     let width = b.len() + 1;
     if db.longest < (a.len() as u64 + 1) * width as u64 * 4 {
         let text = "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len";
         return Err(CommandError::text(text));
     }
+    // The cell in row `i` and column `j` is the length for the first `i` bytes of `a` and the first `j` of `b`.
     let mut best = vec![0u32; (a.len() + 1) * width];
-    for (i, x) in a.iter().enumerate().rev() {
-        for (j, y) in b.iter().enumerate().rev() {
-            best[i * width + j] = if x == y {
-                best[(i + 1) * width + j + 1] + 1
+    for (i, x) in a.iter().enumerate() {
+        for (j, y) in b.iter().enumerate() {
+            best[(i + 1) * width + j + 1] = if x == y {
+                best[i * width + j] + 1
             } else {
-                best[(i + 1) * width + j].max(best[i * width + j + 1])
+                best[i * width + j + 1].max(best[(i + 1) * width + j])
             };
         }
     }
+    let (mut i, mut j, mut common) = (a.len(), b.len(), Vec::new());
     if only_length {
-        return Ok(Reply::Int(i64::from(best[0])));
+        return Ok(Reply::Int(i64::from(best[i * width + j])));
     }
-    let (mut i, mut j, mut common) = (0, 0, Vec::new());
-    while i < a.len() && j < b.len() {
-        if a[i] == b[j] {
-            common.push(a[i]);
-            (i, j) = (i + 1, j + 1);
-        } else if best[i * width + j + 1] < best[(i + 1) * width + j] {
-            i += 1;
+    // Several subsequences can be the longest. Redis walks back from the ends, and shortens `b` on a tie.
+    while 0 < i && 0 < j {
+        if a[i - 1] == b[j - 1] {
+            common.push(a[i - 1]);
+            (i, j) = (i - 1, j - 1);
+        } else if best[i * width + j - 1] < best[(i - 1) * width + j] {
+            i -= 1;
         } else {
-            j += 1;
+            j -= 1;
         }
     }
+    common.reverse();
     Ok(Reply::bulk(common))
+}
+
+/// Parses the options of `LCS`, and returns whether `LEN` is among them. `MINMATCHLEN` and `WITHMATCHLEN` affect only
+/// the reply to `IDX`, which is not simulated.
+fn lcs_asks_for_length(options: &[Bytes]) -> Result<bool, CommandError> {
+    let (mut length, mut indexes, mut options) = (false, false, options.iter());
+    while let Some(option) = options.next() {
+        if is(option, "len") {
+            length = true;
+        } else if is(option, "idx") {
+            indexes = true;
+        } else if is(option, "minmatchlen") {
+            int(options.next().ok_or(CommandError::Syntax)?)?;
+        } else if !is(option, "withmatchlen") {
+            return Err(CommandError::Syntax);
+        }
+    }
+    match (length, indexes) {
+        (true, true) => Err(CommandError::text(
+            "ERR If you want both the length and indexes, please just use IDX.",
+        )),
+        (false, true) => Err(CommandError::text("ERR LCS IDX is not simulated")),
+        (_, false) => Ok(length),
+    }
 }
