@@ -112,25 +112,36 @@ fn a_zip_comes_in_again_whoever_packed_it() {
     }
 }
 
-#[test]
-fn lifting_one_rule_keeps_the_others() {
+/// The `lab.sh` of a run of the lab `three-hosts` with these directives.
+fn script_after(directives: &[&str]) -> String {
     let mut runner = slotlab::script::Runner::default();
-    for line in [
-        "lab three-hosts",
-        "settle",
-        "partition host-1a | host-2a",
-        "partition host-1b | host-3a",
-        "lift",
-    ] {
+    for line in ["lab three-hosts", "settle"].iter().chain(directives) {
         runner.run(line);
     }
     let timeline = runner.timeline().expect("it runs");
     let files = export::folder(&Files::new(), timeline.world(), timeline.log(), Lang::En);
-    let cuts = |text: &str| {
-        let cuts = text.lines().filter_map(|line| Some(line.split_once(" cut ")?.1.to_owned()));
-        cuts.collect::<Vec<_>>()
-    };
-    let script = text(&files, "lab.sh").split_once("docker compose up -d").expect("it starts").1;
+    text(&files, "lab.sh").to_owned()
+}
+
+/// The arguments of each `cut` step.
+fn cuts(script: &str) -> Vec<&str> {
+    let steps = script.lines().filter(|line| line.starts_with("at "));
+    steps.filter_map(|line| Some(line.split_once(" cut ")?.1)).collect()
+}
+
+#[test]
+fn lifting_one_rule_keeps_the_others() {
+    let script =
+        script_after(&["partition host-1a | host-2a", "partition host-1b | host-3a", "lift"]);
     let (before, after) = script.split_once(" heal\n").expect("the rules are flushed");
     assert_eq!((cuts(before).len(), &cuts(before)[..2]), (4, &cuts(after)[..]));
+}
+
+#[test]
+fn the_newest_rule_decides_on_real_containers_too() {
+    let (first, second) = ("partition host-1a | host-2a", "partition host-1b | host-3a");
+    let script = script_after(&[first, second, first, "lift"]);
+    assert!(script.contains("iptables -I INPUT"), "iptables follows the first rule that matches");
+    let (before, after) = script.split_once(" heal\n").expect("the rules are flushed");
+    assert_eq!(cuts(before)[..4], cuts(after));
 }

@@ -42,7 +42,7 @@ docker() { case $1 in inspect) echo "of-$4";; compose) [ "$2" = ps ] && echo one
             "docker <exec> <-i> <three-hosts-host-1a-1> <redis-cli> <-p> <6379> <SET> <name> <it's>",
             "docker <kill> <three-hosts-host-1a-1>",
             "docker <exec> <-i> <three-hosts-host-2a-1> <redis-cli> <cluster> <nodes>",
-            "sudo nsenter -t of-three-hosts-host-3b-1 -n iptables -A INPUT -s of-three-hosts-host-2a-1 -j DROP",
+            "sudo nsenter -t of-three-hosts-host-3b-1 -n iptables -I INPUT -s of-three-hosts-host-2a-1 -j DROP",
             "sudo nsenter -t of-one -n iptables -F INPUT",
             "docker <start> <three-hosts-host-1a-1>",
         ],

@@ -39,9 +39,9 @@ process() { docker inspect -f '{{.State.Pid}}' "$1"; }
 address() { docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}}' "$1"; }
 # From inside a container nobody can kill its first process.
 crash() { sudo kill -9 "$(process "$1")"; }
-# What the first sends no longer reaches the second.
+# What the first sends no longer reaches the second. The newest rule comes first, so it decides.
 cut() {
-  for ip in $(address "$1"); do sudo nsenter -t "$(process "$2")" -n iptables -A INPUT -s "$ip" -j "${3:-DROP}"; done
+  for ip in $(address "$1"); do sudo nsenter -t "$(process "$2")" -n iptables -I INPUT -s "$ip" -j "${3:-DROP}"; done
 }
 heal() {
   for id in $(docker compose ps -q); do sudo nsenter -t "$(process "$id")" -n iptables -F INPUT; done
@@ -134,7 +134,7 @@ fn follow_rules<'a>(world: &World, rules: &mut Vec<&'a Rule>, action: &'a SimAct
         SimAction::Rule(rule) => rules.push(rule),
         SimAction::Heal => rules.clear(),
         SimAction::Lift(rule) => {
-            if let Some(index) = rules.iter().position(|it| *it == rule) {
+            if let Some(index) = rules.iter().rposition(|it| *it == rule) {
                 rules.remove(index);
             }
             restored.extend(rules.iter().flat_map(|rule| network_rule_lines(world, rule)));
