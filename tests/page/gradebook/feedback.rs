@@ -102,6 +102,21 @@ fn wrong_answers_count_each_student_once_and_lead_to_their_part() {
 }
 
 #[test]
+fn wrong_answers_belong_to_the_students_whom_the_teacher_chose() {
+    let mut teacher = Teacher::new();
+    let roster = "Name,Email\nMin Kim,m@example.org\nMin Kim,n@example.org";
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(roster.into())));
+    for (line, owner) in [("$ mset a 1 b 2", "m@example.org"), ("$ mset x 1 y 2", "n@example.org")]
+    {
+        teacher.paste(&hashing("Min Kim", 0, 0, &[line]).to_text());
+        teacher.answer_prompt("Min Kim", owner);
+    }
+    let rows = teacher.feedback().class.expect("hand-ins").wrong_answers;
+    let refused = rows.iter().find(|it| it.answer.contains("CROSSSLOT"));
+    assert_eq!(refused.map(|it| (it.students.len(), it.handed_in)), Some((2, 2)));
+}
+
+#[test]
 fn comments_and_overrides_reach_the_backup_and_the_student() {
     let mut teacher = Teacher::new();
     teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(

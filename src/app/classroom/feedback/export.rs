@@ -46,7 +46,7 @@ pub fn wrong_answers_csv(lang: Lang, grader: &Grader, assignment: Option<usize>)
     ];
     let table = grader.table();
     let mut lines = vec![head.map(|id| word(lang, id)).to_vec()];
-    for common in grader.common_mistakes(&table, assignment) {
+    for common in grader.common_mistakes(assignment) {
         let WrongAnswerRow { students, handed_in, exercise, part, question, answer, .. } =
             wrong_answer_row(lang, &table, &common);
         let [count, of] = [students.len(), handed_in].map(|it| it.to_string());

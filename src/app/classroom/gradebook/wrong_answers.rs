@@ -1,6 +1,6 @@
 //! Counts the students who made each mistake. A student counts once, however often they tried or handed in.
 
-use super::{Grader, MistakeKind, ScoreTable, StudentMistake};
+use super::{Grader, MistakeKind, StudentMistake};
 use crate::teach::{AnswerValue, ParsedLesson};
 use crate::words::order::Arrange;
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,16 +24,12 @@ type StudentsByMistake<'a> = BTreeMap<&'a MistakeKind, BTreeSet<usize>>;
 
 impl Grader {
     /// The mistakes in one assignment or in all exercises, the most common first.
-    pub(crate) fn common_mistakes(
-        &self,
-        table: &ScoreTable<'_>,
-        assignment: Option<usize>,
-    ) -> Vec<CommonMistake<'_>> {
+    pub(crate) fn common_mistakes(&self, assignment: Option<usize>) -> Vec<CommonMistake<'_>> {
         let mut seen = BTreeSet::new();
         let exercises = self.book.entries.iter().filter_map(|it| self.exercise(&it.exercise));
         let chosen =
             exercises.filter(|it| seen.insert(&it.digest) && self.is_in(assignment, &it.digest));
-        let mut all: Vec<_> = chosen.flat_map(|it| self.mistakes_in(table, it)).collect();
+        let mut all: Vec<_> = chosen.flat_map(|it| self.mistakes_in(it)).collect();
         all.arrange_by(|it| usize::MAX - it.students.len());
         all
     }
@@ -44,20 +40,16 @@ impl Grader {
         assignment.is_none_or(|it| it.exercises.iter().any(|key| self.column(key) == digest))
     }
 
-    fn mistakes_in<'a>(
-        &'a self,
-        table: &ScoreTable<'_>,
-        exercise: &'a ParsedLesson,
-    ) -> Vec<CommonMistake<'a>> {
+    /// A hand-in counts for the same students as in the score table, whatever name was typed on it.
+    fn mistakes_in<'a>(&'a self, exercise: &'a ParsedLesson) -> Vec<CommonMistake<'a>> {
         let mut groups: BTreeMap<(usize, MistakeKind), StudentsByMistake<'a>> = BTreeMap::new();
         let (mut handed_in, is_individual) = (BTreeSet::new(), exercise.is_individual());
         let mut drawn_for = BTreeMap::new();
-        for entry in
-            self.book.entries.iter().filter(|it| self.column(&it.exercise) == exercise.digest)
-        {
-            let Some((findings, row)) = self.findings(entry).zip(table.find(&entry.name)) else {
-                continue;
-            };
+        let owners = self.owners();
+        let entries =
+            self.book.entries.iter().filter(|it| self.column(&it.exercise) == exercise.digest);
+        for (entry, row) in entries.flat_map(|it| owners.rows_of(it.id).map(move |row| (it, row))) {
+            let Some(findings) = self.findings(entry) else { continue };
             handed_in.insert(row);
             for mistake in &findings.mistakes {
                 drawn_for

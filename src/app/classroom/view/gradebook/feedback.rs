@@ -18,7 +18,7 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
     let table = grader.table_for(assignment);
     let is_pending = |it| grader.findings(it).is_none();
     let is_grading = grader.progress().is_some() && grader.book.entries.iter().any(is_pending);
-    let all = if is_grading { Vec::new() } else { grader.common_mistakes(&table, assignment) };
+    let all = if is_grading { Vec::new() } else { grader.common_mistakes(assignment) };
     let saved = grader.book.assignments.iter().enumerate();
     let used = saved.filter(|(index, _)| {
         assignment == Some(*index) || !columns_of(grader, &table, Some(*index)).is_empty()
