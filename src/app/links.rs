@@ -6,6 +6,7 @@
 use crate::protocol::page::Page;
 use crate::say::{Lang, text, word};
 use crate::timeline::link::MAX_CHAT_LINK;
+use std::net::Ipv4Addr;
 
 /// Whether the page was opened from a disk.
 pub(crate) fn is_file(page: &Page) -> bool {
@@ -32,12 +33,33 @@ pub(crate) fn note(page: &Page) -> Option<String> {
 pub(crate) fn is_local_address(address: &str) -> bool {
     let rest = address.split_once("://").map_or("", |(_, rest)| rest);
     let host = rest.split('/').next().unwrap_or_default();
-    let host = host.rsplit_once(':').map_or(host, |(host, _)| host);
-    address.starts_with("file:") || ["127.0.0.1", "localhost", "[::1]"].contains(&host)
+    // An IPv6 address has colons of its own, inside its brackets.
+    let host =
+        host.rsplit_once(':').filter(|(_, port)| !port.ends_with(']')).map_or(host, |it| it.0);
+    address.starts_with("file:")
+        || ["localhost", "[::1]", "[::]"].contains(&host)
+        || host.ends_with(".localhost")
+        || host.parse().is_ok_and(|ip: Ipv4Addr| ip.is_loopback() || ip.is_unspecified())
 }
 
 /// A warning if an address is too long for some chats.
 pub fn length_warning(lang: Lang, address: &str) -> Option<String> {
     let args = [("count", address.len().into()), ("most", MAX_CHAT_LINK.into())];
     (MAX_CHAT_LINK < address.len()).then(|| text(lang, "link-long", &args))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_local_address;
+
+    #[test]
+    fn a_loopback_host_is_local_with_or_without_a_port() {
+        for host in ["localhost", "app.localhost", "127.0.0.1", "127.0.1.1", "0.0.0.0", "[::1]"] {
+            assert!(is_local_address(&format!("http://{host}/lab/")), "{host}");
+            assert!(is_local_address(&format!("http://{host}:8080/")), "{host}");
+        }
+        for host in ["example.org", "127.example.org", "192.168.0.7:8080", "[2001:db8::1]"] {
+            assert!(!is_local_address(&format!("https://{host}/localhost")), "{host}");
+        }
+    }
 }
