@@ -93,7 +93,10 @@ fn a_result_over_par_offers_another_try_and_a_mistake_is_undone_alone() {
         ```score\n- Keys => keys_served\nunit: {n} key | {n} keys\npar: 1\nbudget: 5\n```";
     let mut tab = enter(Tab::new(), "controls: prompt", task);
     ["set extra 1", "set bad 1"].into_iter().for_each(|line| tab.say(line));
-    assert_eq!(controls(&tab).mistake.unwrap().to_text(), "That broke a rule: No bad key");
+    assert_eq!(
+        controls(&tab).mistake.unwrap().to_text(),
+        "That broke a condition that must stay true: No bad key"
+    );
     tab.dispatch(Message::LessonControls(LessonControlsMessage::UndoMistake));
     assert_eq!(controls(&tab).mistake, None);
     tab.say("set done 1");

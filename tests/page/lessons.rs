@@ -39,6 +39,16 @@ fn library() -> Vec<Lesson> {
     all(Lang::En).into_iter().filter(|it| !it.symptoms.is_empty()).collect()
 }
 
+#[test]
+fn only_the_introductory_lessons_lack_symptoms() {
+    let others = all(Lang::En).into_iter().filter(|it| it.symptoms.is_empty() && !is_challenge(it));
+    let is_steps =
+        |id: &str| ["course-", "shop-", "class-", "exercise-"].iter().any(|it| id.starts_with(it));
+    let mut ids: Vec<_> = others.map(|it| it.id).filter(|id| !is_steps(id)).collect();
+    ids.sort();
+    assert_eq!(ids, ["typed-failover", "typed-slots", "why-16384"]);
+}
+
 pub(crate) fn built_in(lang: Lang) -> Vec<Lesson> {
     let text = lessons(lang.tag());
     let read = |(id, text): (&str, &str)| {

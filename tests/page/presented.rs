@@ -4,7 +4,9 @@ mod classes;
 
 use crate::browser::{Browser, lessons};
 use crate::side;
+use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::classroom::ClassroomMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Lesson, OWN, bundle, read};
@@ -19,14 +21,15 @@ fn all() -> Vec<Lesson> {
 fn presented(id: &str) -> (Browser, Session) {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
-    browser.send(
-        &mut session,
-        Msg::Desk(slotlab::session::classroom::ClassroomMsg::Choose(id.into())),
-    );
-    let classroom = view::of(&session).desk.expect("it is open");
-    browser.send(&mut session, classroom.present.expect("a lesson is chosen"));
+    present_from_the_dialog(&mut browser, &mut session, id);
     (browser, session)
+}
+
+fn present_from_the_dialog(browser: &mut Browser, session: &mut Session, id: &str) {
+    browser.send(session, Msg::Dialog(Some(Dialog::Desk)));
+    browser.send(session, Msg::Desk(ClassroomMsg::Choose(id.into())));
+    let classroom = view::of(session).desk.expect("it is open");
+    browser.send(session, classroom.present.expect("a lesson is chosen"));
 }
 
 fn screen(session: &Session) -> ClassView {
@@ -144,4 +147,22 @@ fn who_loads_the_page_again_has_the_same_part_on_the_wall() {
     assert!(session.class.presented().is_none(), "one's own lab is no wall");
     assert!(present::turn(&session, true).is_none());
     assert!(session.class.find(OWN).is_none());
+}
+
+#[test]
+fn the_commands_for_one_slot_prepare_the_target_first() {
+    let lesson = "=== t\n---\ntitle: One slot\nlab: tutorial-6\n---\n\n## Move it\n\nMove the slot.\n\n\
+        ```check\n- It has moved => master_of(\"user:1\") == \"7003\"\n```\n\n\
+        ```solution\nmove-slots 10778 to 7003\nwait 2 s\n```\n";
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Class(ClassMsg::Book(Lang::En, Some(lesson.into()))));
+    present_from_the_dialog(&mut browser, &mut session, "t");
+    let shown = (0..5).find_map(|_| {
+        turn(&mut browser, &mut session, true);
+        Some(format!("{:?}", screen(&session))).filter(|it| it.contains("10778 MIGRATING"))
+    });
+    let shown = shown.expect("the solution is shown");
+    let (before, _) = shown.split_once("10778 MIGRATING").expect("it was found");
+    assert!(before.contains("CLUSTER SETSLOT 10778 IMPORTING <id of the source>"), "{shown}");
 }

@@ -317,3 +317,10 @@ fn a_class_is_checked_with_the_exercises_beside_it() {
     assert!(code == 2 && printed.contains("FILE:4: No lesson or exercise"), "{printed}");
     passes("own-class", &class, &[&temporary_file("articles/own-step.md", own), "--seeds", "1"]);
 }
+
+#[test]
+fn an_unknown_practice_topic_is_named_as_one() {
+    let class = "# Week 3\n## One\nminutes: 5\nsteps: shop-servers.fill\npractice: tagz\n";
+    let (code, printed, _) = test("topic", class, &[]);
+    assert!(code == 2 && printed.contains("FILE:5: There is no practice topic"), "{printed}");
+}

@@ -268,7 +268,7 @@ impl<'a> Parser<'a> {
         let name_of = |topic| PracticeFile::of(topic).name;
         let known = Topic::ALL.map(|it| name_of(it).to_owned());
         let found = Topic::ALL.into_iter().find(|it| name_of(*it) == name);
-        found.ok_or_else(|| self.unknown("wrong-course-lesson", name, &known))
+        found.ok_or_else(|| self.unknown("wrong-course-topic", name, &known))
     }
 
     fn step(&self, item: &str) -> Result<(&'a ParsedLesson, usize), LessonError> {

@@ -93,6 +93,7 @@ fn of_layout(lang: Lang, run: &Run, change: NodeLine) -> Option<Vec<String>> {
         ],
         NodeLine::Replicate { master, .. } => vec![format!("CLUSTER REPLICATE {}", id(&master))],
         NodeLine::MoveSlots { first, last, to, .. } if first == last => vec![
+            format!("CLUSTER SETSLOT {first} IMPORTING {}", word(lang, "play-source-id")),
             format!("CLUSTER SETSLOT {first} MIGRATING {}", id(&to)),
             "MIGRATE …".into(),
             format!("CLUSTER SETSLOT {first} NODE {}", id(&to)),
