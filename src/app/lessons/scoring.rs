@@ -60,6 +60,11 @@ impl<'a> LessonState<'a> {
         }
     }
 
+    /// Whether the open task has a score or a saved result, from this try or an earlier one.
+    pub(crate) fn has_result(self) -> bool {
+        self.best_score().is_some() || self.class.at.as_ref().is_some_and(|at| at.result.is_some())
+    }
+
     /// An anonymous hand-in that replays to the best score. Individual values cannot be drawn again without a name.
     pub(crate) fn best_solution(self) -> Option<HandIn> {
         let (lesson, at) = self.class.open_lesson().filter(|it| it.1.values.is_none())?;

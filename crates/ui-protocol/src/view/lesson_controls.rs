@@ -16,6 +16,8 @@ pub enum LessonControlsMessage {
 pub struct LessonControlsView {
     /// Whether the task's text stays in place while its controls scroll.
     pub pins_task: bool,
+    /// Whether going to the next step would skip a task that has no result yet.
+    pub next_skips_task: bool,
     pub challenge: Option<ChallengeHeading>,
     pub score: Option<ScoreView>,
     pub mistake: Option<Rich>,

@@ -40,6 +40,7 @@ fn of_part(session: &Session) -> Option<LessonControlsView> {
     };
     Some(LessonControlsView {
         pins_task: is_exercise && has_own_controls && at.presented.is_none(),
+        next_skips_task: at.stage == PartPhase::Work && !session.lesson_state().has_result(),
         challenge: challenge::heading(session, lesson),
         score: part.score.as_ref().map(|it| challenge::score(session, it, at.part)),
         mistake: challenge::mistake(session, part),

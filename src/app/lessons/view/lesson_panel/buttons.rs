@@ -73,15 +73,14 @@ impl PanelBuilder<'_> {
 
     fn during_exercise(&self, exercise: &Exercise) -> (Button, Vec<Button>) {
         let again = self.step_button("lesson-part-again", ClassMsg::Part(self.at.part));
-        let leave = if self.has_seen_hand_in()
-            || self.session.open_attempt().is_some() && self.is_last()
-        {
-            self.hand_in(false)
-        } else if self.session.lesson_state().best_score().is_some() || self.at.result.is_some() {
-            Button { label: self.say("pace-next"), ..self.next() }
-        } else {
-            self.step_button("lesson-skip", ClassMsg::Next)
-        };
+        let leave =
+            if self.has_seen_hand_in() || self.session.open_attempt().is_some() && self.is_last() {
+                self.hand_in(false)
+            } else if self.session.lesson_state().has_result() {
+                Button { label: self.say("pace-next"), ..self.next() }
+            } else {
+                self.step_button("lesson-skip", ClassMsg::Next)
+            };
         let hint = self.hints(exercise).iter().position(|hint| hint.is_next).map(|index| {
             let id = match index {
                 _ if exercise.hints_before_solution() <= index => "lesson-show-solution",

@@ -17,8 +17,9 @@ pub(super) fn view(props: &StepCardProps, parts: &ContextParts) -> Html {
     let back = class.back.as_ref();
     let label = back.map_or_else(|| word(*lang, "lesson-previous"), |it| it.label.clone());
     let is_one_row = parts.lesson_controls.iter().any(|it| it.pins_task);
+    let next_skips_task = parts.lesson_controls.iter().any(|it| it.next_skips_task);
     let button = |button: &Button, id: Option<&'static str>, class: &'static str| {
-        let short = short_label(props, button).filter(|_| is_one_row);
+        let short = short_label(props, button, next_skips_task).filter(|_| is_one_row);
         html! {
             <button {id} {class} aria-label={short.as_ref().map(|_| button.label.clone())} aria-disabled={(!button.works).then_some("true")}
                 onclick={press(Some(button), on_msg)}><span>{ short.as_ref().unwrap_or(&button.label) }</span></button>
@@ -52,11 +53,13 @@ pub(super) fn view(props: &StepCardProps, parts: &ContextParts) -> Html {
 fn short_label(
     StepCardProps { class, lang, .. }: &StepCardProps,
     button: &Button,
+    next_skips_task: bool,
 ) -> Option<String> {
     let TaskView::Work { hints, solved: false, .. } = &class.body else { return None };
     match button.msg {
         Msg::Class(ClassMsg::Hint) => hints.iter().find(|it| it.is_next).map(|it| it.title.clone()),
-        _ => (button.label == word(*lang, "lesson-skip")).then(|| word(*lang, "play-skip")),
+        Msg::Class(ClassMsg::Next) if next_skips_task => Some(word(*lang, "play-skip")),
+        _ => None,
     }
 }
 
