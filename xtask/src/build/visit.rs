@@ -25,7 +25,7 @@ pub(super) fn has_browser() -> Result<bool> {
     setup::npm_packages()?;
     let mut node = run::command("node", &["--input-type=module", "--eval", SCRIPT]);
     let output = node.current_dir(project::root()).stderr(Stdio::inherit()).output()?;
-    ensure!(output.status.success(), "the search for a browser failed; the reason stands above");
+    ensure!(output.status.success(), "the search for a browser failed; see the error above");
     Ok(!output.stdout.trim_ascii().is_empty())
 }
 
@@ -43,6 +43,6 @@ pub(super) fn run_script(script: &str, folder: &Path) -> Result<Option<String>> 
     if output.status.code() == Some(NO_BROWSER) {
         return Ok(None);
     }
-    ensure!(output.status.success(), "{script} could not play the page; why stands above");
+    ensure!(output.status.success(), "{script} could not play the page; see the error above");
     Ok(Some(String::from_utf8(output.stdout)?))
 }
