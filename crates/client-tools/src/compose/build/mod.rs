@@ -107,13 +107,8 @@ pub(super) fn build(
     name_programs(&mut planned);
     limits::report(&mut planned, diagnostics);
     let mut host = host_addresses(&planned, &networks, diagnostics);
-    host.extend(
-        running
-            .iter()
-            .flat_map(|spec| &spec.host)
-            .filter(|ip| !host.contains(ip))
-            .collect::<Vec<_>>(),
-    );
+    let earlier = running.iter().flat_map(|spec| &spec.host);
+    host.extend(earlier.filter(|ip| !host.contains(ip)).collect::<Vec<_>>());
     let routes =
         Routes { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
     job::check(project, &routes, diagnostics);
