@@ -6,6 +6,7 @@ import { address, test } from './harness.mjs';
 import { button, nodeIs, press, say, topic } from './learner.mjs';
 import { startServer, underTest } from './server.mjs';
 import { firstStep, keepRequests } from './site.mjs';
+import { migrateReplica } from './spare-replica.mjs';
 
 const LATER = /engine_(course|rest)|-later/;
 
@@ -85,6 +86,12 @@ test('remedies wait for the last part while the controls go on, also in an embed
   await nodeIs(page, '7006', 'off');
   release();
   await expect(button(page, 'Apply')).toBeEnabled();
+});
+
+test('a spare replica migrates without a later file @published', async ({ open }) => {
+  const { page } = await openWithout(open, LATER, { returning: false });
+  await migrateReplica(page);
+  await expect(page.locator('#download')).toBeHidden();
 });
 
 test('the tour needs no later file, and a tab that is closed while the engine waits keeps its work @published', async ({ open }) => {

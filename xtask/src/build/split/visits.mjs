@@ -7,6 +7,7 @@ import { leave } from '../../../../tests/browser/learner.mjs';
 import { loseWrite } from '../../../../tests/browser/lost-write.mjs';
 import { bePatient } from '../../../../tests/browser/patient.mjs';
 import { firstStepsInArticle, keepRequests, labArticle, readmeArticle, runReadmeBlock } from '../../../../tests/browser/site.mjs';
+import { migrateReplica } from '../../../../tests/browser/spare-replica.mjs';
 import { pressEveryControl } from '../../../../tests/browser/tab-controls.mjs';
 import { browser } from '../visit.mjs';
 
@@ -174,6 +175,17 @@ async function storyOrBlock(page, { hasTouch, locale }) {
 }
 
 /**
+ * A replica that has just joined also looks for a master to migrate to, but only with some timings. This visit always does.
+ * @type {Visit}
+ */
+async function spareReplica(page, { hasTouch }) {
+  await page.addInitScript(() => localStorage.setItem('slotlab.pace', 'quick'));
+  await page.goto(`${address}?lang=en${hasTouch ? '' : '&keys=user:1..30'}`);
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await migrateReplica(page);
+}
+
+/**
  * Adds each of these patterns in the Keys panel.
  * @param {Page} page
  * @param {string[]} patterns
@@ -231,7 +243,7 @@ async function otherEntrances(page, { hasTouch }, comeBack) {
 }
 
 /** By the name of the part, in the order of `PARTS` in mod.rs. */
-export const VISITS = { first: [tour, shortTour, embed, plainEmbed, controls, storyOrBlock], course: [firstChapter, otherEntrances] };
+export const VISITS = { first: [tour, shortTour, embed, plainEmbed, controls, storyOrBlock, spareReplica], course: [firstChapter, otherEntrances] };
 
 /** Replaying these from the laptop with a fast machine's many frames would take minutes. */
 export const LONG_VISITS = [controls];
