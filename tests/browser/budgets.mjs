@@ -41,7 +41,8 @@ for (const lang of ['en', 'ko']) {
       // A request waits for the first fault that matches, so the longest-lasting one comes first.
       const releases = entrances.toReversed().map(({ later }) => server.fault(later, 'hold'));
       const firstVisit = { returning: false, installs: true, waitUntil: 'commit' };
-      const page = await open({ ...firstVisit, path: await visit.url(server), viewport: phone, locale: lang, init: watchFetches });
+      const prepare = (context) => visit.init && context.addInitScript(visit.init);
+      const page = await open({ ...firstVisit, prepare, path: await visit.url(server), viewport: phone, locale: lang, init: watchFetches });
       page.hasty = true;
       for (const [nth, entrance] of entrances.entries()) {
         if (nth > 0) releases.pop()();

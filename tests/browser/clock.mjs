@@ -55,3 +55,24 @@ export async function fastForward(page, wait) {
   await wait();
   await page.evaluate(() => globalThis.forceFastClock(false));
 }
+
+/**
+ * Runs in the page before it starts. Time passes for the engine only during `passFrame()`, by one frame of a fixed length, so the same
+ * presses give the same run on every machine.
+ */
+export function useManualFrames() {
+  // How postcard begins `Msg::Frame`, and 39,000 microseconds as a varint. From 40 ms, the engine would take the machine for a slow one.
+  const [FRAME, LENGTH] = [[0, 0, 0], [216, 176, 2]];
+  const { postMessage } = Worker.prototype;
+  /** @type {(() => void) | undefined} */
+  let onAnswer;
+  globalThis.passFrame = () => new Promise((resolve) => { onAnswer = () => resolve(undefined); });
+  Worker.prototype.postMessage = function post(message) {
+    if (!message.said || FRAME.some((byte, nth) => message.said[nth] !== byte)) return postMessage.call(this, message);
+    const done = onAnswer;
+    onAnswer = undefined;
+    // The page sends a frame only when every other request has been answered.
+    if (done) this.addEventListener('message', done, { once: true });
+    return postMessage.call(this, { said: Uint8Array.of(...FRAME, ...done ? LENGTH : [0]) });
+  };
+}

@@ -1,5 +1,6 @@
 // The ways into the page, for the byte budgets (budgets.mjs) and the timings (xtask/src/measure/entrances.mjs).
 
+import { useManualFrames } from './clock.mjs';
 import { tasks } from './course-tasks.mjs';
 import { becomes, check } from './harness.mjs';
 import { told } from './learner.mjs';
@@ -15,7 +16,7 @@ import { pressEveryControl } from './tab-controls.mjs';
  * @property {boolean} [needsEngine]
  * @property {(page: Page, server: Server) => Promise<unknown>} reach Ends when it is usable.
  * @property {(page: Page, server: Server) => Promise<unknown>} [use] What the learner can then do without `later`.
- * @typedef {{ url: (server: Server) => string | Promise<string>, entrances: Entrance[] }} Visit
+ * @typedef {{ url: (server: Server) => string | Promise<string>, init?: () => void, entrances: Entrance[] }} Visit
  */
 
 const PROGRAMS = /^pkg\/(?!hash)|^www\/(texts\/|lessons\/|(engine|pool)\.)/;
@@ -115,8 +116,8 @@ export function visits(lang) {
     visitOf('?course=shop-servers.fill', '.has-step', { ...chapter, needsEngine: true }, all),
     embed(lang),
     { url: ({ address }) => address, entrances: [{ name: 'first keys on the ring', later: PROGRAMS, reach: (page) => painted(page, '#first .main-action').then(() => addFirstKeys(page)) }] },
-    { url: ({ address }) => address, entrances: [{ ...tour, name: 'controls of the three tabs', use: useControls, needsEngine: true }] },
-    { url: ({ address }) => `${address}?embed`, entrances: [{ ...tour, name: 'those controls in an embed', use: useControls, needsEngine: true }] },
+    { url: ({ address }) => address, init: useManualFrames, entrances: [{ ...tour, name: 'controls of the three tabs', use: useControls, needsEngine: true }] },
+    { url: ({ address }) => `${address}?embed`, init: useManualFrames, entrances: [{ ...tour, name: 'those controls in an embed', use: useControls, needsEngine: true }] },
     { url: ({ address }) => readmeArticle(lang, address), entrances: [{ ...tour, name: "the README's block", reach: runReadmeBlock, use: undefined, needsEngine: true }] },
   ];
 }

@@ -19,7 +19,7 @@ function labelsThatMayWait(lang) {
 
 /**
  * Runs in the page. From each place it follows every path of presses, lets the cluster react, restores it, and undoes all that.
- * @param {{ skipped: string[], frames: number }} options `frames` is how long the cluster may react to a press.
+ * @param {{ skipped: string[], frames: number }} options `frames`, a multiple of 4, is how long the cluster may react to a press.
  * @returns {Promise<string[]>} The paths.
  */
 async function pressAll({ skipped, frames }) {
@@ -29,12 +29,19 @@ async function pressAll({ skipped, frames }) {
   const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(`#app :is(${selector})`)]).filter((it) => it.getClientRects().length);
   const [paths, known] = [/** @type {string[]} */ ([]), new Set()];
 
-  const answered = async () => {
+  /** @param {() => boolean} isDone */
+  const answered = async (isDone = () => true) => {
     for (const end = Date.now() + MAX_WAIT_MS; ;) {
       await new Promise(requestAnimationFrame);
-      if (!document.querySelector('[data-awaits]')) return;
+      if (isDone() && !document.querySelector('[data-awaits]')) return;
       if (end < Date.now() && !document.getElementById('download')?.hidden) throw new Error(`This waits for a download: ${paths.at(-1)}`);
     }
+  };
+  /** With `useManualFrames` (clock.mjs), time passes only here. */
+  const nextFrame = () => {
+    let isPending = Boolean(globalThis.passFrame);
+    globalThis.passFrame?.().then(() => { isPending = false; });
+    return answered(() => !isPending);
   };
   /** @param {Element | undefined} element */
   const press = async (element) => {
@@ -60,9 +67,10 @@ async function pressAll({ skipped, frames }) {
 
   /** Time passes until a story or a change of the layout has ended. */
   const react = async () => {
-    for (let frame = 0; frame < frames && !all('#card:is(.is-summary, .is-loss, .is-move)').length; frame += 1) {
+    for (let frame = 0; frame < frames && !all('#card:is(.is-summary, .is-loss, .is-move)').length; frame += 4) {
       // Some faults stop the time, and a chapter waits to be read.
-      await press(frame % 4 ? undefined : all('.is-chapter .main-action, .play[data-paused]')[0]);
+      await press(all('.is-chapter .main-action, .play[data-paused]')[0]);
+      for (let nth = 0; nth < 3; nth += 1) await nextFrame();
     }
   };
   /** @param {string} tab */
@@ -129,7 +137,7 @@ async function pressAll({ skipped, frames }) {
 
   for (const tab of ['keys', 'nodes', 'failures']) await explore(tab, () => openTab(tab), '#tab-panel', []);
   for (const role of ['master', 'replica']) await explore(role, () => press(all(`.node.${role}`)[0]), '.menu', []);
-  await explore('pin', answered, '.pin-strip', []);
+  await explore('pin', () => answered(), '.pin-strip', []);
   return paths;
 }
 

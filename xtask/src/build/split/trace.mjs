@@ -7,7 +7,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Program } from '../../../../crates/worker/glue.js';
 import { browser } from '../visit.mjs';
 import { FAST_MACHINE, SLOW_MACHINE, SLOW_READER, retime } from './timing.mjs';
-import { DEVICES, LONG_VISITS, VISITS, record } from './visits.mjs';
+import { BUDGET_DEVICE, DEVICES, EXACT_VISITS, LONG_VISITS, VISITS, record } from './visits.mjs';
 
 const FLAG = 'called_';
 
@@ -20,12 +20,13 @@ const files = Object.fromEntries(readdirSync(texts).map((name) => [basename(name
  * The functions that a recording calls with this timing.
  * @param {Uint8Array[]} recording
  * @param {import('./timing.mjs').Timing} timing
+ * @param {Iterable<Uint8Array>} requests By default, the recording with the frames of that timing.
  */
-async function replay(recording, timing) {
+async function replay(recording, timing, requests = retime(recording, timing)) {
   let now = 0;
   const program = new Program({ module, files, clock: () => (now += timing.tick) });
   await program.call('set_partial', Uint8Array.of(1));
-  for (const request of retime(recording, timing)) {
+  for (const request of requests) {
     now += timing.frame;
     // As www/engine.js does.
     await program.call('hear', request);
@@ -44,6 +45,10 @@ async function replay(recording, timing) {
 }
 
 const parts = Object.values(VISITS).map((visits) => ({ visits, replays: /** @type {Promise<number[]>[]} */ ([]) }));
+const exact = EXACT_VISITS.map(async (visit) => {
+  const [recording] = await record(visit, BUDGET_DEVICE);
+  parts[0].replays.push(replay(recording, FAST_MACHINE, recording), replay(recording, SLOW_MACHINE));
+});
 await Promise.all(DEVICES.map(async (device) => {
   for (const { visits, replays } of parts) {
     for (const visit of visits) {
@@ -55,6 +60,7 @@ await Promise.all(DEVICES.map(async (device) => {
     }
   }
 }));
+await Promise.all(exact);
 await browser.close();
 const traces = await Promise.all(parts.map(({ replays }) => Promise.all(replays)));
 console.log(JSON.stringify(traces.map((called) => [...new Set(called.flat())])));

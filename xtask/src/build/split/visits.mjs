@@ -1,6 +1,6 @@
 // The visits that each part of the engine must serve. A browser plays them, to learn what the page sends to the engine.
 
-import { speedUpClock } from '../../../../tests/browser/clock.mjs';
+import { speedUpClock, useManualFrames } from '../../../../tests/browser/clock.mjs';
 import { tasks } from '../../../../tests/browser/course-tasks.mjs';
 import { address, laptop, phone } from '../../../../tests/browser/harness.mjs';
 import { leave } from '../../../../tests/browser/learner.mjs';
@@ -247,3 +247,18 @@ export const VISITS = { first: [tour, shortTour, embed, plainEmbed, controls, st
 
 /** Replaying these from the laptop with a fast machine's many frames would take minutes. */
 export const LONG_VISITS = [controls];
+
+/** The device of tests/browser/budgets.mjs. */
+export const BUDGET_DEVICE = { viewport: phone, locale: 'ko' };
+
+/**
+ * Every control with manual frames, as budgets.mjs presses them. These visits belong to the first part, and keep their own timing.
+ * @type {Visit[]}
+ */
+export const EXACT_VISITS = ['', '?embed'].map((query) => async (page) => {
+  await page.addInitScript(useManualFrames);
+  await page.addInitScript(() => localStorage.setItem('slotlab.pace', 'quick'));
+  await page.goto(address + query);
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await pressEveryControl(page, 4);
+});
