@@ -207,6 +207,14 @@ test('work that SCORM never saved waits for its student and its package', async 
   expect(await visit(attempt(), [50], { browser })).toMatchObject({ resumed: 'new 50', state: 'incomplete, 50, new 50' });
 });
 
+test('the local SCORM copy of d2e998d6 is resumed for its student', async () => {
+  const database = JSON.parse(readFileSync(new URL('../released/d2e998d6/scorm-local-copy.json', import.meta.url), 'utf8'));
+  const [{ key, value }] = database['slotlab-scorm'].stores.copies;
+  const [student_id, run] = JSON.parse(value.owner);
+  const { resumed } = await visit(attempt('', '', { student_id }), [], { browser: new Map([[key, value]]), run });
+  expect(resumed).toBe(value.work);
+});
+
 test('the SCORM API is found past windows of other origins, and its absence is said in both languages', async () => {
   for (const window of [
     (API) => ({ parent: foreign({ parent: { API } }) }),

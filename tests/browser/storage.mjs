@@ -41,21 +41,23 @@ test('released storage opens, and an export brings it to a phone', async ({ open
   await showsEverything(other);
 });
 
-test('the storage of 3257ff94 keeps its lab, progress, score, class, exercise and votes', async ({ open }) => {
-  const read = (name) => JSON.parse(readFileSync(new URL(`../released/3257ff94/${name}`, import.meta.url), 'utf8'));
-  const { storage, screens } = read('expected.json');
-  const localStorage = Object.entries(read(storage.file)).map(([name, value]) => ({ name, value }));
-  const page = await open({ storageState: { cookies: [], origins: [{ origin: new URL(address).origin, localStorage }] } });
-  await openLabs(page);
-  for (const { name } of storage.labs) await page.locator('.lab-row', { hasText: name }).first().waitFor();
+for (const release of ['3257ff94', 'd2e998d6']) {
+  test(`the storage of ${release} keeps its lab, progress, score, class, exercise and votes`, async ({ open }) => {
+    const read = (name) => JSON.parse(readFileSync(new URL(`../released/${release}/${name}`, import.meta.url), 'utf8'));
+    const { storage, screens } = read('expected.json');
+    const localStorage = Object.entries(read(storage.file)).map(([name, value]) => ({ name, value }));
+    const page = await open({ storageState: { cookies: [], origins: [{ origin: new URL(address).origin, localStorage }] } });
+    await openLabs(page);
+    for (const { name } of storage.labs) await page.locator('.lab-row', { hasText: name }).first().waitFor();
 
-  // The Learn page says the same in other words.
-  const reworded = { '1 of 8 chapters done': 'One server is not enough 2/2', 'Continue chapter 2': 'Continue: An order for each master' };
-  for (const { what, address: query, press = [], shows } of screens.filter((screen) => screen.address)) {
-    await test.step(what, async () => {
-      await page.goto(address + query);
-      for (const name of press) await page.getByRole('tab', { name: new RegExp(name) }).click();
-      for (const pattern of shows) await expect.poll(() => page.locator('body').ariaSnapshot()).toMatch(new RegExp(reworded[pattern] ?? pattern));
-    });
-  }
-});
+    // The Learn page says the same in other words.
+    const reworded = { '1 of 8 chapters done': 'One server is not enough 2/2', 'Continue chapter 2': 'Continue: An order for each master' };
+    for (const { what, address: query, press = [], shows } of screens.filter((screen) => screen.address)) {
+      await test.step(what, async () => {
+        await page.goto(address + query);
+        for (const name of press) await page.getByRole('tab', { name: new RegExp(name) }).click();
+        for (const pattern of shows) await expect.poll(() => page.locator('body').ariaSnapshot()).toMatch(new RegExp(reworded[pattern] ?? pattern));
+      });
+    }
+  });
+}

@@ -4,7 +4,7 @@ mod assigned;
 mod learn;
 mod rearranged;
 mod released;
-mod released_3257ff94;
+mod released_files;
 mod released_progress;
 mod restored;
 mod steps;

@@ -93,8 +93,14 @@ fn every_sample_opens() {
             _ if path.starts_with("tests/released/c3ae1202") => {
                 assert!(C3AE1202_TESTS.iter().any(|it| it.contains(name)), "no test opens {name}");
             }
-            _ if path.starts_with("tests/released/3257ff94") => {
-                let tests = include_str!("course/released_3257ff94.rs");
+            _ if name == "scorm-local-copy.json" => {
+                assert!(include_str!("../browser/scorm-score.mjs").contains(name))
+            }
+            _ if ["3257ff94", "d2e998d6"]
+                .iter()
+                .any(|it| path.starts_with(format!("tests/released/{it}"))) =>
+            {
+                let tests = include_str!("course/released_files.rs");
                 assert!(tests.contains(&format!("{name:?}")), "no test opens {name}");
             }
             (Some("run" | "recording"), _) => check_run(name, text),
@@ -154,7 +160,9 @@ fn every_exercise_link_can_be_started() {
         let (_, session) = student(link.trim(), "Ada", Lang::En);
         let shown = format!("{:?}", view::of(&session).class);
         assert!(
-            ["7001 runs again", "Store it", "Cool a master"].iter().any(|it| shown.contains(it)),
+            ["7001 runs again", "Store it", "Cool a master", "Make room on a master"]
+                .iter()
+                .any(|it| shown.contains(it)),
             "{name}"
         );
     }

@@ -59,6 +59,10 @@ fn released_runs_print_their_expected_lines() {
         "3257ff94/run-broken-link.link",
         "3257ff94/run-keys-traffic.link",
         "3257ff94/run-nearby-client.link",
+        "d2e998d6/recording-article.json",
+        "d2e998d6/recording-pins-remove-drag.json",
+        "d2e998d6/run-article.link",
+        "d2e998d6/run-pins-remove-drag.link",
     ] {
         let path = format!("tests/released/{file}");
         let (stem, _) = path.rsplit_once('.').expect("an extension");
@@ -120,7 +124,11 @@ fn released_individual_exercises_and_the_course_keep_their_scores() {
 
 #[test]
 fn released_points_and_challenges_keep_their_scores() {
-    let path = |name: &str, extension| format!("tests/released/3257ff94/{name}.{extension}");
+    ["3257ff94", "d2e998d6"].into_iter().for_each(assert_points_and_challenges);
+}
+
+fn assert_points_and_challenges(release: &str) {
+    let path = |name: &str, extension| format!("tests/released/{release}/{name}.{extension}");
     let grade = |work, assignment, option| {
         slotlab(&["grade", &path(work, "txt"), &path(assignment, "txt"), "--csv", option])
     };
@@ -134,8 +142,8 @@ fn released_points_and_challenges_keep_their_scores() {
         let released = read(&path(work, "csv"));
         let mut expected = scores(&released);
         // That release also had a note with each challenge's score.
-        expected[1].1 &= assignment != "challenges-assignment";
-        assert_eq!(scores(&graded), expected, "{work}");
+        expected[1].1 &= (release, assignment) != ("3257ff94", "challenges-assignment");
+        assert_eq!(scores(&graded), expected, "{release}/{work}");
     }
     assert_eq!(
         grade("handins", "assignment", "--wrong-answers"),

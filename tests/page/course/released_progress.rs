@@ -35,6 +35,7 @@ fn every_release_shows_the_chapters_and_lessons_that_were_finished() {
         ("b53bc98d", &all[..2], 0, ""),
         ("c3ae1202", &all, 1, "one-server Done"),
         ("3257ff94", &all, 1, ""),
+        ("d2e998d6", &all, 1, ""),
     ] {
         for file in files.iter().map(|it| format!("{release}/{it}")) {
             let tab = opened(&file);

@@ -354,10 +354,14 @@ fn an_own_class_shows_a_lone_question_hides_a_skipped_answer_and_continues_from_
 
 #[test]
 fn a_released_presentation_resumes_with_its_votes() {
-    let storage = include_str!("../../released/3257ff94/local-storage.json");
-    let mut teacher = Teacher::open(crate::released::with_storage(storage));
-    teacher.send(Msg::Dialog(Some(Dialog::Desk)));
-    teacher.control(PresentationMessage::Resume);
-    let hands = teacher.vote().choices.into_iter().flat_map(|choice| choice.counts);
-    assert_eq!(Vec::from_iter(hands.filter(|count| 0 < *count)), [17, 9]);
+    for (storage, votes) in [
+        (include_str!("../../released/3257ff94/local-storage.json"), [17, 9]),
+        (include_str!("../../released/d2e998d6/local-storage.json"), [23, 8]),
+    ] {
+        let mut teacher = Teacher::open(crate::released::with_storage(storage));
+        teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+        teacher.control(PresentationMessage::Resume);
+        let hands = teacher.vote().choices.into_iter().flat_map(|choice| choice.counts);
+        assert_eq!(Vec::from_iter(hands.filter(|count| 0 < *count)), votes);
+    }
 }

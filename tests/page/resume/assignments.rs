@@ -210,9 +210,23 @@ fn the_course_reaches_100_across_browsers_within_the_limit() {
 
 #[test]
 fn a_released_package_of_challenges_resumes_with_its_score() {
-    let link = include_str!("../../released/3257ff94/challenges-assignment.txt");
-    let state = include_str!("../../released/3257ff94/scorm-suspend-data.txt");
-    let mut frame = Frame::launch(link.trim(), LIMIT, state.trim(), "");
+    for (release, score) in [("3257ff94", 33), ("d2e998d6", 50)] {
+        let read =
+            |name| std::fs::read_to_string(format!("tests/released/{release}/{name}")).expect(name);
+        let (link, state) = (read("challenges-assignment.txt"), read("scorm-suspend-data.txt"));
+        let mut frame = Frame::launch(link.trim(), LIMIT, state.trim(), "");
+        frame.run("get a");
+        assert_eq!(frame.last("score"), score, "{release}");
+    }
+}
+
+#[test]
+fn a_released_local_copy_resumes_with_its_score() {
+    let link = include_str!("../../released/d2e998d6/challenges-assignment.txt");
+    let database = include_str!("../../released/d2e998d6/scorm-local-copy.json");
+    let database: serde_json::Value = database.parse().expect("JSON");
+    let work = &database["slotlab-scorm"]["stores"]["copies"][0]["value"]["work"];
+    let mut frame = Frame::launch(link.trim(), LIMIT, "", work.as_str().expect("a text"));
     frame.run("get a");
-    assert_eq!(frame.last("score"), 33);
+    assert_eq!(frame.last("score"), 50);
 }
