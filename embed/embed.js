@@ -65,6 +65,10 @@
     let count = 0;
     let [hasLoaded, isSlotlab, isLoadingSource, themeHasChanged] = [false, false, false, false];
     let timer, failure, alert;
+    /** Whether the frame that is loading, and the one that is connected, reopened the reader's run after a reload. */
+    let [willResume, hasResumed] = [false, false];
+    /** The code blocks that the frame has accepted, which it forgets in a reload. */
+    let article;
     const theme = parts.followTheme?.(element.nodeType === Node.ELEMENT_NODE ? element : element.host, frame, options.theme, () => {
       themeHasChanged = true;
       sendTheme();
@@ -82,6 +86,7 @@
       return new Promise((done, failed) => asked.set(id, { done, failed }));
     }
     function sendWaiting() {
+      if (article) send('article', { ...article, resumed: article.resumed || hasResumed }).catch(() => {});
       asked.forEach(({ text }) => text && port.postMessage(text));
     }
     function rejectAll(error) {
@@ -119,7 +124,7 @@
     function hear({ data }) {
       const { id, event, error, ...rest } = read(data);
       if (event) {
-        if (!isLoadingSource) hearers.get(event)?.forEach((hearer) => hearer(rest));
+        if (!isLoadingSource && !(hasResumed && event === 'ready')) hearers.get(event)?.forEach((hearer) => hearer(rest));
       } else if (asked.has(id)) {
         const { done, failed } = asked.get(id);
         asked.delete(id);
@@ -136,6 +141,7 @@
         startTimeout();
         sendTheme();
       }
+      if (source === frame.contentWindow && data === 'slotlab:resumed') willResume = true;
       if (source !== frame.contentWindow || data?.slotlab !== VERSION) return;
       // The frame may have been led elsewhere. A file from a disk has no origin.
       if (origin !== 'null' && origin !== new URL(frame.src).origin) return;
@@ -145,7 +151,8 @@
       source.postMessage({ slotlab: VERSION }, '*', [port2]);
       clearTimeout(timer);
       sendTheme();
-      if (src) loadSource();
+      [hasResumed, willResume] = [willResume, false];
+      if (src && !hasResumed) loadSource();
       else sendWaiting();
     }
     function resize({ source, data }) {
@@ -192,7 +199,10 @@
     return {
       frame,
       // For blocks.js, which checks `hasRequests`. Neither is public.
-      request: ask,
+      request: (order, more) => ask(order, more).then((reply) => {
+        if (order === 'article') article = more;
+        return reply;
+      }),
       run: (line) => ask('run', { line }).then(({ lines }) => lines),
       act: (what) => ask('act', { what }).then(({ lines = [] }) => lines),
       seek: (to) => ask('seek', { to }).then(() => {}),

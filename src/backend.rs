@@ -21,7 +21,7 @@ use crate::app::view::animation;
 use crate::app::view::frame;
 use crate::app::{Session, view};
 use crate::export;
-use crate::protocol::internal::{Message, Request, Update, ViewChanges};
+use crate::protocol::internal::{EmbedWork, Message, Request, Update, ViewChanges};
 use crate::protocol::msg::Msg;
 use crate::protocol::{FrameCadence, Packed, UnloadEffects, UnloadUpdate, pack};
 use crate::say::Lang;
@@ -78,8 +78,8 @@ pub struct Backend {
     /// The earliest wall-clock times, in microseconds, for the next unload snapshot: after an action, and when only
     /// time has passed.
     next_snapshot_at: (u64, u64),
-    /// See [`Update::embed_link`]. It is refreshed together with the unload snapshot.
-    embed_link: Option<String>,
+    /// See [`Update::embed_work`]. It is refreshed together with the unload snapshot.
+    embed_work: Option<EmbedWork>,
 }
 
 /// The most significant change since the last unload snapshot, which is what the page saves when it closes.
@@ -130,7 +130,7 @@ impl Backend {
             animate_until: 0,
             unsaved: UnsavedChange::Act,
             next_snapshot_at: (0, 0),
-            embed_link: None,
+            embed_work: None,
         };
         let update = backend.build_update(true);
         (backend, update)
@@ -339,6 +339,10 @@ impl Backend {
         let article = self.article.as_mut().filter(|_| anew);
         let replies =
             article.map(|article| article.take_outgoing(&mut self.session)).unwrap_or_default();
+        if !replies.is_empty() {
+            // The article does not repeat an answered request after a reload, so the embed's link must include it.
+            self.unsaved = UnsavedChange::Act;
+        }
         let effects = self
             .session
             .take_effects()
@@ -351,14 +355,14 @@ impl Backend {
         }
         changes.omit_sent(&mut self.sent);
         let parting = self.unload_update(changes.moment.is_new());
-        let embed_link = self.embed_link.take();
+        let embed_work = self.embed_work.take();
         let needs_update = newer_link::take_request(&mut self.session);
         let (cadence, needs_persistence) = (self.cadence(), self.session.storage.needs_persistence);
         Update {
             changes,
             effects,
             parting,
-            embed_link,
+            embed_work,
             replies,
             cadence,
             needs_update,
@@ -438,7 +442,10 @@ impl Backend {
             return None;
         }
         let effects = self.session.last_effects();
-        self.embed_link = self.session.embed_link();
+        self.embed_work = self.session.article.is_some().then(|| {
+            let unanswered = self.article.as_ref().and_then(ArticleConnection::work_before_request);
+            unanswered.cloned().unwrap_or_else(|| self.session.embed_work())
+        });
         let took = (self.gauges.wall)().saturating_sub(began);
         let soonest = began + if took < QUICK_SNAPSHOT_US { 0 } else { 10 * took };
         self.unsaved = UnsavedChange::Nothing;

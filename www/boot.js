@@ -3,7 +3,7 @@
 import { showBroken } from './broken.js';
 import { handOver, wanted } from './early.js';
 import { load, loader } from './host.js';
-import { restoreText } from './resume.js';
+import { restoreText, unlinkableWork } from './resume.js';
 import { install } from './update.js';
 import { provide, settled, startEngine } from './wire.js';
 
@@ -91,8 +91,8 @@ async function boot() {
   await Promise.all([page.default({ module_or_path: module }), engine, entrance]);
   await settled;
   const shown = handOver().then(restoreText);
-  // An embed downloads only what its reader uses.
-  await Promise.all([shown, asked.has('embed') || prefetch(lang)]);
+  // An embed downloads only what its reader uses, until it has work that would not survive the reload after a deployment.
+  await Promise.all([shown, asked.has('embed') ? unlinkableWork.then(() => prefetch(lang)) : prefetch(lang)]);
 }
 
 boot().catch((error) => {

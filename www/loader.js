@@ -1,6 +1,7 @@
 // Starts the page and downloads its files: each once, with progress, and with a message for each kind of fault.
 //
-// A download's promise stays pending across faults and Retry, so whatever waits for it simply continues.
+// A download's promise stays pending across faults and Retry, so whatever waits for it simply continues. If a deployment has
+// deleted the file, the page reloads into the new version, and www/resume.js carries the work over.
 // This is a classic ES2019 script that depends on no other file, because it reports on the modules, the styles and old browsers.
 
 'use strict';
@@ -93,6 +94,7 @@
   const idleCallbacks = [];
   let silentSeconds = 0;
   let stallTimer = 0;
+  let isLeaving = false;
   /** @type {Element | null} What had the focus before Tab led into the message. */
   let previousFocus = null;
 
@@ -139,7 +141,8 @@
       task.state = 'done';
       task.resolve(value);
     } catch (error) {
-      if (signal.aborted) return;
+      const isOutdated = !signal.aborted && error instanceof DownloadError && awaited.has(task) && mayBeDeleted(error.fault) && await isReplaced(signal);
+      if (signal.aborted || (isOutdated && reloadUnasked())) return;
       if (error instanceof DownloadError) Object.assign(task, { state: error.fault, detail: error.message });
       else abandon(task, error);
     }
@@ -150,6 +153,7 @@
   function retry(task) {
     task.attempt.abort();
     task.retries += 1;
+    isLeaving = false;
     start(task);
   }
 
@@ -290,6 +294,51 @@
     location.reload();
   }
 
+  /**
+   * S3 answers 403 for a missing file, a single-page host answers with HTML, and a sandboxed frame cannot read an error page
+   * without a CORS header.
+   * @param {Fault | undefined} fault
+   */
+  function mayBeDeleted(fault) {
+    return fault === 'missing' || fault === 'refused' || fault === 'type' || (fault === 'failed' && origin === 'null' && navigator.onLine);
+  }
+
+  /** Only a published page has a version. @param {Document} page */
+  function versionOf(page) {
+    const meta = page.querySelector('meta[name=slotlab-version]');
+    return meta && meta.getAttribute('content');
+  }
+
+  /** Whether a reload would start another version. @param {AbortSignal} [signal] */
+  async function isReplaced(signal) {
+    if (!versionOf(document)) return false;
+    try {
+      const [head] = (await (await fetch(location.href, { signal, cache: 'no-cache' })).text()).split('</head>');
+      const version = versionOf(new DOMParser().parseFromString(head, 'text/html'));
+      return Boolean(version) && version !== versionOf(document);
+    } catch {
+      return false;
+    }
+  }
+
+  /** Reloads, unless that would lose work, or a reload has already led back to this version. Returns whether it does. */
+  function reloadUnasked() {
+    if (isLeaving) return true;
+    const key = `slotlab-left ${versionOf(document)}`;
+    const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+    const wasReloaded = !navigation || navigation.type === 'reload';
+    try {
+      if (wasReloaded && sessionStorage.getItem(key)) return false;
+      sessionStorage.setItem(key, 'yes');
+    } catch {
+      // Without storage, only an embed keeps its work.
+      if (wasReloaded || !new URLSearchParams(location.search).has('embed')) return false;
+    }
+    isLeaving = dispatchEvent(new Event('slotlab:before-reload', { cancelable: true }));
+    if (isLeaving) reload();
+    return isLeaving;
+  }
+
   function update() {
     if (inTransfer().length > 0) {
       stallTimer = stallTimer || window.setInterval(tick, 1000);
@@ -345,9 +394,7 @@
       element(`download-${name}`).hidden = !isOffered;
     };
     offer('retry', fault && fault !== 'old');
-    // S3 answers 403 for a missing file, and a sandboxed frame cannot read an error page without a CORS header.
-    const mayBeMissing = fault === 'refused' || (fault === 'failed' && origin === 'null' && navigator.onLine);
-    offer('reload', fault === 'missing' || fault === 'type' || mayBeMissing);
+    offer('reload', mayBeDeleted(fault));
     offer('cancel', fault && shown.options.cancellable);
     offer('ignore', fault === 'old' && hasWasm());
   }

@@ -3,7 +3,7 @@
 import { heldText, inTurn, press } from './ahead.js';
 
 /** The options that prepare an embed's run. Its link already holds their result. */
-const SETUP_OPTIONS = ['script', 'at', 'keys', 'traffic', 'start'];
+const SETUP_OPTIONS = ['script', 'at', 'keys', 'traffic', 'src'];
 
 const isEmbed = new URLSearchParams(location.search).has('embed');
 const loadedUrl = location.href;
@@ -14,6 +14,7 @@ const storageKey = () => `slotlab-typed ${isEmbed ? location.search : ''}`;
 /** @type {Set<Field>} */
 const edited = new Set();
 let runLink = '';
+let hasUnlinkableWork = false;
 /** A command that has left the prompt and has no answer yet. */
 let pendingCommand = '';
 let wasWaiting = false;
@@ -25,20 +26,34 @@ export function noteWaiting(isWaiting) {
   wasWaiting = isWaiting;
 }
 
-/** @param {string} link The run of an embed, as `#run=…`. */
+/** @param {string} link The run of an embed, as `#run=…`. It is empty if the reader has done nothing. */
 export function rememberRun(link) {
-  runLink = link;
+  [runLink, hasUnlinkableWork] = [link, false];
+}
+
+let resolveUnlinkable = () => {};
+/** Resolves once an embed has work that a reload would lose. @type {Promise<void>} */
+export const unlinkableWork = new Promise((resolve) => { resolveUnlinkable = resolve; });
+
+export function noteUnlinkableWork() {
+  [runLink, hasUnlinkableWork] = ['', true];
+  resolveUnlinkable();
 }
 
 const nameOf = (/** @type {Element} */ field) => field.id || field.getAttribute('aria-label') || field.closest('label')?.textContent;
 
-function putRunInAddress() {
+/** Makes an embed's address lead to what it shows now. */
+function updateEmbedAddress() {
   const url = new URL(location.href);
   const options = url.searchParams;
-  // The article sends its `src` again, and the other topics do not show this run.
-  if (!runLink || options.has('src') || (options.get('topic') || 'failover') !== 'failover') return;
-  SETUP_OPTIONS.forEach((name) => options.delete(name));
-  url.hash = runLink;
+  // A reader who has started the embed is not asked to start it again.
+  if (options.get('start') !== 'preload' && !document.querySelector('#first.unwanted')) options.delete('start');
+  // The other topics do not show this run.
+  if (runLink && (options.get('topic') || 'failover') === 'failover') {
+    SETUP_OPTIONS.forEach((name) => options.delete(name));
+    options.set('resumed', '');
+    url.hash = runLink;
+  }
   history.replaceState(history.state, '', url);
 }
 
@@ -111,12 +126,15 @@ addEventListener('keydown', ({ key, target, isComposing }) => {
 }, true);
 addEventListener('slotlab:reload', () => {
   isReloading = true;
-  putRunInAddress();
+  if (isEmbed) updateEmbedAddress();
   saveText();
 });
+addEventListener('slotlab:before-reload', (event) => hasUnlinkableWork && event.preventDefault());
 addEventListener('pagehide', () => {
   // The command may have run since the reload began.
   if (!isEmbed && (isReloading || document.querySelector('#download:not([hidden])'))) saveText();
 });
 // A page from the back/forward cache still has its text and its command.
 addEventListener('pageshow', ({ persisted }) => persisted && takeSavedText());
+// The article's script must not prepare this run a second time (embed/embed.js).
+if (isEmbed && new URLSearchParams(location.search).has('resumed')) parent.postMessage('slotlab:resumed', '*');

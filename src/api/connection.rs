@@ -19,7 +19,7 @@ use crate::app::simulation::console;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::{Session, view};
 use crate::internal::sim::lacks_writes;
-use crate::protocol::internal::Message;
+use crate::protocol::internal::{EmbedWork, Message};
 use crate::protocol::msg::Msg;
 use crate::script::ScriptRequest;
 use crate::words::{Millis, Time, from_json};
@@ -52,6 +52,8 @@ pub struct ArticleConnection {
     block_request: Option<u64>,
     /// The id of the `run` request whose command is executing, and the wall-clock time at which it started.
     console_request: Option<(u64, u64)>,
+    /// The reader's work before the latest request that can take several frames.
+    work_before_request: EmbedWork,
     /// The cluster state last sent to the article.
     reported_status: Option<ClusterStatus>,
     /// The number of completed tour steps already reported.
@@ -134,6 +136,12 @@ impl ArticleConnection {
         self.console_request.is_some() || self.running.is_some() || self.block_request.is_some()
     }
 
+    /// While a request is running, the work without it. The article repeats unanswered requests after a reload of the
+    /// frame, so a run that included the request's first commands would get them twice.
+    pub(crate) fn work_before_request(&self) -> Option<&EmbedWork> {
+        self.is_busy().then_some(&self.work_before_request)
+    }
+
     /// Continues the queued requests, and returns the replies and events to send, as JSON.
     pub fn take_outgoing(&mut self, session: &mut Session) -> Vec<String> {
         self.work(session);
@@ -169,6 +177,12 @@ impl ArticleConnection {
                 self.send(&reply);
             }
             let Some((id, order)) = self.waiting.pop_front() else { return };
+            if matches!(
+                order,
+                Order::Block(_) | Order::RunBlock(_) | Order::Api(ApiCommand::Run { .. })
+            ) {
+                self.work_before_request = session.embed_work();
+            }
             match order {
                 Order::Block(command) => match command.start(session) {
                     Ok(command) => self.running = Some((id, command)),

@@ -2,6 +2,7 @@
 //! controls it.
 
 mod options;
+mod reload;
 mod screens;
 
 use crate::browser::lessons;

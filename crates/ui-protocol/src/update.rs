@@ -14,8 +14,8 @@ pub struct Update {
     pub effects: Vec<Effect>,
     /// The effects to carry out when the page closes, if they have changed.
     pub parting: Option<UnloadUpdate>,
-    /// An embed saves nothing. This is the link that would reopen its run, sent along with a whole `parting`.
-    pub embed_link: Option<String>,
+    /// An embed saves nothing. This is what a reload of its frame must restore, sent along with a whole `parting`.
+    pub embed_work: Option<EmbedWork>,
     /// Messages for the embedding article.
     pub replies: Vec<String>,
     /// When the backend needs the next frame.
@@ -24,6 +24,18 @@ pub struct Update {
     pub needs_update: bool,
     /// Whether enough work is saved to request persistent storage.
     pub needs_persistence: bool,
+}
+
+/// What the reader has done in an embed, and whether its frame can be reloaded without losing that.
+#[derive(Clone, Default, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum EmbedWork {
+    /// The frame's address still describes what it shows.
+    #[default]
+    Nothing,
+    /// This link reopens the run.
+    Link(String),
+    /// No link holds the work, because it belongs to a lesson or has too many actions.
+    Unlinkable,
 }
 
 /// Calls a macro with every part of the view, so that backend and page are built from one list. The parts after the

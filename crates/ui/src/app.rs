@@ -10,7 +10,7 @@ use gloo_timers::callback::Timeout;
 use slotlab_protocol::effect::{BrowserState, Effect};
 use slotlab_protocol::internal::bar::{ControlTab, Section};
 use slotlab_protocol::internal::keys::KeysMessage;
-use slotlab_protocol::internal::{Message, Navigation, Request, Update};
+use slotlab_protocol::internal::{EmbedWork, Message, Navigation, Request, Update};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::NarrationPace;
 use slotlab_protocol::{Hello, UnloadEffects};
@@ -269,8 +269,11 @@ impl App {
             self.requested_persistence = true;
             slotlab_ui_kit::storage::request_persistence(self.on_msg.clone());
         }
-        if let Some(link) = &update.embed_link {
-            crate::connection::remember_run(link);
+        match &update.embed_work {
+            Some(EmbedWork::Link(link)) => crate::connection::remember_run(link),
+            Some(EmbedWork::Nothing) => crate::connection::remember_run(""),
+            Some(EmbedWork::Unlinkable) => crate::connection::note_unlinkable_work(),
+            None => {}
         }
         if let Some(parting) = update.parting {
             self.unload_effects.apply_update(parting);

@@ -6,6 +6,7 @@ pub(crate) mod block_command;
 mod card;
 pub(crate) mod diagnosis;
 pub(crate) mod embed_source;
+mod embed_work;
 mod failures;
 mod features;
 mod files;

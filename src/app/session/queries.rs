@@ -79,13 +79,6 @@ impl Session {
     pub fn report(&self) -> Option<String> {
         recording::report(self.run.as_ref()?)
     }
-    /// In an embed outside a lesson: the run as a link, once something was done in it.
-    pub(crate) fn embed_link(&self) -> Option<String> {
-        let is_ready = self.article.is_some()
-            && self.pending_article.is_none()
-            && self.lesson_visit().is_none();
-        recording::report(self.run.as_ref().filter(|run| is_ready && 0 < run.user_actions())?)
-    }
     /// The guided tour of the open lab, if it has one.
     pub fn lab_tour(&self) -> Option<Tour> {
         let ready = &self.shelf.get(self.shelf.open().lab)?.ready;

@@ -2,7 +2,7 @@
 
 pub use crate::compat::message::{COPY_CONF, UNDO_ACTION};
 pub use crate::msg::message::{Message, Navigation, Request};
-pub use crate::update::{Update, ViewChanges};
+pub use crate::update::{EmbedWork, Update, ViewChanges};
 
 pub mod action_marks {
     pub use crate::view::action_marks::*;

@@ -43,6 +43,9 @@ extern "C" {
     /// Notes the link that reopens the run of an embed, in case its frame has to be reloaded.
     #[wasm_bindgen(js_name = rememberRun)]
     pub fn remember_run(link: &str);
+    /// Notes that a reload of an embed's frame would lose its work.
+    #[wasm_bindgen(js_name = noteUnlinkableWork)]
+    pub fn note_unlinkable_work();
 }
 
 /// Downloads a text resource through `www/host.js`, unless it is loaded already. `None` if the user cancels.

@@ -9,7 +9,6 @@ use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use sha2::{Digest, Sha256};
 
-use super::bind::is_on_demand;
 use super::{files, hash_widget};
 
 const MANIFEST: &str = r#"<link rel="manifest" href="./app.webmanifest" />"#;
@@ -43,7 +42,6 @@ fn is_cached(name: &str) -> bool {
     (name.contains('/') || name.starts_with("app."))
         && !Path::new(name).starts_with(hash_widget::FOLDER)
         && !name.ends_with(".png")
-        && !is_on_demand(name)
 }
 
 fn add_to_head(folder: &Path, element: &str) -> Result<()> {

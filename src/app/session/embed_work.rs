@@ -1,0 +1,25 @@
+//! An embed saves nothing, so its page keeps a link to the run in case the frame has to be reloaded.
+
+use crate::app::Session;
+use crate::app::labs::sharing::recording;
+use crate::protocol::internal::EmbedWork;
+
+impl Session {
+    /// What a reload of an embed's frame must restore.
+    pub(crate) fn embed_work(&self) -> EmbedWork {
+        if self.article.is_none() {
+            return EmbedWork::Nothing;
+        }
+        if self.lesson_visit().is_some() || self.class.assignment.is_some() {
+            return EmbedWork::Unlinkable;
+        }
+        match self
+            .run
+            .as_ref()
+            .filter(|run| self.pending_article.is_none() && 0 < run.user_actions())
+        {
+            Some(run) => recording::report(run).map_or(EmbedWork::Unlinkable, EmbedWork::Link),
+            None => EmbedWork::Nothing,
+        }
+    }
+}
