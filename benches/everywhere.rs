@@ -4,7 +4,7 @@
 //! Most figures are the best of several runs, to reduce the effect of other load on the machine.
 
 #[cfg(target_arch = "wasm32")]
-#[path = "../tests/support/node.rs"]
+#[path = "work/node.rs"]
 mod node;
 mod work;
 

@@ -30,6 +30,10 @@ function watchFetches() {
   };
 }
 
+test('slotlab.html stays within its budget @published', async () => {
+  checkBudget('slotlab.html', (await underTest('slotlab.html')).length);
+});
+
 for (const lang of ['en', 'ko']) {
   for (const visit of visits(lang)) {
     // The Korean texts are the larger ones.

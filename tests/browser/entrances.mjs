@@ -116,6 +116,7 @@ export function visits(lang) {
     visitOf('?course=shop-servers.fill', '.has-step', { ...chapter, needsEngine: true }, all),
     embed(lang),
     { url: ({ address }) => address, entrances: [{ name: 'first keys on the ring', later: PROGRAMS, reach: (page) => painted(page, '#first .main-action').then(() => addFirstKeys(page)) }] },
+    // Fixed frames give the same run on every machine, so a wait for a later part is not a matter of timing.
     { url: ({ address }) => address, init: useManualFrames, entrances: [{ ...tour, name: 'controls of the three tabs', use: useControls, needsEngine: true }] },
     { url: ({ address }) => `${address}?embed`, init: useManualFrames, entrances: [{ ...tour, name: 'those controls in an embed', use: useControls, needsEngine: true }] },
     { url: ({ address }) => readmeArticle(lang, address), entrances: [{ ...tour, name: "the README's block", reach: runReadmeBlock, use: undefined, needsEngine: true }] },

@@ -44,6 +44,7 @@ fn dispatch(command: &str, arguments: Vec<OsString>) -> Result<ExitCode> {
     match command {
         "serve" => serve::run(arguments).map(|()| ExitCode::SUCCESS),
         "build" => build::run(arguments).map(|()| ExitCode::SUCCESS),
+        "trace" => build::trace(arguments).map(|()| ExitCode::SUCCESS),
         "test" => test::run(arguments),
         "fidelity" => fidelity::run(arguments).map(|()| ExitCode::SUCCESS),
         "measure" => measure::run(arguments).map(|()| ExitCode::SUCCESS),

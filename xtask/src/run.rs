@@ -47,7 +47,6 @@ pub(crate) fn counting_orphans<T>(work: impl FnOnce() -> Result<T>) -> Result<T>
 /// Runs `work`. Only Linux lets a process wait for the orphans among its descendants.
 #[cfg(not(target_os = "linux"))]
 pub(crate) fn counting_orphans<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
-    crate::progress::note(format_args!("On this system, the CPU time omits orphaned processes"));
     work()
 }
 

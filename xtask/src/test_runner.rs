@@ -1,4 +1,4 @@
-//! Cargo's runner for wasm: runs the `main` of a test or benchmark in Node (see `.cargo/config.toml`).
+//! Cargo's runner for wasm: runs the `main` of a benchmark in Node (see `.cargo/config.toml`).
 //!
 //! wasm-bindgen's own runner is not used, because its web server and browser drivers take minutes to compile.
 

@@ -10,7 +10,7 @@ struct Usage {
     details: &'static str,
 }
 
-const COMMANDS: [Usage; 7] = [
+const COMMANDS: [Usage; 8] = [
     Usage {
         name: "serve",
         arguments: "[--port 8080]",
@@ -23,6 +23,13 @@ const COMMANDS: [Usage; 7] = [
         summary: "Build the release page in dist/: static files for any web server and any path",
         details: "  --home <url>  The page's public URL, for link previews in chats and embeds in editors\n                \
                   (default: the environment variable SLOTLAB_HOME)",
+    },
+    Usage {
+        name: "trace",
+        arguments: "",
+        summary: "Refresh the list of the engine's functions that may be downloaded later",
+        details: "It plays first visits in Chrome, Chromium or Edge, and writes the functions that they do not call\n\
+                  into xtask/late-functions.txt. Run it when a download budget fails, and commit the result.",
     },
     Usage {
         name: "test",
@@ -95,7 +102,7 @@ mod tests {
 
     #[test]
     fn every_command_explains_itself() {
-        for name in ["serve", "build", "test", "measure", "pictures", "fidelity"] {
+        for name in ["serve", "build", "trace", "test", "measure", "pictures", "fidelity"] {
             let said = command_help(name, &["--help".into()]).expect("a text");
             assert!(said.starts_with(&format!("Usage: cargo xtask {name}")), "{said}");
             assert!(all().contains(&format!("\n  {name} ")), "{name}");

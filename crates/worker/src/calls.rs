@@ -9,6 +9,7 @@ use slotlab::internal::page::{self, Backend};
 use slotlab::protocol::internal::{Message, Request};
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::{Hello, WireFormat, pack, unpack};
+use slotlab::script;
 use slotlab::session::Session;
 use slotlab::session::class::pile::GradingJob;
 use slotlab::what_if::{Job, Runner};
@@ -122,4 +123,13 @@ extern "C" fn accept_output() {
     let (id, output) =
         serde_json::from_slice(&read_buffer()).expect("both workers are of one build");
     BACKEND.with_borrow_mut(|backend| backend.as_mut().map(|it| it.accept_output(id, output)));
+}
+
+/// Plays a transcript, and replies with the same transcript with this program's output. The tests call it, to check that
+/// the published engine behaves like the native one.
+#[unsafe(no_mangle)]
+extern "C" fn play_transcript() {
+    let recorded = String::from_utf8(read_buffer()).expect("a transcript is UTF-8");
+    let mut runner = script::Runner::default();
+    write_buffer(script::rewritten(&recorded, |input| runner.run(input)).as_bytes());
 }

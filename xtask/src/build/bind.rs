@@ -30,19 +30,22 @@ pub(super) enum Glue {
     Written(&'static str),
 }
 
-/// The two main programs: the UI and the engine.
-pub(super) const PROGRAMS: [Program; 2] = [
-    Program { name: "page", package: "slotlab-ui", bin: "slotlab-page", glue: Glue::Generated },
-    Program {
-        name: "engine",
-        package: "slotlab-worker",
-        bin: "slotlab-worker",
-        glue: Glue::Written("crates/worker/glue.js"),
-    },
-];
+/// The UI.
+pub(super) const PAGE: Program =
+    Program { name: "page", package: "slotlab-ui", bin: "slotlab-page", glue: Glue::Generated };
 
-/// Downloaded only when the user opens a workbook, and never split.
-const WORKBOOK_READER: Program = Program {
+pub(super) const ENGINE: Program = Program {
+    name: "engine",
+    package: "slotlab-worker",
+    bin: "slotlab-worker",
+    glue: Glue::Written("crates/worker/glue.js"),
+};
+
+/// The two main programs.
+pub(super) const PROGRAMS: [Program; 2] = [PAGE, ENGINE];
+
+/// The page loads it only when the user opens a workbook.
+pub(super) const WORKBOOK_READER: Program = Program {
     name: "workbook",
     package: "slotlab-workbook-reader",
     bin: "slotlab-workbook-reader",
@@ -52,11 +55,6 @@ const WORKBOOK_READER: Program = Program {
 /// Every program in the page's `pkg` folder.
 pub(super) fn all_programs() -> impl Iterator<Item = Program> {
     PROGRAMS.into_iter().chain([WORKBOOK_READER])
-}
-
-/// Whether this path in the page is a file of [`WORKBOOK_READER`].
-pub(super) fn is_on_demand(path: &str) -> bool {
-    path.strip_prefix("pkg/").is_some_and(|name| name.starts_with(WORKBOOK_READER.name))
 }
 
 impl Program {

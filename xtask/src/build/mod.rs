@@ -2,12 +2,12 @@
 //!
 //! Cargo compiles the page and the engine to wasm, wasm-bindgen (used as a library) generates the page's JavaScript,
 //! and index.html and www/ are copied. A release build also runs wasm-opt, prerenders the first screens, splits the
-//! engine, writes the service worker, puts content hashes into file names and checks sizes. Every path in the page is
+//! engine, writes the service worker, puts content hashes into file names and reports sizes. Every path in the page is
 //! relative, so that it works under any URL.
 
 mod article;
 mod bind;
-pub(crate) mod compile;
+mod compile;
 mod embed_scripts;
 mod files;
 mod first;
@@ -20,7 +20,6 @@ mod reorder;
 mod shrink;
 pub(crate) mod single;
 mod site_zip;
-mod size_budget;
 mod sizes;
 mod split;
 mod texts;
@@ -31,7 +30,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use lexopt::prelude::*;
 
 use crate::run::{self, Stream};
@@ -87,7 +86,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
 }
 
 /// Builds the site into `dist/`. If its public URL is known, link preview metadata is added. `home` defaults to
-/// `SLOTLAB_HOME`, so that a release tests the files that it deploys.
+/// `SLOTLAB_HOME`, so that CI tests the files that it deploys.
 pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     let from_environment = std::env::var("SLOTLAB_HOME").ok().filter(|url| !url.is_empty());
     let home = home.or(from_environment.as_deref());
@@ -96,12 +95,8 @@ pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     if !has_browser {
         progress::note(visit::WITHOUT_BROWSER);
     }
-    setup::wasm_target()?;
-    progress::step("Compiling the page (the slow part: minutes on a cold machine)", || {
-        run::check(with_programs(compile::release("build")))
-    })?;
     let next = project::target().join("dist-next");
-    progress::step("Writing its JavaScript with wasm-bindgen", || assemble(RELEASE, &next))?;
+    compile_and_assemble(&next)?;
     shrink::programs(&next)?;
     texts::join_styles(&next)?;
     let index = next.join("index.html");
@@ -110,7 +105,7 @@ pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     let single =
         progress::step("Packing the page into one file", || single::build_single_file(&next))?;
     first::draw(&next, &output_dir(RELEASE))?;
-    split::engine(&next)?;
+    split::engine(&next, &output_dir(RELEASE))?;
     reorder::all(&next)?;
     texts::list_files(&next)?;
     keeper::add_manifest(&next)?;
@@ -132,7 +127,6 @@ pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     crate::notices::copy_into(&[project::dist(), project::dist().join(hash_widget::FOLDER)])?;
     fs::write(project::dist().join(single::NAME), &single)?;
     progress::note(format_args!("{}: {} bytes, works from a disk", single::NAME, single.len()));
-    size_budget::check(single.len())?;
     progress::step("Packing the site as a zip", || site_zip::write(&project::dist()))?;
     // After the zip, which is for other hosts and so must not contain this site's URL.
     if let Some(home) = home {
@@ -143,6 +137,32 @@ pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     }
     progress::ready("dist/ is ready: copy it to any web server, under any path");
     Ok(())
+}
+
+/// `cargo xtask trace`: refreshes the list of the engine's functions that may arrive after its first part.
+pub(crate) fn trace(arguments: Vec<OsString>) -> Result<()> {
+    if let Some(argument) = lexopt::Parser::from_args(arguments).next()? {
+        return Err(argument.unexpected().into());
+    }
+    setup::node()?;
+    ensure!(
+        visit::has_browser()?,
+        "tracing needs Chrome, Chromium or Edge: install one, or name it in SLOTLAB_CHROMIUM"
+    );
+    let folder = project::target().join("page-traced");
+    compile_and_assemble(&folder)?;
+    texts::join_styles(&folder)?;
+    first::draw(&folder, &output_dir(RELEASE))?;
+    split::trace::write_list(&folder, &output_dir(RELEASE))
+}
+
+/// Compiles the published programs, and puts them together with the static files in `folder`.
+fn compile_and_assemble(folder: &Path) -> Result<()> {
+    setup::wasm_target()?;
+    progress::step("Compiling the page (the slow part: minutes on a cold machine)", || {
+        run::check(with_programs(compile::release()?))
+    })?;
+    progress::step("Writing its JavaScript with wasm-bindgen", || assemble(RELEASE, folder))
 }
 
 /// Adds every wasm program of the site to a cargo command.

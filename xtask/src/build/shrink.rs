@@ -7,8 +7,8 @@ use std::thread;
 
 use anyhow::{Result, bail, ensure};
 
-use super::bind::{PROGRAMS, Program, WASM, all_programs};
-use super::files;
+use super::bind::{ENGINE, PAGE, PROGRAMS, Program, WASM, WORKBOOK_READER};
+use super::{files, split};
 use crate::{progress, project, run, setup};
 
 const WASM_OPT: &str = "node_modules/binaryen/bin/wasm-opt";
@@ -24,14 +24,12 @@ const FEATURES: [&str; 6] = [
     "--enable-sign-ext",
 ];
 
-/// The engine is split by function, so large functions must not be inlined into their only caller.
-const KEEP_FUNCTIONS: &str = "--one-caller-inline-max-function-size=20";
-
 /// Modules that only serve users of the released Rust API. Other `compat` modules convert stored data or fill public
 /// fields, so the engine needs them.
 const COMPATIBILITY_LAYER: [&str; 2] = ["slotlab::compat", "slotlab_seam::compat::view"];
 
-/// Shrinks the page's programs in place, in parallel. Without Node the page is only larger.
+/// Shrinks the page's programs in place, in parallel. Without Node the page is only larger. The engine gets no wasm-opt,
+/// which would merge the functions that the split tells apart by name.
 pub(super) fn programs(page: &Path) -> Result<()> {
     PROGRAMS.iter().try_for_each(|program| strip_names(program, page))?;
     if !setup::have_node() {
@@ -42,8 +40,7 @@ pub(super) fn programs(page: &Path) -> Result<()> {
     }
     setup::npm_packages()?;
     thread::scope(|scope| {
-        let running: Vec<_> =
-            all_programs().map(|it| scope.spawn(move || optimize(&it, page))).collect();
+        let running = [PAGE, WORKBOOK_READER].map(|it| scope.spawn(move || optimize(&it, page)));
         running.into_iter().try_for_each(|one| one.join().expect("it returns its errors"))
     })
 }
@@ -54,8 +51,9 @@ fn strip_names(program: &Program, page: &Path) -> Result<()> {
     let mut config = walrus::ModuleConfig::new();
     config.generate_producers_section(false).generate_name_section(false);
     let (mut module, mut text) = (config.parse(&fs::read(&file)?)?, fs::read_to_string(&script)?);
-    if program.name == "engine" {
-        check_linked(&module.funcs.iter().filter_map(|it| it.name.as_deref()).collect::<Vec<_>>())?;
+    if program.name == ENGINE.name {
+        let symbols = module.funcs.iter().filter_map(|it| it.name.as_deref());
+        check_linked(&Vec::from_iter(symbols.map(split::demangled)))?;
     }
     for (index, import) in module.imports.iter_mut().enumerate() {
         let key = format!(" {}: ", import.name);
@@ -68,16 +66,12 @@ fn strip_names(program: &Program, page: &Path) -> Result<()> {
     Ok(fs::write(&script, text)?)
 }
 
-/// Fails if one of the engine's mangled function names belongs to the compatibility layer.
-fn check_linked(symbols: &[&str]) -> Result<()> {
-    ensure!(!symbols.is_empty(), "the engine has no function names: build it without `strip`");
+/// Fails if the name of one of the engine's functions mentions the compatibility layer.
+fn check_linked(names: &[String]) -> Result<()> {
+    ensure!(!names.is_empty(), "the engine has no function names: build it without `strip`");
     for module in COMPATIBILITY_LAYER {
-        let as_path: String = module.split("::").map(|it| it.len().to_string() + it).collect();
-        let as_type = module.replace("::", "..");
-        if let Some(symbol) =
-            symbols.iter().find(|it| it.contains(&as_path) || it.contains(&as_type))
-        {
-            bail!("the engine links {module} ({symbol}): use the working types instead");
+        if let Some(name) = names.iter().find(|it| it.contains(&format!("{module}::"))) {
+            bail!("the engine links {module} ({name}): use the working types instead");
         }
     }
     Ok(())
@@ -89,7 +83,6 @@ fn optimize(program: &Program, page: &Path) -> Result<()> {
     progress::step("Shrinking the wasm with wasm-opt", || {
         let mut command = run::command("node", &[]);
         command.arg(project::root().join(WASM_OPT)).arg("-Oz");
-        command.args((program.name == "engine").then_some(KEEP_FUNCTIONS));
         command.args(FEATURES).arg(&file).arg("-o").arg(&file);
         run::check(command)
     })?;
@@ -125,12 +118,13 @@ mod tests {
 
     #[test]
     fn an_engine_that_links_the_compatibility_layer_fails_the_build() {
-        let stored = "_ZN13slotlab_tools8internal6action6compat10decode_job17h14a2f42dc483c307E";
-        assert!(check_linked(&[stored]).is_ok());
-        for symbol in
-            ["_ZN7slotlab6compat4view4drawE", "drop_in_place$LT$slotlab_seam..compat..view..Up$GT$"]
+        let stored = "slotlab_tools::action::compat::decode_job".to_owned();
+        assert!(check_linked(std::slice::from_ref(&stored)).is_ok());
+        for name in
+            ["slotlab::compat::view::draw", "drop_in_place::<slotlab_seam::compat::view::Up>"]
         {
-            assert!(check_linked(&[stored, symbol]).unwrap_err().to_string().contains(symbol));
+            let error = check_linked(&[stored.clone(), name.to_owned()]).unwrap_err();
+            assert!(error.to_string().contains(name));
         }
         assert!(check_linked(&[]).is_err(), "without names nothing would be checked");
     }

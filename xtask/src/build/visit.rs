@@ -12,7 +12,7 @@ const NO_BROWSER: i32 = 3;
 
 /// The warning printed at the start and the end of a build without a browser.
 pub(super) const WITHOUT_BROWSER: &str = "WARNING: Node with Chrome, Chromium or Edge was not found. Without them the site \
-    has no prerendered first screen and its engine is not split, so a first visit loads about twice as much. \
+    has no prerendered first screen, so a first visit shows a logo until the simulator has loaded. \
     Install them and build again, or name the browser in SLOTLAB_CHROMIUM.";
 
 /// Whether the scripts that visit the page will find a browser.
@@ -39,7 +39,8 @@ pub(super) fn run_script(script: &str, folder: &Path) -> Result<Option<String>> 
     let mut node = run::command("node", &[]);
     node.arg(project::root().join("xtask/src/build").join(script)).arg(folder);
     node.env("SLOTLAB_URL", serve::folder(folder.to_owned())?);
-    let output = node.stderr(Stdio::inherit()).output()?;
+    // The browser's processes count towards the CPU time of the build.
+    let output = run::counting_orphans(|| Ok(node.stderr(Stdio::inherit()).output()?))?;
     if output.status.code() == Some(NO_BROWSER) {
         return Ok(None);
     }

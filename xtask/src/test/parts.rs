@@ -72,7 +72,9 @@ pub(super) const PARTS: &[Part] = &[
         .tier(Tier::Exhaustive)
         .with_node(),
     part("page", "building the published page", &[], page).with_node(),
-    part("wasm", "the transcripts in wasm, in Node", &["page"], wasm).with_node(),
+    part("wasm", "the transcripts in the published engine, in Node", &["page"], wasm)
+        .adds("page")
+        .with_node(),
     part("eslint", "JavaScript lints", &["wasm"], eslint).with_node(),
     part("tsc", "JavaScript types", &["eslint"], tsc).with_node(),
     part("browser", "the published page in real browsers", &["tsc", "native", "versions"], browser)
@@ -211,12 +213,7 @@ fn versions(_: Tier) -> Result<Tally> {
 }
 
 fn wasm(_: Tier) -> Result<Tally> {
-    setup::wasm_target()?;
-    let mut cargo = build::compile::release("test");
-    // Select only this package: with the others, `serve` would add features and the page's compiled engine could not be
-    // reused.
-    cargo.args(["--package=slotlab", "--test=everywhere"]);
-    count(cargo)
+    count(run::command("node", &["tests/wasm/transcripts.mjs"]))
 }
 
 /// The build runs in a process of its own, whose CPU time can be told apart from the other parts'.

@@ -61,6 +61,9 @@ fn parts(outcomes: &[Outcome]) -> Vec<String> {
     }
     let cpu: Duration = outcomes.iter().map(|outcome| outcome.cpu).sum();
     lines.push(format!("{:12}{:7.0}\n", "Total", cpu.as_secs_f64()));
+    if !cfg!(target_os = "linux") && outcomes.iter().any(|outcome| outcome.part == "page") {
+        lines.push("On this system, the CPU times omit the browsers.\n".to_owned());
+    }
     lines
 }
 

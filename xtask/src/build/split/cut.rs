@@ -182,6 +182,7 @@ fn replace_with_stub(module: &mut Module, id: FunctionId, link: Link, slot: i32)
 
 #[cfg(test)]
 mod tests {
+    use super::super::list::LateFunctions;
     use super::super::plan::CallGraph;
     use super::*;
 
@@ -193,6 +194,7 @@ mod tests {
             let mut function = FunctionBuilder::new(&mut module.types, &[], &[]);
             (0..size).for_each(|number| _ = function.func_body().i32_const(number).drop());
             callee.into_iter().for_each(|id| _ = function.func_body().call(id));
+            function.name(format!("slotlab::of_{size}"));
             callee = Some(function.finish(Vec::new(), &mut module.funcs));
         }
         module.exports.add("run", callee.unwrap());
@@ -206,7 +208,8 @@ mod tests {
     #[test]
     fn each_function_is_in_one_part_and_an_earlier_part_exports_each_import() {
         let graph = CallGraph::of(&parse(&program()).unwrap());
-        let parts = cut(&program(), &graph.plan(&[vec![0], vec![2]])).unwrap();
+        let list = LateFunctions::parse("[course]\nslotlab::of_1000\n[rest]\nslotlab::of_2000");
+        let parts = cut(&program(), &graph.plan(&list.unwrap())).unwrap();
         let parts: Vec<Module> = parts.iter().map(|part| parse(part).unwrap()).collect();
         let thousands =
             |part: &Module| part.funcs.iter_local().map(|(_, it)| it.size() / 1000).sum();

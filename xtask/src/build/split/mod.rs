@@ -1,54 +1,46 @@
 //! Splits the engine's wasm into three files that load on demand: one for the tour, the three tabs and embeds, one for
 //! the start of the course, and one for the rest.
 //!
-//! A first visit calls about a third of the engine's functions. `trace.mjs` finds out which, `plan` assigns each
-//! function to a part, and `cut` writes the parts. A wrong assignment only costs time: the engine waits for the part
-//! that it lacks.
+//! `late-functions.txt` lists the functions that may arrive after the first part. `plan` assigns every function to a part
+//! from that list and the call graph, and `cut` writes the parts, so the same program always gives the same parts. A
+//! wrong line only costs time: the engine waits for the part that it lacks. `trace` writes the list anew.
 
 mod cut;
+mod list;
+mod names;
 mod plan;
+pub(super) mod trace;
 
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::Result;
 
-use super::{files, visit};
-use crate::{progress, project};
+use super::bind::{ENGINE, WASM};
+use crate::progress;
+use list::LateFunctions;
+pub(super) use names::demangled;
 use plan::CallGraph;
 
 /// The parts in load order. Each needs those before it.
 const PARTS: [&str; 3] = ["first", "course", "rest"];
 
-/// The file that holds the whole engine before the split, and its first part afterwards.
-const ENGINE: &str = "pkg/engine_bg.wasm";
-
-/// Splits the engine of the page in `folder`. Without Node or a browser it stays whole, and the page only loads more
-/// slowly.
-pub(super) fn engine(folder: &Path) -> Result<()> {
-    let whole = fs::read(folder.join(ENGINE))?;
-    let module = cut::parse(&whole)?;
-    let graph = CallGraph::of(&module);
-    let traces = progress::step("Tracing what first visits need of the engine", || {
-        trace(folder, &cut::traced(module))
-    })?;
-    let Some(traces) = traces else { return Ok(()) };
-    let parts = progress::step("Cutting the engine", || cut::cut(&whole, &graph.plan(&traces)))?;
-    fs::write(folder.join(ENGINE), &parts[0])?;
+/// Replaces the engine of the page in `folder` with its parts. `built` is Cargo's output directory, whose engine still
+/// has its function names.
+pub(super) fn engine(folder: &Path, built: &Path) -> Result<()> {
+    let whole = fs::read(ENGINE.linked(built))?;
+    let (graph, list) = (CallGraph::of(&cut::parse(&whole)?), LateFunctions::read()?);
+    let outdated = list.count_missing(graph.names());
+    if 0 < outdated {
+        progress::note(format_args!(
+            "{outdated} names in {} are not in the engine. `cargo xtask trace` refreshes the list.",
+            list::FILE
+        ));
+    }
+    let parts = progress::step("Splitting the engine", || cut::cut(&whole, &graph.plan(&list)))?;
+    fs::write(ENGINE.file(folder, WASM), &parts[0])?;
     for (name, part) in PARTS.iter().zip(parts).skip(1) {
-        fs::write(folder.join(format!("pkg/engine_{name}.wasm")), part)?;
+        fs::write(ENGINE.file(folder, &format!("_{name}.wasm")), part)?;
     }
     Ok(())
-}
-
-/// The functions that were called, for each part but the last. None without Node or Chromium.
-fn trace(page: &Path, traced_engine: &[u8]) -> Result<Option<Vec<Vec<usize>>>> {
-    let folder = project::target().join("page-traced");
-    files::empty(&folder)?;
-    files::copy(page, &folder)?;
-    fs::write(folder.join("traced.wasm"), traced_engine)?;
-    let Some(json) = visit::run_script("split/trace.mjs", &folder)? else { return Ok(None) };
-    let traces: Vec<Vec<usize>> = serde_json::from_str(&json).context("trace.mjs prints JSON")?;
-    ensure!(traces.len() + 1 == PARTS.len(), "visits.mjs does not match the parts {PARTS:?}");
-    Ok(Some(traces))
 }

@@ -1,14 +1,19 @@
-//! Decides which part of the split engine each wasm function goes into, from call traces and the call graph. Functions
-//! are identified by their index among the locally defined ones.
+//! Decides which part of the split engine each wasm function goes into, from the list of late functions and the call
+//! graph. Functions are identified by their index among the locally defined ones.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use walrus::ir::{Visitor, dfs_in_order};
 use walrus::{ElementItems, ExportItem, FunctionId, LocalFunction, Module};
 
-/// An untraced callee stays with its traced caller if it has at most this many instructions, including its own callees.
-/// Such code drops a value, grows a list or splits a B-tree node, so whether it runs depends on the data and on input
-/// timing.
+use super::PARTS;
+use super::list::LateFunctions;
+use super::names::{demangled, own_name};
+
+const LAST_PART: usize = PARTS.len() - 1;
+
+/// An untraced callee is listed with its traced caller if it has at most this many instructions, including its own
+/// callees. Such code clones or compares a value, so whether it runs depends on the data and on input timing.
 const MAX_HELPER_SIZE: u64 = 250;
 /// The corresponding limit, in instructions, for a function that is called through a pointer. Its stub would be nearly
 /// as large.
@@ -22,6 +27,8 @@ pub(super) struct Plan {
 }
 
 struct Function {
+    /// `None` for a library's function.
+    name: Option<String>,
     size: u64,
     callees: BTreeSet<usize>,
 }
@@ -49,24 +56,22 @@ impl CallGraph {
                 roots.extend(ids);
             }
         }
-        let functions = module.funcs.iter_local().map(|(_, function)| Function {
+        let functions = module.funcs.iter_local().map(|(id, function)| Function {
+            name: module.funcs.get(id).name.as_deref().and_then(|it| own_name(&demangled(it))),
             size: function.size(),
             callees: positions(callees(function)),
         });
         CallGraph { functions: functions.collect(), roots: positions(roots) }
     }
 
-    /// A part for each list of traced functions, and one more for the rest.
-    pub(super) fn plan(&self, traces: &[Vec<usize>]) -> Plan {
-        let mut owners = vec![traces.len(); self.functions.len()];
-        let mut traced = BTreeSet::new();
-        for (part, trace) in traces.iter().enumerate() {
-            traced.extend(trace);
-            for nth in self.with_helpers(&traced) {
-                owners[nth] = owners[nth].min(part);
-            }
-        }
-        let mut entries = vec![BTreeSet::new(); traces.len() + 1];
+    /// The names of Slotlab's own functions.
+    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
+        self.functions.iter().filter_map(|it| it.name.as_deref())
+    }
+
+    pub(super) fn plan(&self, list: &LateFunctions) -> Plan {
+        let owners = self.owners(list);
+        let mut entries = vec![BTreeSet::new(); PARTS.len()];
         let references = self.functions.iter().map(|it| &it.callees).zip(&owners);
         for (callees, part) in references.chain([(&self.roots, &0)]) {
             for callee in callees.iter().filter(|callee| *part < owners[**callee]) {
@@ -74,6 +79,43 @@ impl CallGraph {
             }
         }
         Plan { owners, entries }
+    }
+
+    /// Slotlab's own functions follow the list. A library's function goes with its earliest caller, because whether it
+    /// runs depends on the data, as when a list grows. If it is called through a pointer, any part may be that caller.
+    fn owners(&self, list: &LateFunctions) -> Vec<usize> {
+        let initial = |(nth, function): (usize, &Function)| match &function.name {
+            Some(name) => list.part_of(name),
+            None if self.roots.contains(&nth) => 0,
+            None => LAST_PART,
+        };
+        let mut owners: Vec<usize> = self.functions.iter().enumerate().map(initial).collect();
+        let mut pending: Vec<usize> = (0..owners.len()).collect();
+        while let Some(caller) = pending.pop() {
+            for &callee in &self.functions[caller].callees {
+                if self.functions[callee].name.is_none() && owners[caller] < owners[callee] {
+                    owners[callee] = owners[caller];
+                    pending.push(callee);
+                }
+            }
+        }
+        owners
+    }
+
+    /// The list for these traces, which hold the called functions of each part but the last.
+    pub(super) fn late_functions(&self, traces: &[Vec<usize>]) -> LateFunctions {
+        let mut parts: BTreeMap<String, usize> =
+            self.names().map(|name| (name.to_owned(), LAST_PART)).collect();
+        let mut traced = BTreeSet::new();
+        for (part, trace) in traces.iter().enumerate() {
+            traced.extend(trace);
+            let needed = self.with_helpers(&traced).into_iter();
+            for name in needed.filter_map(|nth| self.functions[nth].name.clone()) {
+                parts.entry(name).and_modify(|listed| *listed = part.min(*listed));
+            }
+        }
+        parts.retain(|_, part| 0 < *part);
+        LateFunctions(parts)
     }
 
     fn with_helpers(&self, traced: &BTreeSet<usize>) -> BTreeSet<usize> {
@@ -120,33 +162,65 @@ mod tests {
     use super::*;
 
     const LARGE: u64 = MAX_HELPER_SIZE + 1;
+    const LIBRARY: &str = "";
 
-    fn graph(functions: &[(u64, &[usize])], roots: &[usize]) -> CallGraph {
-        let functions = functions.iter().map(|(size, callees)| Function {
+    fn graph(functions: &[(&str, u64, &[usize])], roots: &[usize]) -> CallGraph {
+        let functions = functions.iter().map(|(name, size, callees)| Function {
+            name: (*name != LIBRARY).then(|| name.to_string()),
             size: *size,
             callees: callees.iter().copied().collect(),
         });
         CallGraph { functions: functions.collect(), roots: roots.iter().copied().collect() }
     }
 
+    fn list(text: &str) -> LateFunctions {
+        LateFunctions::parse(&text.replace(' ', "\n")).unwrap()
+    }
+
     #[test]
-    fn a_function_belongs_to_the_first_part_that_traced_it() {
-        let graph = graph(&[(LARGE, &[1]), (LARGE, &[0, 2]), (LARGE, &[3]), (LARGE, &[])], &[0]);
-        let plan = graph.plan(&[vec![0], vec![0, 1]]);
-        assert_eq!(plan.owners, [0, 1, 2, 2]);
+    fn a_function_that_is_not_listed_is_in_the_first_part() {
+        let graph =
+            graph(&[("a", 9, &[1]), ("b", 9, &[0, 2]), ("c", 9, &[3]), ("new", 9, &[])], &[0]);
+        let plan = graph.plan(&list("[course] b [rest] c old"));
+        assert_eq!(plan.owners, [0, 1, 2, 0]);
         assert_eq!(plan.entries, [BTreeSet::new(), [1].into(), [2].into()]);
     }
 
     #[test]
-    fn a_small_callee_stays_unless_it_leads_to_a_large_one() {
-        let graph = graph(&[(LARGE, &[1, 2]), (9, &[0, 1]), (9, &[3]), (LARGE, &[])], &[0]);
-        assert_eq!(graph.plan(&[vec![0]]).owners, [0, 0, 1, 1]);
+    fn a_library_function_goes_with_its_earliest_caller() {
+        let functions: [(_, _, &[usize]); 6] = [
+            (LIBRARY, LARGE, &[5]),
+            (LIBRARY, LARGE, &[0, 1]),
+            (LIBRARY, LARGE, &[]),
+            (LIBRARY, LARGE, &[]),
+            ("early", 9, &[1]),
+            ("late", 9, &[0, 2]),
+        ];
+        let plan = graph(&functions, &[3]).plan(&list("[course] early [rest] late"));
+        assert_eq!(plan.owners, [1, 1, 2, 0, 1, 2]);
     }
 
     #[test]
-    fn a_function_in_the_table_stays_if_it_is_tiny_and_otherwise_gets_a_stub() {
-        let plan = graph(&[(3, &[]), (MAX_INDIRECT_SIZE + 1, &[])], &[0, 1]).plan(&[vec![]]);
-        assert_eq!(plan.owners, [0, 1]);
-        assert_eq!(plan.entries[1], [1].into());
+    fn a_name_is_listed_with_the_first_part_that_traced_any_of_its_functions() {
+        let functions = ["a", "b", "c", "a", LIBRARY].map(|name| (name, LARGE, &[][..]));
+        let traces = [vec![0], vec![0, 1]];
+        assert_eq!(graph(&functions, &[]).late_functions(&traces), list("[course] b [rest] c"));
+    }
+
+    #[test]
+    fn a_small_callee_is_not_listed_unless_it_leads_to_a_large_one() {
+        let graph = graph(
+            &[("a", LARGE, &[1, 2]), ("b", 9, &[0, 1]), ("c", 9, &[3]), ("d", LARGE, &[])],
+            &[0],
+        );
+        assert_eq!(graph.late_functions(&[vec![0], vec![]]), list("[rest] c d"));
+    }
+
+    #[test]
+    fn a_function_in_the_table_is_not_listed_if_it_is_tiny_and_otherwise_gets_a_stub() {
+        let graph = graph(&[("a", 3, &[]), ("b", MAX_INDIRECT_SIZE + 1, &[])], &[0, 1]);
+        let plan = graph.plan(&graph.late_functions(&[vec![], vec![]]));
+        assert_eq!(plan.owners, [0, 2]);
+        assert_eq!(plan.entries[2], [1].into());
     }
 }

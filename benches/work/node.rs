@@ -1,4 +1,4 @@
-//! Sets up a test or benchmark that runs as wasm under Node.js: printing, panic messages and localized text.
+//! Sets up a benchmark that runs as wasm under Node.js: printing, panic messages and localized text.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
