@@ -1,5 +1,5 @@
-# Runs the release's tests and the recipes every week. GitHub disables a workflow that has a schedule in forks and
-# after 60 idle days, so no workflow that checks pushes may have one.
+# Runs the checks that are too slow for every push, or that can fail without a change. Nothing waits for them.
+# GitHub disables a workflow that has a schedule in forks and after 60 idle days, so no workflow that checks pushes may have one.
 name: Weekly
 
 on:
@@ -33,6 +33,25 @@ jobs:
         with:
           init-shell: none
       - run: cargo xtask test --exhaustive
+
+  install:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/rust
+      - run: .ci/check-install
+
+  advisories:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+      - run: cargo install --locked cargo-audit
+      # Fails for a vulnerability, and only lists unmaintained crates.
+      - run: cargo audit
+      - if: ${{ !cancelled() }}
+        run: npm audit --audit-level=high
 
   recipes:
     uses: ./.github/workflows/recipes.yml
