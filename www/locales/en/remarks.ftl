@@ -98,7 +98,7 @@ remark-env-file-missing = There is no file { $file } in this project.
 
 ## The compose file
 
-remark-no-compose-file = There is no docker-compose.yml.
+remark-no-compose-file = There is no docker-compose.yml in the project’s top folder.
     .meaning = There is nothing to build.
     .mend = Add a file named docker-compose.yml or compose.yaml, or name another file in the console: docker compose -f FILE up -d
 remark-source-missing = “{ $key }” refers to { $file }, which is not in this project.

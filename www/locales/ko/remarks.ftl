@@ -98,7 +98,7 @@ remark-env-file-missing = 이 프로젝트에 { $file } 파일이 없습니다.
 
 ## compose 파일
 
-remark-no-compose-file = docker-compose.yml이 없습니다.
+remark-no-compose-file = 프로젝트의 최상위 폴더에 docker-compose.yml이 없습니다.
     .meaning = 만들 것이 없습니다.
     .mend = docker-compose.yml 또는 compose.yaml 파일을 추가하거나, 콘솔에서 다른 파일을 지정하세요: docker compose -f 파일 up -d
 remark-source-missing = “{ $key }”에 적힌 { JOSA($file, "이", "가") } 여기에 없습니다.

@@ -102,7 +102,12 @@ impl Shell<'_> {
     }
 
     /// Calls `name`, the first word of `argv`, even if a function has that name.
-    fn call_program(&mut self, name: &str, words: &[String], argv: &[String]) -> ShellFlow<()> {
+    pub(super) fn call_program(
+        &mut self,
+        name: &str,
+        words: &[String],
+        argv: &[String],
+    ) -> ShellFlow<()> {
         if let Some(status) = self.builtin(name, words)? {
             self.state.status = status;
             return Ok(());
@@ -124,6 +129,9 @@ impl Shell<'_> {
             let inner = words.get(start + own..).unwrap_or_default();
             if name == "time" {
                 return self.call(inner);
+            }
+            if let ("gosu" | "su-exec", Some(user)) = (name, words.get(start)) {
+                return self.as_user(user, inner);
             }
             let Some((name, words)) = inner.split_first() else { return Ok(()) };
             return self.nested(|shell| shell.call_program(name, words, inner));
@@ -337,6 +345,10 @@ impl Shell<'_> {
                 || shell == "zsh"
                 || inner.interactive && inner.start.hostname == "localhost";
             inner.state.xpg_echo = shell == "sh";
+            if inner.state.user.is_some() {
+                let id = inner.user().1.to_string();
+                ["UID", "EUID"].into_iter().for_each(|name| inner.state.set(name, id.clone()));
+            }
             inner.state.stops_at_errors = stops;
             inner.state.tested = false;
             if inner.interactive {

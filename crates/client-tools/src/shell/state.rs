@@ -61,6 +61,8 @@ pub(super) type ShellFiles = BTreeMap<String, Arc<str>>;
 pub(super) struct ShellState {
     pub(super) variables: Arc<BTreeMap<String, Variable>>,
     pub(super) functions: Arc<BTreeMap<String, Arc<ShellCommand>>>,
+    /// The user that `gosu` or `su-exec` has switched to, unless that is root.
+    pub(super) user: Option<Arc<str>>,
     /// `$0`, `$1`, ...
     pub(super) args: Arc<Vec<String>>,
     pub(super) files: Arc<ShellFiles>,
@@ -133,6 +135,7 @@ impl ShellState {
             ["/data", "/tmp", "/etc", "/usr/local/bin", "/var/lib", "/root", "/opt", "/run"];
         let folders = folders.iter().map(|path| (*path).to_owned()).chain([start.folder.clone()]);
         ShellState {
+            user: None,
             variables: Arc::new(variables),
             functions: Arc::default(),
             args: Arc::new(vec!["sh".into()]),

@@ -164,14 +164,16 @@ impl Shell<'_> {
                 0
             }
             "id" | "whoami" | "uname" | "nproc" => {
+                let (user, id) = self.user();
                 let text = match name {
-                    "id" if has('u') || has('g') => "0\n",
-                    "id" => "uid=0(root) gid=0(root) groups=0(root)\n",
-                    "whoami" => "root\n",
-                    "nproc" => "4\n",
-                    _ => "Linux\n",
+                    "id" if has('n') => user,
+                    "id" if has('u') || has('g') => id.to_string(),
+                    "id" => format!("uid={id}({user}) gid={id}({user}) groups={id}({user})"),
+                    "whoami" => user,
+                    "nproc" => "4".to_owned(),
+                    _ => "Linux".to_owned(),
                 };
-                self.out(text)?;
+                self.out(&(text + "\n"))?;
                 0
             }
             "ps" | "pidof" => i32::from(self.state.servers == 0),

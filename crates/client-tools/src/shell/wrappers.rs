@@ -1,4 +1,4 @@
-//! `env`, `xargs` and `timeout`: programs that run another one.
+//! `env`, `gosu`, `xargs` and `timeout`: programs that run another one.
 
 use super::parse;
 use super::run::Shell;
@@ -51,6 +51,24 @@ impl Shell<'_> {
             (before.out, before.err, before.calls, code);
         (state.input, state.reads_terminal) = (before.input, before.reads_terminal);
         Ok(())
+    }
+
+    /// `gosu user[:group] program words`
+    pub(super) fn as_user(&mut self, user: &str, argv: &[String]) -> ShellFlow<()> {
+        let Some((name, words)) = argv.split_first() else { return Ok(()) };
+        let user = user.split(':').next().filter(|it| !["root", "0"].contains(it));
+        let before = std::mem::replace(&mut self.state.user, user.map(Into::into));
+        let result = self.nested(|shell| shell.call_program(name, words, argv));
+        self.state.user = before;
+        result
+    }
+
+    /// The name and the ID of the current user. A named user gets the ID of `redis` in the official images.
+    pub(super) fn user(&self) -> (String, u32) {
+        match self.state.user.as_deref() {
+            Some(user) => (user.to_owned(), user.parse().unwrap_or(999)),
+            None => ("root".to_owned(), 0),
+        }
     }
 
     /// `env A=b program words`

@@ -118,7 +118,7 @@ fn ports_unused(
         let here = |server: &&ServerContainer| spaces.of[server.ix] == spaces.of[ix];
         let known = servers.iter().any(|server| server.ix == ix && !server.built.lacks_config_file)
             && !it.unclear;
-        for port in it.service.ports.iter().filter(|_| known) {
+        for port in it.service.ports.iter().filter(|_| known && spaces.is_own[ix]) {
             let number = port.publish.container_port;
             let listens = |server: &ServerContainer| {
                 let config = &server.built.server.config;

@@ -51,7 +51,9 @@ impl ImageStore<'_> {
         diagnostics: &mut Diagnostics,
     ) -> Option<ImageContents> {
         let base = |name: &str, diagnostics: &mut Diagnostics| {
-            self.built_as(name, service, depth - 1, diagnostics)
+            // A build that gets the tag of its own base starts from the public image.
+            let is_own_tag = service.image.iter().any(|it| tagged(&it.value) == tagged(name));
+            if is_own_tag { None } else { self.built_as(name, service, depth - 1, diagnostics) }
         };
         Some(dockerfile::build(
             service.build.as_ref()?,
@@ -70,10 +72,6 @@ impl ImageStore<'_> {
         depth: u32,
         diagnostics: &mut Diagnostics,
     ) -> Option<ImageContents> {
-        let tagged = |name: &str| match split(name) {
-            (path, "") => format!("{path}:latest"),
-            (path, tag) => format!("{path}:{tag}"),
-        };
         let wanted = tagged(name);
         let is_builder = |other: &&ComposeService| match &other.image {
             _ if other.build.is_none() || other.name == user.name => false,
@@ -88,6 +86,14 @@ impl ImageStore<'_> {
             return None;
         }
         self.build(builder, depth, diagnostics)
+    }
+}
+
+/// An image's name with its tag, which is `latest` by default.
+fn tagged(name: &str) -> String {
+    match split(name) {
+        (path, "") => format!("{path}:latest"),
+        (path, tag) => format!("{path}:{tag}"),
     }
 }
 

@@ -14,6 +14,8 @@ pub(super) struct Namespaces {
     pub(super) list: Vec<Namespace>,
     /// The namespace of each container.
     pub(super) of: Vec<NamespaceIx>,
+    /// For each container, whether it has a network of its own. Only then does `ports` have an effect.
+    pub(super) is_own: Vec<bool>,
 }
 
 /// Where a container's network comes from.
@@ -37,9 +39,11 @@ impl Namespaces {
         for service in services {
             networks.reserve(service, diagnostics);
         }
-        let mut spaces = Namespaces { list: Vec::new(), of: vec![NamespaceIx(0); planned.len()] };
         let origins: Vec<Origin> =
             (0..planned.len()).map(|ix| origin(ix, planned, diagnostics)).collect();
+        let is_own = origins.iter().map(|it| matches!(it, Origin::Own)).collect();
+        let mut spaces =
+            Namespaces { list: Vec::new(), of: vec![NamespaceIx(0); planned.len()], is_own };
         let mut host = None;
         for &service in &order.sequence {
             for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.service_index == service)

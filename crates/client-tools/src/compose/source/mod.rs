@@ -66,6 +66,18 @@ pub(super) fn load(
     root.map(|root| root.without_reset())
 }
 
+/// The default file and its override, if exactly one folder of the project has them.
+fn in_only_subfolder(files: &Files) -> Option<Vec<String>> {
+    let mut folders: BTreeMap<&str, Files> = BTreeMap::new();
+    for (folder, name) in files.iter().filter_map(|(path, _)| path.rsplit_once('/')) {
+        folders.entry(folder).or_default().insert(name, "");
+    }
+    folders.retain(|_, inside| inside.compose_file().is_some());
+    let (folder, inside) = folders.first_key_value().filter(|_| folders.len() == 1)?;
+    let names = inside.compose_file().map(|it| it.0).into_iter().chain(inside.override_file());
+    Some(names.map(|name| format!("{folder}/{name}")).collect())
+}
+
 /// The files listed in `COMPOSE_FILE`, or else the default file and its override.
 fn main_files(
     files: &Files,
@@ -77,6 +89,9 @@ fn main_files(
     let Some(listed) = listed else {
         let found = files.compose_file().map(|(name, _)| name);
         if found.is_none() {
+            if let Some(paths) = in_only_subfolder(files) {
+                return paths;
+            }
             diagnostics.add(&FilePlace::default(), Code::NoComposeFile, []);
         }
         let both = found.into_iter().chain(found.and_then(|_| files.override_file()));

@@ -59,6 +59,7 @@ fn next(session: &Session) -> Option<Advice> {
             return without_cluster(session, run);
         }
         Some(_) => ("next-boot", button(word(lang, "boot-changed"), Msg::Boot)),
+        None if has_compose && bench.project().spec.is_none() => return None,
         None if has_compose => (
             "next-up",
             NodeButton {
