@@ -193,8 +193,14 @@ fn check(
         save_fix(&report, path)?;
     }
     if is_full_text {
+        // What is wrong now comes before what a failure would do.
+        let present =
+            diagnosed.findings.present_problem(options.lang).filter(|_| !diagnosed.is_printed);
+        let present = present
+            .map(|it| terminal::wrapped(&it).trim_end().to_owned() + "\n")
+            .unwrap_or_default();
         printing::answer(options, Answer::of(report.passes()), |lines| {
-            layout.report(&report, lines)
+            present.clone() + &layout.report(&report, lines.saturating_sub(present.lines().count()))
         });
     } else if is_shown {
         printing::headline(options, &report_headline(options.lang, &report));

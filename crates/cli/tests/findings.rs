@@ -198,3 +198,10 @@ fn a_split_command_keeps_its_released_remarks() {
     assert!(has(Code::CommandNotUnderstood) && has(Code::CreateTooFewMasters), "{remarks:?}");
     assert!(!has(Code::WrongType));
 }
+
+#[test]
+fn an_open_slot_comes_before_what_a_failure_would_do() {
+    let (code, out) = check("", "open-slot-target.txt");
+    let first = out.lines().take(3).collect::<String>();
+    assert!(code != 0 && first.contains("Slot 3300 is open"), "{out}");
+}

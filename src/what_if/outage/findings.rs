@@ -60,6 +60,13 @@ impl Findings {
         }
     }
 
+    /// What is wrong with a cluster that still serves every slot: its state, and the first finding.
+    #[doc(hidden)]
+    pub fn present_problem(&self, lang: Lang) -> Option<String> {
+        let (state, first) = (self.state(lang)?, self.entries(lang).into_iter().next()?);
+        Some(format!("{state} {}", first.text))
+    }
+
     pub(super) fn state(&self, lang: Lang) -> Option<String> {
         match self.errors.len() {
             0 => self.outage.as_ref()?.state(lang),

@@ -153,9 +153,10 @@ fn insert_probes(world: &mut World, service: &Service) -> Vec<String> {
             let may_be_empty = listed.link == Some(ListedLink::NeverUp) && !listed.has_data;
             // A replica that has already synced in the copy would never be sent the key, so it gets one too.
             let is_synced = world.node(ix).is_some_and(|it| it.replication().link_is_up());
-            // The master's append-only file has the writes that the replica has missed.
+            // The master's append-only file has the writes that the replica has missed, also while that was stopped.
+            let may_be_behind = listed.is_behind || listed.link == Some(ListedLink::NeverUp);
             let is_outdated =
-                listed.is_behind && world.server(master).is_some_and(|it| it.config.appendonly);
+                may_be_behind && world.server(master).is_some_and(|it| it.config.appendonly);
             if ix == master || is_synced || !(may_be_empty || is_outdated) {
                 insert_probe(world, ix, key);
             }
