@@ -57,9 +57,11 @@ impl Session {
         // The first action starts playback.
         self.playback.play_if(std::mem::take(&mut self.waits));
         crate::app::learning::flow::controls::pause_after_fault(self, &mark);
-        // Save a link to the run, so that `www/broken.js` can find it if the page crashes.
-        let value = self.report();
-        self.effects.push(Effect::Note { key: "report".into(), value });
+        // Save a link to the run, so that `www/broken.js` can find it if the page crashes. An embed keeps no notes.
+        if self.article.is_none() {
+            let value = self.report();
+            self.effects.push(Effect::Note { key: "report".into(), value });
+        }
     }
 
     /// Records an undo step: the action, and the transition that reverts it.
