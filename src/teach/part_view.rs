@@ -97,6 +97,11 @@ pub(crate) fn sections_of(tab: ControlTab) -> impl Iterator<Item = Section> {
     SECTIONS.into_iter().filter(move |it| it.2 == tab).map(|it| it.1)
 }
 
+/// The word that offers a section in `controls`.
+pub(crate) fn control_name(section: Section) -> Option<&'static str> {
+    SECTIONS.iter().find(|it| it.1 == section).map(|it| it.0)
+}
+
 /// How a part plays a failure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Pace {
@@ -188,6 +193,8 @@ pub(crate) struct PartView {
     pub(crate) highlighted_names: Vec<String>,
     pub(crate) highlighted_slots: Vec<Slot>,
     pub(crate) hidden: Vec<Detail>,
+    /// Whether the file says what to hide, even if that is nothing.
+    has_own_hidden: bool,
     pub(crate) fact: Option<NodeFact>,
     /// The names of the nodes that are drawn; empty for all.
     pub(crate) only: Vec<String>,
@@ -301,7 +308,9 @@ impl PartView {
             }
             "step" => self.create_step = position(line, name, value, &CREATE_STEPS)?,
             "highlight" => self.set_highlights(line, value)?,
-            "hide" => self.hidden = choices(line, name, value, &DETAILS)?,
+            "hide" => {
+                (self.hidden, self.has_own_hidden) = (choices(line, name, value, &DETAILS)?, true)
+            }
             "show" => self.fact = FACTS[position(line, name, value, &FACTS.map(|it| it.0))?].1,
             "controls" => self.set_controls(line, value)?,
             "pace" => {
@@ -454,6 +463,19 @@ pub(super) fn set_views(
             }
         }
         (part.view, part.answered_view) = (unanswered.unwrap_or_else(|| view.clone()), view);
+        part.hide_answers();
     }
     Ok(())
+}
+
+impl ParsedPart {
+    /// Hides the links of replicas while a question asks for one, unless the file says what to hide.
+    fn hide_answers(&mut self) {
+        let mut terms = self.questions.iter().flat_map(|it| it.value.terms());
+        let asks = terms
+            .any(|it| matches!(it, super::Expression::Word(word, _) if word.name == "replica_of"));
+        if asks && !self.view.has_own_hidden {
+            self.view.hidden.push(Detail::Replication);
+        }
+    }
 }

@@ -29,6 +29,8 @@ const HEAD: [&str; 16] = [
     "version", "id", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed",
     "run", "replaces", "formerly", "server", "keywords", "manual",
 ];
+/// The most parts of a lesson. Testing and grading keep a run for each.
+const MAX_PARTS: usize = 200;
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
 
@@ -44,7 +46,10 @@ fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
     check_version(head)?;
     let values = definitions(text);
     let lesson =
-        parse_substituted(id, substitute(text, &values, SAMPLE)?.as_deref().unwrap_or(text))?;
+        parse_substituted(id, substitute(text, &values, SAMPLE)?.as_deref().unwrap_or(text))
+            .map_err(|error| {
+                super::values::formula_error(text, &values, error.line).unwrap_or(error)
+            })?;
     Ok(ParsedLesson { digest: digest(head, body), text: text.to_owned(), values, ..lesson })
 }
 
@@ -68,6 +73,10 @@ pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, Le
         return Err(LessonError::new(1, "wrong-no-title"));
     }
     let blocks = blocks(body, head.lines().count() + 3)?;
+    let mut headings = blocks.iter().filter(|it| matches!(it.kind, BlockKind::Heading(_)));
+    if let Some(heading) = headings.nth(MAX_PARTS) {
+        return Err(LessonError::new(heading.line, "wrong-part-count").with("most", MAX_PARTS));
+    }
     blocks.iter().try_for_each(|block| add_block(&mut lesson, block))?;
     set_views(&mut lesson.parts, head, &blocks)?;
     lesson.text = text.to_owned();

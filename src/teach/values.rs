@@ -61,6 +61,19 @@ pub(super) fn substitute(
     Ok(Some(file))
 }
 
+/// The error for a line that has a formula in `${…}`. It is asked for only when that line is invalid, because the shell
+/// has such expansions too.
+pub(super) fn formula_error(
+    text: &str,
+    definitions: &[(usize, String)],
+    line: usize,
+) -> Option<LessonError> {
+    let text = text.lines().nth(line.checked_sub(1)?).filter(|_| !definitions.is_empty())?;
+    let mut inside = text.split("${").skip(1).filter_map(|it| Some(it.split_once('}')?.0));
+    let formula = inside.find(|it| !is_name(it))?;
+    Some(LessonError::new(line, "wrong-values-formula").with("found", format!("${{{formula}}}")))
+}
+
 impl super::ParsedLesson {
     /// The names and values that a student gets; empty if they cannot be drawn.
     pub(crate) fn drawn_values(&self, name: &str, variant: &str) -> Vec<(String, String)> {

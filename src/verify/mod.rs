@@ -5,6 +5,7 @@
 //! In an individual exercise, each student also tries another's answers.
 
 mod blocks;
+mod controls;
 mod names;
 mod report;
 mod run;
@@ -108,6 +109,9 @@ fn verify_student(
                 let is_restricted = !part.view.offers(Control::Prompt) && part.design.is_none();
                 if part.score.is_some() && is_restricted && exercise.rules.is_empty() {
                     problems.push(Problem::NoRule);
+                }
+                for name in controls::missing(part, exercise) {
+                    report.warn(run.finding(Problem::NoControl(name)));
                 }
                 names::allow_next_node(run, exercise);
                 problems.extend(verify_start(run, exercise));

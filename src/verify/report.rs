@@ -13,6 +13,8 @@ pub struct ExerciseReport {
     pub students: usize,
     /// The errors in the file, each once.
     pub findings: Vec<ExerciseFinding>,
+    /// What may be a mistake in the file, but does not fail the test.
+    pub warnings: Vec<ExerciseFinding>,
     /// For each task of an individual exercise, by part index: how many students solved it with another student's
     /// answers.
     pub copies: BTreeMap<usize, usize>,
@@ -59,6 +61,8 @@ pub(super) enum Problem {
     /// The line of a question whose answer is empty or is none of its choices.
     NoAnswer(usize),
     NoSolution,
+    /// The solution needs this word in `controls`, or students must do it with commands.
+    NoControl(&'static str),
     /// A scored task has no rule, and is restricted only by its controls.
     NoRule,
     Ungradable,
@@ -89,7 +93,15 @@ impl ExerciseReport {
                 None => self.findings.push(finding),
             }
         }
+        other.warnings.into_iter().for_each(|it| self.warn(it));
         self
+    }
+
+    pub(super) fn warn(&mut self, warning: ExerciseFinding) {
+        if !self.warnings.iter().any(|it| it.line == warning.line && it.problem == warning.problem)
+        {
+            self.warnings.push(warning);
+        }
     }
 
     /// One line with the number of students, and how often copying solved the task that is easiest to copy.
@@ -137,7 +149,9 @@ impl ExerciseFinding {
             Problem::NotPar(_) => find(&["par:", "```score"]),
             Problem::FalseMistake(text) => find(&[&format!("- {text}"), "```mistake"]),
             Problem::SolvedByWrong => find(&["```wrong"]),
-            Problem::Ungradable | Problem::Unsolved(_) => find(&["```solution"]),
+            Problem::Ungradable | Problem::Unsolved(_) | Problem::NoControl(_) => {
+                find(&["```solution"])
+            }
         };
         ExerciseFinding { line, students: 1, first_student: student.into(), problem }
     }
@@ -170,6 +184,7 @@ impl ExerciseFinding {
             Problem::SolvedByWrong => say("verify-solved-by-wrong", ""),
             Problem::NoAnswer(_) => say("verify-no-answer", ""),
             Problem::NoSolution => say("verify-no-solution", ""),
+            Problem::NoControl(name) => return say("verify-no-control", name),
             Problem::NoRule => say("verify-no-rule", ""),
             Problem::NotPar(score) => say("verify-not-par", &score.to_string()),
             Problem::FalseMistake(text) => say("verify-false-mistake", text),

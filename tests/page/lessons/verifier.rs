@@ -153,3 +153,34 @@ fn awkward_but_sound_files_pass() {
         assert_eq!(verify_exercise(&changed(old, new), 0..1).findings, [], "{new}");
     }
 }
+
+#[test]
+fn a_lesson_has_at_most_200_parts() {
+    let lesson = |parts| format!("---\ntitle: Long\n---\n{}", "## Part\nText.\n".repeat(parts));
+    assert_eq!(read("long", &lesson(200)).expect("it is within the limit").parts.len(), 200);
+    let error = read("long", &lesson(5000)).expect_err("it is too long").to_string();
+    assert!(error.contains("404") && error.contains("at most 200 parts"), "{error}");
+}
+
+#[test]
+fn a_formula_in_place_of_a_name_is_explained() {
+    let text = FILE.replace("## Part", "```values\nn = random(1, 2)\n```\n## Part");
+    let error =
+        read("file", &text.replace("wait 20 s", "wait ${n * 20} s")).expect_err("a formula");
+    assert!(error.to_string().contains("${n * 20} is not the name of a value"), "{error}");
+}
+
+#[test]
+fn a_solution_without_a_button_gets_a_warning() {
+    let warnings = |view: &str| {
+        let text = format!(
+            "---\ntitle: Move\n---\n## Part\n{view}```check\n- Moved => slots(\"7001\") == 5460\n```\n\
+             ```solution\nmove-slots 0-0 to 7002\n```\n"
+        );
+        let report = verify_exercise(&read("file", &text).expect("a lesson"), 0..1);
+        assert!(report.passes(), "{:?}", report.findings);
+        report.warnings.iter().map(|it| it.message(Lang::En)).collect::<String>()
+    };
+    assert!(warnings("").contains("add “move-slots” to controls"), "{}", warnings(""));
+    assert_eq!(warnings("```view\ncontrols: move-slots\n```\n"), "");
+}

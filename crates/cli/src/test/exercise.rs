@@ -34,8 +34,11 @@ pub(super) fn test(path: &Path, text: &str, options: &TestOptions) -> Result<Out
         .map(|first| verify(&lesson, first..students.min(first + per_thread)))
         .reduce(ExerciseReport::default, ExerciseReport::merge);
     let (file, lang) = (path.display(), options.lang);
-    let findings =
-        report.findings.iter().map(|it| format!("{file}:{}: {}\n", it.line, it.message(lang)));
+    let findings = report
+        .findings
+        .iter()
+        .chain(&report.warnings)
+        .map(|it| format!("{file}:{}: {}\n", it.line, it.message(lang)));
     let text = format!("{}{file}: {}", findings.collect::<String>(), report.summary(lang));
     Ok(if report.passes() { Outcome::Passed(text) } else { Outcome::Failed(text) })
 }

@@ -451,3 +451,14 @@ fn on_a_low_phone_the_client_keeps_its_name_and_a_drawn_node_replies() {
     let reply = form.exchanges[0].replies[0].0.as_str();
     assert!(["7002: OK", "7005: OK"].contains(&reply), "{reply}");
 }
+
+#[test]
+fn by_default_the_picture_hides_the_answer_to_a_typed_question() {
+    let slot =
+        "```begin\n$ set user:1 paid\n```\n```answer\n- Which slot? => slot(\"user:1\")\n```\n";
+    assert_hidden(&mut open("tutorial-6", slot), &["10778"]);
+    let replica = "```answer\n- Which replica? => replica_of(\"7001\")\n```\n";
+    assert!(open("tutorial-6", replica).view().stage.rails.is_empty());
+    let shown = open("tutorial-6", &format!("```view\nhide: none\n```\n{replica}"));
+    assert_eq!(shown.view().stage.rails.len(), 3);
+}

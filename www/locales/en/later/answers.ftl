@@ -41,5 +41,7 @@ wrong-values-name = the value "{ $found }" is not defined
 wrong-values-function = there is no function "{ $found }"
 wrong-values-operands = cannot compute { $found }
 wrong-values-require = this condition did not hold in { $most } draws
+wrong-values-formula = { $found } is not the name of a value. Give the formula a name in the values block, and write only that name here
+wrong-part-count = a lesson can have at most { $most } parts. Split it into several files
 wrong-values-long = the values make this text longer than { $most } bytes
 wrong-values-parts = a value must not add or remove a part or a task

@@ -11,6 +11,7 @@ wrong-score-budget = the budget must be at least par
 wrong-score-unit = write a unit as "{"{n}"} nodes" or "{"{n}"} node | {"{n}"} nodes"
 wrong-mistake-line = write a mistake as "- explanation => check"
 
+verify-no-control = Warning: students get no button for a line of this solution, so they have to use commands. To offer it, add “{ $detail }” to controls.
 verify-no-rule = a hand-in or a shared solution can contain any action: add a ! rule against what these controls leave out
 verify-not-par = the solution scores { $detail }, which is not par
 verify-false-mistake = this mistake is shown at the start or during the solution: { $detail }

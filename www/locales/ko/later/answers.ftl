@@ -38,5 +38,7 @@ wrong-values-name = "{ $found }" 값이 정의되어 있지 않습니다
 wrong-values-function = "{ $found }" 함수는 없습니다
 wrong-values-operands = 계산할 수 없습니다: { $found }
 wrong-values-require = 값을 { $most }번 뽑았지만 이 조건을 만족하지 못했습니다
+wrong-values-formula = { $found }: 값의 이름이 아닙니다. values 블록에서 수식에 이름을 붙이고 여기에는 그 이름만 쓰세요
+wrong-part-count = 레슨의 파트는 최대 { $most }개입니다. 여러 파일로 나누세요
 wrong-values-long = 값을 넣으면 텍스트가 { $most }바이트를 넘습니다
 wrong-values-parts = 값으로 단계나 과제를 추가하거나 없앨 수 없습니다

@@ -11,6 +11,7 @@ wrong-score-budget = budget 값은 par 이상이어야 합니다
 wrong-score-unit = 단위는 "노드 {"{n}"}개" 또는 "{"{n}"} node | {"{n}"} nodes" 형식으로 쓰세요
 wrong-mistake-line = 실수는 "- 설명 => 조건" 형식으로 쓰세요
 
+verify-no-control = 경고: 이 풀이의 한 줄에 해당하는 버튼이 없어서 학생이 명령을 입력해야 합니다. 버튼을 보이려면 controls에 “{ $detail }” 항목을 추가하세요.
 verify-no-rule = 제출물이나 공유된 풀이에는 어떤 동작이든 담을 수 있습니다. controls에서 뺀 동작을 막는 ! 규칙을 추가하세요
 verify-not-par = solution의 점수({ $detail })가 par와 다릅니다
 verify-false-mistake = 시작할 때나 solution을 실행하는 중에 이 실수 설명이 표시됩니다: { $detail }

@@ -63,13 +63,14 @@ impl<'a> RingOptions<'a> {
             return options;
         };
         options.named = slot_labels::of_part(session, run, part);
+        // The keys that the part's setup has written may be those that its questions are about.
+        options.hides_keys |=
+            at.stage == PartPhase::Work && !lesson.parts[at.part].questions.is_empty();
         if options.named.is_empty() && !options.hides_keys {
             options.named =
                 slot_labels::of_keys(&last_command::pinned_keys(run, run.world().now()));
             options.named.truncate(MAX_RECENT_KEYS);
         }
-        options.hides_keys |=
-            at.stage == PartPhase::Work && !lesson.parts[at.part].questions.is_empty();
         options.election = votes::last(run, at.begin().map_or(0, |begin| begin.log));
         options
     }
