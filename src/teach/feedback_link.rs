@@ -75,6 +75,12 @@ impl ReturnedWork {
 }
 
 impl ExerciseResult {
+    /// The percentage that counts, unrounded if its points are known.
+    pub(crate) fn exact_score(&self) -> Option<f64> {
+        let points = self.points.filter(|_| self.adjusted.is_none() && self.graded.is_some());
+        points.map(super::points::exact_percent).or(self.score().map(|it| it as f64))
+    }
+
     pub(crate) fn score(&self) -> Option<usize> {
         self.adjusted.or(self.graded)
     }

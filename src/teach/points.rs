@@ -79,11 +79,26 @@ pub(crate) fn exercise_score(
     tasks(lesson).map(of_part).fold((0, 0), |sum, it| (sum.0 + it.0, sum.1 + it.1))
 }
 
-/// The mean of the exercises' percentages, with 0 for a missing one. None if all are missing.
-pub(crate) fn assignment_score(scores: impl Iterator<Item = Option<usize>>) -> Option<usize> {
+/// The mean of the exercises' exact percentages, with 0 for a missing one. None if all are missing.
+pub(crate) fn exact_mean(scores: impl Iterator<Item = Option<f64>>) -> Option<f64> {
     let mut count = 0;
     let sum = scores.inspect(|_| count += 1).flatten().reduce(|a, b| a + b)?;
-    Some(percent((sum, count * 100)))
+    Some(sum / f64::from(count))
+}
+
+/// That mean as a whole percentage.
+pub(crate) fn assignment_score(scores: impl Iterator<Item = Option<f64>>) -> Option<usize> {
+    exact_mean(scores).map(|it| rounded(it) as usize)
+}
+
+/// The points as a percentage that is not rounded.
+pub(crate) fn exact_percent((earned, possible): Points) -> f64 {
+    if possible == 0 { 0.0 } else { 100.0 * earned as f64 / possible as f64 }
+}
+
+/// Rounds half up, also where floating-point arithmetic has given slightly less than the half.
+pub(crate) fn rounded(value: f64) -> f64 {
+    (value + 1e-7).round()
 }
 
 /// "2 of 3 points"

@@ -2,6 +2,7 @@
 
 mod kept_grades;
 mod moodle;
+mod real_moodle;
 
 use slotlab::shapes::files::zip;
 use slotlab::shapes::spec::ContainerIx;

@@ -182,8 +182,15 @@ pub(crate) fn upload_csv_with(
     let (plan, roster) = (UploadPlan::new(lang, grader), grader.roster());
     let (column, scale) = plan.checked(lang)?;
     let (titles, columns) = (titles(lang, grader, &plan.table), &plan.source.columns);
+    let has_earlier_link = grader.book.roster.contains(RESULT_START)
+        && Lang::ALL
+            .into_iter()
+            .any(|it| grader.book.roster.contains(&word(it, "points-feedback-link")));
+    // The upload replaces the links of an earlier one, so it must have links too.
+    let target = target.or(has_earlier_link.then_some(FeedbackTarget::File));
+    let wording = wording::feedback(lang, &grader.book.roster, target);
     let score = |student: &StudentScores<'_>| {
-        let percent = student.mean(columns).unwrap_or(0);
+        let percent = student.exact_mean(columns);
         let link = |target| {
             let fragment = feedback_for(grader, student, &titles, columns).into_link();
             match target {
@@ -193,7 +200,7 @@ pub(crate) fn upload_csv_with(
         };
         let feedback = ExportedFeedback {
             comment: student.comment.clone(),
-            result: grade_sentence(lang, &scale, percent),
+            result: grade_sentence(lang, &scale, percent.unwrap_or(0.0)),
             details: result_sentence(lang, student, columns),
             link: target.map(link),
         };
@@ -206,23 +213,16 @@ pub(crate) fn upload_csv_with(
     }
     let title = roster.new_title(plan.titles()[0]);
     let feedback = text(lang, "roster-feedback-title", &[("title", title.as_str().into())]);
-    // Other languages have to be downloaded, so only use their labels if the roster has earlier feedback.
-    let has_feedback = grader.book.roster.contains(RESULT_START);
-    let languages = [lang].into_iter().chain(Lang::ALL.into_iter().filter(|_| has_feedback));
-    let mut ids = ["points-feedback-link", "link-paste"];
-    if target == Some(FeedbackTarget::File) {
-        ids.reverse();
-    }
-    let link_labels = &languages.flat_map(|it| ids.map(|id| word(it, id))).collect::<Vec<_>>();
-    let layout = ExportLayout { column, scale: &scale, titles: [&title, &feedback], link_labels };
+    let layout =
+        ExportLayout { column, scale: &scale, titles: [&title, &feedback], wording: &wording };
     Ok(roster.export(&scores, &layout))
 }
 
-fn grade_sentence(lang: Lang, scale: &GradeScale, percent: usize) -> String {
+fn grade_sentence(lang: Lang, scale: &GradeScale, percent: f64) -> String {
     let grade = ("grade", scale.grade(percent).into());
     match scale {
         GradeScale::Points(it) => {
-            text(lang, "roster-result-points", &[grade, ("maximum", it.share(100).into())])
+            text(lang, "roster-result-points", &[grade, ("maximum", it.share(100.0).into())])
         }
         GradeScale::Levels(_) => text(lang, "roster-result-level", &[grade]),
     }

@@ -10,7 +10,7 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::teach::course::CourseStep;
 pub(crate) use crate::teach::points::tasks;
-use crate::teach::points::{assignment_score, exercise_score, percent};
+use crate::teach::points::{assignment_score, exact_percent, exercise_score};
 use crate::teach::{
     ExerciseAttempt, HandIn, Handout, Homework, LessonError, OWN, ParsedLesson, Submission,
     parse_exercise,
@@ -164,7 +164,9 @@ impl<'a> LessonState<'a> {
         assignment_score(assignment.exercises.iter().enumerate().filter_map(|(nth, assigned)| {
             let Ok(lesson) = assigned.lesson(self.class) else { return Some(None) };
             let given = if open == Some(nth) { self.given() } else { assigned.attempt.as_ref() };
-            tasks(lesson).next().map(|_| Some(given.map_or(0, |it| percent(it.score(lesson)))))
+            tasks(lesson)
+                .next()
+                .map(|_| Some(given.map_or(0.0, |it| exact_percent(it.score(lesson)))))
         }))
     }
 

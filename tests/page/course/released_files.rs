@@ -13,6 +13,19 @@ use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::shapes::files::Upload;
 use slotlab::teach::{Handout, exercise};
 
+/// The gradebook without the column that tells namesakes apart, which the releases lacked.
+fn without_ids(csv: &str) -> String {
+    if !csv.contains("\"Student ID\"") {
+        return csv.to_owned();
+    }
+    assert_has(csv, "\"Sam Same\",\"s4@example.com\"");
+    let row = |row: &str| {
+        let cells: Vec<_> = row.splitn(3, ',').collect();
+        format!("{},{}\n", cells[0], cells[2])
+    };
+    csv.lines().map(row).collect()
+}
+
 /// What the files of one release must show.
 struct Release {
     commit: &'static str,
@@ -108,7 +121,8 @@ impl Release {
 
         let mut tab = Tab::open(browser.window(), "");
         tab.class(ClassMsg::Leave);
-        assert_eq!(scores(&tab.gradebook(&[])), scores(&self.read("gradebook.csv")));
+        let csv = without_ids(&tab.gradebook(&[]));
+        assert_eq!(scores(&csv), scores(&self.read("gradebook.csv")));
         assert_eq!(tab.session.desk.drawer.exercises[0].title, self.exercise);
         let (labs, lang) = (tab.session.shelf.used(), tab.session.page.lang);
         let lab =

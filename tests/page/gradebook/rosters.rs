@@ -162,7 +162,7 @@ fn moodle_gets_its_own_rows_back_with_the_chosen_score() {
     teacher.select("Score to export", "Average");
     let lines = teacher.upload();
     assert_eq!(lines.len(), 6, "Moodle refuses a file with an unknown user");
-    for ((line, own), added) in lines.iter().zip(MOODLE.lines()).zip(["Slotlab", "67", ""]) {
+    for ((line, own), added) in lines.iter().zip(MOODLE.lines()).zip(["Slotlab", "66.67", ""]) {
         assert!(line.starts_with(&format!("{},{added}", own.replace('"', ""))), "{line}");
     }
     teacher.load_roster(&lines.join("\n"));

@@ -4,7 +4,7 @@ use super::{Action, ContainerIx, grade_with_status, hand_in};
 use slotlab::teach::{AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Submission};
 use std::path::Path;
 
-const SCORES: [&str; 6] = ["10", "0", "1.7", "5", "10", "0"];
+const SCORES: [&str; 6] = ["10", "0", "1.67", "5", "10", "0"];
 
 fn read(name: &str) -> Vec<u8> {
     let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/cases/moodle");
@@ -79,7 +79,7 @@ fn canvas_gets_scores_of_10_in_its_own_column() {
     let roster = text("canvas-gradebook.csv");
     let (csv, report) = upload(0, &roster, "canvas-submissions.zip --roster r.csv");
     let [mut rows, mut own] = [cells(&csv), cells(&roster)];
-    assert_eq!(take(&mut rows, "Week 2 (902)"), ["10", "0", "1.7", "5", "10", ""]);
+    assert_eq!(take(&mut rows, "Week 2 (902)"), ["10", "0", "1.67", "5", "10", ""]);
     take(&mut own, "Week 2 (902)");
     assert_eq!(rows, own);
     assert!(
@@ -93,7 +93,7 @@ fn a_grade_export_gets_a_new_column_of_percentages() {
     let roster = text("grade-export.csv");
     let (csv, report) = upload(0, &roster, "submissions.zip --roster r.csv");
     let mut rows = cells(&csv);
-    assert_eq!(take(&mut rows, "Week 2"), ["100", "0", "17", "50", "100", ""]);
+    assert_eq!(take(&mut rows, "Week 2"), ["100", "0", "16.67", "50", "100", ""]);
     assert_eq!(rows, cells(&roster));
     assert!(report.contains("new grade item") && report.contains("--points"), "{report}");
 }

@@ -1,9 +1,10 @@
 //! Imports files and pasted text into a gradebook: hand-ins, exercises, assignments and rosters.
 //!
 //! Invariant: every file and every link in it gets an item in the report, and each item has exactly one status.
+//! Moodle's empty online text is no file of the student's.
 
 use super::directory::Directory;
-use super::submission_path::receipt_for;
+use super::submission_path::{is_empty_online_text, receipt_for};
 use super::{
     ClassRoster, GradebookEntry, Grader, InputError, MAX_ENTRIES, Receipt, RosterOptions,
     SavedAssignment, exercise_key,
@@ -75,13 +76,15 @@ pub(crate) enum InputStatus {
 impl Grader {
     /// Adds the hand-ins, exercises and assignments in these files. Pasted text has an empty path.
     pub fn add(&mut self, uploads: &[Upload]) {
-        let files = uploads.iter().filter(|upload| !upload.path.is_empty()).count();
+        let files =
+            uploads.iter().filter(|it| !it.path.is_empty() && !is_empty_online_text(it)).count();
         let roster = &self.book.roster;
         let had_roster =
             !roster.trim().is_empty() && uploads.iter().all(|it| it.text.as_ref() != Ok(roster));
         self.report = InputReport { files, had_roster, ..InputReport::default() };
         let mut ids: BTreeSet<u64> = self.book.entries.iter().map(|entry| entry.id).gather();
-        for (upload, Upload { path, text }) in uploads.iter().enumerate() {
+        let uploads = uploads.iter().enumerate().filter(|it| !is_empty_online_text(it.1));
+        for (upload, Upload { path, text }) in uploads {
             let before = self.report.items.len();
             let file = receipt_for(path);
             // A later download has the student's newer file at this path, but Canvas reuses it in other assignments.

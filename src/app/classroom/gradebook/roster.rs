@@ -19,7 +19,7 @@ mod vocabulary;
 pub(crate) use columns::column_choice;
 pub(crate) use composition::composed;
 pub(crate) use export::{ExportLayout, ExportedScore, GradeCell};
-pub(crate) use feedback_cell::{ExportedFeedback, RESULT_START};
+pub(crate) use feedback_cell::{ANY_LEVEL, ExportedFeedback, FeedbackWording, RESULT_START};
 pub(crate) use scale::GradeScale;
 pub(crate) use sheet::{
     MAX_HEADER_ROW, MAX_ROSTER_BYTES, cell_at, clean_cell, holds_hand_in, is_too_large,

@@ -2,7 +2,7 @@
 
 use super::{GradebookEntry, Grader, SavedAssignment};
 use crate::teach::ParsedLesson;
-use crate::teach::points::{Points, percent};
+use crate::teach::points::{Points, exact_percent, percent};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Scoring {
@@ -26,6 +26,10 @@ pub(crate) struct CountedEntry<'a> {
 impl CountedEntry<'_> {
     pub(crate) fn percent(self) -> Option<usize> {
         self.score.map(percent)
+    }
+
+    pub(crate) fn exact_percent(self) -> Option<f64> {
+        self.score.map(exact_percent)
     }
 
     pub(crate) fn points(self) -> Option<Points> {

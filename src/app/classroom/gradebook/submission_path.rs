@@ -5,6 +5,7 @@
 use super::receipt::{Account, Identity, Receipt};
 use super::roster::clean_cell;
 use super::roster::matching::is_anonymous;
+use crate::shapes::files::Upload;
 
 const MOODLE_MARK: &str = "_assignsubmission_";
 
@@ -20,6 +21,19 @@ pub(crate) fn receipt_for(path: &str) -> Receipt {
     let (submitter, is_late) = found
         .unwrap_or_else(|| (Identity::default(), parts().any(|it| it.starts_with("LATE_anon_"))));
     Receipt { path: path.replace(char::is_control, " "), submitter, is_late, ..Receipt::default() }
+}
+
+/// Whether this is the page that Moodle writes for a student who typed no online text.
+pub(super) fn is_empty_online_text(Upload { path, text }: &Upload) -> bool {
+    let is_blank = |html: &String| {
+        html.replace("&nbsp;", "").split('<').all(|piece| {
+            let (tag, after) = piece.split_once('>').unwrap_or(("", piece));
+            !tag.contains("href=") && !tag.contains("src=") && after.trim().is_empty()
+        })
+    };
+    path.contains(MOODLE_MARK)
+        && path.ends_with("onlinetext.html")
+        && text.as_ref().is_ok_and(is_blank)
 }
 
 /// The name of Moodle's folder for the students without a group, which has no number.

@@ -8,7 +8,7 @@ use super::scoring::{CountedEntry, Scoring};
 use super::{ClassRoster, GradebookEntry, Grader};
 use crate::teach::ParsedLesson;
 pub(crate) use crate::teach::points::percent;
-use crate::teach::points::{assignment_score, tasks};
+use crate::teach::points::{exact_mean, rounded, tasks};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -36,6 +36,8 @@ pub(crate) struct StudentScores<'a> {
     pub(crate) name: String,
     /// Their student number on the roster, or empty.
     pub(crate) id: String,
+    /// The email address of a student who has a namesake on the roster and no ID. Otherwise empty.
+    pub(crate) namesake_email: String,
     pub(crate) is_on_roster: bool,
     /// For each column, the hand-ins.
     pub(crate) entries: Vec<Vec<&'a GradebookEntry>>,
@@ -60,7 +62,15 @@ pub(crate) fn student_key(name: &str) -> String {
 impl StudentScores<'_> {
     /// The mean of these columns; None if they have no score in any.
     pub(crate) fn mean(&self, columns: &[usize]) -> Option<usize> {
-        assignment_score(columns.iter().map(|column| self.scores[*column]))
+        self.exact_mean(columns).map(|it| rounded(it) as usize)
+    }
+
+    /// That mean without any rounding.
+    pub(crate) fn exact_mean(&self, columns: &[usize]) -> Option<f64> {
+        let graded = |column: usize| self.best[column]?.exact_percent();
+        exact_mean(
+            columns.iter().map(|it| self.overrides[*it].map(|own| own as f64).or(graded(*it))),
+        )
     }
 }
 
@@ -122,6 +132,11 @@ impl Grader {
         };
         let mut students: Vec<_> =
             roster.students.iter().map(|it| row(it.label(), &it.name, &it.id, true)).collect();
+        for (row, student) in students.iter_mut().zip(&roster.students) {
+            if student.id.is_empty() && 1 < roster.index().named(&student.name).len() {
+                row.namesake_email.clone_from(&student.email);
+            }
+        }
         let owners = self.owners();
         students.extend(owners.others.iter().map(|name| row(name.clone(), name, "", false)));
         for entry in &self.book.entries {

@@ -61,7 +61,7 @@ impl UploadPlan<'_> {
         };
         let unknown = self.unknown_scores();
         let plan = |student: usize, row: usize| {
-            let percent = self.table.students[student].mean(columns);
+            let percent = self.table.students[student].exact_mean(columns);
             let cell = roster.grade_cell(row, column, &scale, percent);
             let outcome = match (cell, unknown[student], percent) {
                 (GradeCell::Locked, ..) => CellOutcome::Locked,

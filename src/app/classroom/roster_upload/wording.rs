@@ -1,6 +1,8 @@
 //! Formats the labels of a roster's columns, and the messages that ask the teacher for the column and the scale.
 
+use super::FeedbackTarget;
 use crate::app::classroom::gradebook::roster::TargetError;
+use crate::app::classroom::gradebook::roster::{ANY_LEVEL, FeedbackWording, RESULT_START};
 use crate::app::classroom::gradebook::{ClassRoster, cell_at, clean_cell};
 use crate::say::{Lang, text, word};
 
@@ -33,7 +35,7 @@ pub(super) fn target_error(
             text(lang, "roster-unknown-maximum", &[("column", label(it).into())])
         }
         TargetError::AboveMaximum(it) => {
-            text(lang, "roster-above-maximum", &[("maximum", it.share(100).into())])
+            text(lang, "roster-above-maximum", &[("maximum", it.share(100.0).into())])
         }
         TargetError::Thresholds(levels) => {
             let levels = list(levels.iter().map(|it| clean_cell(it)).collect());
@@ -57,4 +59,38 @@ pub(crate) fn list(mut items: Vec<String>) -> String {
         items.push(format!("… (+{more})"));
     }
     items.join(", ")
+}
+
+/// The sentences of the feedback cells. Other languages have to be downloaded, so they are included only if the roster
+/// has earlier feedback.
+pub(super) fn feedback(
+    lang: Lang,
+    roster: &str,
+    target: Option<FeedbackTarget<'_>>,
+) -> FeedbackWording {
+    let has_feedback = roster.contains(RESULT_START);
+    let languages =
+        || [lang].into_iter().chain(Lang::ALL.into_iter().filter(move |_| has_feedback));
+    let mut labels = ["points-feedback-link", "link-paste"];
+    if target == Some(FeedbackTarget::File) {
+        labels.reverse();
+    }
+    let results = |lang| {
+        [
+            text(lang, "roster-result-points", &[("grade", "1".into()), ("maximum", "1".into())]),
+            text(lang, "roster-result-level", &[("grade", ANY_LEVEL.to_string().into())]),
+            word(lang, "roster-result-kept"),
+        ]
+    };
+    let details = |lang| {
+        let solved =
+            |of: usize| text(lang, "points-result", &[("solved", of.into()), ("of", of.into())]);
+        [solved(1), solved(2), word(lang, "points-no-result"), word(lang, "points-not-counted")]
+    };
+    FeedbackWording {
+        results: languages().flat_map(results).collect(),
+        details: languages().flat_map(details).collect(),
+        link_labels: languages().flat_map(|it| labels.map(|id| word(it, id))).collect(),
+        kept_grade: word(lang, "roster-result-kept"),
+    }
 }

@@ -55,7 +55,7 @@ fn report(session: &Session) -> FeedbackReport {
         });
     }
     let all = &state.report.exercises;
-    let average = assignment_score(all.iter().map(ExerciseResult::score)).unwrap_or(0);
+    let average = assignment_score(all.iter().map(ExerciseResult::exact_score)).unwrap_or(0);
     build!(FeedbackReport {
         title: text(lang, "feedback-title", &[("name", state.report.name.as_str().into())]),
         summary: text(lang, "feedback-total", &[("score", average.into())]),

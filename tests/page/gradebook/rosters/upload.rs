@@ -192,7 +192,7 @@ fn participant_numbers_tell_which_week_a_worksheet_is_for() {
 fn earlier_feedback_is_replaced_however_moodle_returns_it() {
     let mut teacher = graded("Alpha One");
     teacher.1.page.address = "https://example.org/a&b/".into();
-    let old = "Slotlab: You scored 1 out of 10. (0 of 2 exercises solved.)";
+    let old = "Slotlab: You scored 1 out of 10. (0 of 2 exercises fully solved.)";
     let label = slotlab::say::word(slotlab::say::Lang::Ko, "points-feedback-link");
     for cell in [
         "Late https://example.org/#feedback=1.OLD See me".to_owned(),

@@ -80,6 +80,7 @@ roster-read-only = Canvas computes { $column } itself. Choose an assignment’s 
 
 # These follow “Slotlab: ” in a student’s feedback, and must end with a full stop.
 roster-result-points = You scored { $grade } out of { $maximum }.
+roster-result-kept = Your grade was set separately, and may differ from this automatic result.
 roster-result-level = Your grade is “{ $grade }”.
 
 ## The command line

@@ -74,6 +74,7 @@ roster-read-only = { $column }은 Canvas가 직접 계산합니다. 과제의 �
 
 # These follow “Slotlab: ” in a student’s feedback, and must end with a full stop.
 roster-result-points = { $maximum }점 만점에 { $grade }점입니다.
+roster-result-kept = 성적은 따로 입력되었으므로 자동 채점 결과와 다를 수 있습니다.
 roster-result-level = 등급은 ‘{ $grade }’입니다.
 
 ## The command line

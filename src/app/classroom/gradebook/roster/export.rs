@@ -3,14 +3,15 @@
 //! Moodle refuses rows of different lengths and unknown users, so every row gets the header's length and no student is
 //! added. Canvas takes each unknown column for an assignment, so it gets no feedback column.
 
-use super::feedback_cell::{ExportedFeedback, FeedbackFormat};
+use super::feedback_cell::{ExportedFeedback, FeedbackFormat, FeedbackWording};
 use super::sheet::cell_at;
 use super::{ClassRoster, ColumnRole, GradeScale, RosterSystem, vocabulary};
 
 /// The score and feedback to write into a student's rows.
 #[derive(Debug)]
 pub(crate) struct ExportedScore {
-    pub(crate) percent: usize,
+    /// None if nothing of theirs has a score. The grade is then 0.
+    pub(crate) percent: Option<f64>,
     /// Their rows whose grade stays as it is.
     pub(crate) kept_rows: Vec<usize>,
     pub(crate) feedback: ExportedFeedback,
@@ -32,8 +33,7 @@ pub(crate) struct ExportLayout<'a> {
     pub(crate) scale: &'a GradeScale,
     /// The titles for a new score column and a new feedback column.
     pub(crate) titles: [&'a str; 2],
-    /// The label of a feedback link: in the teacher's language, then in all.
-    pub(crate) link_labels: &'a [String],
+    pub(crate) wording: &'a FeedbackWording,
 }
 
 impl ClassRoster {
@@ -42,7 +42,7 @@ impl ClassRoster {
         row: usize,
         column: Option<usize>,
         scale: &GradeScale,
-        percent: Option<usize>,
+        percent: Option<f64>,
     ) -> GradeCell<'_> {
         let cell = column.and_then(|it| self.sheet.rows[row].get(it)).map_or("", |it| it.trim());
         if self.is_locked(row, column) {
@@ -75,7 +75,7 @@ impl ClassRoster {
 
     /// The CSV. `scores` has an item for each student.
     pub(crate) fn export(&self, scores: &[ExportedScore], layout: &ExportLayout<'_>) -> String {
-        let ExportLayout { column, scale, titles, link_labels } = *layout;
+        let ExportLayout { column, scale, titles, wording } = *layout;
         let mut rows = self.sheet.rows.clone();
         rows.iter_mut().for_each(|row| row.resize(self.sheet.width, String::new()));
         let score_column = column.unwrap_or_else(|| self.add_column(&mut rows, titles[0]));
@@ -88,29 +88,41 @@ impl ClassRoster {
             feedback_column.get_or_insert_with(|| self.add_column(&mut rows, titles[1]));
         }
         let is_html = self.has_participants() || matches!(self.system, RosterSystem::MoodleExport);
-        let format = FeedbackFormat { is_html, labels: link_labels };
+        let format = FeedbackFormat { is_html, wording };
+        let mut omitted = Vec::new();
         for (student, ExportedScore { percent, kept_rows, feedback }) in
             self.students.iter().zip(scores)
         {
             for &row in &student.rows {
                 let cells = &mut rows[row];
                 let is_kept = kept_rows.contains(&row);
+                let score = percent.unwrap_or(0.0);
                 if !is_kept {
-                    cells[score_column] = scale.grade(*percent);
+                    cells[score_column] = scale.grade(score);
                 }
-                if let Some(cell) = feedback_column.and_then(|it| cells.get_mut(it)) {
-                    // The result would contradict a grade that is kept.
-                    *cell = if is_kept {
+                let agrees = scale.is_grade_for(cells[score_column].trim(), score);
+                let Some(cell) = feedback_column.and_then(|it| cells.get_mut(it)) else { continue };
+                // Moodle's download has lost the link of an earlier result, so that is written again.
+                *cell = match (is_kept, format.has_result(cell)) {
+                    (true, false) => format.with_comment(cell, &feedback.comment),
+                    (true, true) if percent.is_none() && !agrees => {
+                        // There is nothing to make a link from. Moodle leaves a row alone that the file lacks.
+                        let is_unchanged = format.has_comment(cell, &feedback.comment);
+                        omitted.extend((is_unchanged && self.has_participants()).then_some(row));
                         format.with_comment(cell, &feedback.comment)
-                    } else {
-                        format.with_result(cell, feedback)
-                    };
-                }
+                    }
+                    (true, true) if !agrees => {
+                        format.with_result(cell, &wording.kept_grade, feedback)
+                    }
+                    _ => format.with_result(cell, &feedback.result, feedback),
+                };
             }
         }
         if let Some(row) = self.system.points_row().filter(|_| column.is_none()) {
-            rows[row][score_column] = scale.grade(100);
+            rows[row][score_column] = scale.grade(100.0);
         }
+        let kept = rows.into_iter().enumerate().filter(|it| !omitted.contains(&it.0));
+        let mut rows: Vec<Vec<String>> = kept.map(|it| it.1).collect();
         rows.iter_mut().flatten().filter(|it| is_formula(it)).for_each(|it| it.insert(0, '\''));
         // Excel needs the byte order mark for Korean, but Canvas may read it as part of the first header.
         let mark = if self.is_canvas() { "" } else { "\u{feff}" };

@@ -7,6 +7,8 @@ use crate::protocol::msg::feedback::FEEDBACK;
 
 pub(crate) const RESULT_START: &str = "Slotlab: ";
 const RESULT_END: &str = ".)";
+/// Stands for the name of a level in a sentence of [`FeedbackWording`].
+pub(crate) const ANY_LEVEL: char = '*';
 
 /// The parts of a student's feedback, all as plain text.
 #[derive(Debug)]
@@ -17,22 +19,36 @@ pub(crate) struct ExportedFeedback {
     pub(crate) link: Option<String>,
 }
 
+/// What an export writes around the teacher's text. The lists have the teacher's language first, and then those that an
+/// earlier export may have used. A digit in a sentence stands for any number.
+pub(crate) struct FeedbackWording {
+    pub(crate) results: Vec<String>,
+    pub(crate) details: Vec<String>,
+    pub(crate) link_labels: Vec<String>,
+    /// The result in a row that keeps a different grade.
+    pub(crate) kept_grade: String,
+}
+
 /// How the system stores feedback.
 pub(super) struct FeedbackFormat<'a> {
     pub(super) is_html: bool,
-    /// The link's label, and then those that an earlier export may have used.
-    pub(super) labels: &'a [String],
+    pub(super) wording: &'a FeedbackWording,
 }
 
 impl FeedbackFormat<'_> {
-    pub(super) fn with_result(&self, cell: &str, feedback: &ExportedFeedback) -> String {
-        let ExportedFeedback { comment, result, details, link } = feedback;
+    pub(super) fn with_result(
+        &self,
+        cell: &str,
+        result: &str,
+        feedback: &ExportedFeedback,
+    ) -> String {
+        let ExportedFeedback { comment, details, link, .. } = feedback;
         let mut text = self.escape(&format!(
             "{RESULT_START}{result} ({}{RESULT_END}",
             details.trim_end_matches('.')
         ));
         if let Some(link) = link {
-            let [link, label] = [link, &self.labels[0]].map(|it| self.escape(it));
+            let [link, label] = [link, &self.wording.link_labels[0]].map(|it| self.escape(it));
             // The student has to copy and paste a link that is only a fragment, so show it as text.
             text += &if self.is_html && !link.starts_with('#') {
                 format!(" <a href=\"{link}\">{label}</a>")
@@ -43,12 +59,24 @@ impl FeedbackFormat<'_> {
         self.append(&self.with_comment(&self.without_result(cell), comment), &text)
     }
 
-    pub(super) fn with_comment(&self, cell: &str, comment: &str) -> String {
+    pub(super) fn has_result(&self, cell: &str) -> bool {
+        self.split_at_result(cell).is_some()
+    }
+
+    pub(super) fn has_comment(&self, cell: &str, comment: &str) -> bool {
         let text = self.escape(comment.trim());
-        if self.visible(cell).contains(&self.visible(&text)) || cell.contains(comment.trim()) {
-            return cell.to_owned();
+        self.visible(cell).contains(&self.visible(&text)) || cell.contains(comment.trim())
+    }
+
+    pub(super) fn with_comment(&self, cell: &str, comment: &str) -> String {
+        // A worksheet has the teacher's text without markup, so `<` in it is a character.
+        let is_plain = self.is_html && !cell.contains("</") && !cell.contains("<br");
+        let own = if is_plain { cell.replace('<', "&lt;") } else { cell.to_owned() };
+        if self.has_comment(cell, comment) {
+            own
+        } else {
+            self.append(&own, &self.escape(comment.trim()))
         }
-        self.append(cell, &text)
     }
 
     fn append(&self, cell: &str, text: &str) -> String {
@@ -62,17 +90,39 @@ impl FeedbackFormat<'_> {
         }
     }
 
+    /// The text before and after the sentence that begins Slotlab's result.
+    fn split_at_result<'c>(&self, cell: &'c str) -> Option<(&'c str, &'c str)> {
+        cell.rmatch_indices(RESULT_START).find_map(|(start, _)| {
+            Some((
+                &cell[..start],
+                strip_any(&self.wording.results, &cell[start + RESULT_START.len()..])?,
+            ))
+        })
+    }
+
+    /// The text before and after Slotlab's details in parentheses.
+    fn split_at_details<'c>(&self, text: &'c str) -> Option<(&'c str, &'c str)> {
+        text.match_indices('(').find_map(|(start, _)| {
+            let mut rest = strip_any(&self.wording.details, &text[start + 1..])?;
+            while let Some(after) = strip_any(&self.wording.details, rest.trim_start()) {
+                rest = after;
+            }
+            Some((&text[..start], rest.strip_prefix(')')?))
+        })
+    }
+
+    /// Removes only Slotlab's own sentences, so that what the teacher wrote between them stays.
     fn without_result(&self, cell: &str) -> String {
         let cell = without_link(cell);
-        let found = cell.rmatch_indices(RESULT_START).find_map(|(start, _)| {
-            let (result, after) = cell[start..].split_once(RESULT_END)?;
-            let is_own = result.contains(". (");
-            (is_own && !result.contains("</p>")).then(|| (&cell[..start], after.trim_start()))
-        });
-        let Some((before, after)) = found else { return cell.replace("<p></p>", "") };
-        let rest = self.labels.iter().find_map(|label| after.strip_prefix(label.as_str()));
+        let Some((before, after)) = self.split_at_result(&cell) else {
+            return cell.replace("<p></p>", "");
+        };
+        let (between, after) = self.split_at_details(after).unwrap_or(("", after));
+        let after = after.trim_start();
+        let rest =
+            self.wording.link_labels.iter().find_map(|label| after.strip_prefix(label.as_str()));
         let after = rest.map_or(after, |it| it.trim_start_matches(':').trim_start());
-        format!("{before}{after}").replace("<p></p>", "")
+        format!("{before}{}{after}", between.trim_start()).replace("<p></p>", "")
     }
 
     fn escape(&self, text: &str) -> String {
@@ -93,6 +143,31 @@ impl FeedbackFormat<'_> {
 
 const ENTITIES: [(&str, &str); 5] =
     [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;"), ("\"", "&quot;"), ("\n", "<br>")];
+
+/// The text after the first of these sentences that it begins with.
+fn strip_any<'t>(sentences: &[String], text: &'t str) -> Option<&'t str> {
+    sentences.iter().find_map(|sentence| {
+        let (mut rest, mut wanted) = (text, sentence.chars().peekable());
+        while let Some(next) = wanted.next() {
+            rest = match next {
+                ANY_LEVEL => &rest[rest.find(*wanted.peek()?)?..],
+                '0'..='9' => strip_number(rest)?,
+                _ => rest.strip_prefix(next)?,
+            };
+        }
+        Some(rest)
+    })
+}
+
+/// The text after the number that it begins with, such as `12` or `12,78`.
+fn strip_number(text: &str) -> Option<&str> {
+    fn strip_digits(text: &str) -> Option<&str> {
+        let rest = text.trim_start_matches(|it: char| it.is_ascii_digit());
+        (rest.len() < text.len()).then_some(rest)
+    }
+    let rest = strip_digits(text)?;
+    rest.strip_prefix(['.', ',']).and_then(strip_digits).or(Some(rest))
+}
 
 /// Removes a feedback link with its `<a>` element, or a bare address.
 fn without_link(cell: &str) -> String {

@@ -90,6 +90,24 @@ impl StudentIndex {
     }
 
     pub(super) fn find(&self, students: &[RosterStudent], typed: &str) -> Option<usize> {
+        self.find_typed(students, typed).or_else(|| self.find_by_login(students, typed))
+    }
+
+    /// Matches `Name (login)`, as a SCORM package names its student. The roster need not have that login.
+    fn find_by_login(&self, students: &[RosterStudent], typed: &str) -> Option<usize> {
+        let (name, login) = typed.strip_suffix(')')?.rsplit_once(" (")?;
+        let namesakes = self.named(name);
+        let has_login = |nth: &usize| {
+            let RosterStudent { email, cells, .. } = &students[*nth];
+            email.split('@').next() == Some(login) || cells.iter().any(|it| it == login)
+        };
+        let owners: Vec<usize> = namesakes.iter().copied().filter(has_login).collect();
+        // An ID or an address that is not theirs may be a namesake's from another class.
+        let is_identifier = !identifiers(login).is_empty();
+        only(&owners).or(only(&namesakes).filter(|_| !is_identifier))
+    }
+
+    fn find_typed(&self, students: &[RosterStudent], typed: &str) -> Option<usize> {
         let keys = identifiers(&composed(typed));
         let mut owners = self.identified(typed).into_iter();
         if let Some(owner) = owners.next() {

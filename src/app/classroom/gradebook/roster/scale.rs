@@ -2,6 +2,8 @@
 //!
 //! Invariant: no grade exceeds the maximum, and a full score is exactly the maximum.
 
+use crate::teach::points::rounded;
+
 /// The points for a full score.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct MaxPoints {
@@ -39,10 +41,10 @@ impl MaxPoints {
             .then(|| MaxPoints { mark: maximum.mark.or(self.mark), ..self })
     }
 
-    /// The points for this percentage, rounded to two decimals.
-    pub(crate) fn share(self, percent: usize) -> String {
-        let rounded = (self.value * percent as f64).round() / 100.0;
-        let points = if percent < 100 { rounded.min(self.value) } else { self.value };
+    /// The points for this exact percentage, rounded to two decimals.
+    pub(crate) fn share(self, percent: f64) -> String {
+        let share = rounded(self.value * percent) / 100.0;
+        let points = if percent < 100.0 { share.min(self.value) } else { self.value };
         points.to_string().replace('.', if self.mark == Some(',') { "," } else { "." })
     }
 }
@@ -65,19 +67,22 @@ impl GradeScale {
     }
 
     /// Whether a cell holds the grade for this percentage. A system writes `8.4` back as `8.40` or `8,40`.
-    pub(super) fn is_grade_for(&self, cell: &str, percent: usize) -> bool {
+    pub(super) fn is_grade_for(&self, cell: &str, percent: f64) -> bool {
         let grade = self.grade(percent);
         cell == grade
             || matches!(self, GradeScale::Points(_))
                 && number(&super::clean_cell(cell)) == number(&grade)
     }
 
-    pub(crate) fn grade(&self, percent: usize) -> String {
+    /// A level goes by the whole percentage that the gradebook shows.
+    pub(crate) fn grade(&self, percent: f64) -> String {
         match self {
             GradeScale::Points(maximum) => maximum.share(percent),
-            GradeScale::Levels(levels) => {
-                levels.iter().rfind(|it| it.0 <= percent).map(|it| it.1.clone()).unwrap_or_default()
-            }
+            GradeScale::Levels(levels) => levels
+                .iter()
+                .rfind(|it| it.0 <= rounded(percent) as usize)
+                .map(|it| it.1.clone())
+                .unwrap_or_default(),
         }
     }
 }

@@ -207,7 +207,7 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
         }
         StudentRow {
             name: student.name.clone(),
-            id: student.id.clone(),
+            id: student.id.clone() + &student.namesake_email,
             handed_in_as: handed_in_as.into_iter().chain(submitted.typed).collect(),
             scores: student.scores.iter().enumerate().map(score).collect(),
             total: student

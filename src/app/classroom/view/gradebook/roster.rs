@@ -85,7 +85,7 @@ fn export(page: &Page, roster: &ClassRoster, plan: &UploadPlan<'_>) -> RosterExp
         default_points: if column == Ok(None) {
             "100".into()
         } else {
-            maximum.map(|it| it.share(100)).unwrap_or_default()
+            maximum.map(|it| it.share(100.0)).unwrap_or_default()
         },
         writes: writes.collect::<Vec<_>>().join(" "),
         help,

@@ -1,0 +1,62 @@
+//! Grades the files in `tests/cases/moodle-real`, which a real Moodle wrote before and after a first upload.
+
+use super::grade_with_status;
+use super::moodle::cells;
+use std::path::Path;
+
+const SITE: &str = "--site https://example.org/";
+const LINK: &str = "<a href=https://example.org/#feedback=";
+
+fn read(name: &str) -> Vec<u8> {
+    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/cases/moodle-real");
+    std::fs::read(cases.join(name)).expect(name)
+}
+
+/// The upload's rows by email address, each with its grade and feedback, and the report.
+fn upload(round: &str, words: &str) -> (Vec<[String; 3]>, String) {
+    let files = [
+        ("assignment.txt", read("assignment.txt")),
+        ("all.zip", read(&format!("{round}/DS-Class 1 homework-3.zip"))),
+        ("r.csv", read(&format!("{round}/Grades-DS-Class 1 homework-3.csv"))),
+    ];
+    let mut all = vec!["assignment.txt", "all.zip", "r.csv", "--upload"];
+    all.extend(words.split_whitespace());
+    if round == "second" {
+        all.extend(["--match", "Sam Same=s4@example.com"]);
+    }
+    let name = format!("{:?}", std::thread::current().id());
+    let (csv, report) = grade_with_status(0, &name, &files, &all);
+    let rows = cells(&csv);
+    let columns = ["Email address", "Grade", "Feedback comments"]
+        .map(|name| rows[0].iter().position(|it| it == name).expect(name));
+    (rows[1..].iter().map(|row| columns.map(|it| row[it].clone())).collect(), report)
+}
+
+fn row(rows: &[[String; 3]], student: u8) -> Option<&[String; 3]> {
+    rows.iter().find(|it| it[0] == format!("s{student}@example.com"))
+}
+
+#[test]
+fn a_grade_is_rounded_once() {
+    // 20 * (3/4 + 2/3 + 1/2) / 3, 20 * (2/4 + 1/3 + 1/2) / 3 and 20 * (3/4 + 3/3 + 0/2) / 3.
+    let [first, second] = ["first", "second"].map(|it| upload(it, SITE).0);
+    let grades = [row(&first, 2), row(&first, 3), row(&second, 4)].map(|it| &it.expect("a row")[1]);
+    assert_eq!(grades, ["12.78", "8.89", "11.67"]);
+}
+
+#[test]
+fn a_regrade_keeps_every_link_and_the_teachers_sentence() {
+    let (rows, _) = upload("second", SITE);
+    for [student, _, feedback] in &rows {
+        assert_eq!(feedback.matches(LINK).count(), 1, "{student}: {feedback}");
+    }
+    let [_, grade, feedback] = row(&rows, 2).expect("Beta Two");
+    assert!(feedback.contains("Late, so 11."), "{feedback}");
+    assert!(grade.starts_with("11") && !feedback.contains("You scored"), "{grade}: {feedback}");
+}
+
+#[test]
+fn an_empty_online_text_is_not_reported() {
+    let (_, report) = upload("first", SITE);
+    assert!(report.contains("1 unreadable") && !report.contains("onlinetext.html"), "{report}");
+}
