@@ -240,9 +240,10 @@ export interface Lab {
   /**
    * Instead of `begin`, for a page that stores the work: goes on from the `state` or `handIn` of the last `save` event, or begins
    * without one. Rejects, and begins nothing, if the hand-in is damaged or for another exercise.
-   * `localCopy` is a `fullState` to merge into it, and `maxLength` limits `state`.
+   * `localCopy` is a `fullState` to merge into it, `maxLength` limits `state`, and `readOnly` tells the student that nothing is stored.
+   * Afterwards, no button leads out of the exercise.
    */
-  resume(name: string, handIn?: string | null, options?: { localCopy?: string | null; maxLength?: number }): Promise<void>;
+  resume(name: string, handIn?: string | null, options?: { localCopy?: string | null; maxLength?: number; readOnly?: boolean }): Promise<void>;
   /** Changes the theme; without an argument it follows the site again. */
   setTheme(theme?: ThemeChoice | null): void;
   /** Calls `hearer` each time; what it returns ends that. */

@@ -12,6 +12,8 @@
     also max-downtime max-lost-writes host zone example file no-failures omitted`.split(/\s+/);
   /** Of a frame that sizes itself. */
   const HEIGHT_PX = { initial: 480, max: 5000 };
+  /** A longer query has its longer values in the fragment, as in crates/ui-protocol/src/links.rs: a server would refuse it. */
+  const MAX_BYTES = { query: 2000, value: 40 };
   const EVENTS = 'ready step change lost predicted passed work save error'.split(' ');
   const NO_HOME = "Slotlab's address is unknown: set `home`, or call setHome('https://YOUR-SLOTLAB/').";
   /** How long requests wait for a frame that has shown no sign of Slotlab, and for one that is loading it. */
@@ -42,7 +44,15 @@
     if (options.key === '') url.searchParams.set('key', '');
     if (options.topic === 'build' && options['node-timeout']) url.searchParams.set('timeout', options['node-timeout']);
     if (options.height === 'auto') url.searchParams.set('height', 'auto');
-    return url.href + (run && '#' + run.split('#').pop());
+    const link = run && run.split('#').pop().replace(/^\?.*?&(?=run=)/s, '');
+    const moved = new URLSearchParams();
+    for (const [name, value] of url.search.length > MAX_BYTES.query ? [...url.searchParams] : []) {
+      if (name === 'sketch' || encodeURIComponent(value).length <= MAX_BYTES.value) continue;
+      moved.set(name, value);
+      url.searchParams.set(name, '');
+    }
+    const fragment = [String(moved) && `?${moved}`, link].filter(Boolean).join('&');
+    return url.href + (fragment && `#${fragment}`);
   }
 
   /** What a frame said; nothing, unless it is an object in JSON of a sane size. */
@@ -212,7 +222,7 @@
       state: () => ask('state').then(({ state }) => state),
       share: () => ask('share').then(({ link }) => link),
       begin: (name) => ask('begin', { name }).then(() => {}),
-      resume: (name, handIn, { localCopy, maxLength } = {}) => ask('resume', { name, handIn: handIn ?? '', localCopy, maxLength }).then(() => {}),
+      resume: (name, handIn, { localCopy, maxLength, readOnly } = {}) => ask('resume', { name, handIn: handIn ?? '', localCopy, maxLength, readOnly }).then(() => {}),
       setTheme: (choice) => theme?.choose(choice),
       on(event, hearer) {
         hearers.set(event, [...(hearers.get(event) ?? []), hearer]);

@@ -1,5 +1,5 @@
 // Typing ahead. The engine answers later, and its answer may move the focus: who opens a terminal and types "keys" at
-// once must not kill the node that still has it. So keys that follow an act wait, and then go where the focus is.
+// once must not lose its first letters. So keys that follow an act wait, and then go where the focus is.
 
 const waiting = [];
 let held = false;

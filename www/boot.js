@@ -4,6 +4,7 @@ import { showBroken } from './broken.js';
 import { handOver, wanted } from './early.js';
 import { load, loader } from './host.js';
 import { restoreText, unlinkableWork } from './resume.js';
+import './translation.js';
 import { install } from './update.js';
 import { provide, settled, startEngine } from './wire.js';
 

@@ -8,6 +8,8 @@
 
 const REPORT_KEY = 'slotlab.report';
 const TRIAL_KEY = 'slotlab.trial';
+/** Set while a run is replayed (src/app/session/opening.rs). */
+const REPLAYING_KEY = 'slotlab.replaying';
 const FRESH_KEY = 'slotlab.fresh';
 const OURS = 'slotlab.';
 
@@ -121,6 +123,13 @@ export function engineStopped(what, goOn) {
     goOn();
   };
 }
+
+// A page that can still hear that it is left has not crashed. This listens before the programs do, and needs no answer from them.
+function endReplaying() {
+  if (!isEmbed && stored(REPLAYING_KEY) !== null) sessionStorage.removeItem(REPLAYING_KEY);
+}
+addEventListener('pagehide', endReplaying);
+document.addEventListener('visibilitychange', () => document.hidden && endReplaying());
 
 addEventListener('slotlab:panic', (event) => stopped(String(event.detail)));
 addEventListener('error', (event) => {

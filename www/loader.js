@@ -59,6 +59,7 @@
       'This browser is too old for Slotlab, or a feature is turned off. Use Safari 16.4, Firefox 121, Chrome or Edge 109, or a later version.',
       '브라우저가 너무 오래되었거나 필요한 기능이 꺼져 있습니다. Safari 16.4, Firefox 121, Chrome 또는 Edge 109 이상을 사용해 주세요.',
     ],
+    updated: ['Slotlab was updated and has reloaded. Your work is kept.', 'Slotlab이 업데이트되어 새로 고침했습니다. 작업한 내용은 그대로입니다.'],
     retry: ['Retry', '다시 시도'],
     reload: ['Reload the page', '새로 고침'],
     cancel: ['Cancel', '취소'],
@@ -72,6 +73,7 @@
   const STALL_SECONDS = 10;
   /** How long a failed download waits before it is tried once more without asking. */
   const RETRY_MS = 1000;
+  const NOTICE_MS = 8000;
   /** Without these the layout is broken, but the simulator runs. */
   const CSS_FEATURES = ['selector(:has(a))', '(container-type: size)', '(height: 1dvh)'];
   /** A module with the type `(func (param externref))`. Reference types are the newest feature that the programs use. */
@@ -95,6 +97,7 @@
   let silentSeconds = 0;
   let stallTimer = 0;
   let isLeaving = false;
+  let showsUpdate = false;
   /** @type {Element | null} What had the focus before Tab led into the message. */
   let previousFocus = null;
 
@@ -339,6 +342,15 @@
     return isLeaving;
   }
 
+  function announceUpdate() {
+    const show = (/** @type {boolean} */ isShown) => {
+      showsUpdate = isShown;
+      update();
+    };
+    show(true);
+    setTimeout(show, NOTICE_MS, false);
+  }
+
   function update() {
     if (inTransfer().length > 0) {
       stallTimer = stallTimer || window.setInterval(tick, 1000);
@@ -384,9 +396,11 @@
       if (previousFocus instanceof HTMLElement && panel.contains(document.activeElement)) previousFocus.focus({ preventScroll: true });
       previousFocus = null;
     }
-    panel.hidden = !shown;
+    const notice = showsUpdate && !shown ? say('updated') : '';
+    panel.hidden = !shown && !notice;
     panel.dataset.state = fault || 'loading';
-    setText('download-status', shown && !fault ? say(shown.options.label || 'program') : '');
+    panel.classList.toggle('is-notice', Boolean(notice));
+    setText('download-status', shown && !fault ? say(shown.options.label || 'program') : notice);
     setText('download-fault', fault ? say(fault) : '');
     setText('download-detail', fault ? shown.detail : '');
     const offer = (/** @type {keyof MESSAGES} */ name, /** @type {unknown} */ isOffered) => {
@@ -493,6 +507,7 @@
       script,
       startup,
       reload,
+      announceUpdate,
       language,
       text: (/** @type {string | URL} */ url, /** @type {Options} */ options) => request(url, withRetry(loadText), options),
       wasm: (/** @type {string | URL} */ url, /** @type {Options} */ options) => request(url, withRetry(loadWasm), options),

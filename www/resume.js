@@ -1,6 +1,7 @@
-// Carries what is not saved otherwise across a reload during a download: typed text, and the run of an embed.
+// Carries what is not saved otherwise across a reload during a download: typed text, a waiting press, and the run of an embed.
 
 import { heldText, inTurn, press } from './ahead.js';
+import { loader } from './host.js';
 
 /** The options that prepare an embed's run. Its link already holds their result. */
 const SETUP_OPTIONS = ['script', 'at', 'keys', 'traffic', 'src'];
@@ -11,18 +12,22 @@ const loadedUrl = location.href;
 const storageKey = () => `slotlab-typed ${isEmbed ? location.search : ''}`;
 
 /** @typedef {HTMLInputElement | HTMLTextAreaElement} Field */
+/** @typedef {{ label: string, index: number }} Press A button, by its position among those with its label. */
 /** @type {Set<Field>} */
 const edited = new Set();
 let runLink = '';
 let hasUnlinkableWork = false;
 /** A command that has left the prompt and has no answer yet. */
 let pendingCommand = '';
+/** A pressed button that has no answer yet. @type {Press | undefined} */
+let pendingPress;
+let isUpdating = false;
 let wasWaiting = false;
 let isReloading = false;
 
 /** @param {boolean} isWaiting Whether an action of the user waits for its answer. */
 export function noteWaiting(isWaiting) {
-  if (wasWaiting && !isWaiting) pendingCommand = '';
+  if (wasWaiting && !isWaiting) [pendingCommand, pendingPress] = ['', undefined];
   wasWaiting = isWaiting;
 }
 
@@ -41,6 +46,9 @@ export function noteUnlinkableWork() {
 }
 
 const nameOf = (/** @type {Element} */ field) => field.id || field.getAttribute('aria-label') || field.closest('label')?.textContent;
+
+const labelOf = (/** @type {Element} */ button) => `${button.className} ${button.getAttribute('aria-label') ?? button.textContent}`;
+const buttonsWith = (/** @type {string} */ label) => [...document.querySelectorAll('#app button')].filter((button) => labelOf(button) === label);
 
 /** Makes an embed's address lead to what it shows now. */
 function updateEmbedAddress() {
@@ -64,29 +72,33 @@ function saveText() {
     return [nameOf(field), field.value + (field === document.activeElement ? heldText() : ''), ''];
   });
   try {
-    if (texts.length > 0) sessionStorage.setItem(storageKey(), JSON.stringify({ url: location.href, texts }));
+    const saved = { url: location.href, texts, pressed: isReloading && wasWaiting ? pendingPress : undefined, isUpdating };
+    if (texts.length > 0 || saved.pressed || isUpdating) sessionStorage.setItem(storageKey(), JSON.stringify(saved));
   } catch {
     // Storage is forbidden or full.
   }
 }
 
-/** @returns {[name: string, value: string, keys: string][]} */
+/** @returns {{ texts?: [name: string, value: string, keys: string][], pressed?: Press, isUpdating?: boolean }} */
 function takeSavedText() {
   try {
-    const saved = sessionStorage.getItem(storageKey());
-    if (saved) sessionStorage.removeItem(storageKey());
-    const { url, texts } = JSON.parse(saved ?? '{}');
+    const text = sessionStorage.getItem(storageKey());
+    if (text) sessionStorage.removeItem(storageKey());
+    const saved = JSON.parse(text ?? '{}');
     // Another address may open another run, for which the command was not meant.
-    return url === loadedUrl ? texts : [];
+    return saved.url === loadedUrl ? saved : {};
   } catch {
-    return [];
+    return {};
   }
 }
 
 /** Puts the saved text back. A field appears only when its lab or lesson has opened, so this waits until the user types. */
 export function restoreText() {
   const app = /** @type {HTMLElement} */ (document.getElementById('app'));
-  const saved = new Set(takeSavedText());
+  const { texts, pressed, isUpdating: wasUpdated } = takeSavedText();
+  if (wasUpdated) loader.announceUpdate();
+  if (pressed) inTurn([() => /** @type {HTMLElement | undefined} */ (buttonsWith(pressed.label)[pressed.index])?.click()]);
+  const saved = new Set(texts);
   if (saved.size === 0) return;
   const fill = () => {
     const fields = /** @type {Field[]} */ ([...app.querySelectorAll(':is(input, textarea):read-write')]);
@@ -119,17 +131,25 @@ addEventListener('input', ({ target }) => {
   edited.add(field);
 }, true);
 addEventListener('keydown', ({ key, target, isComposing }) => {
+  if (!wasWaiting) pendingPress = undefined;
   const field = /** @type {Field} */ (target);
   if (key !== 'Enter' || isComposing || field.id !== 'cli') return;
   pendingCommand = field.value;
   edited.add(field);
+}, true);
+addEventListener('click', ({ target }) => {
+  const button = /** @type {Element} */ (target).closest('#app button');
+  if (button && !wasWaiting) pendingPress = { label: labelOf(button), index: buttonsWith(labelOf(button)).indexOf(button) };
 }, true);
 addEventListener('slotlab:reload', () => {
   isReloading = true;
   if (isEmbed) updateEmbedAddress();
   saveText();
 });
-addEventListener('slotlab:before-reload', (event) => hasUnlinkableWork && event.preventDefault());
+addEventListener('slotlab:before-reload', (event) => {
+  isUpdating = !hasUnlinkableWork;
+  if (hasUnlinkableWork) event.preventDefault();
+});
 addEventListener('pagehide', () => {
   // The command may have run since the reload began.
   if (!isEmbed && (isReloading || document.querySelector('#download:not([hidden])'))) saveText();

@@ -1,19 +1,24 @@
 // An exercise or an assignment in a learning management system (LMS) that speaks SCORM 1.2. It reports the score, saves
-// the work in `suspend_data` after each step, and resumes from it. Whatever the LMS lacks is kept in this browser.
+// the work in `suspend_data` after each step, and resumes from it. This browser keeps a copy until a later launch shows that the LMS
+// has the work: Moodle answers "true" to a commit whose request has failed.
 //
 // A student can send any score from the browser's console, so a teacher can check it by grading `suspend_data` in Slotlab.
-// Invariants: the rounded score never falls, and a local copy is only merged into the attempt that it was made in.
+// Invariants: the rounded score never falls, and a local copy is only merged into an attempt of the student who made it.
 (async () => {
   /** SCORM 1.2's limit for `suspend_data`, less the space that `nearValue` appends. */
   const MAX_SUSPEND_DATA = 4096 - 1;
   const RETRY_MS = { first: 2000, max: 10_000 };
   /** A browser may never answer a request to open a database. */
   const STORAGE_TIMEOUT_MS = 10_000;
+  /** A longer name would be cut off before the student's ID (src/teach/hand_in.rs). */
+  const MAX_NAME_CHARS = 80;
   const [DATA, SCORE, STATUS, ATTEMPT] = ['suspend_data', 'core.score.raw', 'core.lesson_status', 'core.lesson_location'];
   const MESSAGES = {
     en: {
       noSystem: 'No learning management system was found, so your work and score are not saved. Open this exercise from your course, or use Hand in.',
-      readOnly: 'This is a review or preview. Changes are not saved.',
+      review: 'This is a review. Changes are not saved.',
+      browse: 'This is a preview with sample values. Changes are not saved. To do the work, leave and enter the activity.',
+      previewName: 'Preview',
       refused: 'The learning management system did not save your work. Retrying…',
       keptLocally: 'If you leave now, reopen it in this browser.',
       notKept: 'Keep this page open, or use Hand in and send the link to your teacher.',
@@ -24,7 +29,9 @@
     },
     ko: {
       noSystem: '학습 관리 시스템을 찾지 못해 풀이와 점수가 저장되지 않습니다. 강의 페이지에서 이 과제를 열거나 ‘제출하기’를 이용하세요.',
-      readOnly: '검토 또는 미리 보기 모드입니다. 바꾼 내용은 저장되지 않습니다.',
+      review: '검토 모드입니다. 바꾼 내용은 저장되지 않습니다.',
+      browse: '예시 값으로 보는 미리 보기입니다. 바꾼 내용은 저장되지 않습니다. 과제를 풀려면 나갔다가 활동에 입장하세요.',
+      previewName: '미리 보기',
       refused: '학습 관리 시스템에 풀이가 저장되지 않아 다시 시도하고 있습니다.',
       keptLocally: '지금 나가면 이 브라우저에서 다시 여세요.',
       notKept: '이 페이지를 열어 두거나, ‘제출하기’를 눌러 링크를 선생님께 보내세요.',
@@ -40,9 +47,10 @@
    * @typedef {object} LocalCopy
    * @property {string} attempt A random id, which the LMS keeps too. SCORM 1.2 does not say which attempt is open.
    * @property {string} owner The student and the package.
-   * @property {string} confirmed The last `suspend_data` that the LMS is known to have.
+   * @property {string} confirmed The `suspend_data` that the LMS had at the last launch.
    * @property {Values} pending What the LMS has not confirmed.
    * @property {string} work The work with nothing omitted.
+   * @property {boolean} [isFinished] Whether the LMS has accepted the attempt's completion.
    */
 
   /** The LMS's API object: in this window or one around it, then in the windows that opened those. */
@@ -83,7 +91,7 @@
    */
   function nearValue([name, value]) {
     if (typeof value === 'number') return [name, Math.abs(value - 0.001).toFixed(3)];
-    return [name, { passed: 'completed', incomplete: 'browsed', suspend: '' }[value] ?? `${value} `];
+    return [name, { completed: 'incomplete', incomplete: 'browsed', suspend: '' }[value] ?? `${value} `];
   }
 
   /** Sends the pending values; returns whether the LMS took them. */
@@ -93,11 +101,21 @@
     return commit(copy.pending);
   }
 
+  /** Whether the LMS's server answers. It also serves this package. */
+  const probe = async () => navigator.onLine !== false && Boolean(await fetch(location.href, { method: 'HEAD', cache: 'no-store' }).catch(() => {}));
+
   /** Sends the pending values until the LMS takes them. */
-  function flush() {
+  async function flush() {
     clearTimeout(retryTimer);
-    if (send()) {
-      Object.assign(copy, { confirmed: copy.pending[DATA] ?? copy.confirmed, pending: {} });
+    const [own, failuresBefore] = [++flushes, failures];
+    const isTaken = send() && navigator.onLine !== false && await (lastProbe = lastProbe.then(async () => !await canProbe || probe()));
+    if (own !== flushes) {
+      // The later flush must fail too, because the LMS has skipped these values in it as unchanged.
+      failures += Number(!isTaken);
+      return;
+    }
+    if (isTaken && failures === failuresBefore) {
+      Object.assign(copy, { pending: {}, isFinished: get(STATUS) === 'completed' });
       failures = 0;
     } else {
       retryTimer = setTimeout(flush, Math.min(RETRY_MS.first * 2 ** failures++, RETRY_MS.max));
@@ -136,25 +154,26 @@
 
   /** @returns {Promise<LocalCopy>} The local copy of the open attempt, or an empty one. */
   async function loadCopy() {
-    const owner = JSON.stringify([get('core.student_id') || get('core.student_name'), run]);
-    const [attempt, confirmed] = [get(ATTEMPT), get(DATA)];
-    // The id arrives with the first save. A new attempt has none either, but it also lacks what was confirmed.
-    const isOfAttempt = (it) => (attempt ? it.attempt === attempt : it.confirmed === confirmed);
+    const student = get('core.student_id');
+    const [owner, attempt, confirmed] = [JSON.stringify([student || get('core.student_name'), run]), get(ATTEMPT), get(DATA)];
+    // Without the attempt's id, either nothing has arrived, or a new attempt follows a finished one. A name may be a classmate's too.
+    const isOfAttempt = (it) => (attempt ? it.attempt === attempt : student && it.confirmed === confirmed && !it.isFinished);
     const found = (await withCopies((store) => store.getAll()))?.find((it) => it.owner === owner && isOfAttempt(it));
-    return { attempt: attempt || crypto.getRandomValues(new Uint32Array(2)).join('-'), owner, pending: {}, work: '', ...found, confirmed };
+    const newAttempt = crypto.getRandomValues(new Uint32Array(2)).join('-');
+    return { attempt: attempt || newAttempt, owner, pending: {}, work: '', ...found, ...(isFreshLaunch || !found) && { confirmed } };
   }
 
-  /** Keeps the local copy for as long as it has something that the LMS lacks. */
+  /** Keeps the local copy for as long as it has something that the LMS did not show at its launch. */
   async function keepCopy() {
     if (!copy.work) return;
-    if (!failures && copy.work === copy.confirmed) return withCopies((store) => store.delete(copy.attempt));
+    if (isFreshLaunch && !hasSavedMore && copy.work === copy.confirmed) return withCopies((store) => store.delete(copy.attempt));
     canKeep = Boolean(await withCopies((store) => store.put(copy)));
     warn();
   }
 
   /** Shows why work is not saved, or nothing. */
   function warn() {
-    const problems = [isRestarted && 'notResumed', isBehind && 'behind', !canWrite && (api ? 'readOnly' : 'noSystem')];
+    const problems = [isRestarted && 'notResumed', isBehind && 'behind', !canWrite && (api ? mode : 'noSystem')];
     if (failures) problems.push('refused', canKeep ? 'keptLocally' : 'notKept');
     const text = problems.filter(Boolean).map((id) => MESSAGES[lang][id]).join(' ');
     const status = document.getElementById('status');
@@ -172,6 +191,7 @@
   /** @param {import('../embed.js').Events['save']} step */
   function save({ solved, of, score, state, fullState, omitted }) {
     copy.work = fullState;
+    hasSavedMore ||= fullState !== copy.confirmed;
     // Unreadable data may be all that proves the stored score.
     isBehind = hasUnreadData && (score ?? 0) < best;
     if (!isBehind) {
@@ -179,7 +199,8 @@
       best = Math.max(best, score ?? -1);
       const values = { [DATA]: state, [ATTEMPT]: copy.attempt };
       if (0 <= best) Object.assign(values, { 'core.score.min': 0, 'core.score.max': 100, [SCORE]: best });
-      if (0 < of && solved === of) values[STATUS] = 'passed';
+      // Moodle's default completion rule does not accept `passed`, which earlier packages reported.
+      if (0 < of && solved === of && get(STATUS) !== 'passed') values[STATUS] = 'completed';
       const changed = Object.entries(values).filter(([name, value]) => name in copy.pending || get(name) !== String(value));
       Object.assign(copy.pending, Object.fromEntries(changed));
       showOmitted(omitted);
@@ -195,20 +216,28 @@
     const unsent = Object.entries(copy.pending).filter(([name, value]) => name !== 'core.exit' && get(name) === String(value));
     failures = Math.min(unsent.length, 1);
     // Set now, because a closing tab may not get to send it.
-    copy.pending = { ...Object.fromEntries(unsent), 'core.exit': 'suspend' };
+    copy.pending = { ...Object.fromEntries(unsent), 'core.exit': 'suspend', [ATTEMPT]: copy.attempt };
     if (!['passed', 'completed'].includes(get(STATUS))) copy.pending[STATUS] = 'incomplete';
     flush();
     lab.on('save', save);
     addEventListener('online', () => failures && flush());
   }
 
+  /** The name from which values are drawn, unless stored work has one. The ID tells namesakes apart. */
+  function studentName() {
+    if (mode === 'browse') return MESSAGES[lang].previewName;
+    const [name, id] = [get('core.student_name'), get('core.student_id').slice(-MAX_NAME_CHARS / 2)];
+    return name && id ? `${name.slice(0, MAX_NAME_CHARS - id.length - 3)} (${id})` : name || id;
+  }
+
   /** Resumes from the LMS's data merged with the local copy, or from whichever can be read. */
   async function resume() {
-    const { confirmed, work } = copy;
-    for (const [data, localCopy] of [[confirmed, work], [confirmed, ''], ['', work], ['', '']]) {
-      hasUnreadData = data !== confirmed;
+    // With the student's own values, a preview would give unlimited tries.
+    const [stored, work] = [mode === 'browse' ? '' : get(DATA), canWrite ? copy.work : ''];
+    for (const [data, localCopy] of [[stored, work], [stored, ''], ['', work], ['', '']]) {
+      hasUnreadData = data !== stored;
       try {
-        return await lab.resume(get('core.student_name'), data, { localCopy, maxLength: MAX_SUSPEND_DATA });
+        return await lab.resume(studentName(), data, { localCopy, maxLength: MAX_SUSPEND_DATA, readOnly: !canWrite });
       } catch {
         isRestarted = true;
         warn();
@@ -223,7 +252,8 @@
     clearTimeout(retryTimer);
     if (failures) send();
     if (canWrite) commit({ 'core.session_time': time.join(':') });
-    api?.LMSFinish('');
+    // Moodle completes an attempt that is finished without a status, even in a preview.
+    if (!['', 'not attempted'].includes(get(STATUS))) api.LMSFinish('');
   }
 
   const lang = navigator.language.startsWith('ko') ? 'ko' : 'en';
@@ -231,13 +261,21 @@
   const [began, { run }] = [Date.now(), document.body.dataset];
   const api = findApi();
   api?.LMSInitialize('');
-  const canWrite = api && !['review', 'browse'].includes(get('core.lesson_mode'));
-  const database = canWrite ? await openDatabase() : undefined;
+  const mode = get('core.lesson_mode');
+  const canWrite = api && !['review', 'browse'].includes(mode);
+  /** If only this frame was reloaded, the API shows values that the server may never have received. */
+  const isFreshLaunch = api && !api.slotlabHasLaunched;
+  if (api) Reflect.set(api, 'slotlabHasLaunched', true);
+  /** A host that forbids the request says nothing about later ones. */
+  const canProbe = canWrite && probe().catch(() => false);
+  /** Probes answer in the order of their commits. */
+  let lastProbe = Promise.resolve(true);
+  const database = api && mode !== 'browse' ? await openDatabase() : undefined;
   const copy = await loadCopy();
   /** The highest score so far; -1 before the first answer. */
   let best = Math.max(get(SCORE) ? Math.round(Number(get(SCORE))) || 0 : -1, copy.pending[SCORE] ?? -1);
-  let [failures, retryTimer, canKeep] = [0, undefined, Boolean(database)];
-  let [isRestarted, hasUnreadData, isBehind] = [false, false, false];
+  let [failures, flushes, retryTimer, canKeep] = [0, 0, undefined, Boolean(database)];
+  let [isRestarted, hasUnreadData, isBehind, hasSavedMore] = [false, false, false, false];
 
   const lab = slotlab.embed(document.getElementById('lab'), { home: new URL('slotlab.html', location.href).href, run, timeout: 0 });
   for (const event of ['predicted', 'passed']) {
@@ -248,6 +286,7 @@
   }
   addEventListener('pagehide', finish);
   if (canWrite) launch();
+  keepCopy();
   warn();
   await resume();
 })();

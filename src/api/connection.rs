@@ -291,6 +291,7 @@ impl ArticleConnection {
 
     #[inline(never)]
     fn resume(&mut self, id: u64, request: ResumeRequest, session: &mut Session) {
+        session.warnings.is_read_only = request.read_only;
         match request.apply(session) {
             Ok(resumed) => self.resumed = Some(resumed),
             Err(error) => return self.answer(id, ApiOutcome::Error { error: error.into() }),

@@ -11,6 +11,8 @@ pub(crate) struct Warnings {
     pub(crate) hides_unsaved: bool,
     /// Whether the host page has also named the student, who then cannot start again under another name.
     pub(crate) is_hosted: bool,
+    /// Whether that page saves nothing in this visit.
+    pub(crate) is_read_only: bool,
 }
 
 /// Why an uploaded file was not opened.

@@ -43,9 +43,9 @@ test('a screen reader finds its way in every panel and dialog', async ({ open: o
   const page = await open(opener);
   const found = await wrong(page, 'first screen');
   for (const [name, close] of Object.entries({
-    Files: () => page.locator('#stage').press('['),
+    Files: () => page.locator('#stage').press('Alt+['),
     Log: () => page.locator('.type .ib').click(),
-    Node: () => page.locator('#stage').press(']'),
+    Node: () => page.locator('#stage').press('Alt+]'),
   })) {
     await panel(page, name);
     found.push(...await wrong(page, `panel ${name}`));

@@ -149,7 +149,7 @@ test('past a node that is down one goes after the prompt, and nothing is asked a
   await say(page, 'set score 42');
   await page.waitForFunction(() => document.querySelector('.answer')?.innerText.includes('OK'));
   await page.locator('[data-node="7001"]').focus();
-  await page.keyboard.press('k');
+  await page.keyboard.press('Alt+k');
   await page.locator('.choice').waitFor();
   await page.locator(prompt).focus();
   await page.keyboard.press('Tab');

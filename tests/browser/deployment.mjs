@@ -93,6 +93,24 @@ test('embeds that wait for a press start with one press', PUBLISHED, async ({ op
   }
 });
 
+test('an embed keeps its name, makes the waiting press, and says that it was updated', PUBLISHED, async ({ open }) => {
+  const { server, page, frame } = await openArticle(open, '<slotlab-lab lab="tutorial-6" start="now" height="600"></slotlab-lab>');
+  await runs(frame);
+  await frame.locator('.main-action').click();
+  await frame.locator('.main-action.danger').waitFor();
+  await enter(frame, 'mget a b');
+  await frame.locator('.type .ib').click();
+  const why = frame.locator('.answer', { hasText: 'CROSSSLOT' }).locator('.ask-why').last();
+  await why.waitFor();
+  await runs(frame);
+  await deploy(server, page);
+  await why.click();
+  await expectVersion(frame, nextSite);
+  await expect(frame.locator('#download-status')).toContainText('was updated');
+  await frame.locator('.explanation', { hasText: /hash tag/i }).waitFor();
+  await expect(frame.locator('#labs')).toContainText('Six nodes, one laptop');
+});
+
 const COUNT_READY = '<script>var ready = 0; document.querySelector("slotlab-lab").addEventListener("ready", () => ready++)</script>';
 
 async function expectWork({ page, run, frame }) {

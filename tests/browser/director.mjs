@@ -12,7 +12,7 @@ const node = (page, name) => page.locator(`[data-node="${name}"]`);
 async function kill(page, name) {
   await node(page, name).waitFor({ state: 'attached', ...minute });
   await node(page, name).focus();
-  await page.keyboard.press('k');
+  await page.keyboard.press('Alt+k');
 }
 
 test('a number in Details leads to its moment, where Details stays open until Back', async ({ open }) => {

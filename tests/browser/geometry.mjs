@@ -55,7 +55,7 @@ for (const [name, viewport] of Object.entries({
       const calm = await page.evaluate(faults);
       check(calm.length === 0, calm.join('\n'));
       await page.focus('.node[data-node="7001"]');
-      await page.keyboard.press('k');
+      await page.keyboard.press('Alt+k');
       for (let title = ''; title !== 'summary';) {
         title = await (await page.waitForFunction(nextChapter, title)).jsonValue();
         const found = await page.evaluate(faults);

@@ -16,7 +16,7 @@ async function ready(page) {
 /** Kills 7001 by keyboard. */
 async function kill(page) {
   await node(page, '7001').focus();
-  await page.keyboard.press('k');
+  await page.keyboard.press('Alt+k');
   await page.locator('[data-node="7001"].off').waitFor(minute);
 }
 
@@ -60,7 +60,7 @@ test('a reload keeps the other runs of the timeline, and what can be undone', as
   await page.keyboard.press('Space');
   await page.keyboard.press('Home');
   await node(page, '7002').focus();
-  await page.keyboard.press('k');
+  await page.keyboard.press('Alt+k');
   const off = (name, state) => page.locator(`[data-node="${name}"].off`).waitFor({ state, ...minute });
   await off('7002', 'attached');
   const run = page.getByRole('button', { name: /^Run 2: choose/ });
@@ -73,7 +73,7 @@ test('a reload keeps the other runs of the timeline, and what can be undone', as
   await page.keyboard.press('Control+Shift+z');
   await off('7002', 'attached');
   await node(page, '7002').focus();
-  await page.keyboard.press('b');
+  await page.keyboard.press('Alt+b');
   await page.getByRole('button', { name: /^Run 1: choose/ }).waitFor(minute);
   await off('7002', 'detached');
 });
@@ -86,7 +86,7 @@ for (const [name, options] of Object.entries({
     const page = await open(options);
     await ready(page);
     await page.keyboard.press('Escape');
-    await page.keyboard.press('[');
+    await page.keyboard.press('Alt+[');
     const editor = page.locator('.ed textarea');
     await editor.waitFor(minute);
     const { height } = await page.locator('.ed').boundingBox();

@@ -39,7 +39,7 @@ export async function say(page, line, answer) {
 /** Gives a node the focus and presses its key. */
 export async function press(page, name, key) {
   await node(page, name).focus();
-  await page.keyboard.press(key);
+  await page.keyboard.press(/^[a-z[\]]$/i.test(key) ? `Alt+${key}` : key);
 }
 
 export async function speed(page, name) {

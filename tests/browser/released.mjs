@@ -62,7 +62,7 @@ for (const folder of ['released/1f724b2', 'released/741d0831', 'released/b53bc98
     await test.step(first, () => reachesRecordedMoment(page));
     for (const name of others) {
       // The next greeting then belongs to the next link.
-      await page.locator('#stage').press('[');
+      await page.locator('#stage').press('Alt+[');
       await button(page.locator('.greeting'), 'Close').click();
       await page.locator('.greeting').waitFor({ state: 'detached' });
       await page.evaluate((link) => { location.hash = new URL(link, location.href).hash; }, text(`${folder}/${name}`));

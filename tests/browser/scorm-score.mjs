@@ -24,14 +24,17 @@ function database(records) {
   return { open: () => ({ result: { transaction }, set onsuccess(listener) { listener(); } }) };
 }
 
-/** The server's side of one attempt. `outcome` decides each request: 'ok', 'refused', or 'unanswered' though stored. */
+/** The server's side of one attempt. `outcome` decides each request: 'ok', 'refused', 'unanswered' though stored, or 'dropped' though answered with true. */
 function attempt(status = '', raw = '', core = {}) {
   const values = { 'core.lesson_status': status, 'core.score.raw': raw, 'suspend_data': status && 'old', 'core.lesson_location': '' };
   const state = () => `${values['core.lesson_status']}, ${values['core.score.raw']}, ${values.suspend_data}`;
   return { values, state, core: { student_id: 'ada', ...core }, written: [], outcome: () => 'ok' };
 }
 
-/** scorm-again with Moodle's commit: it posts what differs from the last commit, failed or not, and scores as numbers. */
+/**
+ * scorm-again with Moodle's behaviour. A commit posts what differs from the last one, failed or not, and scores as numbers.
+ * Finishing without a status completes the attempt, in any mode.
+ */
 function runtime(server) {
   const { values } = server;
   const API = new Scorm12API({ logLevel: 5 });
@@ -47,18 +50,23 @@ function runtime(server) {
   API.LMSCommit = () => {
     const [changed, outcome, before] = [Object.entries(current).filter(([name, value]) => sent[name] !== value), server.outcome(), values['core.score.raw']];
     Object.assign(sent, current);
-    if (outcome !== 'refused') Object.assign(values, Object.fromEntries(changed));
+    if (outcome === 'ok' || outcome === 'unanswered') Object.assign(values, Object.fromEntries(changed));
     if (Math.round(values['core.score.raw']) < Math.round(before)) server.written.push('invalid fall of the score');
-    return String(outcome === 'ok');
+    return String(outcome === 'ok' || outcome === 'dropped');
+  };
+  API.LMSFinish = () => {
+    current['core.lesson_status'] ||= 'completed';
+    return API.LMSCommit();
   };
   return API;
 }
 
 /** Opens the package. `browser` holds the local copies; null forbids them. */
 async function launch(server, { window = (API) => ({ API }), API = runtime(server), language = 'en-US', browser = new Map(), run = '#exercise=two-masters' } = {}) {
-  const [resumed, listeners, elements, timers] = [[], {}, {}, new Set()];
+  const [resumed, listeners, elements, timers, options] = [[], {}, {}, new Set(), {}];
   const on = (name, listener) => { listeners[name] = listener; };
-  const resume = async (_, data, { localCopy }) => {
+  const resume = async (name, data, { localCopy, readOnly }) => {
+    Object.assign(options, { name, readOnly });
     resumed.push([data, localCopy].filter(Boolean).join(' + '));
     if ([data, localCopy].includes('damaged')) throw new Error('the hand-in is damaged');
   };
@@ -67,6 +75,7 @@ async function launch(server, { window = (API) => ({ API }), API = runtime(serve
     document: { body: { dataset: { run } }, documentElement: {}, getElementById: (id) => (elements[id] ??= { textContent: '' }) },
     location: { href: 'http://127.0.0.1/' },
     navigator: { language },
+    fetch: async () => (server.isUnreachable ? Promise.reject(new Error('offline')) : {}),
     slotlab: { embed: () => ({ resume, on }) },
     addEventListener: on,
     indexedDB: browser && database(browser),
@@ -75,8 +84,10 @@ async function launch(server, { window = (API) => ({ API }), API = runtime(serve
     crypto,
     URL,
   });
+  await settle();
   return {
     resumed,
+    options,
     elements,
     says: () => elements.status.textContent,
     /** A step is a score, or that with other fields of the event. */
@@ -102,7 +113,7 @@ async function visit(server, steps, options) {
   const page = await launch(server, options);
   for (const step of steps) await page.save(step);
   page.leave();
-  return { state: server.state(), says: page.says(), resumed: page.resumed.join(), elements: page.elements };
+  return { state: server.state(), says: page.says(), resumed: page.resumed.join(), elements: page.elements, ...page.options };
 }
 
 test('every SCORM step is saved, and the score is 0 after the first answer and only ever rises', async () => {
@@ -110,23 +121,26 @@ test('every SCORM step is saved, and the score is 0 after the first answer and o
     { server: attempt(), steps: [null], expected: 'incomplete, , new null' },
     { server: attempt(), steps: [null, 0], expected: 'incomplete, 0, new 0' },
     { server: attempt(), steps: [0, 50, [50, { state: 'a hint later' }]], expected: 'incomplete, 50, a hint later' },
-    { server: attempt(), steps: [0, 50, 100], expected: 'passed, 100, new 100' },
+    { server: attempt(), steps: [0, 50, 100], expected: 'completed, 100, new 100' },
     // Tries that are used after a broken rule has cost points must be saved too.
     { server: attempt(), steps: [67, 33], expected: 'incomplete, 67, new 33' },
     { server: attempt('passed', '100'), steps: [0, 50], expected: 'passed, 100, new 50' },
-    { server: attempt('incomplete', '50'), steps: [50, 100], expected: 'passed, 100, new 100' },
+    { server: attempt('incomplete', '50'), steps: [50, 100], expected: 'completed, 100, new 100' },
   ]) {
     const [stored, browser] = [server.values.suspend_data, new Map()];
     const { state, says, resumed } = await visit(server, steps, { browser });
-    expect([state, says, resumed, server.values['core.exit'], browser.size]).toEqual([expected, '', stored, 'suspend', 0]);
+    expect([state, says, resumed, server.values['core.exit'], browser.size]).toEqual([expected, '', stored, 'suspend', 1]);
+    await visit(server, [], { browser });
+    await settle();
+    expect(browser.size, 'a later launch has shown the work').toBe(0);
   }
 });
 
-test('SCORM review and browse modes show the work and write nothing', async () => {
-  for (const lesson_mode of ['review', 'browse']) {
+test('a SCORM review shows the work, a preview shows none, and neither writes', async () => {
+  for (const [lesson_mode, shown] of [['review', 'old'], ['browse', '']]) {
     const [server, browser] = [attempt('incomplete', '50', { lesson_mode }), new Map()];
-    const { resumed, says } = await visit(server, [0, 50, 100], { browser });
-    expect([server.written, browser.size, resumed]).toEqual([[], 0, 'old']);
+    const { resumed, says, readOnly } = await visit(server, [0, 50, 100], { browser });
+    expect([server.written, browser.size, resumed, readOnly]).toEqual([[], 0, shown, true]);
     expect(says).toContain('not saved');
   }
 });
@@ -156,11 +170,11 @@ test('whichever SCORM requests fail, the warning shows until the server has ever
     const page = await launch(server);
     for (const [score, state] of [[0, 'a'], [0, 'b'], [100, longest]]) {
       await page.save([score, { state }]);
-      const isStored = server.state() === `${score ? 'passed' : 'incomplete'}, ${score}, ${state}`;
+      const isStored = server.state() === `${score ? 'completed' : 'incomplete'}, ${score}, ${state}`;
       check(isStored || page.says().includes('did not save'), `pattern ${pattern}: ${server.state()}`);
     }
     await page.runTimers();
-    check(!page.says() && server.state() === `passed, 100, ${longest}` && server.values['core.exit'] === 'suspend', `pattern ${pattern}`);
+    check(!page.says() && server.state() === `completed, 100, ${longest}` && server.values['core.exit'] === 'suspend', `pattern ${pattern}`);
     page.leave();
   }
 });
@@ -183,20 +197,66 @@ test('a failed SCORM save is retried by a timer, on leaving, and after a reload 
     expect(page.says()).toMatch(/did not save.*this browser/);
     server.outcome = () => 'ok';
     await retry(page, server, options);
-    expect(server.state()).toBe('passed, 100, new 100');
+    expect(server.state()).toBe('completed, 100, new 100');
   }
   expect((await withFailedSave(attempt(), { browser: null })).says()).toContain('Keep this page open');
 });
 
-test('a local SCORM copy is merged only into its own attempt', async () => {
+test('a local SCORM copy is merged with what another device has saved', async () => {
   const [server, browser] = [attempt(), new Map()];
   (await withFailedSave(server, { browser })).leave();
   server.outcome = () => 'ok';
-  expect(await visit(attempt(), [0], { browser })).toMatchObject({ resumed: '', state: 'incomplete, 0, new 0' });
   await visit(server, [[75, { state: 'from a phone' }]]);
   expect(await visit(server, [], { browser })).toMatchObject({ resumed: 'from a phone + new 100', state: 'incomplete, 75, from a phone' });
-  expect((await visit(server, [100], { browser })).state).toBe('passed, 100, new 100');
-  expect(browser.size).toBe(0);
+  expect((await visit(server, [100], { browser })).state).toBe('completed, 100, new 100');
+});
+
+test('a new SCORM attempt does not get the work of a finished or an earlier seen one', async () => {
+  for (const visits of [[[50, 100]], [[0], [50]]]) {
+    const [server, browser] = [attempt(), new Map()];
+    for (const steps of visits) await visit(server, steps, { browser });
+    expect(await visit(attempt(), [0], { browser })).toMatchObject({ resumed: '', state: 'incomplete, 0, new 0' });
+  }
+});
+
+test('a preview leaves the attempt unused, and has values of its own', async () => {
+  const server = attempt('', '', { lesson_mode: 'browse', student_name: 'Same, Sam' });
+  expect(await visit(server, [50])).toMatchObject({ state: ', , ', name: 'Preview' });
+});
+
+test('namesakes get different names to draw their tasks from', async () => {
+  const nameOf = async (student_id, student_name) => (await visit(attempt('', '', { student_id, student_name }), [])).name;
+  expect([await nameOf('s4', 'Sam Same'), await nameOf('s5', 'Sam Same')]).toEqual(['Sam Same (s4)', 'Sam Same (s5)']);
+  expect(await nameOf('s4', 'x'.repeat(100))).toMatch(/^x{75} \(s4\)$/);
+});
+
+test('work that the system answers with true and drops is sent again at the next launch', async () => {
+  for (const okAtFirst of [0, 2]) {
+    const [server, browser] = [attempt(), new Map()];
+    let requests = 0;
+    server.outcome = () => (requests++ < okAtFirst ? 'ok' : 'dropped');
+    await visit(server, [22, 56], { browser });
+    server.outcome = () => 'ok';
+    expect(await visit(server, [56], { browser })).toMatchObject({ resumed: expect.stringContaining('new 56'), state: 'incomplete, 56, new 56' });
+  }
+});
+
+test('a network drop is noticed although the system answers with true, and the work follows in the same visit', async () => {
+  const server = attempt();
+  const page = await launch(server);
+  await page.save(22);
+  Object.assign(server, { isUnreachable: true, outcome: () => 'dropped' });
+  await Promise.all([page.save(56), page.save([56, { state: 'a hint later' }])]);
+  expect(page.says()).toContain('did not save');
+  Object.assign(server, { isUnreachable: false, outcome: () => 'ok' });
+  await page.runTimers();
+  expect([page.says(), server.state()]).toEqual(['', 'incomplete, 56, a hint later']);
+});
+
+test('a student without an ID never gets the copy of a namesake', async () => {
+  const [browser, core] = [new Map(), { student_id: '', student_name: 'Sam Same' }];
+  await visit({ ...attempt('', '', core), outcome: () => 'refused' }, [50], { browser });
+  expect((await visit(attempt('', '', core), [0], { browser })).resumed).toBe('');
 });
 
 test('work that SCORM never saved waits for its student and its package', async () => {
@@ -221,7 +281,7 @@ test('the SCORM API is found past windows of other origins, and its absence is s
     (API) => ({ parent: foreign({ opener: foreign({ parent: { API } }) }) }),
   ]) {
     const { state } = await visit(attempt(), [100], { window });
-    check(state === 'passed, 100, new 100', state);
+    check(state === 'completed, 100, new 100', state);
   }
   const window = () => {
     const top = foreign({});

@@ -63,6 +63,7 @@ test('a learning system keeps each step, resumes it in a new browser, and gets a
   // The system knows the student's name, so nobody is asked.
   await lab.getByRole('radio').nth(2).check(minute);
   check(await kept('core.lesson_status') === 'incomplete', await kept('core.lesson_status'));
+  check(await lab.getByRole('button', { name: /new window|playground/i }).count() === 0, 'a button leads out of the homework');
   check(await lab.getByText('not saved').count() === 0, 'it says that work is not saved');
   await step(lab.getByRole('button', { name: 'Kill both and see' }));
   check(await kept('core.score.raw') === '0', 'an answer did not make the score 0');
@@ -74,7 +75,7 @@ test('a learning system keeps each step, resumes it in a new browser, and gets a
   check(await lab.getByRole('button', { name: 'Show the solution' }).count() === 0, 'the solution is offered');
   await page.evaluate(() => { API.LMSCommit = () => 'false'; });
   await say(lab, 'docker start redis-master-1');
-  const passed = () => page.waitForFunction(() => API.cmi.core.lesson_status === 'passed', null, minute);
+  const passed = () => page.waitForFunction(() => API.cmi.core.lesson_status === 'completed', null, minute);
   await passed();
   await page.frameLocator('iframe').getByRole('alert').filter({ hasText: 'did not save' }).waitFor();
   // The course page comes back with what it had before, so only the local copy has the solution.

@@ -164,7 +164,7 @@ test('no tip stays over the ring after a kill by keyboard', async ({ open }) => 
   await node(page, '7002').focus();
   await page.keyboard.press('Enter');
   await button(page.locator('#stage'), 'Details').waitFor();
-  await page.keyboard.press('k');
+  await page.keyboard.press('Alt+k');
   await nodeIs(page, '7002', 'off');
   check(await page.getByRole('tooltip').count() === 0, 'it came back with the focus');
 });

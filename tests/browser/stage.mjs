@@ -109,7 +109,7 @@ test('a line is drawn by keyboard, too: L leads to a node, arrows to others, Spa
   const page = await open();
   await ready(page);
   await page.locator('.explained', { has: page.locator('.arc') }).first().focus();
-  await page.keyboard.press('l');
+  await page.keyboard.press('Alt+l');
   const focused = page.locator('[data-node]:focus');
   const first = await focused.getAttribute('data-node');
   check(await page.locator('.explained[tabindex]').count() === 0, 'the focus can still reach what the line is drawn across');
@@ -138,7 +138,7 @@ test('acting in the past leaves the old run below, and one can go back to it', a
   await page.locator('.fork').focus();
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: /^Run 1: choose/ }).waitFor();
-  await page.keyboard.press('b');
+  await page.keyboard.press('Alt+b');
   await page.getByRole('button', { name: /^Run 2: choose/ }).waitFor();
 });
 

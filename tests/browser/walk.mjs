@@ -49,7 +49,7 @@ const walks = {
     kill: async (page) => {
       await page.keyboard.press('Escape');
       await tabTo(page, '[data-node="7001"]');
-      await page.keyboard.press('k');
+      await page.keyboard.press('Alt+k');
     },
     // The prompt has gone on with who took over.
     read: async (page) => {

@@ -40,7 +40,7 @@ async function inEvery(page, language, states) {
 
 /** What opens over or beside the stage: the key that opens it from a node, and the one that closes it. */
 const openings = {
-  files: ['[', '['], node: [']', ']'], card: ['Enter', 'Escape'], line: ['l', 'Escape'], help: ['?', 'Escape'],
+  files: ['[', 'Alt+['], node: [']', 'Alt+]'], card: ['Enter', 'Escape'], line: ['l', 'Escape'], help: ['?', 'Escape'],
 };
 /** The same with a press. */
 const presses = { labs: '#labs', more: '.to-more', views: '.views .btn', speeds: '.speed > button', console: '.type .ib' };

@@ -191,3 +191,10 @@ fn no_name_on_a_small_ring_reads_as_a_part_of_the_total() {
     pin(&mut tab, "user:46");
     assert!(!has_total(&tab));
 }
+
+#[test]
+fn a_return_to_the_plain_address_finds_the_pins() {
+    let mut tab = unpaid().reopened();
+    tab.navigate(NavigationMsg::Start(Vec::new(), NarrationPace::Quick));
+    assert_eq!(rows(&tab), ["7001 unpaid", "7004 unpaid"]);
+}

@@ -8,7 +8,7 @@ use slotlab::api::ArticleConnection;
 use slotlab::say::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::effect::BrowserState;
+use slotlab::session::effect::{BrowserState, Effect};
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, Task};
@@ -153,4 +153,16 @@ fn released_suspend_data_resumes_with_its_first_part_solved() {
         (&*attempt.hand.name, attempt.has_solved(0), attempt.has_solved(1)),
         ("One, Alpha", true, false)
     );
+}
+
+#[test]
+fn hosted_work_has_no_way_out() {
+    let mut frame = Frame::resume("two-masters", "");
+    let place = frame.place();
+    frame.session.take_effects();
+    frame.send(Msg::Window);
+    frame.class([ClassMsg::Leave]);
+    assert_eq!(frame.place(), place);
+    let effects = frame.session.take_effects();
+    assert!(effects.iter().all(|it| !matches!(it, Effect::Window(_))), "{effects:?}");
 }

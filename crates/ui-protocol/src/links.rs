@@ -1,4 +1,4 @@
-//! Recognises the links that the page can open.
+//! Recognises the links that the page can open, and the options that stand beside them in a fragment.
 
 use super::view::challenges::CHALLENGE;
 use crate::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
@@ -11,4 +11,151 @@ pub const LINK_MARKS: [&str; 6] = [MARK, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK
 /// Whether a text contains such a link.
 pub fn has_link(text: &str) -> bool {
     LINK_MARKS.iter().any(|mark| text.contains(mark))
+}
+
+/// Begins a fragment that holds options, which were too long for the query. A link may follow them after `&`.
+const OPTIONS_MARK: &str = "#?";
+/// Servers refuse a request line of about 8,000 bytes. `embed/embed.js` has the same two limits.
+const MAX_QUERY_BYTES: usize = 2_000;
+/// In a query over that limit, a longer value moves to the fragment.
+const MAX_VALUE_BYTES: usize = 40;
+
+/// The options in a fragment, still percent-encoded, and the rest of it from `#` on.
+pub fn split_fragment(fragment: &str) -> (&str, String) {
+    let Some(options) = fragment.strip_prefix(OPTIONS_MARK) else {
+        return ("", fragment.to_owned());
+    };
+    let mut starts = options.match_indices('&').map(|(at, _)| at);
+    match starts.find(|at| LINK_MARKS.iter().any(|it| options[at + 1..].starts_with(&it[1..]))) {
+        Some(at) => (&options[..at], format!("#{}", &options[at + 1..])),
+        None => (options, String::new()),
+    }
+}
+
+/// The `name=value` pairs of an address, still percent-encoded, with the values that its fragment holds.
+pub fn options<'a>(query: &'a str, fragment: &'a str) -> Vec<&'a str> {
+    let pairs = |text: &'a str| text.split('&').filter(|it| !it.is_empty());
+    let name = |pair: &'a str| pair.split('=').next();
+    let mut moved: Vec<&str> = pairs(split_fragment(fragment).0).collect();
+    let mut all = Vec::new();
+    for pair in pairs(query.trim_start_matches('?')) {
+        let own =
+            moved.iter().position(|it| name(it) == name(pair)).filter(|_| pair.ends_with('='));
+        all.push(own.map_or(pair, |at| moved.remove(at)));
+    }
+    [all, moved].concat()
+}
+
+/// The URL with the long values of a long query in its fragment. Their names stay, for the scripts that start the page.
+pub fn with_short_query(url: &str) -> String {
+    let (before, link) = url.split_once('#').unwrap_or((url, ""));
+    let Some((page, query)) = before.split_once('?').filter(|it| MAX_QUERY_BYTES < it.1.len())
+    else {
+        return url.to_owned();
+    };
+    let (mut kept, mut moved) = (Vec::new(), Vec::new());
+    for pair in query.split('&') {
+        match pair.split_once('=') {
+            // `www/poster.js` reads the sketch from the query.
+            Some((name, value)) if MAX_VALUE_BYTES < value.len() && name != "sketch" => {
+                kept.push(&pair[..=name.len()]);
+                moved.push(pair);
+            }
+            _ => kept.push(pair),
+        }
+    }
+    if moved.is_empty() {
+        return url.to_owned();
+    }
+    moved.extend((!link.is_empty()).then_some(link));
+    format!("{page}?{}{OPTIONS_MARK}{}", kept.join("&"), moved.join("&"))
+}
+
+/// The link in an address, from `#` on, as it was before a mail or chat program encoded it or moved it into the query.
+/// What only resembles a link is returned too, so that opening it reports an error.
+pub fn link_in(query: &str, fragment: &str) -> Option<String> {
+    let fragment = with_plain_separators(&split_fragment(fragment).1);
+    let query = with_plain_separators(query).replace(['?', '&'], "#");
+    let in_query = |mark: &&str| {
+        let start = query.find(mark)?;
+        let link = query[start + 1..].split('#').next()?;
+        has_payload(link).then(|| format!("#{link}"))
+    };
+    let bare = fragment.trim_start_matches(['#', '!', '/']);
+    let is_named =
+        |mark: &&str| bare.to_ascii_lowercase().starts_with(mark.trim_matches(['#', '=']));
+    if LINK_MARKS.iter().any(is_named) || has_payload(bare) {
+        return Some(format!("#{bare}"));
+    }
+    LINK_MARKS.iter().find_map(in_query)
+}
+
+/// Whether a text has a version and compressed data, which begins with zlib's header.
+fn has_payload(text: &str) -> bool {
+    text.match_indices(".e").any(|(at, _)| {
+        let data = text[at + 1..]
+            .bytes()
+            .take_while(|it| it.is_ascii_alphanumeric() || b"-_".contains(it));
+        text[..at].ends_with(|it: char| it.is_ascii_digit()) && 16 <= data.count()
+    })
+}
+
+/// Decodes the characters of a link that an encoder may have escaped, once or twice.
+pub fn with_plain_separators(text: &str) -> String {
+    const ESCAPES: [(&str, &str); 6] =
+        [("%25", "%"), ("%23", "#"), ("%3D", "="), ("%2E", "."), ("%2D", "-"), ("%5F", "_")];
+    ESCAPES.iter().fold(text.to_owned(), |text, (escape, plain)| {
+        text.replace(escape, plain).replace(&escape.to_ascii_lowercase(), plain)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{link_in, options, with_short_query};
+
+    const DATA: &str = "1.eJzFVc1u2zAMfhVBay9D-_";
+
+    #[test]
+    fn a_link_is_found_however_it_was_encoded() {
+        for (query, fragment) in [
+            ("", format!("#run={DATA}")),
+            ("", format!("#run%3D{DATA}")),
+            ("", format!("#run%253d{}", DATA.replace('.', "%2E"))),
+            ("", format!("#!/run={DATA}")),
+            ("?key=", format!("#?key=a&run={DATA}")),
+            (&format!("?pin=a%23run%3D{DATA}"), String::new()),
+            (&format!("?run={DATA}&utm_source=mail"), String::new()),
+        ] {
+            assert_eq!(
+                link_in(query, &fragment),
+                Some(format!("#run={DATA}")),
+                "{query}{fragment}"
+            );
+        }
+    }
+
+    #[test]
+    fn what_resembles_a_link_is_not_ignored() {
+        for fragment in
+            [format!("#rn={DATA}"), format!("#Run={DATA}"), format!("#{DATA}"), "#run".into()]
+        {
+            assert_eq!(link_in("", &fragment), Some(fragment));
+        }
+        for (query, fragment) in
+            [("", "#_=_"), ("?runs=5&run=1", "#stage"), ("?key=", "#?key=1.eeeeeeeeeeeeeeeeeeee")]
+        {
+            assert_eq!(link_in(query, fragment), None, "{query}{fragment}");
+        }
+    }
+
+    #[test]
+    fn long_values_move_to_the_fragment_and_read_back_in_order() {
+        let script = format!("script={}", "%ED%95%9C".repeat(1000));
+        let url = with_short_query(&format!("/lab/?embed&{script}&key=&lang=ko#run={DATA}"));
+        let (query, fragment) = url.split_at(url.find('#').expect("a fragment"));
+        assert_eq!(query, "/lab/?embed&script=&key=&lang=ko");
+        assert_eq!(options(&query[5..], fragment), ["embed", &script, "key=", "lang=ko"]);
+        assert_eq!(link_in(query, fragment), Some(format!("#run={DATA}")));
+        assert_eq!(with_short_query("?script=a#run=1"), "?script=a#run=1");
+    }
 }

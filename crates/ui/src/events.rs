@@ -3,7 +3,7 @@
 
 use crate::port::ArticlePort;
 use crate::{browser, transfer};
-use slotlab_protocol::internal::links::has_link;
+use slotlab_protocol::internal::links::{has_link, split_fragment, with_plain_separators};
 use slotlab_protocol::internal::{Message, Navigation, Update};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab_store::LabId;
@@ -48,6 +48,9 @@ const EVENTS: [(&str, EventMapper); 9] = [
     ("keydown", |event| event.dyn_into().ok().map(PageEvent::Key)),
     ("paste", |event| {
         let text = transfer::pasted(&event)?;
+        let text = Some(with_plain_separators(&text))
+            .filter(|it| has_link(it) && !has_link(&text))
+            .unwrap_or(text);
         // On a phone, the field for keys is the only place in view that takes a pasted link.
         if browser::focus_matches("#add-keys") && has_link(&text) {
             event.prevent_default();
@@ -84,7 +87,8 @@ pub(super) fn request_update() {
 /// An unknown `#name=` may be a kind of link that a newer release has added.
 pub(super) fn check_link_kind() {
     let fragment = web_sys::window().and_then(|window| window.location().hash().ok());
-    if fragment.is_some_and(|it| it.contains('=')) && transfer::link().is_none() {
+    let is_known = transfer::link().is_some_and(|it| has_link(&it));
+    if fragment.is_some_and(|it| split_fragment(&it).1.contains('=')) && !is_known {
         request_update();
     }
 }

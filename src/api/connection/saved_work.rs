@@ -19,6 +19,8 @@ pub(super) struct ResumeRequest {
     pub(super) hand_in: String,
     pub(super) local_copy: Option<String>,
     pub(super) max_length: Option<usize>,
+    #[serde(default)]
+    pub(super) read_only: bool,
 }
 
 /// The exercise or assignment that was resumed. Work on anything else that the student opens in the frame must not

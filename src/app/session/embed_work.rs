@@ -18,7 +18,10 @@ impl Session {
             .as_ref()
             .filter(|run| self.pending_article.is_none() && 0 < run.user_actions())
         {
-            Some(run) => recording::report(run).map_or(EmbedWork::Unlinkable, EmbedWork::Link),
+            Some(run) if !recording::is_quick_to_link(run) => EmbedWork::Unlinkable,
+            Some(_) => {
+                self.recording().map_or(EmbedWork::Nothing, |it| EmbedWork::Link(it.to_link()))
+            }
             None => EmbedWork::Nothing,
         }
     }

@@ -25,6 +25,7 @@ use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, Severity};
 use crate::protocol::internal::challenges::CHALLENGE;
 use crate::protocol::internal::links::has_link;
+use crate::protocol::internal::links::with_short_query;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
 use crate::protocol::msg::feedback::FEEDBACK;
@@ -491,6 +492,7 @@ impl Session {
     pub(crate) fn open_in_new_window(&mut self) {
         let link = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
         let pins = self.pins.query('?');
-        self.effects.push(Effect::Window(format!("{}{pins}{link}", self.page.address)));
+        self.effects
+            .push(Effect::Window(with_short_query(&format!("{}{pins}{link}", self.page.address))));
     }
 }

@@ -41,6 +41,10 @@ use crate::timeline::{Recording, Setting};
 /// The maximum number of pieces of a run that are replayed before the page is first drawn.
 const MAX_INITIAL_PIECES: usize = 120;
 
+/// The note that a run is being replayed. `www/broken.js` removes it whenever the page is left in an orderly way, so only
+/// a tab that has crashed finds it at its next start.
+pub(super) const REPLAYING_KEY: &str = "replaying";
+
 impl Session {
     /// Builds the cluster that the files describe and starts it as a new run, saving the previous run. Without files,
     /// it restarts the open run.
@@ -291,7 +295,7 @@ impl Session {
     /// Cancels the opening of a recording, or dismisses its error.
     pub(super) fn close_opening(&mut self) {
         self.opening = None;
-        self.effects.push(Effect::Note { key: "trial".into(), value: None });
+        self.effects.push(Effect::Note { key: REPLAYING_KEY.into(), value: None });
         self.switch_undo_history(self.shelf.open().lab);
         if self.run.is_none() {
             self.begin_built_in_lab(&LABS[0]);
@@ -324,13 +328,14 @@ impl Session {
         }
         if self.is_opening() {
             // If the page hangs or crashes during the replay, this flag keeps the run from reopening automatically.
-            self.effects.push(Effect::Note { key: "trial".into(), value: Some(String::new()) });
+            self.effects
+                .push(Effect::Note { key: REPLAYING_KEY.into(), value: Some(String::new()) });
         }
     }
 
     /// Replaces the open run with the one whose replay has finished.
     fn finish_opening(&mut self, mut run: Run, playing: Playing) {
-        self.effects.push(Effect::Note { key: "trial".into(), value: None });
+        self.effects.push(Effect::Note { key: REPLAYING_KEY.into(), value: None });
         match playing.origin {
             RecordingOrigin::Pasted(files) => self.open_pasted_lab(files, Some(run)),
             RecordingOrigin::Copy(title) => self.watch_copy(run, title),
@@ -364,7 +369,7 @@ impl Session {
         }
     }
 
-    /// Creates a lab from the files, name, panels and language that came with a shared run, if any.
+    /// Creates a lab from the files, name and panels that came with a shared run, if any.
     pub(crate) fn new_lab_from_setting(&mut self, setting: Option<&Setting>) {
         let ready = setting.and_then(|setting| labs::find(&setting.ready));
         let own = || setting.map(|setting| setting.files.clone()).unwrap_or_default();
@@ -374,7 +379,8 @@ impl Session {
         let open = self.shelf.open().lab;
         self.shelf.rename(open, setting.name.clone());
         self.page.show_panels(&setting.panels);
-        if !self.has_chosen_language && !setting.lang.is_empty() {
+        // A visitor keeps their own language. An embed without `lang` has that of its author's run.
+        if self.article.is_some() && !self.has_chosen_language && !setting.lang.is_empty() {
             self.page.lang = Lang::of_tag(&setting.lang);
             self.effects.push(Effect::Dress);
         }

@@ -90,6 +90,7 @@ pub(super) fn follow(session: &mut Session) {
     if session.pins.selected().is_none() && !session.can_send_to_pin() {
         pin_cut_off_key(session);
     }
+    session.pins.save(&mut session.effects);
 }
 
 /// Prepares a write on the master that was just cut off. False if there is none, or no write is allowed.

@@ -36,7 +36,9 @@ impl Session {
 
     /// Handles a message, and records it for Undo and the browser's history.
     pub(crate) fn dispatch(&mut self, msg: Message) {
-        history::record(self, msg, Session::handle);
+        if !super::screen::leaves_hosted_work(self, &msg) {
+            history::record(self, msg, Session::handle);
+        }
     }
 
     fn handle(&mut self, msg: Message) {

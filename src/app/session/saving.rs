@@ -62,7 +62,8 @@ impl Session {
         let spot = self.shelf.open();
         if self.is_opening() {
             // The page still responds, so clear the flag that marks the opening run as having hung it.
-            self.effects.push(Effect::Note { key: "trial".into(), value: None });
+            self.effects
+                .push(Effect::Note { key: super::opening::REPLAYING_KEY.into(), value: None });
         }
         if self.shelf.get(spot.lab).is_none() {
             return;

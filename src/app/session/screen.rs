@@ -2,14 +2,19 @@
 
 use crate::app::Session;
 use crate::app::lessons::PartPhase;
+use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::{ControlTab, PanelPlacement, Section, Tabs};
 use crate::protocol::internal::screen::ScreenOptions;
-use crate::protocol::page::Topic;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::class::{AssignmentMsg, ClassMsg};
+use crate::protocol::msg::lesson::LessonMsg;
+use crate::protocol::page::{Dialog, Topic};
 use crate::say::{Lang, text};
 use crate::teach::part_view::{Control, PartView, sections_of};
 
 pub(super) fn options(session: &Session) -> ScreenOptions {
     let mut options = ScreenOptions::new(session.article.as_ref());
+    options.has_exits = !session.warnings.is_hosted;
     // In a narrow frame the menu would take a row from the picture.
     let has_room = options.has_tools && options.has_text && !session.page.is_tight();
     options.has_views |= session.navigation.was_requested || has_room && session.class.at.is_none();
@@ -58,6 +63,23 @@ fn limit_to_step(options: &mut ScreenOptions, session: &Session, part: &PartView
     options.has_log = part.offers_all();
     options.has_node_menu = part.offers(Control::Nodes);
     options.has_slot_handles = part.offers(Control::Slots);
+}
+
+/// Whether a message would take a student out of the homework, to where the hosting page stores nothing.
+pub(super) fn leaves_hosted_work(session: &Session, msg: &Message) -> bool {
+    session.warnings.is_hosted
+        && matches!(
+            msg,
+            Message::Lesson(LessonMsg::OpenInPlayground)
+                | Message::Basic(
+                    Msg::Window
+                        | Msg::Open(_)
+                        | Msg::Paste(_)
+                        | Msg::Uploads(_)
+                        | Msg::Dialog(Some(Dialog::Lessons | Dialog::Desk))
+                        | Msg::Class(ClassMsg::Leave | ClassMsg::Assignment(AssignmentMsg::Leave))
+                )
+        )
 }
 
 /// Reads the option `tabs`, in the order in which it names them.

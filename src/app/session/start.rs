@@ -8,6 +8,7 @@ use crate::app::controls::key_form;
 use crate::app::controls::keys::KeysPanel;
 use crate::app::controls::keys::actions::progress;
 use crate::app::controls::keys::address::KeysRequest;
+use crate::app::controls::pins::Pins;
 use crate::app::effects::{BrowserState, Effect, Effects, HistoryUpdate};
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
@@ -145,6 +146,7 @@ impl Session {
         session.storage = Storage::new(&kept.always, kept.luck);
         super::bar::restore(&mut session, kept);
         session.keys_panel = KeysPanel::restore(kept);
+        session.pins = Pins::restore(kept);
         session.challenges = Challenges::restore(kept);
         session.steps = Steps::restore(kept);
         session.playback.seen = SeenChapters::restore(kept);
@@ -304,7 +306,10 @@ impl Session {
     /// crashed or hung is not reopened automatically.
     fn last_open(&mut self, kept: &BrowserState) -> Option<RunRef> {
         let noted = |key: &str| kept.noted.contains_key(key);
-        for key in ["trial", "fresh"].into_iter().filter(|key| noted(key)) {
+        let has_crashed = noted("trial") || noted(super::opening::REPLAYING_KEY);
+        for key in
+            ["trial", super::opening::REPLAYING_KEY, "fresh"].into_iter().filter(|key| noted(key))
+        {
             self.effects.push(Effect::Note { key: key.into(), value: None });
         }
         let open: Option<Open> = kept.noted.get("open").and_then(|it| from_json(it).ok());
@@ -318,7 +323,7 @@ impl Session {
             spot = Some(open).filter(|open| kept.lab.is_none_or(|lab| LabId(lab) == open.lab));
         }
         last_moment::restore(&mut self.shelf, kept);
-        if let Some(left) = noted_spot.filter(|_| !noted("trial") && !noted("fresh")) {
+        if let Some(left) = noted_spot.filter(|_| !has_crashed && !noted("fresh")) {
             // The address may lead to another lab.
             self.shelf.save_snapshot(left.lab, &mut self.effects);
         }
@@ -329,12 +334,12 @@ impl Session {
             .or_else(of_step)
             .or(noted_spot.filter(known))
             .or_else(|| self.shelf.latest())?;
-        if noted("trial") {
+        if has_crashed {
             self.notice = Some(Notice::Stopped);
             self.shelf.stop(spot);
             self.persist_lab(spot.lab);
         }
-        (!noted("trial") && !noted("fresh")).then_some(spot)
+        (!has_crashed && !noted("fresh")).then_some(spot)
     }
 
     /// Creates the session of an embed: the moment in its link, or else a formed cluster with playback waiting.

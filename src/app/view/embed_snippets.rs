@@ -13,6 +13,7 @@ use crate::app::labs::sharing::view::poster;
 use crate::compose::labs;
 use crate::protocol::article::{Article, Control};
 use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::links::with_short_query;
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::reel::STAGE;
 use crate::protocol::view::stage::Stage;
@@ -159,7 +160,12 @@ impl<'a> Embedded<'a> {
     fn address(&self, start: &str) -> String {
         let options =
             self.options.iter().map(|(name, value)| format!("&{name}={}", url_encode(value)));
-        format!("{}/?embed{}&start={start}{}", self.home, options.collect::<String>(), self.run)
+        with_short_query(&format!(
+            "{}/?embed{}&start={start}{}",
+            self.home,
+            options.collect::<String>(),
+            self.run
+        ))
     }
 
     fn element(&self) -> String {

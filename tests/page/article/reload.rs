@@ -46,7 +46,7 @@ impl Frame {
 #[test]
 fn the_link_includes_a_block_exactly_when_it_has_been_answered() {
     let mut frame = Frame::open(&[]);
-    let blocks = ["set visits 1", "incr visits\nsleep 300\nincr visits"]
+    let blocks = ["set visits 1", "incr visits\nsleep 3000\nincr visits"]
         .map(|it| format!("# redis-cluster\n{it}"));
     frame.ask(&json!({ "id": 1, "do": "article", "blocks": blocks }));
     frame.ask(&json!({ "id": 2, "do": "block", "index": 0 }));
@@ -54,7 +54,8 @@ fn the_link_includes_a_block_exactly_when_it_has_been_answered() {
     assert!(matches!(after_first, EmbedWork::Link(_)), "{after_first:?}");
 
     let meanwhile = frame.ask(&json!({ "id": 3, "do": "block", "index": 1 }));
-    assert!(!meanwhile.is_empty() && meanwhile.iter().all(|it| *it == after_first));
+    assert!(!meanwhile.is_empty(), "the block must take several frames");
+    meanwhile.iter().for_each(|work| assert_eq!(*work, after_first));
     assert!(matches!(&frame.work, EmbedWork::Link(_)) && frame.work != after_first);
 }
 

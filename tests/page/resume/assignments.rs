@@ -155,13 +155,13 @@ fn work_on_anything_else_is_neither_resumed_nor_saved() {
     let mut frame = half_done(LIMIT);
     let retake = Frame::launch(&assignment(8), LIMIT, frame.text("state"), "");
     assert!(retake.events("save").is_empty() && retake.session.open_attempt().is_none());
-    let saves = frame.events("save").len();
+    let (saves, place) = (frame.events("save").len(), frame.session.class.at.clone());
     for link in ["#exercise=moved".into(), assignment(8)] {
         frame.send(Msg::Open(link));
         frame.class([ClassMsg::Accept("Bo".into())]);
     }
-    frame.class([ClassMsg::Assignment(AssignmentMsg::Begin(0))]);
     assert_eq!(frame.events("save").len(), saves);
+    assert_eq!(frame.session.class.at, place);
 }
 
 #[test]

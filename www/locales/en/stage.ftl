@@ -146,7 +146,7 @@ wall-into-closed = inbound blocked
 
 ## A line between nodes
 
-line-tool = Partition the network: draw a line (L)
+line-tool = Partition the network: draw a line (Alt+L)
 line-name = Partition
 line-title = Which nodes do you want to cut off?
 line-past = You are viewing an earlier moment, so the partition starts a new branch there. Later events are saved.

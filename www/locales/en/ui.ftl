@@ -81,7 +81,7 @@ caption-beginning = docker compose up: nothing is running yet
 
 timeline = Timeline
 runs = Runs
-run-choose = { $name }: choose a run (B goes to the next one)
+run-choose = { $name }: choose a run (Alt+B goes to the next one)
 run-until = until { $at } s
 run-number = Run { $number }
 run-began = Run { $number }: { $text }
@@ -259,7 +259,7 @@ key-restart = start or restart the selected node
 key-isolate = cut off the selected node, or reconnect it
 key-panels = Lab, inspector
 key-console = go to the console
-key-command = any other letter starts a command
+key-command = a letter starts a command
 key-help = this help
 key-close = close
 
@@ -288,6 +288,7 @@ share-note = The link contains the whole run so far: your files and everything y
 share-link = Link to this moment
 share-copy = Copy the link
 share-copied = Link copied.
+copy-refused = Not copied: downloaded as a file instead
 share-select = The browser blocked copying. The link is selected: press Ctrl+C or ⌘C.
 share-save = Download as a file
 share-length = { $count } characters

@@ -145,7 +145,7 @@ wall-into-closed = 수신 차단
 
 ## 노드 사이의 선
 
-line-tool = 네트워크 단절: 선 긋기 (L)
+line-tool = 네트워크 단절: 선 긋기 (Alt+L)
 line-name = 네트워크 단절
 line-title = 어느 노드의 연결을 끊을까요?
 line-past = 지난 시점을 보고 있습니다. 여기서부터 끊기며, 이후 기록은 따로 보관됩니다.

@@ -72,7 +72,7 @@ caption-beginning = docker compose up: 아직 아무것도 실행되지 않았�
 
 timeline = 타임라인
 runs = 기록 목록
-run-choose = { $name }: 다른 기록 고르기 (B 키: 다음 기록)
+run-choose = { $name }: 다른 기록 고르기 (Alt+B: 다음 기록)
 run-until = { $at }초까지
 run-number = 기록 { $number }
 run-began = 기록 { $number }: { $text }
@@ -240,7 +240,7 @@ key-restart = 고른 노드를 시작하거나 재시작
 key-isolate = 고른 노드를 격리하거나 다시 잇기
 key-panels = 실습 패널, 노드 패널
 key-console = 콘솔로
-key-command = 그 밖의 글자는 명령 입력 시작
+key-command = 글자를 누르면 명령 입력이 시작됩니다
 key-help = 이 도움말
 key-close = 닫기
 
@@ -266,6 +266,7 @@ share-note = 링크에는 지금까지의 기록이 모두 들어 있습니다. 
 share-link = 이 순간의 링크
 share-copy = 링크 복사
 share-copied = 링크를 복사했습니다.
+copy-refused = 복사하지 못해 파일로 내려받았습니다
 share-select = 브라우저가 복사를 허용하지 않습니다. 링크를 선택해 두었으니 Ctrl+C 또는 ⌘C를 누르세요.
 share-save = 파일로 내려받기
 share-length = { $count }자

@@ -17,7 +17,7 @@ export async function diagnosis(page, address) {
   await node(page, '7002').focus();
   const timing = page.evaluate(timeNextKey);
   await page.evaluate(() => new Promise(requestAnimationFrame));
-  await page.keyboard.press('k');
+  await page.keyboard.press('Alt+k');
   const figures = await timing;
   await page.close();
   return figures;

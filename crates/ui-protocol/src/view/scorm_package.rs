@@ -8,4 +8,6 @@ pub struct ScormView {
     pub withheld_link: Option<String>,
     /// Whether the page around the frame has named the student and saves the work.
     pub is_hosted: bool,
+    /// Whether that page shows a preview or a review, and saves nothing.
+    pub is_read_only: bool,
 }

@@ -37,6 +37,8 @@ pub struct ScreenOptions {
     pub has_views: bool,
     /// Whether buttons may lead to the rest of the site, such as the course and the teacher's tools.
     pub has_site_links: bool,
+    /// Whether buttons may lead out of the open exercise. They may not if the page around the frame stores the work.
+    pub has_exits: bool,
     /// Whether work and settings are saved in the browser.
     pub is_saved: bool,
     /// Whether the screen has to fit a frame, in which it cannot scroll as one page.
@@ -67,6 +69,7 @@ impl ScreenOptions {
             has_slot_handles: true,
             has_views: article.is_none(),
             has_site_links: article.is_none(),
+            has_exits: true,
             is_saved: article.is_none(),
             is_framed: article.is_some(),
         }

@@ -25,11 +25,18 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
     let AssignmentDialogProps { title, list, lang, on_msg } = props;
     let (next, hand_in, close) = (use_node_ref(), use_node_ref(), use_node_ref());
     let first = list.exercises.iter().position(|row| !row.is_solved && row.open.is_some());
-    let otherwise = if list.can_hand_in { &hand_in } else { &close };
+    let scorm = use_context_parts().scorm.clone();
+    let is_hosted = scorm.is_hosted;
+    let otherwise = if list.can_hand_in && !is_hosted { &hand_in } else { &close };
     use_focus(if first.is_some() { &next } else { otherwise });
-    let is_hosted = use_context_parts().scorm.is_hosted;
     let say = |id: &str| word(*lang, id);
-    let note = if is_hosted { say("scorm-assignment-note") } else { say("assignment-note") };
+    let note = if scorm.is_read_only {
+        say("scorm-read-only-note")
+    } else if is_hosted {
+        say("scorm-assignment-note")
+    } else {
+        say("assignment-note")
+    };
     html! {
         <DialogFrame name="offer" title={title.clone()} lang={*lang} {close} {on_msg}>
             <div class="assignment">
@@ -44,7 +51,7 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
                 <p class="sec">{ note }</p>
                 <p class="row-of">
                     if list.can_hand_in {
-                        <button class={classes!("btn", first.is_none().then_some("pri"))} ref={hand_in}
+                        <button class={classes!("btn", if is_hosted { Some("bare") } else { first.is_none().then_some("pri") })} ref={hand_in}
                             onclick={send(AssignmentMsg::HandIn, on_msg)}>{ say("hand-in") }</button>
                     }
                     if !is_hosted {

@@ -21,6 +21,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::classroom::ClassroomView;
+use slotlab_ui_kit::internal::use_copy_status;
 use slotlab_ui_kit::internal::{next_tab, use_context_parts, use_dispatch};
 use yew::prelude::*;
 
@@ -54,7 +55,7 @@ pub fn ClassroomDialog(
     let (first, panel) = (use_node_ref(), use_node_ref());
     use_focus(if tab.is_some() { &first } else { &panel });
     use_refocus_on_change(&panel, true, tab);
-    let copied = use_state_eq(String::new);
+    let copied = use_copy_status();
     let shows = |which: TeacherTab| tab.is_none_or(|it| it == which);
     let label = TABS.iter().find(|it| Some(it.0) == tab).map(|it| it.1);
     let prompts = teacher.map_or(&[][..], |it| &it.prompts);

@@ -8,6 +8,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
+use slotlab_ui_kit::internal::use_copy_status;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -90,16 +91,13 @@ pub struct HandInDialogProps {
 pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps) -> Html {
     let button = use_node_ref();
     use_focus(&button);
-    let copied = use_state(|| false);
+    let copied = use_copy_status();
     let say = |id: &str| word(*lang, id);
     let copy = |text: &str| {
-        let (text, on_msg, copied) = (text.to_owned(), on_msg.clone(), copied.clone());
-        Callback::from(move |_: MouseEvent| {
-            on_msg.emit(Msg::Copy(text.clone()));
-            copied.set(true);
-        })
+        let text = text.to_owned();
+        on_msg.reform(move |_: MouseEvent| Msg::Copy(text.clone()))
     };
-    let says = if *copied { "hand-in-copied" } else { "hand-in-note" };
+    let says = copied.message("hand-in-copied").unwrap_or("hand-in-note");
     let is_set = !hand.exercises.is_empty();
     html! {
         <DialogFrame name="hand-in" title={say("hand-in")} lang={*lang} {on_msg}>

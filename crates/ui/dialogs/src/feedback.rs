@@ -8,6 +8,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
+use slotlab_ui_kit::internal::{CopyStatus, use_copy_status};
 use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
 use yew::prelude::*;
@@ -39,7 +40,7 @@ struct ReportProps {
 #[component]
 fn ReportDialog(ReportProps { report, lang, on_msg }: &ReportProps) -> Html {
     let dispatch = use_dispatch(on_msg);
-    let (first, copied) = (use_node_ref(), use_state_eq(String::new));
+    let (first, copied) = (use_node_ref(), use_copy_status());
     use_focus(&first);
     let lang = *lang;
     let comment = dispatch
@@ -75,21 +76,10 @@ fn ReportDialog(ReportProps { report, lang, on_msg }: &ReportProps) -> Html {
     }
 }
 
-fn link(
-    editor: &FeedbackEditor,
-    copied: &UseStateHandle<String>,
-    lang: Lang,
-    on_msg: &Callback<Msg>,
-) -> Html {
-    let is_copied = editor.link.as_ref() == Some(&**copied);
-    let label = if is_copied { "share-code-copied" } else { "share-copy" };
-    let copy = |link: String| {
-        let copied = copied.setter();
-        on_msg.reform(move |_: MouseEvent| {
-            copied.set(link.clone());
-            Msg::Copy(link.clone())
-        })
-    };
+fn link(editor: &FeedbackEditor, copied: &CopyStatus, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let status = editor.link.as_ref().and_then(|it| copied.message_for(it, "share-code-copied"));
+    let label = status.unwrap_or("share-copy");
+    let copy = |link: String| on_msg.reform(move |_: MouseEvent| Msg::Copy(link.clone()));
     html! {
         <>
             if let Some(link) = &editor.link {

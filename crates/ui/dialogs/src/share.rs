@@ -10,6 +10,7 @@ use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::share::Share;
+use slotlab_ui_kit::internal::{CopyStatus, use_copy_status};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -69,29 +70,23 @@ pub(crate) fn ShareLink(
     let say = |id: &str| word(*lang, id);
     let field = use_node_ref();
     let copied = use_state(|| None::<bool>);
-    let told = use_state(|| false);
+    let told = use_copy_status();
     let copy = {
         let (field, copied, told) = (field.clone(), copied.clone(), told.clone());
         Callback::from(move |_: MouseEvent| {
-            told.set(false);
+            told.set(CopyStatus::default());
             let copied = copied.clone();
             if let Some(field) = field.cast::<HtmlInputElement>() {
                 transfer::copy(&field, Callback::from(move |done| copied.set(Some(done))));
             }
         })
     };
-    let tell = {
-        let (told, on_msg) = (told.clone(), on_msg.clone());
-        Callback::from(move |_: MouseEvent| {
-            on_msg.emit(Msg::Transcript);
-            told.set(true);
-        })
-    };
-    let says = match *copied {
-        _ if *told => say("export-copied"),
-        None => share.says.clone(),
-        Some(true) => say("share-copied"),
-        Some(false) => say("share-select"),
+    let tell = on_msg.reform(|_: MouseEvent| Msg::Transcript);
+    let says = match (told.message("export-copied"), *copied) {
+        (Some(id), _) => say(id),
+        (None, None) => share.says.clone(),
+        (None, Some(true)) => say("share-copied"),
+        (None, Some(false)) => say("share-select"),
     };
     html! {
         <>

@@ -47,7 +47,7 @@ pub fn ActionRow(ActionRowProps { deed: action, on_msg }: &ActionRowProps) -> Ht
         <button class={classes!("deed", action.danger.then_some("danger"))} {onclick}
             aria-disabled={action.msg.is_none().to_string()}>
             <b>{ &action.label }</b>
-            if !action.key.is_empty() { <kbd aria-hidden="true">{ action.key }</kbd> }
+            if !action.key.is_empty() { <kbd aria-hidden="true">{ "Alt " }{ action.key }</kbd> }
             <code>{ &action.command }</code>
             <span>{ &action.says }</span>
         </button>

@@ -1,6 +1,7 @@
 //! Turns key events into requests for the engine, for the shortcuts that work everywhere on the page.
 //!
-//! Single letters work only while no text field has the focus. `app::view::keymap` decides what each key currently
+//! They work only while no text field has the focus. Letters and brackets need Alt, so that text which is typed outside
+//! the prompt never injects a fault or opens an editor. `app::view::keymap` decides what each key currently
 //! does.
 
 use crate::browser;
@@ -17,23 +18,23 @@ pub const SHORTCUTS: &[(&[&str], &str)] = &[
     (&["<", ">"], "key-event"),
     (&["Home"], "key-start"),
     (&["End"], "key-now"),
-    (&["B"], "key-lane"),
+    (&["Alt B"], "key-lane"),
     (&["-", "="], "key-speed"),
     (&["1–6"], "key-views"),
     (&["Tab"], "key-tab"),
     (&["←", "→"], "key-arrows"),
     (&["Enter"], "key-select"),
     (&["Menu"], "key-menu"),
-    (&["K"], "key-kill"),
-    (&["P"], "key-pause-node"),
-    (&["R"], "key-restart"),
-    (&["I"], "key-isolate"),
-    (&["[", "]"], "key-panels"),
+    (&["Alt K"], "key-kill"),
+    (&["Alt P"], "key-pause-node"),
+    (&["Alt R"], "key-restart"),
+    (&["Alt I"], "key-isolate"),
+    (&["Alt [", "Alt ]"], "key-panels"),
     (&["/"], "key-find"),
     (&["`"], "key-console"),
     (&["A–Z"], "key-command"),
-    (&["L"], "key-line"),
-    (&["H"], "key-heal"),
+    (&["Alt L"], "key-line"),
+    (&["Alt H"], "key-heal"),
     (&["?"], "key-help"),
     (&["Esc"], "key-close"),
     (&["PgDn", "PgUp"], "key-present"),
@@ -45,7 +46,8 @@ pub use self::SHORTCUTS as TABLE;
 
 /// The request for a key press, if any. A text field keeps its keys, and a button keeps Space and Enter.
 pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
-    if event.default_prevented() || event.alt_key() {
+    // AltGr, which types a character, arrives as Ctrl and Alt.
+    if event.default_prevented() || event.alt_key() && (event.ctrl_key() || event.meta_key()) {
         return None;
     }
     if event.ctrl_key() || event.meta_key() {
@@ -53,6 +55,9 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
         return undo(event).filter(|_| !browser::is_writing()).map(Down::Msg);
     }
     let key = name(event);
+    if needs_alt(&key) != event.alt_key() {
+        return None;
+    }
     // A presenter's remote control works wherever the focus is.
     let typing = browser::is_typing() && !matches!(&*key, "Escape" | "PageDown" | "PageUp");
     // A button handles these keys itself, except that Enter on the partition tool's button finishes the line.
@@ -71,25 +76,42 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
     keymap.get(&key).map(Down::Msg).or_else(|| Some(Down::NodeKey { node: node?, key }))
 }
 
+fn needs_alt(key: &str) -> bool {
+    is_letter(key) || key == "[" || key == "]"
+}
+
+fn is_letter(key: &str) -> bool {
+    matches!(key.as_bytes(), [letter] if letter.is_ascii_alphabetic())
+}
+
 /// Whether an otherwise unbound key is the first letter of a command. Users start typing without focusing the prompt,
-/// and the rest of their line would otherwise trigger shortcuts that pause time, open a card or restart a node.
+/// and the rest of their line would otherwise trigger shortcuts that pause time or open a card.
 pub fn begins_a_command(event: &KeyboardEvent) -> bool {
-    let key = name(event);
-    let is_letter = matches!(key.as_bytes(), [letter] if letter.is_ascii_alphabetic());
     let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
     let is_taken = event.default_prevented()
         || browser::is_typing()
-        || browser::focus_matches("[aria-modal=true], [aria-modal=true] *")
-        || actions::is_key(&key) && browser::focus_matches(".menu, .menu *");
-    is_letter && is_plain && !is_taken
+        || browser::focus_matches("[aria-modal=true], [aria-modal=true] *");
+    is_letter(&name(event)) && is_plain && !is_taken
 }
 
-/// The name of the pressed key. With a Hangul layout, the physical key determines the Latin letter.
+/// The name of the pressed key. If it types no ASCII character, as with a Korean or Cyrillic layout or with Option on a
+/// Mac, this is the character at its position on a US keyboard.
 pub fn name(event: &KeyboardEvent) -> String {
-    match event.key() {
-        key if key.is_ascii() => key,
-        _ => event.code().trim_start_matches("Key").to_ascii_lowercase(),
+    let (key, code) = (event.key(), event.code());
+    if key.is_ascii() && !matches!(&*key, "Process" | "Dead") {
+        return key;
     }
+    match (&*code, event.shift_key()) {
+        ("BracketLeft", _) => "[",
+        ("BracketRight", _) => "]",
+        ("Backquote", _) => "`",
+        ("Comma", false) => ",",
+        ("Comma", true) => "<",
+        ("Period", false) => ".",
+        ("Period", true) => ">",
+        _ => code.trim_start_matches("Key"),
+    }
+    .to_ascii_lowercase()
 }
 
 /// The message for Ctrl or ⌘ plus this key: undo or redo.

@@ -15,6 +15,7 @@ mod compat;
 mod connection;
 #[doc(hidden)]
 mod control_icon;
+mod copy_status;
 #[doc(hidden)]
 pub mod course_bars;
 #[doc(hidden)]

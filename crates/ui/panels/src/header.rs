@@ -55,7 +55,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 if options.has_site_links {
                     { link("to-lessons", Icon::Book, "lesson-title", Dialog::Lessons) }
                     { action.clone().unwrap_or_else(|| link("to-share", Icon::Share, "share", Dialog::Share)) }
-                } else {
+                } else if options.has_exits {
                     <button class="ib" aria-label={say("window-open")} title={say("window-open")}
                         onclick={on_msg.reform(|_: MouseEvent| Msg::Window)}><IconView icon={Icon::Window} /></button>
                 }

@@ -189,7 +189,7 @@ fn prompt(text: &str) -> Html {
 
 /// The message for a key pressed in the field, or `None` to leave the key to the browser.
 fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Msg> {
-    if event.is_composing() || event.meta_key() || event.alt_key() {
+    if event.is_composing() && !event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
     let field = event.target_dyn_into::<HtmlInputElement>()?;
@@ -230,7 +230,7 @@ fn ctrl_key_message(
     let line = field.value();
     let at = |end: Result<Option<u32>, _>| end.ok().flatten().unwrap_or(0) as usize;
     let (from, to) = (at(field.selection_start()), at(field.selection_end()));
-    match event.key().as_str() {
+    match slotlab_ui_kit::keyboard::name(event).as_str() {
         // With a selection, Ctrl+C copies instead.
         "c" if from == to => Some(Msg::Press(PromptKey::Interrupt)),
         // At the start of the line Ctrl+A would do nothing, so let the browser select the line.

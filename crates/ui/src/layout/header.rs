@@ -20,7 +20,10 @@ pub(super) fn view(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let (place, action) = match (&*parts.presentation, &*parts.class) {
         (Some(it), _) => (presentation::position(it), Some(presentation::end_button(it, on_msg))),
-        (None, Some(class)) => (position(parts, class, on_msg), Some(open_copy(parts, on_msg))),
+        (None, Some(class)) => (
+            position(parts, class, on_msg),
+            parts.screen.has_exits.then(|| open_copy(parts, on_msg)),
+        ),
         (None, None) => {
             let servers =
                 if navigation.topic == Topic::Build { &navigation.servers[..] } else { &[] };
@@ -56,7 +59,7 @@ fn position(parts: &Parts, class: &ClassView, on_msg: &Callback<Msg>) -> Html {
     let name = html! { <>if !prefix.is_empty() { <span>{ prefix }</span> }<b>{ title }</b></> };
     html! {
         <>
-            if is_only_lesson(&parts.outline) {
+            if is_only_lesson(&parts.outline) || !parts.screen.has_exits && class.assignment.is_none() {
                 <p class="lesson-name">{ name }</p>
             } else {
                 <button class="btn bare lesson-name" title={word(parts.outline.lang, hint)} aria-haspopup="dialog" onclick={on_msg.reform(move |_| list.clone())}>
@@ -112,11 +115,11 @@ fn step_entries(
                 if class.assignment.is_some() { { row(Icon::Check, "hand-in", hand_in.clone()) } }
                 { row(Icon::Undo, "lesson-part-again", Msg::Class(ClassMsg::Part(current))) }
                 { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Msg::from(Navigation::AsText(!is_table))) }
-                { row(Icon::Window, "lesson-open-playground", LessonMsg::OpenInPlayground.into()) }
+                if parts.screen.has_exits { { row(Icon::Window, "lesson-open-playground", LessonMsg::OpenInPlayground.into()) } }
                 if let Some(nav) = &class.assignment {
                     if nav.next.msg != hand_in { { more_entry(Icon::Next, &nav.next.label, nav.next.msg.clone(), on_msg) } }
                     { row(Icon::Left, "assignment-back", nav.list.msg.clone()) }
-                } else if !is_only_lesson(&parts.outline) {
+                } else if parts.screen.has_exits && !is_only_lesson(&parts.outline) {
                     { row(Icon::Left, "lesson-back", Msg::Class(ClassMsg::Leave)) }
                 }
             </div>

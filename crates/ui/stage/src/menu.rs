@@ -13,6 +13,7 @@ use slotlab_ui_kit::internal::{
     ActionButton, CommandPreview, CommandPreviewState, ShowCommands, place_popup,
     use_context_parts, use_dispatch,
 };
+use slotlab_ui_kit::keyboard;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
@@ -151,8 +152,11 @@ fn keys(
             "ArrowDown" => step(&frame, 1),
             "ArrowUp" => step(&frame, -1),
             "Escape" => on_msg.emit(Msg::CloseMenu),
-            key => match shortcuts.iter().find(|(own, _)| own.eq_ignore_ascii_case(key)) {
-                Some((_, msg)) if !event.ctrl_key() && !event.meta_key() => {
+            _ => match shortcuts
+                .iter()
+                .find(|(own, _)| own.eq_ignore_ascii_case(&keyboard::name(&event)))
+            {
+                Some((_, msg)) if event.alt_key() && !event.ctrl_key() && !event.meta_key() => {
                     act.emit(msg.clone().into())
                 }
                 _ => return,

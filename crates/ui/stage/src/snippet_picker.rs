@@ -4,6 +4,7 @@ use crate::still::PictureFormat;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::article::{Snippet, SnippetPreparation};
+use slotlab_ui_kit::internal::use_copy_status;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -33,19 +34,14 @@ pub fn SnippetPicker(
 ) -> Html {
     let say = |id: &str| word(*lang, id);
     let chosen = use_state_eq(|| 0);
-    let copied = use_state_eq(String::new);
+    let copied = use_copy_status();
     let choose = |nth: usize| {
         let chosen = chosen.clone();
         Callback::from(move |_: MouseEvent| chosen.set(nth))
     };
     let Some(way) = ways.get(*chosen) else { return Html::from("") };
-    let copy = {
-        let (code, copied) = (way.code.clone(), copied.setter());
-        on_msg.reform(move |_: MouseEvent| {
-            copied.set(code.clone());
-            Msg::Copy(code.clone())
-        })
-    };
+    let code = way.code.clone();
+    let copy = on_msg.reform(move |_: MouseEvent| Msg::Copy(code.clone()));
     html! {
         <>
             <h3>{ say("article-where") }</h3>
@@ -59,7 +55,7 @@ pub fn SnippetPicker(
             <p class="row-of snippet">
                 <textarea class="field mono" rows="4" readonly=true value={way.code.clone()} aria-label={way.place} onfocus={Callback::from(select)} />
                 <button class="btn pri" aria-live="polite" onclick={copy}>
-                    { say(if *copied == way.code { "share-code-copied" } else { "share-code-copy" }) }
+                    { say(copied.message_for(&way.code, "share-code-copied").unwrap_or("share-code-copy")) }
                 </button>
             </p>
         </>

@@ -11,6 +11,7 @@ use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
+use slotlab_ui_kit::internal::use_copy_status;
 use yew::prelude::*;
 
 /// The library picker beside the narration, while the panel is closed.
@@ -106,13 +107,9 @@ struct SnippetProps {
 
 #[component]
 fn Snippet(SnippetProps { view, lang, on_msg }: &SnippetProps) -> Html {
-    let copied = use_state(String::new);
-    let label = if *copied == view.code { "application-copied" } else { "application-copy" };
-    let code = view.code.clone();
-    let onclick = on_msg.reform(move |_| {
-        copied.set(code.clone());
-        Msg::Copy(code.clone())
-    });
+    let status = use_copy_status().message_for(&view.code, "application-copied");
+    let (label, code) = (status.unwrap_or("application-copy"), view.code.clone());
+    let onclick = on_msg.reform(move |_| Msg::Copy(code.clone()));
     html! {
         <div class="client-snippet">
             <div class="head">

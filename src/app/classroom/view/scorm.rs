@@ -11,6 +11,7 @@ pub(crate) fn draw(session: &Session) -> ScormView {
     ScormView {
         withheld_link: session.desk.chosen.as_ref().filter(|_| is_single).map(withheld_link),
         is_hosted: session.warnings.is_hosted,
+        is_read_only: session.warnings.is_read_only,
     }
 }
 

@@ -1,8 +1,9 @@
 //! State of the pinned keys: which are pinned and which is selected. Their values are part of the run, and their names
-//! are stored in the URL.
+//! are in the URL and in the browser's storage.
 
 pub(crate) mod cut_off;
 pub(crate) mod request;
+mod saved;
 pub(crate) mod view;
 
 use crate::app::address::query;
@@ -42,6 +43,7 @@ pub(crate) struct Pins {
     scope: Scope,
     /// The pins of the scopes that were left in this visit.
     earlier: Vec<(Scope, Vec<Vec<u8>>)>,
+    saved: saved::SavedPins,
 }
 
 impl Pins {

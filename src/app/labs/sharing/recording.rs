@@ -46,8 +46,12 @@ pub(crate) fn of(run: &Run, lab_name: &str, files: &Files, page: &Page) -> Recor
     }
 }
 
+/// Whether a link to the run can be built after each action.
+pub(crate) fn is_quick_to_link(run: &Run) -> bool {
+    run.timeline().actions_played().len() <= MAX_REPORTED
+}
+
 /// A link to the current moment for a crash report; `None` if the run has too many actions.
 pub(crate) fn report(run: &Run) -> Option<String> {
-    let few = run.timeline().actions_played().len() <= MAX_REPORTED;
-    few.then(|| run.with_zero(run.timeline().recording()).to_link())
+    is_quick_to_link(run).then(|| run.with_zero(run.timeline().recording()).to_link())
 }

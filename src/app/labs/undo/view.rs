@@ -143,7 +143,7 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
             let number = session.run.as_ref()?.number_of(branch);
             let on = |id| text(lang, id, &[("number", number.into())]);
             let (says, button) = (on("toast-parted"), on("toast-to-run"));
-            Some(Toast { says, button, keys: "B", msg: Msg::Lane(branch) })
+            Some(Toast { says, button, keys: "Alt B", msg: Msg::Lane(branch) })
         }
         UndoToast::Asked => {
             (still && session.is_busy()).then(|| play(lang, word(lang, "toast-asked-still")))

@@ -66,6 +66,8 @@ pub(crate) struct WhatIf {
     pub(crate) scripts: Scripts,
     /// The id of the message that answers the last press of a button.
     feedback: Option<&'static str>,
+    /// The link without passwords that goes with the feedback. Safari copies only during a press, so it gets a button.
+    link_to_copy: Option<String>,
     /// A case of the open tool.
     selected: Option<usize>,
     pub(crate) watching: Option<Watching>,
@@ -312,14 +314,15 @@ impl WhatIf {
         self.refresh();
     }
 
-    /// If the lab has passwords, copies a link without them and returns true.
+    /// If the lab has passwords, offers a link without them and returns true.
     #[inline(never)]
     pub(crate) fn share_without_passwords(&mut self, files: &Files, cx: &mut Context<'_>) -> bool {
         let cluster = capture(cx.run.as_ref()).ok().filter(|it| link::lab_has_password(it, files));
         let Some(cluster) = cluster else { return false };
+        self.link_to_copy = None;
         self.feedback = Some(match link::without_passwords(cluster, &self.options) {
             Some(link) => {
-                cx.effects.push(Effect::Copy(links::prefix(cx.page) + &link));
+                self.link_to_copy = Some(links::prefix(cx.page) + &link);
                 "what-if-link-without-passwords"
             }
             None => "what-if-link-impossible",

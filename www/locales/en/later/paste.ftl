@@ -160,7 +160,7 @@ export-script = Repeats the run’s actions with the same timing.
 export-log = The simulator’s event log, for comparison.
 export-transcript = Commands, replies and events, to read or to paste into an issue.
 export-copy = Copy as text
-export-copied = Copied, to paste into an issue or an email. If the browser blocks copying, it is downloaded as a file.
+export-copied = Copied, to paste into an issue or an email.
 
 # Begins a run as text.
 transcript-none = Nothing was typed or done yet.

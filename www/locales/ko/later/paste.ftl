@@ -127,7 +127,7 @@ export-script = 실행 중에 한 작업을 같은 시점에 그대로 실행합
 export-log = 시뮬레이터에서 일어난 일. 실제 결과와 비교해 보세요.
 export-transcript = 입력한 명령과 응답, 그 결과로 일어난 일. 읽거나 이슈에 붙여 넣을 수 있습니다.
 export-copy = 텍스트로 복사
-export-copied = 복사했습니다. 이슈나 메일에 붙여 넣으세요. 브라우저가 복사를 허용하지 않으면 파일로 내려받습니다.
+export-copied = 복사했습니다. 이슈나 이메일에 붙여 넣으세요.
 
 # Begins a run as text.
 transcript-none = 아직 입력하거나 실행한 것이 없습니다.

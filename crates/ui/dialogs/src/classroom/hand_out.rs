@@ -13,13 +13,14 @@ use slotlab_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutM
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView};
 use slotlab_protocol::view::qr::QrCodeView;
+use slotlab_ui_kit::internal::CopyStatus;
 use slotlab_ui_kit::internal::{ManualPage, use_context_parts};
 use yew::prelude::*;
 
-/// The section. `copied` is the link that was copied last.
+/// The section.
 pub(super) fn section(
     classroom: &ClassroomView,
-    copied: &UseStateHandle<String>,
+    copied: &CopyStatus,
     lang: Lang,
     on_msg: &Callback<Msg>,
     dispatch: &Callback<Message>,
@@ -211,18 +212,13 @@ fn Exercises(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFieldsProp
 fn link(
     link: &str,
     code: Option<&QrCodeView>,
-    copied: &UseStateHandle<String>,
+    copied: &CopyStatus,
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
-    let says = if **copied == link { "share-code-copied" } else { "share-copy" };
-    let copy = {
-        let (link, copied) = (link.to_owned(), copied.setter());
-        on_msg.reform(move |_: MouseEvent| {
-            copied.set(link.clone());
-            Msg::Copy(link.clone())
-        })
-    };
+    let says = copied.message_for(link, "share-code-copied").unwrap_or("share-copy");
+    let message = Msg::Copy(link.to_owned());
+    let copy = on_msg.reform(move |_: MouseEvent| message.clone());
     html! {
         <>
             <p class="row-of snippet">

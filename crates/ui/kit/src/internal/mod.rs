@@ -5,6 +5,7 @@ pub use crate::command_preview::{
     CommandPreview, CommandPreviewProvider, CommandPreviewState, ShowCommands,
 };
 pub use crate::control_icon::ControlIcon;
+pub use crate::copy_status::{CopyStatus, use_copy_status};
 pub(crate) use crate::manual::DialogManualLink;
 pub use crate::manual::ManualPage;
 pub use crate::non_empty::non_empty;

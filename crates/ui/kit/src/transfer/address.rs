@@ -2,7 +2,7 @@
 
 use js_sys::Array;
 use slotlab_protocol::effect::HistoryUpdate;
-use slotlab_protocol::internal::links::LINK_MARKS;
+use slotlab_protocol::internal::links::{link_in, options, split_fragment, with_short_query};
 use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::navigation::{QUERY_NAMES, what_if_option};
 use wasm_bindgen::JsValue;
@@ -18,9 +18,15 @@ pub fn address() -> String {
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// The query parameters of the page's URL.
+/// The query and the fragment of the page's URL.
+fn query_and_fragment() -> (String, String) {
+    location().and_then(|it| it.search().ok().zip(it.hash().ok())).unwrap_or_default()
+}
+
+/// The options of the page's URL: its query parameters, with the long values that its fragment holds.
 pub fn query_parameters() -> Vec<(String, String)> {
-    let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
+    let (query, fragment) = query_and_fragment();
+    let query = options(&query, &fragment).join("&");
     let Ok(pairs) = UrlSearchParams::new_with_str(&query) else { return Vec::new() };
     let text = |pair: &Array, nth| pair.get(nth).as_string().unwrap_or_default();
     Array::from(&pairs)
@@ -35,12 +41,8 @@ pub use self::query_parameters as asked;
 
 /// The run, exercise, assignment, hand-in, feedback or challenge in the page's address, if there is one.
 pub fn link() -> Option<String> {
-    let is_ours = |hash: &String| {
-        LINK_MARKS
-            .iter()
-            .any(|own| hash.trim_start_matches('#').starts_with(own.trim_start_matches('#')))
-    };
-    location()?.hash().ok().filter(is_ours)
+    let (query, fragment) = query_and_fragment();
+    link_in(&query, &fragment)
 }
 
 /// Records the open lab in the browser's history, so that Back and Forward lead to it.
@@ -50,7 +52,7 @@ pub fn visit(visit: &HistoryUpdate, lab: u64) {
     // In a frame, do not add entries to the embedding page's history.
     let framed =
         web_sys::window().is_some_and(|window| window.parent().ok().flatten() != Some(window));
-    let address = || address() + &navigation_query();
+    let address = || with_short_query(&(address() + &navigation_query()));
     // If this fails, the old URL only opens the run again on the next load.
     let _ = match visit {
         HistoryUpdate::Opened(text) if link().as_ref() == Some(text) => {
@@ -86,13 +88,15 @@ pub fn show_query(query: &str) -> Option<()> {
     let history = web_sys::window()?.history().ok()?;
     let separator = if query.is_empty() { '?' } else { '&' };
     let lang = language().map(|it| format!("{separator}lang={}", it.tag())).unwrap_or_default();
-    let url = address() + query + &lang + &location()?.hash().ok()?;
+    let url =
+        with_short_query(&(address() + query + &lang + &split_fragment(&query_and_fragment().1).1));
     history.replace_state_with_url(&history.state().ok()?, "", Some(&url)).ok()
 }
 
 /// The part of the address's query that names the topic and the view, with its `?`.
 fn navigation_query() -> String {
-    let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
+    let (query, fragment) = query_and_fragment();
+    let query = options(&query, &fragment).join("&");
     // Elsewhere `keys` starts a new lab, which a reload must not do again.
     let compares_keys = query.split(['?', '&']).any(|pair| pair == "topic=hash");
     let is_ours = |pair: &&str| {

@@ -8,9 +8,9 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, Event, HtmlInputElement};
 use yew::Callback;
 
-/// Copies a text. A browser that refuses leaves the clipboard as it is.
+/// Copies a text, or downloads it if the browser refuses.
 pub fn copy_text(text: &str) {
-    write(text.to_owned(), Callback::noop());
+    copy_or_download("slotlab.txt".into(), text.to_owned());
 }
 
 /// Copies a text; where that is not possible, the learner gets it as a file.
@@ -20,6 +20,7 @@ pub fn copy_or_download(name: String, text: String) {
         if !is_copied {
             save(&name, &content);
         }
+        crate::copy_status::report(&content, is_copied);
     };
     write(text, Callback::from(save_instead));
 }

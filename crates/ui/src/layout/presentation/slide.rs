@@ -10,6 +10,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::class::{Button, ClassView};
 use slotlab_protocol::view::qr::QrCodeView;
+use slotlab_ui_kit::internal::use_copy_status;
 use yew::prelude::*;
 
 const TICK_MS: u32 = 250;
@@ -56,13 +57,9 @@ struct LinkProps {
 
 #[component]
 fn Link(LinkProps { link, lang, dispatch }: &LinkProps) -> Html {
-    let is_copied = use_state(|| false);
-    let label = word(*lang, if *is_copied { "share-copied" } else { "share-copy" });
-    let address = link.address.clone();
-    let copy = dispatch.reform(move |_: MouseEvent| {
-        is_copied.set(true);
-        Message::from(Msg::Copy(address.clone()))
-    });
+    let status = use_copy_status().message_for(&link.address, "share-copied");
+    let (label, address) = (word(*lang, status.unwrap_or("share-copy")), link.address.clone());
+    let copy = dispatch.reform(move |_: MouseEvent| Message::from(Msg::Copy(address.clone())));
     let code = match &link.code {
         Ok(QrCodeView { side, path }) => html! {
             <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(*lang, "desk-code-says")} shape-rendering="crispEdges">

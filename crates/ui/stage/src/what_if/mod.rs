@@ -15,6 +15,7 @@ use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{ChoiceSelect, button, buttons};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::internal::ManualPage;
+use slotlab_ui_kit::internal::{CopyStatus, use_copy_status};
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
@@ -36,11 +37,11 @@ pub struct WhatIfProps {
 pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Html {
     let details = use_node_ref();
     let is_expanded = use_state(|| false);
-    let copied = use_state_eq(|| false);
+    let copied = use_copy_status();
     let on_msg = &*use_memo(on_msg.clone(), |on_msg| {
         let copied = copied.setter();
         on_msg.reform(move |msg: Msg| {
-            copied.set(matches!(msg, Msg::Copy(_)));
+            copied.set(CopyStatus::default());
             msg
         })
     });
@@ -76,7 +77,7 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
             if !view.story.is_empty() { <ol class="found">{ for view.story.iter().map(|(at, step)| html! { <li><b>{ at }</b>{ " " }<span>{ step }</span></li> }) }</ol> }
             <div>{ for view.notes.iter().map(|note| html! { <p class="note">{ note }</p> }) }</div>
             { buttons(&view.buttons, on_msg) }
-            <p role="status" class="feedback">{ if *copied { word(lang, "what-if-copied") } else { view.feedback.clone() } }</p>
+            <p role="status" class="feedback">{ copied.message("what-if-copied").map_or_else(|| view.feedback.clone(), |id| word(lang, id)) }</p>
             if is_full { { ManualPage::Check.link(lang) } }
         </section>
     }

@@ -13,6 +13,7 @@ use crate::app::links;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::compose::labs::LABS;
+use crate::protocol::internal::links::with_short_query;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::protocol::page::Topic;
@@ -34,7 +35,7 @@ pub fn share(session: &Session) -> Option<Share> {
         return Some(Share { link: None, says, works: false, only_here: None });
     }
     let search = session.address_for(Audience::Others);
-    let link = format!("{}{search}{}", links::prefix(&session.page), share.link);
+    let link = links::prefix(&session.page) + &with_short_query(&(search + &share.link));
     let args = [("count", link.len().into()), ("most", LONGEST_LINK.into())];
     Some(if share.link.len() <= LONGEST_LINK {
         let length =

@@ -180,6 +180,12 @@ fn add_link_notes(view: &mut WhatIfView, session: &Session) {
         view.notes.push(note);
     }
     view.feedback = state.feedback.map(|id| word(lang, id)).unwrap_or_default();
+    let address = state.link_to_copy.clone().filter(|_| state.feedback.is_some());
+    view.buttons.extend(address.map(|it| button_to_copy(lang, it)));
+}
+
+fn button_to_copy(lang: Lang, address: String) -> Choice {
+    Choice { on: true, ..link(lang, "what-if-copy-link", Msg::Copy(address)) }
 }
 
 /// The width of the text column, as in `www/css/what-if.css`.
