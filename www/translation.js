@@ -4,7 +4,8 @@
 // Before Yew changes one of them or their parent, the parent gets its original children back, and is then translated again.
 
 /** What is set in the monospaced font is Redis's or the user's own text. tests/browser/translation.mjs checks that. */
-const LITERAL = `code, pre, samp, kbd, .mono, [role=timer], [data-node], .output-line, .con .body .l, .prompt-row .ps, .chip, .ed, .raw, .grid,
+const LITERAL = `code, pre, samp, kbd, .mono, [role=timer], [data-node], .output-line, .prompt-row .ps, .chip, .ed, .raw, .grid,
+  :is(.answer p, .con .l) > span > :not(.say),
   .design-name, .drill-shown, .pin-other, .pin-strip :is(b, del), .key-route b, .key-list :is(th, .tag), .hash-steps :is(.bytes, .bits, .tag),
   .input-exchange, .fault-targets .btn, .caller-errors li, .master-keys :is(li > span, tbody button), .menu h2, .insp-head h2, .values dd,
   .nodes b, .keys b, .value :is(h3, ul), .replay-head > b, .ledger .from, .track .tick, .loupe text`;

@@ -78,6 +78,6 @@ test('a refused copy is not called copied, and its text is downloaded', async ({
   await ready(page);
   const snippet = page.locator('.client-snippet');
   const [download] = await Promise.all([page.waitForEvent('download'), button(snippet, 'Copy').click()]);
-  expect(readFileSync(await download.path(), 'utf8')).toContain('RedisClusterClient');
+  expect(readFileSync(await download.path(), 'utf8')).toContain('127.0.0.1:7001');
   await expect(snippet).toContainText('Not copied');
 });

@@ -100,7 +100,7 @@ test('an embed keeps its name, makes the waiting press, and says that it was upd
   await frame.locator('.main-action.danger').waitFor();
   await enter(frame, 'mget a b');
   await frame.locator('.type .ib').click();
-  const why = frame.locator('.answer', { hasText: 'CROSSSLOT' }).locator('.ask-why').last();
+  const why = frame.getByRole('button', { name: /^Why\?.*CROSSSLOT/ });
   await why.waitFor();
   await runs(frame);
   await deploy(server, page);

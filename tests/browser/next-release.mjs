@@ -10,14 +10,14 @@ const digest = (content, encoding) => createHash('sha256').update(content).diges
  * A release in which a script, a part of the engine and the English lessons have new names, as has every file that names
  * them. The old names are gone. It has one more lesson, `only-in-VERSION`.
  * @param {string} version
- * @param {{ renamesAll?: boolean }} [options] Whether every other cached file gets a new name too.
+ * @param {{ base?: import('./server.mjs').Site, renamesAll?: boolean }} [options] With `renamesAll`, every other cached file gets a new name too.
  * @returns {Promise<{ version: string, names: string[], site: import('./server.mjs').Site }>} `names` are the cached files.
  */
-export async function release(version, { renamesAll = false } = {}) {
-  const [versionLine, filesLine, ...script] = String(await underTest('keeper.js')).split('\n');
+export async function release(version, { base = underTest, renamesAll = false } = {}) {
+  const [versionLine, filesLine, ...script] = String(await base('keeper.js')).split('\n');
   const built = runInNewContext(`${versionLine} ${filesLine} ({ VERSION, FILES })`);
-  const files = new Map(await Promise.all(Object.keys(built.FILES).map(async (name) => [name, await underTest(name)])));
-  let page = String(await underTest('index.html')).replace(built.VERSION, version);
+  const files = new Map(await Promise.all(Object.keys(built.FILES).map(async (name) => [name, await base(name)])));
+  let page = String(await base('index.html')).replace(built.VERSION, version);
 
   const change = (pattern, edit) => {
     const name = [...files.keys()].find((it) => it.match(pattern));

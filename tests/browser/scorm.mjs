@@ -48,7 +48,7 @@ test('a learning system keeps each step, resumes it in a new browser, and gets a
   const reopen = async () => {
     const [suspend_data, lesson_status, raw] = page ? await Promise.all(['suspend_data', 'core.lesson_status', 'core.score.raw'].map(kept)) : [];
     await page?.close();
-    const stored = { suspend_data, core: { student_name: 'Lovelace, Ada', lesson_status, score: { raw } } };
+    const stored = { suspend_data, core: { student_id: 'ada', student_name: 'Lovelace, Ada', lesson_status, score: { raw } } };
     page = await open({ path: await system(files, course(stored)), reducedMotion: 'reduce' });
     lab = page.frameLocator('iframe').frameLocator('iframe');
   };

@@ -43,11 +43,11 @@ for (const [kind, replace] of Object.entries(TRANSLATORS)) {
     await translate(page, replace);
     await page.locator('.card-body, #card').first().waitFor();
     await press(page, '7001', 'k');
-    await expect(page.locator('.state')).toContainText('unavailable');
+    await expect(page.locator('.state')).toContainText('slots down');
     await expect(page.locator('.state')).not.toContainText('Cluster ok');
     await page.keyboard.press('Control+z');
     await expect(page.locator('.state')).toContainText('Cluster ok');
-    await expect(page.locator('.state')).not.toContainText('unavailable');
+    await expect(page.locator('.state')).not.toContainText('slots down');
   });
 }
 

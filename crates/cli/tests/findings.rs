@@ -205,3 +205,10 @@ fn an_open_slot_comes_before_what_a_failure_would_do() {
     let first = out.lines().take(3).collect::<String>();
     assert!(code != 0 && first.contains("Slot 3300 is open"), "{out}");
 }
+
+/// On Redis 7.0.15, starting both kept all 900 keys, and promoting a replica left 801.
+#[test]
+fn a_view_that_missed_a_failover_does_not_hide_its_master() {
+    let (_, out) = check("", "faults/two-failovers.txt");
+    assert!(out.contains("Next: Start both masters"), "{out}");
+}

@@ -50,7 +50,7 @@ async function laterVisits(browser, site) {
   await cached(page);
   /** @type {Figures} */
   const figures = {};
-  const sites = { 'second visit': site, 'visit after a release': (await release('next-release', site)).site };
+  const sites = { 'second visit': site, 'visit after a release': (await release('next-release', { base: site })).site };
   for (const [name, deployed] of Object.entries(sites)) {
     await page.goto('about:blank');
     Object.assign(server, { site: deployed, slow: true, log: [] });

@@ -14,10 +14,17 @@ fn read(name: &str) -> Vec<u8> {
 
 /// The upload's rows by email address, each with its grade and feedback, and the report.
 fn upload(round: &str, words: &str) -> (Vec<[String; 3]>, String) {
+    upload_edited(round, words, ["", ""])
+}
+
+/// The same after the teacher has replaced a text in Moodle.
+fn upload_edited(round: &str, words: &str, [old, new]: [&str; 2]) -> (Vec<[String; 3]>, String) {
+    let worksheet = read(&format!("{round}/Grades-DS-Class 1 homework-3.csv"));
+    let worksheet = String::from_utf8(worksheet).expect("UTF-8").replace(old, new);
     let files = [
         ("assignment.txt", read("assignment.txt")),
         ("all.zip", read(&format!("{round}/DS-Class 1 homework-3.zip"))),
-        ("r.csv", read(&format!("{round}/Grades-DS-Class 1 homework-3.csv"))),
+        ("r.csv", worksheet.into()),
     ];
     let mut all = vec!["assignment.txt", "all.zip", "r.csv", "--upload"];
     all.extend(words.split_whitespace());
@@ -59,4 +66,17 @@ fn a_regrade_keeps_every_link_and_the_teachers_sentence() {
 fn an_empty_online_text_is_not_reported() {
     let (_, report) = upload("first", SITE);
     assert!(report.contains("1 unreadable") && !report.contains("onlinetext.html"), "{report}");
+}
+
+#[test]
+fn an_edited_result_gets_its_link_and_keeps_the_teachers_words() {
+    for edit in [
+        ["12.8 out of 20.", "12.8 out of 20 minus 1.8 for lateness."],
+        ["Late, so 11.", "Last week: https://example.org/#feedback=1.OLD"],
+        ["See your feedback         Late, so 11.", "See your feedback and come to my office."],
+    ] {
+        let (rows, _) = upload_edited("second", SITE, edit);
+        let feedback = &row(&rows, 2).expect("Beta Two")[2];
+        assert!(feedback.contains(edit[1]) && feedback.matches(LINK).count() == 1, "{feedback}");
+    }
 }

@@ -121,6 +121,12 @@ impl PastedView {
     pub fn teller(&self) -> Option<&NodeLine> {
         self.reporting_node()
     }
+    /// The replicas whose master is listed as their replica. A node that was stopped during a failover sees this once the
+    /// old master has rejoined, until it hears from the new one.
+    fn replicas_in_cycles(&self) -> usize {
+        let master_of = |id| self.known.node(id)?.master;
+        self.known.nodes.iter().filter(|it| it.master.and_then(master_of) == Some(it.id)).count()
+    }
     /// The highest epoch in the view.
     fn epoch(&self) -> Epoch {
         let highest = self.known.nodes.iter().map(|node| node.config_epoch).max();
@@ -138,9 +144,11 @@ pub struct Pasted {
 }
 
 impl Pasted {
-    /// The most current view: the one with the highest epoch, and among those the most nodes.
+    /// The most current view: the one with the highest epoch, then the most nodes, then the fewest replication cycles.
     pub fn best(&self) -> Option<&PastedView> {
-        let rank = |view: &&PastedView| (view.epoch(), view.known.nodes.len());
+        let rank = |view: &&PastedView| {
+            (view.epoch(), view.known.nodes.len(), std::cmp::Reverse(view.replicas_in_cycles()))
+        };
         self.views.iter().rev().max_by_key(rank)
     }
     /// Appends further views of the same cluster.

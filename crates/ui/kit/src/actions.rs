@@ -1,6 +1,7 @@
 //! The buttons for actions on a node, each with its label, shortcut, real command and a description of its effect.
 
 use crate::input::filter_messages;
+use crate::keyboard;
 use crate::non_empty::non_empty;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::actions::NodeButton;
@@ -47,7 +48,7 @@ pub fn ActionRow(ActionRowProps { deed: action, on_msg }: &ActionRowProps) -> Ht
         <button class={classes!("deed", action.danger.then_some("danger"))} {onclick}
             aria-disabled={action.msg.is_none().to_string()}>
             <b>{ &action.label }</b>
-            if !action.key.is_empty() { <kbd aria-hidden="true">{ "Alt " }{ action.key }</kbd> }
+            if !action.key.is_empty() { <kbd aria-hidden="true">{ keyboard::with_modifier(action.key) }</kbd> }
             <code>{ &action.command }</code>
             <span>{ &action.says }</span>
         </button>

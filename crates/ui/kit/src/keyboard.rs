@@ -76,6 +76,11 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
     keymap.get(&key).map(Down::Msg).or_else(|| Some(Down::NodeKey { node: node?, key }))
 }
 
+/// A letter's shortcut as it is shown.
+pub(crate) fn with_modifier(letter: &str) -> String {
+    format!("Alt {letter}")
+}
+
 fn needs_alt(key: &str) -> bool {
     is_letter(key) || key == "[" || key == "]"
 }

@@ -195,7 +195,7 @@ fn earlier_feedback_is_replaced_however_moodle_returns_it() {
     let old = "Slotlab: You scored 1 out of 10. (0 of 2 exercises fully solved.)";
     let label = slotlab::say::word(slotlab::say::Lang::Ko, "points-feedback-link");
     for cell in [
-        "Late https://example.org/#feedback=1.OLD See me".to_owned(),
+        format!("Late {old} {label}: https://example.org/#feedback=1.OLD See me"),
         format!(
             "<p>Late</p><p dir='ltr'>{old} <a rel='x' href='https://x/#feedback=1.OLD'>{label}</a> See me</p>"
         ),

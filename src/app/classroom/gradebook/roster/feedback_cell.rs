@@ -59,8 +59,11 @@ impl FeedbackFormat<'_> {
         self.append(&self.with_comment(&self.without_result(cell), comment), &text)
     }
 
+    /// Whether any part of an earlier result is left, however the teacher has edited it.
     pub(super) fn has_result(&self, cell: &str) -> bool {
         self.split_at_result(cell).is_some()
+            || self.split_at_details(cell).is_some()
+            || self.wording.link_labels.iter().any(|it| cell.contains(it.as_str()))
     }
 
     pub(super) fn has_comment(&self, cell: &str, comment: &str) -> bool {
@@ -113,16 +116,46 @@ impl FeedbackFormat<'_> {
 
     /// Removes only Slotlab's own sentences, so that what the teacher wrote between them stays.
     fn without_result(&self, cell: &str) -> String {
-        let cell = without_link(cell);
-        let Some((before, after)) = self.split_at_result(&cell) else {
-            return cell.replace("<p></p>", "");
-        };
+        let unlinked = self.without_link(cell);
+        let text = unlinked.as_deref().unwrap_or(cell);
+        let (before, after) = self.split_at_result(text).unwrap_or(("", text));
         let (between, after) = self.split_at_details(after).unwrap_or(("", after));
-        let after = after.trim_start();
-        let rest =
-            self.wording.link_labels.iter().find_map(|label| after.strip_prefix(label.as_str()));
-        let after = rest.map_or(after, |it| it.trim_start_matches(':').trim_start());
+        let after = match unlinked {
+            Some(_) => after.trim_start().to_owned(),
+            None => self.without_label(after),
+        };
         format!("{before}{}{after}", between.trim_start()).replace("<p></p>", "")
+    }
+
+    /// Removes the link that has Slotlab's label, if there is one. Any other link is the teacher's.
+    fn without_link(&self, cell: &str) -> Option<String> {
+        let is_separator = |it: char| it.is_whitespace() || "<>\"".contains(it);
+        let labels = || self.wording.link_labels.iter().map(String::as_str);
+        cell.rmatch_indices(FEEDBACK).find_map(|(at, _)| {
+            let before = cell[..at].trim_end_matches(|it| !is_separator(it));
+            let after = cell[at..].trim_start_matches(|it| !is_separator(it));
+            match (before.rsplit_once("<a "), after.split_once("</a>")) {
+                (Some((before, tag)), Some((text, after))) if !tag.contains('>') => {
+                    labels().any(|it| text.ends_with(it)).then(|| format!("{before}{after}"))
+                }
+                _ => {
+                    let before = before.trim_end().strip_suffix(':')?;
+                    Some(format!("{}{after}", labels().find_map(|it| before.strip_suffix(it))?))
+                }
+            }
+        })
+    }
+
+    /// Removes the label of a link that Moodle's download has lost, unless the teacher has made a sentence of it.
+    fn without_label(&self, text: &str) -> String {
+        let found = self.wording.link_labels.iter().flat_map(|it| text.match_indices(it.as_str()));
+        let mut parts = found.map(|(at, label)| (&text[..at], &text[at + label.len()..]));
+        let continues = |after: &str| {
+            let next = after.strip_prefix(' ').unwrap_or(after);
+            next.starts_with(|it: char| it.is_lowercase() || ".,!?".contains(it))
+        };
+        let (before, after) = parts.find(|it| !continues(it.1)).unwrap_or(("", text));
+        format!("{}{}", before.trim_start(), after.trim_start_matches(':').trim_start())
     }
 
     fn escape(&self, text: &str) -> String {
@@ -167,18 +200,4 @@ fn strip_number(text: &str) -> Option<&str> {
     }
     let rest = strip_digits(text)?;
     rest.strip_prefix(['.', ',']).and_then(strip_digits).or(Some(rest))
-}
-
-/// Removes a feedback link with its `<a>` element, or a bare address.
-fn without_link(cell: &str) -> String {
-    let mut words = cell.split(|it: char| it.is_whitespace() || "<>\"".contains(it));
-    let Some((before, after)) =
-        words.find(|it| it.contains(FEEDBACK)).and_then(|it| cell.split_once(it))
-    else {
-        return cell.to_owned();
-    };
-    match (before.rsplit_once("<a "), after.split_once("</a>")) {
-        (Some((before, tag)), Some((_, after))) if !tag.contains('>') => format!("{before}{after}"),
-        _ => format!("{before}{after}"),
-    }
 }
