@@ -98,7 +98,12 @@
   function send() {
     // Moodle sends only what differs from the last commit, even if that one failed.
     if (failures) commit(Object.fromEntries(Object.entries(copy.pending).map(nearValue)));
-    return commit(copy.pending);
+    if (!commit(copy.pending)) return false;
+    // Moodle checks its completion rule only when the score changes, and stores a commit's score before its status.
+    const score = get(SCORE);
+    if (copy.pending[STATUS] !== 'completed' || !score) return true;
+    copy.pending[SCORE] ??= Math.round(Number(score));
+    return [nearValue([SCORE, copy.pending[SCORE]]), [SCORE, copy.pending[SCORE]]].map(([name, value]) => commit({ [name]: value })).every(Boolean);
   }
 
   /** Whether the LMS's server answers. It also serves this package. */
@@ -178,7 +183,10 @@
     const text = problems.filter(Boolean).map((id) => MESSAGES[lang][id]).join(' ');
     const status = document.getElementById('status');
     // A screen reader repeats an alert whenever its text is set.
-    if (status.textContent !== text) status.textContent = text;
+    if (status.textContent === text) return;
+    status.textContent = text;
+    // The course page may have scrolled it under a fixed header.
+    if (failures) status.scrollIntoView({ block: 'center' });
   }
 
   /** @param {string[]} tasks Those whose actions are not in `suspend_data`. */

@@ -33,7 +33,8 @@ function attempt(status = '', raw = '', core = {}) {
 
 /**
  * scorm-again with Moodle's behaviour. A commit posts what differs from the last one, failed or not, and scores as numbers.
- * Finishing without a status completes the attempt, in any mode.
+ * Finishing without a status completes the attempt, in any mode. The activity's completion is checked only when the score
+ * changes, with the status from before that commit.
  */
 function runtime(server) {
   const { values } = server;
@@ -50,7 +51,10 @@ function runtime(server) {
   API.LMSCommit = () => {
     const [changed, outcome, before] = [Object.entries(current).filter(([name, value]) => sent[name] !== value), server.outcome(), values['core.score.raw']];
     Object.assign(sent, current);
-    if (outcome === 'ok' || outcome === 'unanswered') Object.assign(values, Object.fromEntries(changed));
+    if (outcome === 'ok' || outcome === 'unanswered') {
+      if (changed.some(([name]) => name === 'core.score.raw')) server.isComplete = values['core.lesson_status'] === 'completed';
+      Object.assign(values, Object.fromEntries(changed));
+    }
     if (Math.round(values['core.score.raw']) < Math.round(before)) server.written.push('invalid fall of the score');
     return String(outcome === 'ok' || outcome === 'dropped');
   };
@@ -72,7 +76,7 @@ async function launch(server, { window = (API) => ({ API }), API = runtime(serve
   };
   await runInNewContext(script, {
     window: window(API),
-    document: { body: { dataset: { run } }, documentElement: {}, getElementById: (id) => (elements[id] ??= { textContent: '' }) },
+    document: { body: { dataset: { run } }, documentElement: {}, getElementById: (id) => (elements[id] ??= { textContent: '', scrollIntoView() {} }) },
     location: { href: 'http://127.0.0.1/' },
     navigator: { language },
     fetch: async () => (server.isUnreachable ? Promise.reject(new Error('offline')) : {}),
@@ -290,5 +294,19 @@ test('the SCORM API is found past windows of other origins, and its absence is s
   for (const [language, expected] of [['en-US', 'No learning management system'], ['ko-KR', '학습 관리 시스템을 찾지 못해']]) {
     const { says } = await visit(attempt(), [100], { window, language });
     check(says.includes(expected), says);
+  }
+});
+
+test('Moodle shows a finished student as complete, also after a failed save', async () => {
+  for (const outcome of ['ok', 'refused']) {
+    const server = attempt();
+    const page = await launch(server);
+    await page.save(50);
+    expect(server.isComplete).toBe(false);
+    server.outcome = () => outcome;
+    await page.save(100);
+    server.outcome = () => 'ok';
+    await page.runTimers();
+    expect([server.isComplete, server.state()]).toEqual([true, 'completed, 100, new 100']);
   }
 });

@@ -5,6 +5,7 @@ mod assignments;
 use crate::browser::lessons;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
+use slotlab::protocol::page::Dialog;
 use slotlab::say::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::{ClassMsg, PartPhase};
@@ -163,6 +164,10 @@ fn hosted_work_has_no_way_out() {
     frame.send(Msg::Window);
     frame.class([ClassMsg::Leave]);
     assert_eq!(frame.place(), place);
+    for dialog in [Dialog::Share, Dialog::Desk, Dialog::Author, Dialog::Lessons] {
+        frame.send(Msg::Dialog(Some(dialog)));
+        assert_eq!(frame.session.page.dialog, None);
+    }
     let effects = frame.session.take_effects();
     assert!(effects.iter().all(|it| !matches!(it, Effect::Window(_))), "{effects:?}");
 }

@@ -76,7 +76,16 @@ pub(super) fn leaves_hosted_work(session: &Session, msg: &Message) -> bool {
                         | Msg::Open(_)
                         | Msg::Paste(_)
                         | Msg::Uploads(_)
-                        | Msg::Dialog(Some(Dialog::Lessons | Dialog::Desk))
+                        | Msg::Author(_)
+                        | Msg::Dialog(Some(
+                            Dialog::Lessons
+                                | Dialog::Desk
+                                | Dialog::Share
+                                | Dialog::Embed
+                                | Dialog::Author
+                                | Dialog::Paste
+                                | Dialog::Drill
+                        ))
                         | Msg::Class(ClassMsg::Leave | ClassMsg::Assignment(AssignmentMsg::Leave))
                 )
         )

@@ -8,7 +8,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
-use slotlab_ui_kit::internal::use_copy_status;
+use slotlab_ui_kit::internal::{use_context_parts, use_copy_status};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -99,8 +99,12 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
     };
     let says = copied.message("hand-in-copied").unwrap_or("hand-in-note");
     let is_set = !hand.exercises.is_empty();
+    let scorm = use_context_parts().scorm.clone();
+    let hosted_note =
+        if scorm.is_read_only { "scorm-read-only-note" } else { "scorm-assignment-note" };
     html! {
         <DialogFrame name="hand-in" title={say("hand-in")} lang={*lang} {on_msg}>
+            if scorm.is_hosted { <p><b>{ say(hosted_note) }</b></p> }
             <p>{ &hand.title }</p>
             if is_set {
                 { exercises(&hand.exercises, None, on_msg) }

@@ -79,7 +79,7 @@ fn lab_entries(props: &MoreMenuProps) -> Html {
                 <button class="btn to-console" onclick={close_and_send(on_msg, Msg::Console(ConsoleTab::Cli))}><IconView icon={Icon::Play} />{ word(*lang, "more-console") }</button>
                 { row(Icon::Eye, "more-node", Msg::Panel(Panel::Node)) }
             }
-            { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share) }
+            if options.has_exits { { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share) } }
             if options.follows_run { { for navigation.iter().map(|it| server(&it.servers, *lang, on_msg)) } }
             if options.has_timeline && tempo.is_some() {
                 <div class="all-speeds"><ChoiceSelect label={word(*lang, "speed")} choices={PlaybackSpeed::all().map(speed).collect::<Vec<_>>()} {on_msg} /></div>
@@ -94,7 +94,7 @@ fn site_entries(props: &MoreMenuProps) -> Html {
     let topic = |icon: Icon, topic: Topic| row(icon, topic.label(), Msg::Topic(topic));
     let (is_site, is_lab) = (options.has_site_links, options.follows_run);
     html! {
-        if is_site || is_lab {
+        if options.has_exits && (is_site || is_lab) {
             <h3>{ word(*lang, "more-explore") }</h3>
             <div class="more-group">
                 if is_site && is_lab { { row(Icon::Play, "more-tour", Msg::Steps(true)) } }

@@ -64,8 +64,10 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
             <div class="foot">
                 <button class="btn pri" id="boot" aria-describedby="boot-says"
                     onclick={on_msg.reform(|_| Msg::Boot)}>{ &rail.boot }</button>
-                <button class="ib" aria-label={say("share-open")} title={say("share-open")}
-                    onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Share)))}><IconView icon={Icon::Share} /></button>
+                if context.screen.has_exits {
+                    <button class="ib" aria-label={say("share-open")} title={say("share-open")}
+                        onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Share)))}><IconView icon={Icon::Share} /></button>
+                }
             </div>
         </aside>
     }
