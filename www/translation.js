@@ -15,8 +15,8 @@ const { appendChild, insertBefore, removeChild } = Node.prototype;
 const originals = new WeakMap();
 /** The parent of each of those children. @type {WeakMap<Node, Node>} */
 const parents = new WeakMap();
-/** @type {WeakSet<Node>} */
-const removedByPage = new WeakSet();
+/** What the page has removed since the observer last ran. @type {WeakSet<Node>} */
+let removedByPage = new WeakSet();
 let isTranslated = false;
 
 /** Gives a translated element its own children back, and moves none that is in its place. @param {Node} parent */
@@ -28,7 +28,7 @@ function restore(parent) {
   children.forEach((child, index) => {
     parents.delete(child);
     if (parent.childNodes[index] === child) return;
-    removedByPage.add(child);
+    if (child.isConnected) removedByPage.add(child);
     insertBefore.call(parent, child, parent.childNodes[index] ?? null);
   });
 }
@@ -96,11 +96,11 @@ function follow(records) {
     if (!isTranslated) interceptChanges();
     remember(target, records);
   }
-  for (const { removedNodes } of records) removedNodes.forEach((node) => removedByPage.delete(node));
+  removedByPage = new WeakSet();
 }
 
 Node.prototype.removeChild = /** @type {typeof removeChild} */ (/** @this {Node} @param {Node} child */ function remove(child) {
-  if (child instanceof Text) removedByPage.add(child);
+  if (child instanceof Text && child.isConnected) removedByPage.add(child);
   return removeChild.call(this, child);
 });
 new MutationObserver(follow).observe(/** @type {Node} */ (document.getElementById('app')), { subtree: true, childList: true, attributeFilter: ['class'] });

@@ -44,17 +44,16 @@ impl Frame {
 }
 
 #[test]
-fn the_link_includes_a_block_exactly_when_it_has_been_answered() {
+fn the_link_includes_a_request_exactly_when_it_has_been_answered() {
     let mut frame = Frame::open(&[]);
-    let blocks = ["set visits 1", "incr visits\nsleep 3000\nincr visits"]
-        .map(|it| format!("# redis-cluster\n{it}"));
+    let blocks = ["# redis-cluster\nset visits 1"];
     frame.ask(&json!({ "id": 1, "do": "article", "blocks": blocks }));
     frame.ask(&json!({ "id": 2, "do": "block", "index": 0 }));
     let after_first = frame.work.clone();
     assert!(matches!(after_first, EmbedWork::Link(_)), "{after_first:?}");
 
-    let meanwhile = frame.ask(&json!({ "id": 3, "do": "block", "index": 1 }));
-    assert!(!meanwhile.is_empty(), "the block must take several frames");
+    let meanwhile = frame.ask(&json!({ "id": 3, "do": "run", "line": "blpop nothing 2" }));
+    assert!(!meanwhile.is_empty(), "the command must take several frames");
     meanwhile.iter().for_each(|work| assert_eq!(*work, after_first));
     assert!(matches!(&frame.work, EmbedWork::Link(_)) && frame.work != after_first);
 }

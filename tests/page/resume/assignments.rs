@@ -158,7 +158,7 @@ fn work_on_anything_else_is_neither_resumed_nor_saved() {
     let (saves, place) = (frame.events("save").len(), frame.session.class.at.clone());
     for link in ["#exercise=moved".into(), assignment(8)] {
         frame.send(Msg::Open(link));
-        frame.class([ClassMsg::Accept("Bo".into())]);
+        assert_eq!(frame.session.page.dialog, None);
     }
     assert_eq!(frame.events("save").len(), saves);
     assert_eq!(frame.session.class.at, place);
