@@ -485,8 +485,18 @@
     }));
   }
 
+  /** Decodes the separators of a query that a mail or chat program has encoded, before any other script reads it. */
+  function repairQuery() {
+    const { search, hash } = location;
+    const pairs = search.includes('=') ? search : search.replace(/%(?:25)?26(?=[\w-]+%(?:25)?3D)/gi, '&');
+    let repaired = pairs.replace(/([?&][\w-]+)%(?:25)?3D/gi, '$1=');
+    if (!hash) repaired = repaired.replace(/%(?:25)?23(?=[a-z]+(?:=|%(?:25)?3D)\d+\.e[\w-]{16})/i, '#');
+    if (repaired !== search) history.replaceState(history.state, '', repaired + hash);
+  }
+
   /** slotlab.html has neither linked styles nor linked scripts, and runs the scripts itself. */
   async function startPage() {
+    repairQuery();
     root.lang = language();
     if (document.readyState === 'loading') await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve));
     for (const [path, [url, size]] of Object.entries(JSON.parse(element('file-list').textContent || ''))) files[path] = { url: absolute(url), size };

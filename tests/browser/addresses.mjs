@@ -50,6 +50,16 @@ test('a link with an encoded separator opens its run, which keeps its pins on a 
   }
 });
 
+test('a link keeps its options if their separators are encoded too', async ({ open }) => {
+  for (const path of [LINK.replaceAll('=', '%3D'), LINK.replace('#', '%23'), `?${encodeURIComponent(`lang=en&${decodeURI(LINK.slice(1))}`)}`]) {
+    const page = await open({ path });
+    await say(page, 'get harbour', '"busan"');
+    await expect(page.locator('.pin-strip')).toContainText('user:7');
+    await expect(page.locator('.pin-strip')).not.toContainText('run');
+    await page.close();
+  }
+});
+
 test('a link that cannot be repaired says so', async ({ open }) => {
   const page = await open({ path: LINK.replace(/#run=2\.(.{40})/, '#rn=2.$1$1') });
   await page.locator('.opening').waitFor();
