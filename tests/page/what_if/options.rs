@@ -3,7 +3,6 @@
 use super::{cases, column, follow, open, press, report, send, text_area, three_zones, type_in};
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
-use slotlab::protocol::effect::Effect;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::session::Msg;
 use slotlab::sim::Action;
@@ -70,7 +69,9 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
         send(&mut tab, WhatIfMsg::Choose("conf".into(), conf.into()));
         let title = cases(&mut tab).title;
         tab.session.update(Msg::WhatIf(WhatIfMsg::Share));
-        let Some(Effect::Copy(link)) = tab.session.take_effects().pop() else { panic!("no link") };
+        let Some(Msg::Copy(link)) = column(&tab).buttons.pop().and_then(|it| it.msg) else {
+            panic!("no link")
+        };
         assert_has(&column(&tab).feedback, "placeholders");
         let (query, run) = link.split_at(link.find('#').expect("a run"));
         let content = Recording::read(run).expect("it opens").to_json() + query;
