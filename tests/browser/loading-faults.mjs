@@ -280,7 +280,8 @@ test('what was typed on the first screen runs after faults of a module, the work
   let ends;
   // Retry first checks that the scripts can be had again.
   await page.route(server.address, (route) => {
-    ends = faults.map(([path, kind]) => server.fault(new RegExp(path), kind));
+    // The page also fetches this address after a fault, to see whether the site was replaced.
+    if (route.request().isNavigationRequest()) ends = faults.map(([path, kind]) => server.fault(new RegExp(path), kind));
     return route.continue();
   });
   await reloadWith(page, '#download-retry');
