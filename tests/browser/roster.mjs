@@ -44,7 +44,7 @@ for (const viewport of [desktop, phone]) {
     await expect(save).toBeDisabled();
     await page.getByLabel('Points for a full score').fill('20');
     const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
-    expect(readFileSync(await download.path(), 'utf8')).toContain('나다,가,20260003,,CS,c@example.org,6.6,1798585000');
+    expect(readFileSync(await download.path(), 'utf8')).toContain('나다,가,20260003,,CS,c@example.org,6.67,1798585000');
     expect(await page.locator('#teacher-panel').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
     await screenshot(page, `roster-export-${viewport.width}`);
   });
