@@ -3,6 +3,7 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
+use slotlab_protocol::internal::scorm::ScormView;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::say::{Lang, word};
@@ -30,13 +31,7 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
     let otherwise = if list.can_hand_in && !is_hosted { &hand_in } else { &close };
     use_focus(if first.is_some() { &next } else { otherwise });
     let say = |id: &str| word(*lang, id);
-    let note = if scorm.is_read_only {
-        say("scorm-read-only-note")
-    } else if is_hosted {
-        say("scorm-assignment-note")
-    } else {
-        say("assignment-note")
-    };
+    let note = say(hosted_note(&scorm).unwrap_or("assignment-note"));
     html! {
         <DialogFrame name="offer" title={title.clone()} lang={*lang} {close} {on_msg}>
             <div class="assignment">
@@ -96,5 +91,14 @@ pub(crate) fn warnings(all: &[String]) -> Html {
         if !all.is_empty() {
             <div class="work-warnings" role="alert">{ for all.iter().map(|text| html! { <p>{ text }</p> }) }</div>
         }
+    }
+}
+
+/// The id of the message that says whether the hosting page saves the work, if there is such a page.
+pub(crate) fn hosted_note(scorm: &ScormView) -> Option<&'static str> {
+    if scorm.is_read_only {
+        Some("scorm-read-only-note")
+    } else {
+        scorm.is_hosted.then_some("scorm-assignment-note")
     }
 }

@@ -21,8 +21,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::classroom::ClassroomView;
-use slotlab_ui_kit::internal::use_copy_status;
-use slotlab_ui_kit::internal::{next_tab, use_context_parts, use_dispatch};
+use slotlab_ui_kit::internal::{next_tab, use_context_parts, use_copy_status, use_dispatch};
 use yew::prelude::*;
 
 /// Each tab with the id of its element and of its label.

@@ -1,6 +1,6 @@
 //! A student's dialogs for an exercise that was handed out: one asks for their name, and one shows their hand-in.
 
-use crate::assignment::{AssignmentDialog, exercises, send, warnings};
+use crate::assignment::{AssignmentDialog, exercises, hosted_note, send, warnings};
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
@@ -99,12 +99,10 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
     };
     let says = copied.message("hand-in-copied").unwrap_or("hand-in-note");
     let is_set = !hand.exercises.is_empty();
-    let scorm = use_context_parts().scorm.clone();
-    let hosted_note =
-        if scorm.is_read_only { "scorm-read-only-note" } else { "scorm-assignment-note" };
+    let note = hosted_note(&use_context_parts().scorm);
     html! {
         <DialogFrame name="hand-in" title={say("hand-in")} lang={*lang} {on_msg}>
-            if scorm.is_hosted { <p><b>{ say(hosted_note) }</b></p> }
+            if let Some(id) = note { <p><b>{ say(id) }</b></p> }
             <p>{ &hand.title }</p>
             if is_set {
                 { exercises(&hand.exercises, None, on_msg) }

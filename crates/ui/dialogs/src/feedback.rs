@@ -8,8 +8,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
-use slotlab_ui_kit::internal::{CopyStatus, use_copy_status};
-use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use slotlab_ui_kit::internal::{CopyStatus, use_context_parts, use_copy_status, use_dispatch};
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
 use yew::prelude::*;
 

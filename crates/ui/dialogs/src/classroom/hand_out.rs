@@ -13,8 +13,7 @@ use slotlab_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutM
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView};
 use slotlab_protocol::view::qr::QrCodeView;
-use slotlab_ui_kit::internal::CopyStatus;
-use slotlab_ui_kit::internal::{ManualPage, use_context_parts};
+use slotlab_ui_kit::internal::{CopyStatus, ManualPage, use_context_parts};
 use yew::prelude::*;
 
 /// The section.

@@ -14,8 +14,7 @@ use slotlab_protocol::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{ChoiceSelect, button, buttons};
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::internal::ManualPage;
-use slotlab_ui_kit::internal::{CopyStatus, use_copy_status};
+use slotlab_ui_kit::internal::{CopyStatus, ManualPage, use_copy_status};
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
