@@ -82,6 +82,8 @@ pub struct Remedy {
     stopped_masters: Vec<ContainerIx>,
     /// For a project: the stopped masters that have no append-only file.
     unsaved_masters: Vec<ContainerIx>,
+    /// For a listing: the servers that refused the connection, and have an append-only file.
+    saved_servers: Vec<ContainerIx>,
     /// For a listing: the replicas that may lack data, since a majority has not elected them.
     doubtful_replicas: Vec<ContainerIx>,
     was_down: bool,
@@ -130,11 +132,22 @@ impl Remedy {
     /// How much data is lost. It is at least 1 if the remedy risks a loss that probe keys cannot show: moved keys that
     /// closing a slot strands, or keys that an outdated copy lacks.
     fn loss(&self) -> u32 {
-        let may_strand =
-            self.source == Source::Listing && self.has(|step| matches!(step, Step::CloseSlots(_)));
-        let may_lack = !self.promoted_doubtful_replicas().is_empty()
-            || !self.started_unsaved_masters().is_empty();
-        self.outcome.as_ref().map_or(0, Outcome::loss).max((may_strand || may_lack).into())
+        self.outcome.as_ref().map_or(0, Outcome::loss).max(self.has_hidden_loss().into())
+    }
+
+    fn has_hidden_loss(&self) -> bool {
+        self.source == Source::Listing && self.has(|step| matches!(step, Step::CloseSlots(_)))
+            || !self.promoted_doubtful_replicas().is_empty()
+            || !self.started_unsaved_masters().is_empty()
+    }
+
+    /// The loss without the shards whose master returns with its append-only file, which is empty on a listing's copy.
+    fn expected_loss(&self) -> u32 {
+        let Some(outcome) = &self.outcome else { return self.loss() };
+        let owners = outcome.slots.owners();
+        let is_kept = |ix: &&ContainerIx| self.saved_servers.contains(ix) && owners.contains(ix);
+        let kept = outcome.lost_shards.iter().filter(is_kept).count() as u32;
+        outcome.loss().saturating_sub(kept).max(self.has_hidden_loss().into())
     }
 
     fn started_unsaved_masters(&self) -> Vec<ContainerIx> {
@@ -167,7 +180,7 @@ impl Remedy {
             return Some(Risk::AbandonsKeys);
         }
         let elects = is_listing && self.outcome.as_ref().is_some_and(|it| !it.elected.is_empty());
-        let risks = self.steps.iter().map(|step| step.risk(is_listing));
+        let risks = self.steps.iter().map(|step| step.risk(is_listing, &self.saved_servers));
         risks.chain(elects.then_some(Risk::UnknownReplica)).max()
     }
 
@@ -182,7 +195,7 @@ impl Remedy {
             Some(Recovery::Partial { .. }) => return (2, 0, false, None, 0),
             _ => return (3, 0, false, None, 0),
         };
-        (class, self.loss(), !self.remaining().is_empty(), self.risk(), self.steps.len())
+        (class, self.expected_loss(), !self.remaining().is_empty(), self.risk(), self.steps.len())
     }
 
     /// One new remedy for each candidate for `world`: this remedy's steps, followed by the candidate's.
@@ -241,6 +254,10 @@ impl Remedies {
             replaced: Vec::new(),
             unsaved_masters: candidates::select(&stopped_masters, &is_unsaved),
             stopped_masters,
+            saved_servers: world
+                .container_ixs()
+                .filter(|ix| source == Source::Listing && is_saved(world, *ix))
+                .collect(),
             doubtful_replicas: doubtful_replicas(world, &diagnosis, source),
             was_down: diagnosis.is_down,
             is_combined: false,
@@ -385,9 +402,16 @@ impl Remedies {
     }
 }
 
+/// Whether a listed server is known to be stopped, and to have an append-only file.
+fn is_saved(world: &World, ix: ContainerIx) -> bool {
+    world.spec().container(ix).is_some_and(|it| ListedServer::of(it).is_refused)
+        && world.server(ix).is_some_and(|it| it.config.appendonly)
+}
+
 /// For a listing, the replicas that may lack data. Stale replicas count only if there is a majority, since without one
 /// even a complete replica becomes stale. Replicas of a `noaddr` master count because they may have synced from a new,
-/// empty server at its address.
+/// empty server at its address. Without a majority, so do the replicas of a stopped master with an append-only file: a
+/// link that broke just before the master stopped looks the same as one that broke with it.
 fn doubtful_replicas(world: &World, diagnosis: &Diagnosis, source: Source) -> Vec<ContainerIx> {
     let has_majority = !diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
     let replicas = |cause: &Cause| match cause {
@@ -398,7 +422,10 @@ fn doubtful_replicas(world: &World, diagnosis: &Diagnosis, source: Source) -> Ve
         _ => Vec::new(),
     };
     let mut all: Vec<ContainerIx> = diagnosis.causes().flat_map(replicas).collect();
-    for master in world.container_ixs().filter(|ix| candidates::has_no_address(world, *ix)) {
+    let may_be_ahead = |ix: &ContainerIx| {
+        candidates::has_no_address(world, *ix) || !has_majority && is_saved(world, *ix)
+    };
+    for master in world.container_ixs().filter(may_be_ahead) {
         let more = candidates::select(&replicas_of(world, master), &|ix| !all.contains(&ix));
         all.extend(more);
     }

@@ -113,10 +113,12 @@ impl Step {
     }
 
     /// The step's risk. Starting a server is riskier for a listing, which shows neither whether it can be started nor
-    /// what its files hold.
-    pub(super) const fn risk(&self, is_listing: bool) -> Risk {
+    /// what its files hold. The exception is `saved`, the servers that are known to be stopped and to have an
+    /// append-only file: a listing cannot prove that a replica has every write of that file.
+    pub(super) fn risk(&self, is_listing: bool, saved: &[ContainerIx]) -> Risk {
         match self {
             Step::Wait => Risk::None,
+            Step::Start(nodes) if nodes.iter().all(|ix| saved.contains(ix)) => Risk::EndsFault,
             Step::Start(_) | Step::Restart(_) if is_listing => Risk::UnknownFiles,
             Step::Start(_) | Step::Restart(_) | Step::Resume(_) | Step::Heal => Risk::EndsFault,
             Step::Set(Setting::AllowFailover, _)
