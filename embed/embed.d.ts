@@ -211,6 +211,8 @@ export interface Events {
     handIn: string;
     /** From 0 to 100, as the gradebook computes it; null before the first answer or action. */
     score: number | null;
+    /** Whether every task is solved, or is done except for a question that has no tries left. */
+    finished: boolean;
     /** The hand-in with its results, shortened to `maxLength`. Points and used tries are always kept. */
     state: string;
     /** The same without the limit. */

@@ -197,7 +197,7 @@
   }
 
   /** @param {import('../embed.js').Events['save']} step */
-  function save({ solved, of, score, state, fullState, omitted }) {
+  function save({ finished, score, state, fullState, omitted }) {
     copy.work = fullState;
     hasSavedMore ||= fullState !== copy.confirmed;
     // Unreadable data may be all that proves the stored score.
@@ -208,7 +208,7 @@
       const values = { [DATA]: state, [ATTEMPT]: copy.attempt };
       if (0 <= best) Object.assign(values, { 'core.score.min': 0, 'core.score.max': 100, [SCORE]: best });
       // Moodle's default completion rule does not accept `passed`, which earlier packages reported.
-      if (0 < of && solved === of && get(STATUS) !== 'passed') values[STATUS] = 'completed';
+      if (finished && get(STATUS) !== 'passed') values[STATUS] = 'completed';
       const changed = Object.entries(values).filter(([name, value]) => name in copy.pending || get(name) !== String(value));
       Object.assign(copy.pending, Object.fromEntries(changed));
       showOmitted(omitted);

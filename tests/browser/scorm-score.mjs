@@ -98,7 +98,7 @@ async function launch(server, { window = (API) => ({ API }), API = runtime(serve
     async save(step) {
       const [score, fields] = [step].flat();
       const state = fields?.state ?? `new ${score}`;
-      listeners.save?.({ solved: Math.floor(score / 50), of: 2, score, state, fullState: state, omitted: [], ...fields });
+      listeners.save?.({ finished: score === 100, score, state, fullState: state, omitted: [], ...fields });
       await settle();
     },
     async runTimers() {
@@ -126,6 +126,7 @@ test('every SCORM step is saved, and the score is 0 after the first answer and o
     { server: attempt(), steps: [null, 0], expected: 'incomplete, 0, new 0' },
     { server: attempt(), steps: [0, 50, [50, { state: 'a hint later' }]], expected: 'incomplete, 50, a hint later' },
     { server: attempt(), steps: [0, 50, 100], expected: 'completed, 100, new 100' },
+    { server: attempt(), steps: [50, [75, { finished: true }]], expected: 'completed, 75, new 75' },
     // Tries that are used after a broken rule has cost points must be saved too.
     { server: attempt(), steps: [67, 33], expected: 'incomplete, 67, new 33' },
     { server: attempt('passed', '100'), steps: [0, 50], expected: 'passed, 100, new 50' },

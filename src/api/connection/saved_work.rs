@@ -38,6 +38,7 @@ pub(super) struct SaveEvent {
     #[serde(flatten)]
     pub(super) event: ApiEvent,
     score: Option<usize>,
+    finished: bool,
     state: String,
     full_state: String,
     omitted: Vec<String>,
@@ -82,6 +83,10 @@ impl SaveEvent {
             exercise_score(lesson, given.map_or(&[], |it| &it.solved), None)
         });
         let (solved, of) = counts.fold((0, 0), |sum, it| (sum.0 + it.0, sum.1 + it.1));
+        let finished = 0 < of
+            && exercises.iter().all(|(lesson, given)| {
+                tasks(lesson).all(|part| given.is_some_and(|it| it.has_finished(lesson, part)))
+            });
         let (lessons, mut attempts): (Vec<&ParsedLesson>, Vec<StudentAttempt>) =
             exercises.iter().filter_map(|it| Some((it.0, it.1?.clone()))).unzip();
         let first = attempts.first()?;
@@ -105,7 +110,7 @@ impl SaveEvent {
             parts.map(|part| task_title(lesson, part))
         });
         let (event, state) = (ApiEvent::Save { solved, of, hand_in }, state::to_text(&attempts));
-        Some(SaveEvent { event, score, state, full_state, omitted: omitted.collect() })
+        Some(SaveEvent { event, score, finished, state, full_state, omitted: omitted.collect() })
     }
 }
 

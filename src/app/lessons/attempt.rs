@@ -10,6 +10,7 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::script::fingerprint;
 use crate::teach::omitted::AnswerVerdict;
 use crate::teach::points::AttemptPoints;
+use crate::teach::question::TypedQuestion;
 use crate::teach::{
     AnswerLog, ExerciseAttempt, HandIn, Handout, OWN, ParsedLesson, Task, Work, parse_exercise,
 };
@@ -38,7 +39,8 @@ pub struct StudentAttempt {
     /// What the work on unsolved parts has earned, if the assignment gives points.
     #[serde(default, skip_serializing_if = "AttemptPoints::is_empty")]
     pub(crate) points: AttemptPoints,
-    /// The verdicts on those answers in `log` whose text a saved state may omit. Only used in an embedded frame.
+    /// The verdicts on the long answers in `log`, whose text a saved state may omit, and on last tries. Only used in an
+    /// embedded frame.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) long_answers: Vec<AnswerVerdict>,
     /// The last text in the field of each part and question, empty once it is recorded. It is not handed in.
@@ -65,6 +67,24 @@ impl StudentAttempt {
     /// Whether this part was solved.
     pub fn has_solved(&self, part: usize) -> bool {
         self.solved.contains(&part)
+    }
+    /// Whether a task is solved, or can no longer be solved although the student has done all of it.
+    pub(crate) fn has_finished(&self, lesson: &ParsedLesson, part: usize) -> bool {
+        let tries = |question| {
+            self.log.typed(part, question).count() + self.log.omitted.tries(part, question).0
+        };
+        let has_failed = |(index, question): (usize, &TypedQuestion)| {
+            let all = self.long_answers.iter().chain(&self.log.omitted.answers);
+            let own = all.filter(|it| (it.part, it.question) == (part, index));
+            question.tries <= tries(index) && own.map(|it| it.is_right).max() == Some(false)
+        };
+        let has_open_goals =
+            self.log.has_points && self.points.of(part).goals < lesson.parts[part].goal_points();
+        let questions = lesson.questions(part);
+        self.has_solved(part)
+            || !has_open_goals
+                && (0..questions.len()).all(|index| 0 < tries(index))
+                && questions.iter().enumerate().any(has_failed)
     }
     pub(super) fn draft(&self, question: (usize, usize)) -> Option<&str> {
         self.drafts.iter().find(|it| it.0 == question).map(|it| it.1.as_str())

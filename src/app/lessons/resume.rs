@@ -47,12 +47,13 @@ impl LessonState<'_> {
 }
 
 impl LessonHandler<'_> {
-    /// Notes which long answers in the open part are right. That is unknown once the part is left.
-    pub(crate) fn record_long_answers(&mut self) -> Option<()> {
+    /// Notes which long answers and last tries in the open part are right. That is unknown once the part is left.
+    pub(crate) fn record_verdicts(&mut self) -> Option<()> {
         let (part, state) = (self.class.at.as_ref()?.part, self.lesson_state());
         let mut verdicts = Vec::new();
         for (index, question) in state.questions().iter().enumerate() {
-            let answer = question.answer.filter(|it| LONG_ANSWER <= it.len());
+            let is_last_try = question.tries_left == Some(0);
+            let answer = question.answer.filter(|it| is_last_try || LONG_ANSWER <= it.len());
             verdicts
                 .extend(answer.map(|it| AnswerVerdict::new(part, index, it, question.is_right)));
         }

@@ -136,6 +136,28 @@ fn another_browser_keeps_the_points_and_gives_no_tries_back() {
 }
 
 #[test]
+fn a_student_who_has_done_everything_is_finished_even_without_tries_left() {
+    for (last_try, score) in [("x", 100), ("y", 75)] {
+        let mut frame = half_done(LIMIT);
+        frame.answer(1, last_try);
+        assert_eq!(frame.last("finished"), false, "a goal is still open");
+        for limit in [LIMIT, 0] {
+            let mut later = Frame::launch(&assignment(7), limit, frame.text("state"), "");
+            later.run("set b 2");
+            assert_eq!(
+                [later.last("score"), later.last("finished")],
+                [&json!(score), &json!(true)]
+            );
+            let again = Frame::launch(&assignment(7), limit, later.text("state"), "");
+            assert_eq!(again.last("finished"), true);
+        }
+    }
+    let mut frame = half_done(LIMIT);
+    frame.run("set b 2");
+    assert_eq!(frame.last("finished"), false, "a try is left");
+}
+
+#[test]
 fn a_local_copy_fills_in_what_was_omitted_and_replaces_nothing_newer() {
     let (link, laptop) = (assignment(7), half_done(0));
     let mut phone = Frame::launch(&link, 0, laptop.text("state"), "");

@@ -77,5 +77,5 @@ fn read_attempts(session: &Session, text: &str) -> Result<Vec<StudentAttempt>, H
 /// Adds the unfinished work in the open part to its attempt.
 pub(crate) fn update_attempt(session: &mut Session) {
     session.lessons().record_work();
-    session.lessons().record_long_answers();
+    session.lessons().record_verdicts();
 }

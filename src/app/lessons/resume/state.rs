@@ -3,6 +3,7 @@
 //!
 //! Invariant: shortening the state changes no points and gives no tries back. Grading ignores the results.
 
+use super::LONG_ANSWER;
 use crate::app::lessons::StudentAttempt;
 use crate::teach::hand_in::{HAND_IN, HandInError, unpack_json};
 use crate::teach::omitted::AnswerVerdict;
@@ -121,8 +122,11 @@ impl StudentAttempt {
         self.log.answers.retain_mut(|answer| {
             answer.at = 0;
             let AnswerValue::Typed(question, text) = &answer.response else { return true };
-            !self.long_answers.iter().any(|it| it.is_for(answer.part, *question, text))
+            let is_judged =
+                self.long_answers.iter().any(|it| it.is_for(answer.part, *question, text));
+            !is_judged || text.len() < LONG_ANSWER
         });
-        self.log.omitted.answers.append(&mut self.long_answers);
+        let verdicts = std::mem::take(&mut self.long_answers);
+        self.add_verdicts(verdicts);
     }
 }

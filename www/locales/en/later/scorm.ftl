@@ -1,7 +1,7 @@
 # SCORM packages.
 
 scorm-withhold = Withhold solutions and answers in the package
-scorm-settings-moodle = Moodle: the default settings work. Keep Maximum grade at 100, because Moodle does not scale the score, and keep unlimited attempts, because with a limit it shows unfinished work as failed. The status Completed needs every task solved; to accept less, require a minimum score instead. We recommend Disable preview mode: Yes, and Display course structure in player: Disabled.
+scorm-settings-moodle = Moodle: the default settings work. Keep Maximum grade at 100, because Moodle does not scale the score, and keep unlimited attempts, because with a limit it shows unfinished work as failed. The status becomes Completed once every task is solved or out of tries; you can also require a minimum score. We recommend Disable preview mode: Yes, and Display course structure in player: Disabled.
 scorm-settings-canvas = Canvas: import it as a graded assignment worth 100 points.
 scorm-assignment-note = Your work is saved as you go. Use “Hand in” only if your teacher asks for a link.
 scorm-read-only-note = Nothing that you do now is saved or graded.
