@@ -66,6 +66,8 @@ pub struct Backend {
     article: Option<ArticleConnection>,
     /// The last full view, the state that it was built from, and the session's wall-clock time then.
     drawn: Option<(View, ViewInputs, u64)>,
+    /// The number of full views that were built.
+    views: u64,
     /// The time that building the last view took, in wall-clock microseconds.
     drawing_took: u64,
     /// The file revision and the language for which the files panel was last built.
@@ -124,6 +126,7 @@ impl Backend {
             gauges,
             article: None,
             drawn: None,
+            views: 0,
             drawing_took: 0,
             edited: None,
             sent: ViewChanges::default(),
@@ -139,6 +142,11 @@ impl Backend {
     /// The session.
     pub fn session(&self) -> &Session {
         &self.session
+    }
+
+    /// The last full view, and how many were built.
+    pub(crate) fn last_view(&self) -> (Option<&View>, u64) {
+        (self.drawn.as_ref().map(|it| &it.0), self.views)
     }
 
     /// The classroom, for other threads that help to grade its submissions.
@@ -194,8 +202,8 @@ impl Backend {
             }
             Request::Message(msg) => self.session.dispatch(msg),
             Request::NodeKey { node, key } => {
-                if let Some(msg) = node_actions::for_key(&self.session, &node, &key) {
-                    self.session.update(msg);
+                if let Some(message) = node_actions::for_key(&self.session, &node, &key) {
+                    self.session.dispatch(message);
                 }
             }
             Request::ConnectArticle => self.article = Some(ArticleConnection::default()),
@@ -383,6 +391,7 @@ impl Backend {
         if self.edited.replace(edited) != Some(edited) {
             changes.rail = Packed::of(&sidebar::draw(session));
         }
+        self.views += 1;
         self.drawn = Some((view, self.view_inputs(), session.playback.wall));
         changes
     }

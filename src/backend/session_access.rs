@@ -5,7 +5,10 @@ use crate::app::controls::nodes;
 use crate::app::session::diagnosis;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::view::animation::{self, PictureFrames, PictureOptions};
+use crate::app::view::frame::Moment;
+use crate::app::view::{self, View};
 use crate::protocol::internal::Message;
+use crate::protocol::internal::card::Card;
 use crate::protocol::internal::data::DataView;
 use crate::protocol::internal::nodes::MigrationView;
 
@@ -30,6 +33,17 @@ pub fn try_remedies(session: &mut Session) {
 /// The latest slot migration, even while the card shows another subject.
 pub fn migration(session: &Session) -> Option<MigrationView> {
     nodes::view::migration(session, &Members::of(session.run.as_ref()?))
+}
+
+/// The card as it is after a press on Details.
+pub fn card_with_details(session: &Session) -> Option<Card> {
+    let members = session.run.as_ref().map(Members::of).unwrap_or_default();
+    view::card::view::draw(session, &members, &view::of(session), true)
+}
+
+/// The parts of the view that change on every frame.
+pub fn moment(session: &Session, view: &View) -> Moment {
+    view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
 }
 
 /// The captured frames of a recording, and the keys in each. The error is a sentence for the user.

@@ -2,14 +2,13 @@
 
 pub use crate::backend::Gauges;
 
+use super::{chapter_row, lesson_list, playground, whole_view};
 use crate::app::Session;
 use crate::app::classroom::Classroom;
 use crate::backend::Backend;
-use crate::protocol::page::{Dialog, InspectorTab};
-use crate::protocol::view::tool::Tool;
-use crate::protocol::{Changes, Down, ExtraChanges, Hello, Packed, Response, Up};
+use crate::protocol::view::moment::Moment;
+use crate::protocol::{Changes, Down, ExtraChanges, ExtraView, Hello, Packed, Response, Up};
 use crate::what_if::{Job, Output};
-use std::cell::LazyCell;
 
 /// A session, and the record of what was last sent to the page.
 #[derive(Debug)]
@@ -17,10 +16,12 @@ pub struct Backstage {
     backend: Backend,
     /// The changes that [`Backstage::complete`] has not returned yet.
     extra: ExtraChanges,
-    /// The buttons of the stage that was sent last.
-    tools: Vec<Tool>,
-    /// Whether the last answer had the list of lessons.
-    has_map: bool,
+    /// The last value of each part that differs from the page's.
+    sent: (Changes, ExtraChanges),
+    /// The backend's last moment. The chapter's progress can change without it.
+    moment: Option<Moment>,
+    /// The number of views that the backend had built at the last answer.
+    views: u64,
 }
 
 impl Backstage {
@@ -32,7 +33,8 @@ impl Backstage {
     pub fn with_session(session: Session, gauges: Gauges) -> (Backstage, Up) {
         let (backend, update) = Backend::new(session, gauges);
         let Response { mut up, extra, .. } = update.into();
-        let mut backstage = Backstage { backend, extra, tools: Vec::new(), has_map: false };
+        let mut backstage =
+            Backstage { backend, extra, sent: Default::default(), moment: None, views: 0 };
         backstage.add_released_parts(&mut up.changes);
         (backstage, up)
     }
@@ -75,28 +77,39 @@ impl Backstage {
         self.backend.accept_output(id, output);
     }
 
-    /// Adds the parts that only the released view has: the buttons of Help and of the stage, the key form, the menu's
-    /// order and the list of lessons.
+    /// Adds the parts that the page does not draw, and replaces those that have more fields in the released view.
     fn add_released_parts(&mut self, changes: &mut Changes) {
-        let session = self.backend.session();
-        let view = LazyCell::new(|| super::whole_view::of(session));
-        if changes.outline.is_new() {
-            changes.deeds = Packed::of(&super::help::actions(session));
+        let (session, (sent, sent_extra)) = (self.backend.session(), &mut self.sent);
+        macro_rules! replace {
+            ($($name:ident: $value:expr),*) => {
+                let mut new = Changes { $($name: Packed::of(&$value),)* ..Changes::default() };
+                new.sift(sent);
+                $(changes.$name = new.$name;)*
+            };
         }
-        if session.page.open.node && session.page.inspector == InspectorTab::Keys {
-            changes.inspector = Packed::of(&view.inspector);
+        if let Some(moment) = changes.moment.open().or_else(|| self.moment.take()) {
+            self.moment = Some(moment.clone());
+            replace!(moment: Moment { bar: chapter_row::bar(session), ..moment });
         }
-        let has_map = session.page.dialog == Some(Dialog::Lessons);
-        if std::mem::replace(&mut self.has_map, has_map) || has_map {
-            changes.map = Packed::of(&view.map);
-            self.extra.course = Packed::of(&super::whole_view::extra(session, &view).course);
+        let (Some(view), count) = self.backend.last_view() else { return };
+        if std::mem::replace(&mut self.views, count) == count {
+            return;
         }
-        if changes.menu.is_new() {
-            changes.menu = Packed::of(&view.menu);
+        let mut extra = ExtraView::default();
+        extra.course = view.course.clone();
+        let view = whole_view::convert(session, view.clone());
+        replace!(
+            stage: view.stage, inspector: view.inspector, menu: view.menu, steps: view.steps, advice: view.advice,
+            telling: view.telling, card: view.card, chapters: view.chapters, map: view.map, deeds: view.deeds
+        );
+        extra.course.outline = lesson_list::outline(session);
+        extra.playground = playground::draw(session, &view);
+        let new = ExtraChanges::since(&extra, sent_extra);
+        if new.course.is_new() || self.extra.course.is_new() {
+            self.extra.course = Packed::of(&extra.course);
         }
-        let tools = super::toolbar::of_session(session);
-        if changes.stage.is_new() || tools != self.tools {
-            (changes.stage, self.tools) = (Packed::of(&view.stage), tools);
+        if new.playground.is_new() {
+            self.extra.playground = new.playground;
         }
     }
 }

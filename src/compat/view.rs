@@ -10,9 +10,7 @@ pub use slotlab_protocol::view::{popup_position as beside, rich, stroke};
 #[doc(hidden)]
 pub use crate::app::{
     classroom::view::{draft as author, gradebook, teacher_dialog as classroom},
-    controls::view::{
-        node_actions as actions, partition_card as partition, partition_effects as sides,
-    },
+    controls::view::{partition_card as partition, partition_effects as sides},
     labs::sharing::view::{qr, share_dialog as share},
     labs::undo::view as undo,
     labs::view::{lab_list as lab_store, paste_dialog as paste, sidebar as rail},
@@ -26,8 +24,7 @@ pub use crate::app::{
         replication_links as rails, ring, scene,
     },
     simulation::narration::view::{
-        caption, chapter_row as chapters, chapter_symbols as part, chapter_text as telling,
-        initial_caption as beginning, log_sentence as sentence,
+        caption, chapter_symbols as part, initial_caption as beginning, log_sentence as sentence,
     },
     simulation::playback::view::{buttons as transport, magnifier as loupe, time_format as clock},
     simulation::run::view::{blocked_links as cuts, cluster_status as state},
@@ -44,7 +41,10 @@ pub mod keys {
 }
 
 #[doc(hidden)]
-pub use super::lesson_list as map;
+pub use super::{
+    chapter_row as chapters, inspector, lesson_list as map, narration as telling,
+    node_actions as actions,
+};
 
 #[doc(hidden)]
 pub mod menu {
@@ -153,12 +153,6 @@ pub mod console {
 pub mod disc {
     pub use self::DiscMark as Mark;
     pub use crate::app::picture::stage::view::node::*;
-}
-
-#[doc(hidden)]
-pub mod inspector {
-    pub use self::{BeliefRow as Row, TabView as Body};
-    pub use crate::app::controls::view::inspector::*;
 }
 
 #[doc(hidden)]

@@ -17,7 +17,6 @@ use crate::explanation::ExplanationDialog;
 use crate::incremental_render::take_after;
 use crate::key_marks;
 use crate::ledger::Ledger;
-use crate::menu::NodeMenu;
 use crate::opening::OpeningDialog;
 use crate::paste::PasteDialog;
 use crate::share::ShareDialog;
@@ -40,6 +39,7 @@ use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_kit::internal::design::DesignStage;
 use slotlab_ui_panels::more::Languages;
 use slotlab_ui_panels::top::Logo;
+use slotlab_ui_stage::internal::OpenMenu;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -112,7 +112,7 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
             PanelPlacement::Collapsed => "no-column collapsed",
             PanelPlacement::Overlay => "no-column overlay",
         },
-        body::is_first_screen(parts).then_some("first-screen"),
+        parts.bar.is_first_screen.then_some("first-screen"),
         (*parts.class)
             .as_ref()
             .filter(|_| body::shows_step(parts))
@@ -155,7 +155,7 @@ pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs, on_msg: &Call
             }
             <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
             { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
-            <NodeMenu menu={&parts.menu} {lang} {on_msg} />
+            if let Some(menu) = &*parts.node_menu { <OpenMenu key={menu.node.0} menu={menu.clone()} {lang} {on_msg} /> }
         </main>
     }
 }

@@ -15,7 +15,7 @@ pub use slotlab_ui_kit::{parts, shared};
 use slotlab_ui_panels::{console, key_list};
 pub use slotlab_ui_panels::{indent, rail};
 pub use slotlab_ui_stage::still;
-use slotlab_ui_stage::{diagram, embed, key_marks, menu, stage, traffic};
+use slotlab_ui_stage::{diagram, embed, key_marks, stage, traffic};
 use slotlab_ui_story::{create_steps, navigation, status, timeline};
 
 mod app;

@@ -6,6 +6,9 @@
 pub(crate) use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
 
 use crate::app::effects::BrowserState;
+use crate::app::simulation::narration::current_story::NarrationItem;
+use crate::app::simulation::narration::view::chapter_text;
+use crate::app::view::summary_card;
 use crate::app::{Session, view};
 use crate::protocol::article::Article;
 use crate::protocol::internal::data::DataView;
@@ -63,10 +66,9 @@ fn open(recording: &str, look: PictureOptions) -> Result<Session, String> {
 
 /// The frames of the last failure, paced by the playback director.
 fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, DataView)>, String> {
-    let first = view::of(session).chapters.boxes.first().and_then(|chapter| chapter.of);
-    let (story, chapter) =
-        first.ok_or("nothing failed in this run, so there is nothing that moves")?;
-    session.update(Msg::Chapter(story, chapter));
+    let story =
+        last_story(session).ok_or("nothing failed in this run, so there is nothing that moves")?;
+    session.update(Msg::Chapter(story, 0));
     // Start with a frame of the cluster before the failure.
     session.update(Msg::Nudge(-1_000));
     let title = view::of(session).top.state;
@@ -75,7 +77,7 @@ fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, DataView)>, Strin
         PictureFrame { title, says: String::new(), lasts: LAST_FRAME_MS / 2, ..before },
         data,
     )];
-    session.update(Msg::Chapter(story, chapter));
+    session.update(Msg::Chapter(story, 0));
     if !session.playback.playing {
         session.update(Msg::TogglePlay);
     }
@@ -92,13 +94,24 @@ fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, DataView)>, Strin
     Ok(frames)
 }
 
+/// The failure or operation that playback has come to.
+fn last_story(session: &Session) -> Option<usize> {
+    let run = session.run.as_ref()?;
+    let index = match session.side_card() {
+        Some(NarrationItem::Chapter(story, _) | NarrationItem::Card(story)) => story,
+        None => session.playback.director.beat()?.of.0,
+    };
+    let is_failure = run.stories().all().nth(index).is_some_and(|it| !run.is_removed(it.of));
+    (is_failure || run.operations().get(index).is_some()).then_some(index)
+}
+
 fn shot(session: &Session) -> (PictureFrame, DataView) {
     let mut view = view::of(session);
     view.data.ring.iter_mut().for_each(|ring| ring.boundaries.clear());
     let packets =
         crate::app::view::frame::draw(session, &view.stage, &view.taken, &view.timeline).packets;
-    let (title, says) = match (view.telling, view.card) {
-        (Some(telling), _) => (telling.title, telling.says.to_text()),
+    let (title, says) = match (chapter_text::current(session), summary_card::draw(session)) {
+        (Some((title, says)), _) => (title, says.to_text()),
         (None, Some(card)) => (card.title, card.reason),
         (None, None) => (view.top.state, view.caption.text),
     };

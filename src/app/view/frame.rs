@@ -10,7 +10,6 @@ use crate::app::picture::stage::view::packets;
 use crate::app::picture::stage::view::packets::VisiblePacket;
 use crate::app::picture::stage::view::packets::captions::Speech;
 use crate::app::picture::stage::view::packets::filter::PacketFilter;
-use crate::app::simulation::narration::view::chapter_row;
 use crate::app::simulation::playback::view::{buttons, magnifier};
 use crate::app::simulation::run::operations::sample::running_manager;
 use crate::app::simulation::run::{GHOST_US, IMPORTANT_GHOST_US, Run};
@@ -38,10 +37,10 @@ pub(crate) fn draw(
         clock,
         pace,
         past: buttons::is_past(session),
-        bar: chapter_row::bar(session),
         loupe: magnifier::draw(session),
         head: timeline.x(run.world().now()),
         packets: packets(session, run, stage, taken),
+        ..Moment::default()
     }
 }
 

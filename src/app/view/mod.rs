@@ -20,14 +20,14 @@ pub mod text_width;
 pub mod top_bar;
 
 use crate::app::classroom::view::{draft, feedback, gradebook, teacher_dialog};
-use crate::app::controls::view::{inspector, node_actions, node_menu, partition_card};
+use crate::app::controls::view::{inspector, partition_card};
 use crate::app::controls::{diagnosis, failures, hashing, keys, nodes, pins};
 use crate::app::labs::sharing::view::share_dialog;
 use crate::app::labs::undo;
 use crate::app::labs::view::{lab_list, paste_dialog};
 use crate::app::learning::{challenges, page};
 use crate::app::lessons::view::lesson_panel::screen;
-use crate::app::lessons::view::{course, drill, first_steps, glossary, hand_in, lesson_panel};
+use crate::app::lessons::view::{course, drill, glossary, hand_in, lesson_panel};
 use crate::app::lessons::{controls, design, input};
 use crate::app::picture::diagrams::{self, view::builder};
 use crate::app::picture::stage::view::current;
@@ -35,7 +35,7 @@ use crate::app::picture::stage::view::label_layout::LabelLayout;
 use crate::app::picture::stage::view::last_command;
 use crate::app::simulation::console;
 use crate::app::simulation::explanation;
-use crate::app::simulation::narration::view::{caption, chapter_row, chapter_text};
+use crate::app::simulation::narration::view::caption;
 use crate::app::simulation::playback::view::{buttons, timeline};
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::{application, replay};
@@ -77,7 +77,6 @@ pub fn of(session: &Session) -> View {
     let discs = if diagram.is_some() { &[] } else { &stage.discs[..] };
     let run = session.run.as_ref();
     let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
-    let menu = node_menu::draw(session, &members, discs);
     let mut view = View {
         navigation: navigation::draw(session),
         explanation: explanation::view::draw(session),
@@ -103,29 +102,21 @@ pub fn of(session: &Session) -> View {
         keymap: keymap::draw(session),
         top: top_bar::draw(session),
         caption: caption::draw(session),
-        telling: chapter_text::draw(session).filter(|_| !screen::omits_narration(session)),
-        card: summary_card::draw(session),
-        chapters: chapter_row::draw(session),
         transport: buttons::draw(session),
         class: lesson_panel::draw(session),
-        map: None,
         learn: page::view::draw(session),
         drill: drill::draw(session),
         offer: hand_in::offer(session),
         hand_in: hand_in::hand_in(session),
         desk: teacher_dialog::draw(session),
         author: draft::draw(session),
-        steps: first_steps::draw(session, &members),
-        advice: node_actions::advice(session, &members),
         timeline: timeline::draw(session),
         inspector: inspector::draw(session, &members, &stage.discs),
         nodes: inspector::entries(session, &members, &stage.discs),
-        node_menu: menu.as_ref().and_then(|it| failures::view::menu::draw(session, &members, it)),
-        menu,
+        node_menu: failures::view::menu::draw(session, &members, discs),
         term: glossary::card(session),
         partition: partition_card::draw(session, &members, &stage),
         partition_commands: partition_card::commands(session),
-        deeds: Vec::new(),
         embed: embed_dialog::draw(session, &stage),
         embed_tabs: embed_dialog::tabs(session),
         stage,
@@ -149,7 +140,6 @@ pub fn of(session: &Session) -> View {
         scorm: crate::app::classroom::view::scorm::draw(session),
         presentation: crate::app::lessons::view::slides::draw(session),
         classes: crate::app::classroom::view::classes::draw(session),
-        playground: None,
         main_card: None,
         action_marks: Vec::new(),
         node_drag: nodes::view::drag::draw(session, &members),
@@ -168,7 +158,6 @@ pub fn of(session: &Session) -> View {
 /// Computes the parts that depend on other parts.
 fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     let lang = session.page.lang;
-    view.playground = playground::draw(session, view);
     if let (Some((_, back)), Some(msg)) =
         (&mut view.hints.watching, diagnosis::view::leave_copy(session))
     {
@@ -177,7 +166,7 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     view.console.height = playground::console_height(session);
     top_bar::count_keys(&mut view.top, &view.data.status);
     view.action_marks = keys::view::marks::draw(session, &mut view.timeline);
-    view.main_card = card::view::draw(session, members, view);
+    view.main_card = card::view::draw(session, members, view, session.card_state.shows_details);
     if let (Some(card), Some(panel)) = (&view.main_card, &mut view.keys_panel) {
         keys::view::omit_failures_on(card, panel);
     }
@@ -187,7 +176,7 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
         view.roster = gradebook::roster::draw(&session.page, &session.desk.grader);
     }
     if let Some(run) = &session.run {
-        view.lesson = screen::draw(session, view);
+        view.lesson = screen::draw(session, view.class.as_ref(), view.navigation.has_views);
         view.flagged_writes = timeline::writes::flagged(&view.timeline, lang, run);
     }
 }

@@ -1,80 +1,12 @@
-//! Builds the playground's tab bar, its first screen, and the main button of the released view.
+//! Builds the tab bar, and computes the message of Next and the console's height.
 
 use crate::app::Session;
 use crate::app::session::screen::panel_placement;
 use crate::app::simulation::run::Run;
-use crate::app::view::View;
-use crate::app::view::build::build;
 use crate::protocol::internal::bar::BarView;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::PlaybackSpeed;
-use crate::protocol::page::{Dialog, NarrationPace, Page, Topic};
-use crate::protocol::view::playground::{PlaygroundView, ToolGroup};
-use crate::protocol::view::steps::{StepButton, StepStatus, StepsView};
-use crate::say::word;
-
-/// Builds the playground view. Returns `None` while a lesson occupies the text column.
-pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {
-    let is_failover = session.navigation.topic == Topic::Failover;
-    if is_failover && !session.screen().follows_run {
-        return None;
-    }
-    let is_first_screen = session.playground.is_first_screen && session.screen().follows_run;
-    let tour = visible_tour(session, view);
-    let is_first_tour = tour.is_some() && session.lab_tour().is_none();
-    Some(build!(PlaygroundView {
-        has_all_tools: !is_first_screen,
-        hidden: if is_first_screen {
-            vec![ToolGroup::Timeline, ToolGroup::Views]
-        } else {
-            Vec::new()
-        },
-        main: main_button(session, view, tour, is_first_tour).filter(|_| has_main_button(session)),
-        is_first_tour,
-    }))
-}
-
-fn has_main_button(session: &Session) -> bool {
-    let screen = session.screen();
-    screen.follows_run && screen.has_text && session.shows_cluster() && session.drawing.is_none()
-}
-
-/// The tour, unless a chapter narrates something that the user did instead.
-fn visible_tour<'a>(session: &Session, view: &'a View) -> Option<&'a StepsView> {
-    let is_copy = session.what_if.watching.is_some();
-    let tour = view.steps.as_ref().filter(|_| has_main_button(session) && !is_copy)?;
-    let is_at_end = tour.steps.last().is_some_and(|step| step.stands != StepStatus::Later);
-    (view.telling.is_none() || tour.goes_on || is_at_end).then_some(tour)
-}
-
-fn main_button(
-    session: &Session,
-    view: &View,
-    tour: Option<&StepsView>,
-    is_first_tour: bool,
-) -> Option<StepButton> {
-    let button = |id: &str, msg: Msg| StepButton {
-        label: word(view.outline.lang, id),
-        code: String::new(),
-        msg,
-        danger: false,
-    };
-    let next = next_message(session);
-    if view.telling.is_some() {
-        // Slots move at their own speed, which Next does not change.
-        let is_moving =
-            session.run.iter().any(|run| run.move_progress().is_some_and(|it| it.is_active()));
-        let is_fast = session.playback.director.is_brisk() || is_moving;
-        let waits = view.navigation.pace == Some(NarrationPace::Step) && !session.playback.playing;
-        return (tour.is_some() || waits || !is_fast).then(|| button("pace-next", next));
-    }
-    let tour = tour?;
-    let Some(step) = tour.steps.iter().find(|step| step.stands == StepStatus::Current) else {
-        let course = || button("steps-course", Msg::Dialog(Some(Dialog::Lessons)));
-        return session.screen().has_site_links.then(course);
-    };
-    step.button.clone().or_else(|| is_first_tour.then(|| button("pace-next", next)))
-}
+use crate::protocol::page::Page;
 
 /// The message that Next sends. At a fixed speed chapters do not wait, so it skips to the following one. After the last
 /// chapter it resumes playback.
@@ -91,7 +23,8 @@ fn has_open_failure(run: &Run) -> bool {
 
 pub(crate) fn bar(session: &Session) -> BarView {
     let open = Some(session.navigation.tab).filter(|tab| session.shows_tab(*tab));
-    BarView { placement: panel_placement(session), open }
+    let is_first_screen = session.playground.is_first_screen && session.screen().follows_run;
+    BarView { placement: panel_placement(session), open, is_first_screen }
 }
 
 /// The console's height in pixels. Until its edge is dragged, it takes a fixed share of the window.

@@ -11,10 +11,10 @@ pub enum FaultKind {
     CutOff,
     /// Drops the packets between a replica and its master.
     CutReplication,
-    SlowReplication,
-    LoseHost,
     Restart,
+    LoseHost,
     Crash,
+    SlowReplication,
     StopContainer,
     KillContainer,
     WipeDisk,
@@ -51,16 +51,17 @@ const fn row(
     FaultNames { kind, name, aliases, label }
 }
 
-/// Every fault, in the order of [`FaultKind`]. The variants of `new-address` are arguments of that directive.
+/// Every fault, in the order of [`FaultKind`] and of a node's menu, where the first ones fill the first page. The
+/// variants of `new-address` are arguments of that directive.
 pub const FAULTS: &[FaultNames] = &[
     row(FaultKind::Kill, "kill", &["lose"], "deed-kill"),
     row(FaultKind::Freeze, "freeze", &["pause"], "act-pause"),
     row(FaultKind::CutOff, "cut-off", &["isolate", "partition"], "act-isolate"),
     row(FaultKind::CutReplication, "cut-replication", &[], "failures-cut-replication"),
-    row(FaultKind::SlowReplication, "slow-replication", &[], "failures-slow-replication"),
-    row(FaultKind::LoseHost, "power-off", &["lose-power"], "deed-power"),
     row(FaultKind::Restart, "restart", &[], "act-restart"),
+    row(FaultKind::LoseHost, "power-off", &["lose-power"], "deed-power"),
     row(FaultKind::Crash, "crash", &[], "deed-crash"),
+    row(FaultKind::SlowReplication, "slow-replication", &[], "failures-slow-replication"),
     row(FaultKind::StopContainer, "stop", &[], "deed-stop"),
     row(FaultKind::KillContainer, "kill-container", &[], "deed-kill-container"),
     row(FaultKind::WipeDisk, "wipe-disk", &["lose-disk"], "deed-disk"),

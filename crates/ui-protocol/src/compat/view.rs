@@ -1,11 +1,10 @@
 //! The released forms of an [`Update`]. Both lists of parts are frozen: add a part to `with_view_parts`.
 
 use crate::effect::Effect;
-use crate::internal::{Update, ViewChanges};
+use crate::internal::Update;
 use crate::wire_format::{WireFormat, impl_wire_format};
 use crate::{FrameCadence, Packed, UnloadUpdate, view};
 use serde::{Deserialize, Serialize};
-use std::mem::take;
 
 /// The engine's response to one request.
 #[derive(Debug, Serialize, Deserialize)]
@@ -38,14 +37,41 @@ impl From<Up> for Response {
     }
 }
 
+/// The parts that the page does not draw are missing from the result. `Backstage` adds them.
 impl From<Update> for Response {
-    fn from(Update { mut changes, effects, parting, replies, cadence, .. }: Update) -> Response {
-        let (extra, changes) = (take_extra(&mut changes), take_changes(&mut changes));
+    fn from(Update { changes: all, effects, parting, replies, cadence, .. }: Update) -> Response {
+        macro_rules! take {
+            ($type:ident { $($name:ident),* }) => {
+                $type { $($name: all.$name,)* ..$type::default() }
+            };
+        }
+        let changes = take! { Changes {
+            outline, keymap, transport, top, stage, caption, timeline, inspector, nodes, console,
+            shelf, partition, class, drill, offer, hand_in, desk, author, undo, term, hashing,
+            key_list, navigation, diagram, builder, what_if, explanation, hints, notice, share,
+            embed, pasted, opening, guest, rail, reel, moment, packets, traffic
+        } };
+        let extra = take! { ExtraChanges {
+            application, lesson, course, hand_out, roster, offers, feedback, replay,
+            flagged_writes
+        } };
         Response { up: Up { changes, wishes: effects, parting, told: replies, cadence }, extra }
     }
 }
 
-impl_wire_format!(Up, Response);
+impl_wire_format!(
+    Up,
+    Response,
+    Option<view::steps::StepsView>,
+    Option<view::actions::Advice>,
+    Option<view::telling::Narration>,
+    Option<view::story_card::StoryCard>,
+    view::chapters::Chapters,
+    Option<view::menu::Menu>,
+    Option<view::map::Map>,
+    Vec<view::help::HelpButton>,
+    Option<view::playground::PlaygroundView>
+);
 
 /// Calls a macro with the list of all view parts, so that the engine and the page are generated from one list: first
 /// the parts of a `View`, then those that are computed separately. `view` must be in scope.
@@ -114,10 +140,6 @@ macro_rules! changes {
             $(#[doc = "Drawn apart from the `View`."] pub $own: Packed<$paced>,)*
         }
 
-        fn take_changes(all: &mut ViewChanges) -> Changes {
-            Changes { $($name: take(&mut all.$name),)* $($own: take(&mut all.$own),)* }
-        }
-
         impl Changes {
             /// Removes the parts that equal those in `sent`, and stores the others there.
             pub fn sift(&mut self, sent: &mut Changes) {
@@ -164,10 +186,6 @@ macro_rules! extra_changes {
         #[non_exhaustive]
         pub struct ExtraChanges {
             $(#[doc = "As in [`ExtraView`]."] pub $name: Packed<$part>,)*
-        }
-
-        fn take_extra(all: &mut ViewChanges) -> ExtraChanges {
-            ExtraChanges { $($name: take(&mut all.$name),)* }
         }
 
         impl ExtraChanges {

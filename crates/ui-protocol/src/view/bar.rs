@@ -141,4 +141,6 @@ pub struct BarView {
     pub placement: PanelPlacement,
     /// None while a topic or the client settings take the panel's place.
     pub open: Option<ControlTab>,
+    /// Whether a new visitor has yet to do anything. The timeline and the views wait until then.
+    pub is_first_screen: bool,
 }

@@ -13,6 +13,8 @@ pub struct Button {
     pub is_on: bool,
     /// Why it is disabled; otherwise empty.
     pub reason: String,
+    /// What it does, or why it cannot, for a list that has room for it.
+    pub description: String,
     /// The real commands that it stands for.
     pub commands: Vec<String>,
 }
@@ -21,5 +23,11 @@ impl Button {
     /// An enabled button without commands.
     pub fn new(label: String, message: impl Into<Message>) -> Button {
         Button { label, message: Some(message.into()), ..Button::default() }
+    }
+
+    /// The same button, disabled for this reason.
+    #[must_use]
+    pub fn disabled(self, reason: String) -> Button {
+        Button { message: None, description: reason.clone(), reason, ..self }
     }
 }

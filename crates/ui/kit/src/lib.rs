@@ -4,7 +4,6 @@
 
 #[doc(hidden)]
 mod action_button;
-pub mod actions;
 pub mod browser;
 pub mod choice;
 pub mod choose;
@@ -51,7 +50,7 @@ pub mod transfer;
 #[doc(hidden)]
 mod view_parts;
 
-pub use compat::{parts, wire};
+pub use compat::{actions, parts, wire};
 
 #[doc(hidden)]
 pub use self::actions as deeds;

@@ -32,7 +32,6 @@ macro_rules! context_parts {
         context_parts! {
             $($name: $part),*;
             action_marks: Vec<internal::action_marks::ActionMark>,
-            node_menu: Option<internal::node_menu::NodeMenuView>,
             embed_tabs: Vec<internal::button::Button>,
             partition_commands: Vec<String>,
             node_drag: internal::nodes::NodeDragView,
@@ -47,10 +46,12 @@ macro_rules! context_parts {
             classes: Option<internal::classes::ClassesView>,
             pins: Option<internal::pins::PinsView>,
             screen: internal::screen::ScreenOptions,
-            data: internal::data::DataView
+            data: internal::data::DataView;
+            application, lesson, course, hand_out, roster, offers, feedback, replay,
+            flagged_writes
         }
     };
-    ($($name:ident: $part:ty),*; $($working:ident: $other:ty),*) => {
+    ($($name:ident: $part:ty),*; $($working:ident: $other:ty),*; $($drawn:ident),*) => {
         /// The parts that released properties have no field for. See `use_context_parts`.
         #[derive(Clone, PartialEq, Debug, Default)]
         #[non_exhaustive]
@@ -69,7 +70,11 @@ macro_rules! context_parts {
         impl Parts {
             /// The context for released components.
             pub fn context(&self) -> ContextParts {
-                ContextParts { $($name: self.$name.clone(),)* $($working: self.$working.clone(),)* }
+                ContextParts {
+                    $($drawn: self.$drawn.clone(),)*
+                    $($working: self.$working.clone(),)*
+                    playground: Shared::default(),
+                }
             }
         }
     };

@@ -4,6 +4,7 @@ pub use crate::layout::ScreenRefs;
 
 use crate::layout::{self, Replacements};
 use crate::parts::{Parts, use_extra_parts};
+use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{Dialog, Panel};
 use slotlab_protocol::view::outline::Outline;
@@ -42,16 +43,17 @@ pub struct ScreenProps {
 #[component]
 pub fn Screen(props: &ScreenProps) -> Html {
     let ScreenProps { parts, acts, pieces, places, on_msg } = props;
-    let parts = internal::Parts::from_released(parts.clone(), use_extra_parts());
-    let replacements = replacements(&parts, on_msg);
+    let (released, parts) =
+        (parts, internal::Parts::from_released(parts.clone(), use_extra_parts()));
+    let replacements = replacements(released, *parts.screen, on_msg);
     html! { <layout::Screen {parts} {acts} pieces={*pieces} places={places.clone()} {on_msg} {replacements} /> }
 }
 
-fn replacements(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Replacements {
+fn replacements(parts: &Parts, screen: ScreenOptions, on_msg: &Callback<Msg>) -> Replacements {
     let Outline { lang, open, dialog, .. } = *parts.outline;
     Replacements {
-        column: parts.what_if.is_none().then(|| column(parts, on_msg)),
-        toolbar: Some(lab_actions(parts, on_msg)),
+        column: parts.what_if.is_none().then(|| column(parts, screen, on_msg)),
+        toolbar: Some(lab_actions(parts, screen, on_msg)),
         inspector: Some(html! {
             <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
         }),
@@ -69,18 +71,18 @@ fn replacements(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Replacements
 }
 
 /// The stage's tool buttons, shown because the released `Parts` has no panels for the tabs.
-fn lab_actions(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {
-    if !parts.screen.has_tools || parts.stage.tools.is_empty() || parts.builder.is_some() {
+fn lab_actions(parts: &Parts, screen: ScreenOptions, on_msg: &Callback<Msg>) -> Html {
+    if !screen.has_tools || parts.stage.tools.is_empty() || parts.builder.is_some() {
         return html! {};
     }
     html! { for tool in &parts.stage.tools { <StageTool tool={tool.clone()} {on_msg} /> } }
 }
 
-fn column(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {
+fn column(parts: &Parts, screen: ScreenOptions, on_msg: &Callback<Msg>) -> Html {
     let lang = parts.outline.lang;
     html! {
         <>
-            <Lead ..lead_props(parts, on_msg) />
+            <Lead ..lead_props(parts, screen, on_msg) />
             <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
             <ToastView undo={&parts.undo} {on_msg} />
             <TourBar is_narrating={parts.telling.is_some()} {lang} {on_msg} />
@@ -88,7 +90,7 @@ fn column(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn lead_props(parts: &internal::Parts, on_msg: &Callback<Msg>) -> LeadProps {
+fn lead_props(parts: &Parts, screen: ScreenOptions, on_msg: &Callback<Msg>) -> LeadProps {
     let article = parts.outline.article.as_ref();
     LeadProps {
         task: article.map(|article| article.task.clone()),
@@ -98,7 +100,7 @@ fn lead_props(parts: &internal::Parts, on_msg: &Callback<Msg>) -> LeadProps {
         hashing: Some(parts.hashing.clone()),
         builder: Some(parts.builder.clone()),
         hints: Some(parts.hints.clone()),
-        pace: parts.navigation.pace.filter(|_| parts.screen.is_saved),
+        pace: parts.navigation.pace.filter(|_| screen.is_saved),
         guest: parts.guest.clone(),
         advice: parts.advice.clone(),
         telling: parts.telling.clone(),

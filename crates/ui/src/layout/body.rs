@@ -36,7 +36,7 @@ pub(super) fn view(props: &ScreenProps) -> Html {
     let open = parts.bar.open.filter(|_| navigation.shows(SideTab::Text) && !is_collapsed);
     let ring_controls = RingControls::new(
         screen.has_node_menu || parts.stage.drawing,
-        screen.has_slot_handles && !is_first_screen(parts),
+        screen.has_slot_handles && !parts.bar.is_first_screen,
     );
     html! {
         <>
@@ -89,11 +89,6 @@ pub(super) fn shows_step(parts: &Parts) -> bool {
     parts.class.is_some()
         && parts.navigation.topic == Topic::Failover
         && parts.application.is_none()
-}
-
-/// Whether a new visitor has yet to do anything.
-pub(super) fn is_first_screen(parts: &Parts) -> bool {
-    parts.playground.iter().any(|it| !it.hidden.is_empty())
 }
 
 /// The open tab's controls and the card, or else the text of a topic.

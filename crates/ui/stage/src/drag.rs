@@ -4,7 +4,7 @@
 use crate::boundary::use_boundaries;
 use crate::browser;
 use crate::focus::{on_left, use_temporary_focus};
-use crate::menu::step;
+use crate::node_menu::step;
 use crate::place::use_place;
 use crate::shared::Shared;
 use slotlab_protocol::internal::Message;

@@ -17,7 +17,8 @@ pub mod embed;
 pub mod key_marks;
 pub mod label;
 mod long_press;
-pub mod menu;
+#[doc(hidden)]
+mod node_menu;
 pub mod packet_menu;
 pub mod packets;
 #[doc(hidden)]
@@ -33,7 +34,7 @@ pub mod traffic;
 pub mod what_if;
 
 mod compat;
-pub use compat::tools;
+pub use compat::{menu, tools};
 
 #[doc(hidden)]
 pub use self::drag as hand;
@@ -44,5 +45,6 @@ pub use self::snippet_picker as ways;
 /// Not part of the public API.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::node_menu::OpenMenu;
     pub use crate::paint::paint;
 }

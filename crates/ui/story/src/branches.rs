@@ -1,7 +1,7 @@
 //! Draws the timeline's track: this run with its chapter marks, and below it the other branches of its history.
 
+use crate::phase_icon::symbol;
 use crate::shared::Shared;
-use crate::symbol::symbol;
 use crate::writes;
 use slotlab_protocol::internal::action_marks::ActionMark;
 use slotlab_protocol::msg::Msg;

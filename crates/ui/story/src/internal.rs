@@ -6,5 +6,5 @@ pub use crate::class::step_card::StepCard;
 pub use crate::diagnosis::{DiagnosisCard, remedy};
 pub use crate::figures::figures;
 pub use crate::hints::{pace_buttons, side_switch};
-pub use crate::narration::voters;
 pub use crate::topic_text::TopicText;
+pub use crate::voters::voters;

@@ -19,22 +19,22 @@ mod hints;
 #[doc(hidden)]
 pub mod internal;
 pub mod loupe;
-pub mod narration;
 pub mod navigation;
+mod phase_icon;
 pub mod picker;
 #[doc(hidden)]
 pub mod replay;
 pub mod runs;
 pub mod speed;
 pub mod status;
-pub mod symbol;
 pub mod timeline;
 mod topic_text;
 pub mod track;
 pub mod transport;
+mod voters;
 pub mod writes;
 
-pub use compat::{chapters, lead, steps, story_card, tour_bar};
+pub use compat::{chapters, lead, narration, steps, story_card, symbol, tour_bar};
 
 #[doc(hidden)]
 pub use compat::course;

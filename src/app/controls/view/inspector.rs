@@ -2,8 +2,8 @@
 
 pub use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 
+use super::keys;
 use super::node_menu::describe_node;
-use super::{keys, node_actions};
 use crate::app::Session;
 use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::playback::view::time_format::seconds;
@@ -33,8 +33,8 @@ pub fn entries(session: &Session, members: &Members, discs: &[Disc]) -> Vec<Serv
     members.0.iter().map(entry).collect()
 }
 
-/// The inspector of a session; None if nothing is selected.
-pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Inspector> {
+/// The inspector of a session, without the actions that the node's menu has; None if nothing is selected.
+pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Inspector> {
     let run = session.run.as_ref()?;
     let member = members.get(session.selected?)?;
     let lang = session.page.lang;
@@ -49,7 +49,7 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Insp
         tab: session.page.inspector,
         key_count: key_count(run, member),
         body: body(session, run, members, member),
-        deeds: node_actions::of(lang, run, members, member),
+        deeds: Default::default(),
     })
 }
 

@@ -2,7 +2,7 @@
 
 pub(crate) mod inspector;
 pub(crate) mod keys;
-pub mod node_actions;
+pub(crate) mod node_actions;
 pub(crate) mod node_menu;
 pub mod partition_card;
 pub mod partition_effects;

@@ -1,11 +1,10 @@
-//! The menu of a node: its heading, its position on the stage, and its actions.
+//! The menu of a node: its heading and its position on the stage. `failures::view::menu` adds the actions.
 
-use super::node_actions;
 use crate::app::Session;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::protocol::internal::node_menu::NodeMenuView;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::disc::Disc;
-use crate::protocol::view::menu::Menu;
 use crate::say::{Arg, Lang, text};
 use crate::shapes::message::Flags;
 
@@ -18,22 +17,28 @@ const LABEL_WIDTH: f64 = 100.0;
 /// The margin around a menu or card, in pixels.
 const MARGIN: f64 = 8.0;
 
-/// Builds the open node menu, if there is one.
-pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu> {
+/// The open menu's node, and the menu without its actions.
+pub(crate) fn heading<'a>(
+    session: &Session,
+    members: &'a Members<'a>,
+    discs: &[Disc],
+) -> Option<(&'a Member<'a>, NodeMenuView)> {
     let run = session.run.as_ref()?;
     let ix = session.menu.as_ref()?.node;
     let (member, disc) = (members.get(ix)?, discs.iter().find(|disc| disc.ix == ix));
     // A diagram has no disc for the node, so the menu goes to the right edge.
     let corner = Point { x: session.page.stage.0 + MARGIN, y: 0.0 };
     let (at, radius) = disc.map_or((corner, 0.0), |disc| (disc.at, disc.radius));
-    let lang = session.page.lang;
-    Some(Menu {
+    let is_off = run.world().service().is_off(Some(ix));
+    let menu = NodeMenuView {
         node: ix,
         title: member.name.clone(),
-        sub: describe_node(lang, members, member, run.world().service().is_off(Some(ix))),
-        deeds: node_actions::of(lang, run, members, member),
+        summary: describe_node(session.page.lang, members, member, is_off),
         at: position(session.page.stage.0, at, radius),
-    })
+        items: Vec::new(),
+        shortcuts: Vec::new(),
+    };
+    Some((member, menu))
 }
 
 /// Places the menu outside the ring and the node's label if there is room, and otherwise on the node's inner side.

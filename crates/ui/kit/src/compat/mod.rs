@@ -1,4 +1,5 @@
-//! Released types, and their conversions to and from the working types in `internal`.
+//! Released types with their conversions to the working types in `internal`, and components that the page does not use.
 
+pub mod actions;
 pub mod parts;
 pub mod wire;

@@ -5,7 +5,7 @@ pub use crate::internal::{ContextParts as ExtraParts, use_context_parts as use_e
 use crate::internal;
 use crate::shared::Shared;
 use slotlab_protocol::article::Article;
-use slotlab_protocol::internal::bar::Tabs;
+use slotlab_protocol::internal::bar::{BarView, Tabs};
 use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::view::lesson::LessonScreenView;
 use slotlab_protocol::{Changes, view};
@@ -28,55 +28,44 @@ macro_rules! parts {
                 $($(self.$name.renew(changes.$name.open()))|*)|*
             }
         }
-
-        impl internal::Parts {
-            /// Joins the two released forms.
-            pub fn from_released(parts: Parts, extra: ExtraParts) -> internal::Parts {
-                let lesson = parts.class.is_some().then_some(&*extra.lesson);
-                let options = screen_options(parts.outline.article.as_ref(), lesson);
-                internal::Parts {
-                    screen: Shared::new(options),
-                    node_menu: extra.node_menu,
-                    $($($name: parts.$name,)*)*
-                    application: extra.application,
-                    playground: extra.playground,
-                    lesson: extra.lesson,
-                    course: extra.course,
-                    hand_out: extra.hand_out,
-                    roster: extra.roster,
-                    offers: extra.offers,
-                    feedback: extra.feedback,
-                    keys_panel: Shared::default(),
-                    nodes_panel: Shared::default(),
-                    failures_panel: Shared::default(),
-                    diagnosis: extra.diagnosis,
-                    lesson_controls: extra.lesson_controls,
-                    lesson_input: extra.lesson_input,
-                    challenges: extra.challenges,
-                    learn: extra.learn,
-                    design: extra.design,
-                    pins: extra.pins,
-                    main_card: Shared::default(),
-                    teacher: extra.teacher,
-                    classes: extra.classes,
-                    presentation: Shared::default(),
-                    scorm: extra.scorm,
-                    bar: Shared::default(),
-                    data: extra.data,
-                    action_marks: extra.action_marks,
-                    embed_tabs: extra.embed_tabs,
-                    partition_commands: extra.partition_commands,
-                    node_drag: extra.node_drag,
-                    reel_data: Shared::default(),
-                    replay: extra.replay,
-                    flagged_writes: extra.flagged_writes,
-                }
-            }
-        }
     };
 }
 
 slotlab_protocol::with_parts!(parts);
+
+impl internal::Parts {
+    /// Joins the two released forms.
+    pub fn from_released(parts: Parts, extra: ExtraParts) -> internal::Parts {
+        let lesson = parts.class.is_some().then_some(&*extra.lesson);
+        let screen = Shared::new(screen_options(parts.outline.article.as_ref(), lesson));
+        let node_menu = Shared::new((*parts.menu).as_ref().map(Into::into));
+        let is_first_screen = extra.playground.iter().any(|it| !it.hidden.is_empty());
+        let bar = Shared::new(BarView { is_first_screen, ..BarView::default() });
+        macro_rules! join {
+            ($($part:ident),*; $($other:ident),*; $($missing:ident),*) => {
+                internal::Parts {
+                    screen,
+                    node_menu,
+                    bar,
+                    $($part: parts.$part,)*
+                    $($other: extra.$other,)*
+                    $($missing: Shared::default(),)*
+                }
+            };
+        }
+        join! {
+            outline, keymap, transport, top, stage, caption, timeline, inspector, nodes, console,
+            shelf, partition, class, drill, offer, hand_in, desk, author, undo, term, hashing,
+            key_list, navigation, diagram, builder, what_if, explanation, hints, notice, share,
+            embed, pasted, opening, guest, rail, reel, moment, packets, traffic;
+            application, lesson, course, hand_out, roster, offers, feedback, replay,
+            flagged_writes, diagnosis, lesson_controls, lesson_input, challenges, learn, design,
+            pins, teacher, classes, scorm, data, action_marks, embed_tabs, partition_commands,
+            node_drag;
+            keys_panel, nodes_panel, failures_panel, main_card, presentation, reel_data
+        }
+    }
+}
 
 /// The released parts have no panels, so the screen has no tabs.
 fn screen_options(article: Option<&Article>, lesson: Option<&LessonScreenView>) -> ScreenOptions {

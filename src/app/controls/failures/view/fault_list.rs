@@ -60,8 +60,8 @@ impl FaultList<'_> {
                 Some(server) => server.start_command(),
                 None => format!("docker start {}", self.run.container_name(*ix)),
             },
-            Action::Resume(ix) => at(*ix)?.pause().command,
-            Action::Clock { node, .. } => at(*node)?.correct_clock().command,
+            Action::Resume(ix) => at(*ix)?.pause().commands.concat(),
+            Action::Clock { node, .. } => at(*node)?.correct_clock().commands.concat(),
             Action::Lift(rule) => network_commands::of(self.lang, self.run, rule, false),
             _ => return None,
         })

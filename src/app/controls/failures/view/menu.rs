@@ -4,53 +4,38 @@
 use crate::app::Session;
 use crate::app::controls::nodes::cluster::Blocker;
 use crate::app::controls::nodes::view::verbs::verbs;
-use crate::app::controls::view::node_actions::{
-    NodeActionBuilder, allows, is_offered, is_unlimited,
-};
+use crate::app::controls::view::node_actions::{NodeActionBuilder, allows, is_unlimited};
+use crate::app::controls::view::node_menu;
 use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::internal::fault::FAULTS;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::FaultKind;
 use crate::protocol::internal::node_menu::{MenuItem, NodeMenuView};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Panel;
-use crate::protocol::view::actions::NodeButton;
-use crate::protocol::view::menu::Menu;
+use crate::protocol::view::disc::Disc;
 use crate::say::{text, word};
 use crate::teach::part_view::Control;
 
 const MAX_VERBS: usize = 6;
 
-/// The less common faults, most useful first, because they fill any free places on the menu's first page.
-const OTHER_FAULTS: [FaultKind; 13] = [
-    FaultKind::CutReplication,
-    FaultKind::Restart,
-    FaultKind::LoseHost,
-    FaultKind::Crash,
-    FaultKind::SlowReplication,
-    FaultKind::StopContainer,
-    FaultKind::KillContainer,
-    FaultKind::WipeDisk,
-    FaultKind::ClockAhead,
-    FaultKind::ClockBack,
-    FaultKind::NewAddress,
-    FaultKind::NewAddressWithoutDisk,
-    FaultKind::NewAddressForAll,
-];
+/// The faults that every menu offers first.
+const USUAL_FAULTS: [FaultKind; 3] = [FaultKind::Kill, FaultKind::Freeze, FaultKind::CutOff];
 
 /// Items, each with the section that allows it.
 type Items = Vec<(Section, MenuItem)>;
 
-pub(crate) fn draw(session: &Session, members: &Members, menu: &Menu) -> Option<NodeMenuView> {
-    let (lang, run, member) = (session.page.lang, session.run.as_ref()?, members.get(menu.node)?);
+pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<NodeMenuView> {
+    let (lang, run) = (session.page.lang, session.run.as_ref()?);
+    let (member, mut view) = node_menu::heading(session, members, discs)?;
     let node =
         Node { session, run, member, at: NodeActionBuilder::new(lang, run, members, member) };
-    let mut view = NodeMenuView { items: node.items(&menu.deeds.join), ..NodeMenuView::from(menu) };
-    view.shortcuts.retain(|(_, msg)| is_offered(session, msg));
+    (view.items, view.shortcuts) = (node.items(), node.at.shortcuts(session));
     let slots = member.myself().map_or(0, |me| usize::from(me.slots.len()));
-    if 0 < slots && member.answers() && !run.world().service().is_off(Some(menu.node)) {
+    if 0 < slots && member.answers() && !run.world().service().is_off(Some(member.ix)) {
         view.summary =
             text(lang, "menu-slots", &[("count", slots.into()), ("slots", grouped(slots).into())]);
     }
@@ -69,8 +54,8 @@ impl Node<'_> {
         word(self.session.page.lang, id)
     }
 
-    fn items(&self, join: &[NodeButton]) -> Vec<MenuItem> {
-        let (mut first, mut more) = self.pages(join);
+    fn items(&self) -> Vec<MenuItem> {
+        let (mut first, mut more) = self.pages();
         let mut footer = Vec::new();
         if is_unlimited(self.session) {
             more.push(
@@ -93,8 +78,8 @@ impl Node<'_> {
     }
 
     /// Splits the actions into the first page and the More submenu.
-    fn pages(&self, join: &[NodeButton]) -> (Vec<MenuItem>, Vec<MenuItem>) {
-        let groups = [self.layout(join), self.usual_faults(), self.others()];
+    fn pages(&self) -> (Vec<MenuItem>, Vec<MenuItem>) {
+        let groups = [self.layout(), self.usual_faults(), self.others()];
         let leading = self.leading_sections();
         let (mut first, mut more) = ([Vec::new(), Vec::new()], Vec::new());
         for (group, items) in groups.into_iter().enumerate() {
@@ -123,10 +108,10 @@ impl Node<'_> {
 
     /// The actions that change the cluster's topology. Without the Nodes tab, these include a replica's other masters
     /// and a new node's next step.
-    fn layout(&self, join: &[NodeButton]) -> Items {
+    fn layout(&self) -> Items {
         let mut items = Items::from_iter(self.at.promote().map(|it| (Section::Promote, it)));
         if !self.session.has_tab(ControlTab::Nodes) {
-            items.extend(join.iter().map(|it| (Section::AddMaster, it.clone().into())));
+            items.extend(self.at.join().into_iter().map(|it| (Section::AddMaster, it.into())));
             let mut masters: Vec<_> =
                 self.at.other_masters().into_iter().map(MenuItem::from).collect();
             if !masters.is_empty() && self.leading_sections().is_empty() {
@@ -146,8 +131,8 @@ impl Node<'_> {
 
     /// The common faults, or the actions that end them if the node already has them.
     fn usual_faults(&self) -> Items {
-        let fault = |kind| (Section::FailNode, self.at.fault_item(kind));
-        let restore = |button: NodeButton| (Section::Restore, MenuItem::from(button));
+        let fault = |kind| (Section::FailNode, self.at.fault(kind).into());
+        let restore = |button: Button| (Section::Restore, MenuItem::from(button));
         let mut items = match self.member.state {
             ProcessState::Off => vec![restore(self.at.restart())],
             ProcessState::Paused => vec![restore(self.at.pause()), fault(FaultKind::Kill)],
@@ -160,7 +145,7 @@ impl Node<'_> {
         items.push(if self.member.isolated {
             restore(self.at.isolate())
         } else if self.session.has_tab(ControlTab::Failures) {
-            (section, self.at.fault_item(FaultKind::CutOff))
+            (section, self.at.fault(FaultKind::CutOff).into())
         } else {
             (section, self.at.isolate().into())
         });
@@ -175,10 +160,12 @@ impl Node<'_> {
         }
         // Only the Failures tab can end a fault of replication.
         let has_replication = self.session.has_tab(ControlTab::Failures) && self.at.has_master();
-        let kinds = OTHER_FAULTS.into_iter().filter(|it| {
-            has_replication || !matches!(it, FaultKind::CutReplication | FaultKind::SlowReplication)
-        });
-        items.extend(kinds.map(|kind| (Section::FailNode, self.at.fault_item(kind))));
+        let kinds =
+            FAULTS.iter().map(|it| it.kind).filter(|it| !USUAL_FAULTS.contains(it)).filter(|it| {
+                has_replication
+                    || !matches!(it, FaultKind::CutReplication | FaultKind::SlowReplication)
+            });
+        items.extend(kinds.map(|kind| (Section::FailNode, self.at.fault(kind).into())));
         items
     }
 }

@@ -30,8 +30,7 @@ pub(super) fn nodes(lang: Lang, members: &Members) -> Vec<FaultTarget> {
 #[inline(never)]
 pub(super) fn quick_cuts(lang: Lang, run: &Run, members: &Members) -> Vec<FaultTarget> {
     let target = |member: &Member| {
-        let button =
-            NodeActionBuilder::new(lang, run, members, member).fault_button(FaultKind::CutOff);
+        let button = NodeActionBuilder::new(lang, run, members, member).fault(FaultKind::CutOff);
         let name = format!("{}: {}", button.label, member.name);
         FaultTarget {
             button: Button { label: member.name.clone(), ..button },

@@ -1,7 +1,7 @@
 //! Builds the button for each `FaultKind` on a node. Unlike the shortcuts P, R and I, which toggle, these buttons never
 //! end a fault.
 
-use super::{NodeActionBuilder, NodeButton, Row, new_address};
+use super::{NodeActionBuilder, Row, new_address};
 use crate::app::controls::network_commands;
 use crate::app::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
 use crate::app::simulation::run::view::server_state::ProcessState;
@@ -9,41 +9,19 @@ use crate::internal::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::{FailuresMessage, FaultKind};
-use crate::protocol::internal::node_menu::MenuItem;
-use crate::protocol::msg::Msg;
 use crate::say::word;
-use crate::sim::{Action, Rule, Verdict};
+use crate::sim::{Rule, Verdict};
 
 impl NodeActionBuilder<'_> {
     /// The button for a fault, which describes its effect or the reason why it is unavailable for this node.
-    fn fault(&self, kind: FaultKind) -> NodeButton {
-        self.try_fault(kind).unwrap_or_else(|reason| NodeButton {
-            key: "",
-            label: word(self.lang, kind.names().label),
-            command: String::new(),
-            says: word(self.lang, reason),
-            msg: None,
-            danger: false,
+    pub(crate) fn fault(&self, kind: FaultKind) -> Button {
+        self.try_fault(kind).unwrap_or_else(|reason| {
+            let button = Button { label: word(self.lang, kind.names().label), ..Button::default() };
+            button.disabled(word(self.lang, reason))
         })
     }
 
-    pub(crate) fn fault_item(&self, kind: FaultKind) -> MenuItem {
-        MenuItem::Action(Box::new(self.fault_button(kind)), self.fault(kind).says)
-    }
-
-    pub(crate) fn fault_button(&self, kind: FaultKind) -> Button {
-        let fault = self.fault(kind);
-        let mut button = Button::from(fault.clone());
-        if let Some(Msg::Act(Action::Rule(rule))) = fault.msg {
-            button.message = Some(Message::Failures(FailuresMessage::AddRule(rule)));
-        }
-        if kind == FaultKind::CutOff && button.message.is_some() {
-            button.message = Some(Message::Failures(FailuresMessage::CutOff(self.ix())));
-        }
-        button
-    }
-
-    pub(crate) fn correct_clock(&self) -> NodeButton {
+    pub(crate) fn correct_clock(&self) -> Button {
         self.change_clock(CLOCK_JUMP_MS, true)
     }
 
@@ -53,7 +31,7 @@ impl NodeActionBuilder<'_> {
         kind: FaultKind,
         says: &str,
         verdict: Verdict,
-    ) -> Result<NodeButton, &'static str> {
+    ) -> Result<Button, &'static str> {
         let master = self.members.master_of(self.member).ok_or("failures-no-replica")?;
         let master = self.members.0[master].ix;
         let behind = vec![master.min(self.ix()), master.max(self.ix())];
@@ -66,11 +44,11 @@ impl NodeActionBuilder<'_> {
         let rule = Rule { verdict, ..cut.rule() };
         let why_not = self.run.world().rules().any(|it| *it == rule).then_some("failures-already");
         let command = network_commands::of(self.lang, self.run, &rule, true).replace('\n', "; ");
-        let msg = Msg::Act(Action::Rule(rule));
-        Ok(self.action(Row { key: "", label: kind.names().label, says, command, why_not, msg }))
+        let msg = Message::Failures(FailuresMessage::AddRule(rule));
+        Ok(self.action(Row { label: kind.names().label, says, command, why_not, msg }))
     }
 
-    fn try_fault(&self, kind: FaultKind) -> Result<NodeButton, &'static str> {
+    fn try_fault(&self, kind: FaultKind) -> Result<Button, &'static str> {
         let container = || self.docker_container().ok_or("failures-no-container");
         Ok(match kind {
             FaultKind::Freeze if self.member.state == ProcessState::Paused => {
@@ -80,7 +58,10 @@ impl NodeActionBuilder<'_> {
             FaultKind::Restart if self.is_off().is_some() => return Err("act-why-not-running"),
             FaultKind::Kill => self.kill(),
             FaultKind::Freeze => self.pause(),
-            FaultKind::CutOff => self.isolate(),
+            FaultKind::CutOff => Button {
+                message: Some(Message::Failures(FailuresMessage::CutOff(self.ix()))),
+                ..self.isolate()
+            },
             FaultKind::CutReplication => {
                 self.replication_fault(kind, "failures-cut-replication-says", Verdict::Drop)?
             }

@@ -4,7 +4,7 @@
 //! A command is only enabled once it will succeed: `rebalance` stops halfway if a node does not know the new master,
 //! and does not start while a slot is open. In Redis: `clusterManagerCommandRebalance`.
 
-use super::{Advice, NodeButton};
+use super::Advice;
 use crate::app::Session;
 use crate::app::controls::cluster_commands::manager;
 use crate::app::simulation::run::Run;
@@ -14,6 +14,7 @@ use crate::app::simulation::run::view::open_slots::why_not_fixable;
 use crate::app::simulation::run::view::server_state::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
 use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text};
 use crate::shapes::Fact;
@@ -65,7 +66,7 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     ];
     let mut actions = actions(lang, run, members, member);
     actions.retain(|_| state != JoinState::Meeting || !session.has_tab(ControlTab::Nodes));
-    Some(Advice { says: text(lang, says, &args), deeds: actions })
+    Some(Advice { text: text(lang, says, &args), buttons: actions })
 }
 
 /// Whether the server is alone although it had joined before, which means that it was removed on purpose.
@@ -76,12 +77,7 @@ fn was_removed(run: &Run, member: &Member) -> bool {
 }
 
 /// The buttons for the server's next step in joining the cluster.
-pub(super) fn actions(
-    lang: Lang,
-    run: &Run,
-    members: &Members,
-    member: &Member,
-) -> Vec<NodeButton> {
+pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<Button> {
     let Some(state) = join_state(run, members, member) else { return Vec::new() };
     let Some(contact) = other_member(members, member) else { return Vec::new() };
     let address = |member: &Member| address(run.world(), member.ix);
@@ -90,13 +86,16 @@ pub(super) fn actions(
         JoinState::Meeting => Some("deed-why-not-met"),
         _ => run.busy().map(|_| "deed-why-busy"),
     };
-    let typed = |label: &str, says: &str, command: String| NodeButton {
-        key: "",
-        label: text(lang, label, &[]),
-        says: text(lang, why_not.unwrap_or(says), &[]),
-        msg: why_not.is_none().then(|| Msg::Say(command.clone())),
-        command,
-        danger: false,
+    let typed = |label: &str, says: &str, command: String| {
+        let button = Button {
+            description: text(lang, says, &[]),
+            commands: vec![command.clone()],
+            ..Button::new(text(lang, label, &[]), Msg::Say(command))
+        };
+        match why_not {
+            Some(reason) => button.disabled(text(lang, reason, &[])),
+            None => button,
+        }
     };
     let manager = manager(run.world(), contact.ix);
     let add = format!("{manager} add-node {mine} {theirs}");
@@ -113,7 +112,7 @@ pub(super) fn actions(
             let fix = format!("{manager} fix {theirs}");
             let button = typed("deed-fix", "deed-fix-says", fix);
             vec![match why_not_fixable(lang, run, contact.ix) {
-                Some(says) => NodeButton { says, msg: None, ..button },
+                Some(reason) => button.disabled(reason),
                 None => button,
             }]
         }

@@ -1,4 +1,4 @@
-//! Builds the list of actions for a node, which the node menu, the Failures panel and the keyboard shortcuts share.
+//! Builds the buttons for a node, which the node menu, the Failures panel and the keyboard shortcuts share.
 //!
 //! Each action has a label, an equivalent command, and a sentence about its effect that names every other server that
 //! it takes down. An unavailable action gives the reason instead.
@@ -13,67 +13,42 @@ mod new_address;
 mod promote;
 mod replicate;
 
-pub use slotlab_protocol::view::actions::{Advice, NodeActions, NodeButton, by_key, is_key};
-
 use crate::app::Session;
 use crate::app::controls::cluster_commands::cli;
-use crate::app::controls::drain;
 use crate::app::controls::failures::active::missing_owner;
 use crate::app::simulation::run::Run;
-use crate::app::simulation::run::view::next_step;
+use crate::app::simulation::run::view::next_step::{self, Advice};
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
-use crate::internal::fault::CLOCK_JUMP_MS;
+use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::Section;
+use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text};
-use crate::shapes::message::Flags;
 use crate::shapes::spec::{ContainerIx, Restart};
 use crate::sim::terminal::docker::containers;
 use crate::sim::{Action, ClockChange};
 
 /// The next step in setting up a cluster or adding a server, if there is one.
-pub fn advice(session: &Session, members: &Members) -> Option<Advice> {
+pub(crate) fn advice(session: &Session, members: &Members) -> Option<Advice> {
     next_step::advice(session).or_else(|| joining::newcomer(session, members))
 }
 
-/// Builds the actions for a node in its current state.
-pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> NodeActions {
-    let at = NodeActionBuilder::new(lang, run, members, member);
-    let first = match member.state {
-        ProcessState::Off => vec![at.restart(), at.isolate(), at.kill(), at.pause()],
-        ProcessState::Up | ProcessState::Paused | ProcessState::Loading => {
-            vec![at.kill(), at.pause(), at.restart(), at.isolate()]
-        }
-    };
-    let of_container = at.docker_container().map(|ix| [at.stop(ix), at.kill_container(ix)]);
-    let of_host = [at.power(), at.disk(), at.clock(CLOCK_JUMP_MS), at.clock(-CLOCK_JUMP_MS)];
-    let others = [at.drain(), at.crash()]
-        .into_iter()
-        .chain(of_container.into_iter().flatten())
-        .chain(of_host)
-        .chain(new_address::buttons(&at));
-    NodeActions {
-        first,
-        more: at.role_changes().chain(others).collect(),
-        join: joining::actions(lang, run, members, member),
-    }
-}
-
 /// Returns the message for the shortcut `key` on the node called `name`, if that action is available.
-pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Msg> {
+pub(crate) fn for_key(session: &Session, name: &str, key: &str) -> Option<Message> {
     let run = session.run.as_ref()?;
     let members = Members::of(run);
     let member = members.0.iter().find(|member| member.name == name)?;
-    by_key(&of(session.page.lang, run, &members, member), key).filter(|it| is_offered(session, it))
+    let all = NodeActionBuilder::new(session.page.lang, run, &members, member).shortcuts(session);
+    all.into_iter().find(|it| it.0.eq_ignore_ascii_case(key)).map(|it| it.1)
 }
 
 /// Whether the current lesson part, which may restrict the controls, permits a shortcut's action.
-pub(crate) fn is_offered(session: &Session, shortcut: &Msg) -> bool {
+fn is_offered(session: &Session, shortcut: &Message) -> bool {
     let section = match shortcut {
-        Msg::Act(Action::KillProcess(_) | Action::Pause(_) | Action::Restart(_)) => {
-            Section::FailNode
-        }
-        Msg::Isolate(_) => Section::CutNetwork,
+        Message::Basic(Msg::Act(
+            Action::KillProcess(_) | Action::Pause(_) | Action::Restart(_),
+        )) => Section::FailNode,
+        Message::Basic(Msg::Isolate(_)) => Section::CutNetwork,
         _ => Section::Restore,
     };
     allows(session, section)
@@ -98,15 +73,14 @@ pub(crate) struct NodeActionBuilder<'a> {
     container: &'a str,
 }
 
-/// An action before localisation. `label`, `says` (the effect) and `why_not` (the reason that it is unavailable) are
-/// message IDs.
-struct Row<'a> {
-    key: &'static str,
-    label: &'a str,
-    says: &'a str,
-    command: String,
-    why_not: Option<&'a str>,
-    msg: Msg,
+/// The parts of a button. `label`, `says` (the effect) and `why_not` (the reason that it is unavailable) are message
+/// IDs.
+pub(crate) struct Row<'a, M = Msg> {
+    pub(crate) label: &'a str,
+    pub(crate) says: &'a str,
+    pub(crate) command: String,
+    pub(crate) why_not: Option<&'a str>,
+    pub(crate) msg: M,
 }
 
 impl<'a> NodeActionBuilder<'a> {
@@ -121,11 +95,21 @@ impl<'a> NodeActionBuilder<'a> {
     fn ix(&self) -> ContainerIx {
         self.member.ix
     }
-    pub(crate) fn role_changes(&self) -> impl Iterator<Item = NodeButton> {
-        let failover = self.failover_to_replica().unwrap_or_else(|| self.failover());
-        std::iter::once(failover).chain(self.takeover()).chain(replicate::buttons(self))
+    /// The buttons that have a keyboard shortcut, with their keys.
+    pub(crate) fn with_keys(&self) -> [(&'static str, Button); 4] {
+        [("K", self.kill()), ("P", self.pause()), ("R", self.restart()), ("I", self.isolate())]
     }
-    pub(crate) fn other_masters(&self) -> Vec<NodeButton> {
+    /// The shortcuts that work now.
+    pub(crate) fn shortcuts(&self, session: &Session) -> Vec<(String, Message)> {
+        let all = self.with_keys().into_iter();
+        let enabled = all.filter_map(|(key, button)| Some((key.to_owned(), button.message?)));
+        enabled.filter(|it| is_offered(session, &it.1)).collect()
+    }
+    /// The buttons for the server's next step in joining the cluster.
+    pub(crate) fn join(&self) -> Vec<Button> {
+        joining::actions(self.lang, self.run, self.members, self.member)
+    }
+    pub(crate) fn other_masters(&self) -> Vec<Button> {
         replicate::buttons(self)
     }
     pub(crate) fn has_master(&self) -> bool {
@@ -136,7 +120,7 @@ impl<'a> NodeActionBuilder<'a> {
     }
 
     /// The Docker container that the server runs in, or `None` for a process on the host.
-    fn docker_container(&self) -> Option<ContainerIx> {
+    pub(crate) fn docker_container(&self) -> Option<ContainerIx> {
         let spec = self.run.world().spec();
         let outer = spec.container(self.ix())?.inside.unwrap_or(self.ix());
         containers(spec).contains(&outer).then_some(outer)
@@ -145,43 +129,39 @@ impl<'a> NodeActionBuilder<'a> {
         all.iter().map(|&ix| self.run.name_of(ix)).collect::<Vec<_>>().join(", ")
     }
 
-    fn action(&self, row: Row<'_>) -> NodeButton {
+    pub(crate) fn action(&self, row: Row<'_, impl Into<Message>>) -> Button {
         self.action_with(row, &[])
     }
-    fn action_with(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
-        debug_assert!(row.key.is_empty() || is_key(row.key), "the page takes it for typing");
+    fn action_with(&self, row: Row<'_, impl Into<Message>>, others: &[ContainerIx]) -> Button {
         let args = [
             ("who", Arg::from(self.member.name.as_str())),
             ("others", self.names(others).into()),
             ("count", others.len().into()),
         ];
-        NodeButton {
-            key: row.key,
-            label: text(self.lang, row.label, &args),
-            command: row.command,
-            says: text(self.lang, row.why_not.unwrap_or(row.says), &args),
-            msg: row.why_not.is_none().then_some(row.msg),
-            danger: false,
+        let button = Button {
+            commands: vec![row.command],
+            description: text(self.lang, row.says, &args),
+            ..Button::new(text(self.lang, row.label, &args), row.msg)
+        };
+        match row.why_not {
+            Some(reason) => button.disabled(text(self.lang, reason, &args)),
+            None => button,
         }
     }
-    fn danger(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
-        NodeButton { danger: true, ..self.action_with(row, others) }
-    }
 
-    fn kill(&self) -> NodeButton {
+    fn kill(&self) -> Button {
         let command = self.kill_command();
         let row = Row {
-            key: "K",
             label: "deed-kill",
             says: "deed-kill-says",
             command,
             why_not: self.is_off(),
             msg: Msg::Act(Action::KillProcess(self.ix())),
         };
-        self.danger(row, &[])
+        self.action(row)
     }
 
-    pub(crate) fn pause(&self) -> NodeButton {
+    pub(crate) fn pause(&self) -> Button {
         let paused = self.member.state == ProcessState::Paused;
         let (label, says, signal, action) = if paused {
             ("act-resume", "deed-resume-says", "CONT", Action::Resume(self.ix()))
@@ -190,10 +170,10 @@ impl<'a> NodeActionBuilder<'a> {
         };
         let silent = (!paused && !self.member.answers()).then_some("act-why-not-running");
         let command = self.signal(signal);
-        self.action(Row { key: "P", label, says, command, why_not: silent, msg: Msg::Act(action) })
+        self.action(Row { label, says, command, why_not: silent, msg: Msg::Act(action) })
     }
 
-    pub(crate) fn restart(&self) -> NodeButton {
+    pub(crate) fn restart(&self) -> Button {
         let (label, says, action) = match self.member.state {
             ProcessState::Off => ("act-start", "deed-start-says", Action::Start(self.ix())),
             ProcessState::Paused | ProcessState::Loading | ProcessState::Up => {
@@ -206,31 +186,24 @@ impl<'a> NodeActionBuilder<'a> {
             let command =
                 format!("docker start {} {}", self.run.container_name(owner), self.container);
             let msg = Msg::Say(command.clone());
-            return self.action(Row { key: "R", label, says, command, why_not: None, msg });
+            return self.action(Row { label, says, command, why_not: None, msg });
         }
         let command = self.start_command();
-        self.action(Row { key: "R", label, says, command, why_not: None, msg: Msg::Act(action) })
+        self.action(Row { label, says, command, why_not: None, msg: Msg::Act(action) })
     }
 
-    pub(crate) fn isolate(&self) -> NodeButton {
+    pub(crate) fn isolate(&self) -> Button {
         let (label, says) = if self.member.isolated {
             ("act-rejoin", "deed-rejoin-says")
         } else {
             ("act-isolate", "deed-isolate-says")
         };
         let command = self.isolate_command();
-        self.action(Row {
-            key: "I",
-            label,
-            says,
-            command,
-            why_not: None,
-            msg: Msg::Isolate(self.ix()),
-        })
+        self.action(Row { label, says, command, why_not: None, msg: Msg::Isolate(self.ix()) })
     }
 
     /// The button that crashes the process. Its description follows the container's restart policy.
-    fn crash(&self) -> NodeButton {
+    fn crash(&self) -> Button {
         let spec = self.run.world().spec();
         let policy = spec.container(self.ix()).map(|own| own.restart).unwrap_or_default();
         let says = match policy {
@@ -240,7 +213,6 @@ impl<'a> NodeActionBuilder<'a> {
             Restart::OnFailure(_) => "deed-crash-on-failure",
         };
         let row = Row {
-            key: "",
             label: "deed-crash",
             says,
             command: self.signal("9"),
@@ -248,31 +220,30 @@ impl<'a> NodeActionBuilder<'a> {
             msg: Msg::Act(Action::Crash(self.ix())),
         };
         let others = self.network_dependents(self.ix());
-        let mut button = self.danger(row, &others);
-        if button.msg.is_some() && !others.is_empty() {
+        let mut button = self.action_with(row, &others);
+        if button.message.is_some() && !others.is_empty() {
             let args = [("others", self.names(&others).into())];
-            button.says += &format!(" {}", text(self.lang, "deed-kill-container-others", &args));
+            button.description +=
+                &format!(" {}", text(self.lang, "deed-kill-container-others", &args));
         }
         button
     }
 
-    fn stop(&self, container: ContainerIx) -> NodeButton {
+    fn stop(&self, container: ContainerIx) -> Button {
         let others = self.network_dependents(container);
         let row = Row {
-            key: "",
             label: "deed-stop",
             says: if others.is_empty() { "deed-stop-says" } else { "deed-stop-others" },
             command: format!("docker stop {}", self.run.container_name(container)),
             why_not: self.is_off(),
             msg: Msg::Act(Action::Stop(container)),
         };
-        self.danger(row, &others)
+        self.action_with(row, &others)
     }
 
-    fn kill_container(&self, container: ContainerIx) -> NodeButton {
+    fn kill_container(&self, container: ContainerIx) -> Button {
         let others = self.network_dependents(container);
         let row = Row {
-            key: "",
             label: "deed-kill-container",
             says: if others.is_empty() {
                 "deed-kill-container-says"
@@ -283,10 +254,10 @@ impl<'a> NodeActionBuilder<'a> {
             why_not: self.is_off(),
             msg: Msg::Act(Action::Kill(container)),
         };
-        self.danger(row, &others)
+        self.action_with(row, &others)
     }
 
-    fn power(&self) -> NodeButton {
+    fn power(&self) -> Button {
         let machine = self.run.servers_beside(self.ix());
         let others: Vec<ContainerIx> = self
             .run
@@ -296,47 +267,27 @@ impl<'a> NodeActionBuilder<'a> {
             .filter(|ix| self.is_other_server(*ix))
             .collect();
         let row = Row {
-            key: "",
             label: "deed-power",
             says: if others.is_empty() { "deed-power-says" } else { "deed-power-others" },
             command: format!("poweroff -f {}", self.comment("commands-on-host")),
             why_not: self.is_off(),
             msg: Msg::Act(Action::LosePower(machine)),
         };
-        self.danger(row, &others)
+        self.action_with(row, &others)
     }
 
-    fn drain(&self) -> NodeButton {
-        let commands = drain::commands(self.run, self.ix()).filter(|_| self.member.answers());
-        let why_not = match commands {
-            None => Some("drain-not-member"),
-            Some(_) => self.run.busy().map(|_| "deed-why-busy"),
-        };
-        let commands = commands.unwrap_or_default();
-        let says = if 1 < commands.len() { "drain-says" } else { "drain-says-empty" };
-        let (command, msg) = (commands.join(" && "), Msg::Drain(self.ix()));
-        self.action(Row { key: "", label: "drain", says, command, why_not, msg })
-    }
-
-    fn disk(&self) -> NodeButton {
+    fn disk(&self) -> Button {
         let row = Row {
-            key: "",
             label: "deed-disk",
             says: "deed-disk-says",
             command: self.comment("commands-wipe-disk"),
             why_not: None,
             msg: Msg::LoseDisk(self.ix()),
         };
-        self.danger(row, &[])
+        self.action(row)
     }
 
-    /// The button that makes the clock jump. If the clock is already wrong, the forward jump is replaced by a
-    /// correction.
-    fn clock(&self, by: i64) -> NodeButton {
-        self.change_clock(by, self.run.world().clock_error(self.ix()) != 0)
-    }
-
-    fn change_clock(&self, by: i64, corrects: bool) -> NodeButton {
+    fn change_clock(&self, by: i64, corrects: bool) -> Button {
         let (label, says, command, change) = match (corrects, 0 < by) {
             (true, true) => (
                 "deed-clock-right",
@@ -359,12 +310,12 @@ impl<'a> NodeActionBuilder<'a> {
         };
         let msg = Msg::Act(Action::Clock { node: self.ix(), change });
         let command = format!("{command} {}", self.comment("commands-own-clock"));
-        self.action(Row { key: "", label, says, command, why_not: None, msg })
+        self.action(Row { label, says, command, why_not: None, msg })
     }
 
     /// The manual failover as offered on a master, where users look for it. The command is still sent to one of its
     /// replicas.
-    pub(crate) fn failover_to_replica(&self) -> Option<NodeButton> {
+    pub(crate) fn failover_to_replica(&self) -> Option<Button> {
         let follows = |other: &&Member| {
             let master = self.members.master_of(other).map(|place| self.members.0[place].ix);
             master == Some(self.ix()) && other.answers()
@@ -372,26 +323,7 @@ impl<'a> NodeActionBuilder<'a> {
         let heir = self.members.0.iter().find(follows).filter(|_| self.member.answers())?.ix;
         let command = format!("{} cluster failover", cli(self.run.world(), heir));
         let (label, says, msg) = ("act-hand-over", "act-hand-over-says", Msg::Say(command.clone()));
-        Some(self.action_with(Row { key: "", label, says, command, why_not: None, msg }, &[heir]))
-    }
-
-    fn failover(&self) -> NodeButton {
-        let replica = self.member.myself().is_some_and(|line| line.flags.has(Flags::REPLICA));
-        let master = self.members.master_of(self.member).map(|place| &self.members.0[place]);
-        let (label, says, option) = match master {
-            Some(master) if !master.answers() => ("act-force", "act-force-says", " force"),
-            _ => ("act-failover", "act-failover-says", ""),
-        };
-        let command = format!("{} cluster failover{option}", cli(self.run.world(), self.ix()));
-        self.action(Row {
-            key: "",
-            label,
-            says,
-            // The command is typed into the console so that the user can read an error reply.
-            command: command.clone(),
-            why_not: (!replica || !self.member.answers()).then_some("act-why-no-replica"),
-            msg: Msg::Say(command),
-        })
+        Some(self.action_with(Row { label, says, command, why_not: None, msg }, &[heir]))
     }
 
     /// The other running servers that use this container's network namespace, and so lose their network with it.
@@ -412,6 +344,3 @@ impl<'a> NodeActionBuilder<'a> {
             && self.members.get(ix).is_some_and(|other| other.state != ProcessState::Off)
     }
 }
-
-#[doc(hidden)]
-pub use self::NodeActions as Deeds;

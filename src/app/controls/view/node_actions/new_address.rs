@@ -1,17 +1,14 @@
 //! The menu's items that restart one node, or all running nodes, at a new address.
 
-use super::{NodeActionBuilder, NodeButton, Row};
+use super::{NodeActionBuilder, Row};
 use crate::internal::fault::FaultKind;
+use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
 use crate::say::text;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 
-pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> [NodeButton; 3] {
-    [of_node(at, true), of_node(at, false), of_all(at)]
-}
-
-pub(super) fn of_node(at: &NodeActionBuilder<'_>, keeps_disk: bool) -> NodeButton {
+pub(super) fn of_node(at: &NodeActionBuilder<'_>, keeps_disk: bool) -> Button {
     let (name, own) = (at.run.world().name(at.ix()), [at.ix()]);
     if keeps_disk {
         return button(at, FaultKind::NewAddress, "new-address-says", name, &own);
@@ -20,7 +17,7 @@ pub(super) fn of_node(at: &NodeActionBuilder<'_>, keeps_disk: bool) -> NodeButto
     button(at, FaultKind::NewAddressWithoutDisk, "new-address-no-disk-says", &args, &own)
 }
 
-pub(super) fn of_all(at: &NodeActionBuilder<'_>) -> NodeButton {
+pub(super) fn of_all(at: &NodeActionBuilder<'_>) -> Button {
     let servers = at.run.shown_servers().iter().copied();
     let running: Vec<ContainerIx> = servers.filter(|ix| at.run.world().is_up(*ix)).collect();
     button(at, FaultKind::NewAddressForAll, "new-address-all-says", "all", &running)
@@ -33,21 +30,21 @@ fn button(
     says: &str,
     args: &str,
     nodes: &[ContainerIx],
-) -> NodeButton {
+) -> Button {
     let (world, label) = (at.run.world(), kind.names().label);
     let keeps_disk = kind != FaultKind::NewAddressWithoutDisk;
     let row = Row {
-        key: "",
         label,
         says,
         command: format!("SLOTLAB NEW-ADDRESS {args}"),
         why_not: nodes.is_empty().then_some("act-why-not-running"),
         msg: Msg::Act(Action::new_address(nodes, keeps_disk)),
     };
-    let mut button = at.danger(row, &[]);
-    if let Some((ix, why)) = nodes.iter().find_map(|&ix| Some((ix, world.address_obstacle(ix)?))) {
-        button.says = text(at.lang, why.message(), &[("who", at.run.name_of(ix).into())]);
-        button.msg = None;
+    let button = at.action(row);
+    match nodes.iter().find_map(|&ix| Some((ix, world.address_obstacle(ix)?))) {
+        Some((ix, why)) => {
+            button.disabled(text(at.lang, why.message(), &[("who", at.run.name_of(ix).into())]))
+        }
+        None => button,
     }
-    button
 }

@@ -1,6 +1,6 @@
 //! The three kinds of manual failover that a replica offers.
 
-use super::{NodeActionBuilder, NodeButton, Row};
+use super::{NodeActionBuilder, Row};
 use crate::app::controls::cluster_commands::cli;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::protocol::internal::node_menu::MenuItem;
@@ -8,17 +8,6 @@ use crate::protocol::msg::Msg;
 use crate::say::word;
 
 impl NodeActionBuilder<'_> {
-    /// The TAKEOVER button, shown next to FORCE in lists that have no submenus.
-    pub(super) fn takeover(&self) -> Option<NodeButton> {
-        let master = &self.members.0[self.members.master_of(self.member)?];
-        (self.member.answers() && !master.answers()).then(|| {
-            let command = format!("{} cluster failover takeover", cli(self.run.world(), self.ix()));
-            let (label, says, msg) =
-                ("mode-takeover", "promote-takeover-says", Msg::Say(command.clone()));
-            self.action(Row { key: "", label, says, command, why_not: None, msg })
-        })
-    }
-
     /// The submenu Promote; None unless the node is a running replica.
     pub(crate) fn promote(&self) -> Option<MenuItem> {
         self.member.myself().filter(|_| self.member.answers())?.master?;
@@ -37,7 +26,7 @@ impl NodeActionBuilder<'_> {
         let items = kinds.map(|(label, says, option, why_not)| {
             let command = format!("{} cluster failover{option}", cli(world, self.ix()));
             let msg = Msg::Say(command.clone());
-            MenuItem::from(self.action(Row { key: "", label, says, command, why_not, msg }))
+            MenuItem::from(self.action(Row { label, says, command, why_not, msg }))
         });
         Some(MenuItem::Submenu(word(self.lang, "promote"), items.into()))
     }

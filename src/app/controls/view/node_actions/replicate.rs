@@ -1,15 +1,16 @@
 //! The buttons that give a replica another master, so that nobody has to type a node id.
 
-use super::{NodeActionBuilder, NodeButton, Row};
+use super::{NodeActionBuilder, Row};
 use crate::app::controls::cluster_commands::replicate;
 use crate::app::simulation::run::view::server_state::Member;
+use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
 
 /// A larger cluster gets no buttons, since they would fill the menu.
 const MAX_MASTERS: usize = 6;
 
 /// Returns a button for each other master with slots, or none unless the node is a running replica.
-pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> Vec<NodeButton> {
+pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> Vec<Button> {
     let Some(own) = at.members.master_of(at.member).filter(|_| at.member.answers()) else {
         return Vec::new();
     };
@@ -20,9 +21,7 @@ pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> Vec<NodeButton> {
         let command = replicate(at.run.world(), at.ix(), master.ix)
             .filter(|_| master.ix != at.members.0[own].ix)?;
         let (label, says, msg) = ("act-replicate", "act-replicate-says", Msg::Say(command.clone()));
-        Some(
-            at.action_with(Row { key: "", label, says, command, why_not: None, msg }, &[master.ix]),
-        )
+        Some(at.action_with(Row { label, says, command, why_not: None, msg }, &[master.ix]))
     };
     masters.iter().filter(|_| masters.len() <= MAX_MASTERS).filter_map(button).collect()
 }

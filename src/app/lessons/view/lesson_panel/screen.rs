@@ -5,8 +5,8 @@ use crate::app::Session;
 use crate::app::lessons::view::steps;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::simulation::narration::current_story::NarrationItem;
+use crate::app::simulation::narration::view::chapter_text;
 use crate::app::simulation::run::view::cluster_status::has_outage;
-use crate::app::view::View;
 use crate::app::view::build::build;
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
@@ -20,9 +20,16 @@ use crate::teach::part_view::Control;
 /// The number of moments that fit below the picture.
 const MAX_MOMENTS: usize = 4;
 
-pub(crate) fn draw(session: &Session, view: &View) -> LessonScreenView {
-    if let Some(class) = &view.class {
-        return PanelBuilder::new(session).map(|it| it.screen(class, view)).unwrap_or_default();
+/// `has_views` says whether the lab has other views than the ring.
+pub(crate) fn draw(
+    session: &Session,
+    class: Option<&ClassView>,
+    has_views: bool,
+) -> LessonScreenView {
+    if let Some(class) = class {
+        return PanelBuilder::new(session)
+            .map(|it| it.screen(class, has_views))
+            .unwrap_or_default();
     }
     let can_return = session.class.screen.original(&session.shelf).is_some();
     build!(LessonScreenView { can_return })
@@ -74,7 +81,7 @@ pub(crate) fn select_answer(session: &Session, index: usize) -> Option<Msg> {
 
 impl PanelBuilder<'_> {
     #[inline(never)]
-    fn screen(&self, class: &ClassView, view: &View) -> LessonScreenView {
+    fn screen(&self, class: &ClassView, has_views: bool) -> LessonScreenView {
         let state = &self.session.class;
         let part = state.part_view().unwrap_or(&self.part.view);
         let (nth, of) =
@@ -85,12 +92,12 @@ impl PanelBuilder<'_> {
             answer_fields: self.answer_fields(),
             shows_follow_up: state.shows_follow_up(),
             moments: strip(&class.body),
-            time_button: self.time_button(view).filter(|_| !part.offers(Control::Timeline)),
+            time_button: self.time_button().filter(|_| !part.offers(Control::Timeline)),
             has_outage: self.session.run.as_ref().is_some_and(has_outage),
             has_prompt: part.offers(Control::Prompt),
             has_timeline: part.offers(Control::Timeline),
             has_files: part.offers(Control::Files),
-            has_views: part.offers(Control::Views) && view.navigation.has_views,
+            has_views: part.offers(Control::Views) && has_views,
             has_nodes: part.offers(Control::Nodes),
             has_slots: part.offers(Control::Slots),
             has_partition: part.offers(Control::Partition),
@@ -114,12 +121,14 @@ impl PanelBuilder<'_> {
         Some(build!(AnsweredQuestion { question, choices, selected: seeing.guess, outcome }))
     }
 
-    fn time_button(&self, view: &View) -> Option<Button> {
+    fn time_button(&self) -> Option<Button> {
+        let is_narrating =
+            || chapter_text::current(self.session).is_some() && !omits_narration(self.session);
         match self.at.stage {
             PartPhase::Work | PartPhase::Solved if self.session.is_paused() => {
                 Some(self.button("go-play", Msg::TogglePlay))
             }
-            PartPhase::Work if view.telling.is_some() && self.session.playback.playing => {
+            PartPhase::Work if self.session.playback.playing && is_narrating() => {
                 Some(self.button("lesson-skip-ahead", Msg::Continue))
             }
             _ => None,

@@ -1,15 +1,8 @@
-//! Builds the narration beside the stage for the current chapter: its title, its explanation, and the votes of an
+//! The parts of a chapter that the card and exported pictures share: its text, its helpful button, and the votes of an
 //! election.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::narration::Help;
-#[doc(hidden)]
-pub use slotlab_protocol::view::narration::Telling;
-pub use slotlab_protocol::view::narration::{Narration, RecoveryButton, Vote, Voter};
-
-use super::chapter_row::Chapters;
 use super::narrator::with_teller;
-use super::{chapter_row, operation, outage};
+use super::outage;
 use crate::app::Session;
 use crate::app::simulation::narration::current_story::{NarrationItem, goes_on};
 use crate::app::simulation::narration::operation_text;
@@ -17,8 +10,9 @@ use crate::app::simulation::run::Run;
 use crate::internal::diagnosis::Waiting;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
+use crate::protocol::view::narration::{RecoveryButton, Vote, Voter};
 use crate::protocol::view::rich::Rich;
-use crate::say::{Arg, text};
+use crate::say::text;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;
@@ -61,50 +55,25 @@ pub(crate) fn reach(run: &Run, place: usize) -> Option<StoryProgress> {
     }
 }
 
-/// Builds the narration, if a chapter is on the screen.
-pub fn draw(session: &Session) -> Option<Narration> {
+/// The title and the explanation of the chapter that playback is at, if it is at one.
+pub(crate) fn current(session: &Session) -> Option<(String, Rich)> {
     let NarrationItem::Chapter(place, nth) = session.side_card()? else { return None };
     let run = session.run.as_ref()?;
-    if let Some(it) = run.operations().get(place) {
-        let (lang, phase) = (session.page.lang, it.chapters.get(nth)?.1);
-        let [title, says] = operation_text::chapter(lang, run, it, phase);
-        let warning = phase.is_last().then(|| operation::warning(lang, run, it)).flatten();
-        let (stuck, help) = (warning.unwrap_or_default(), outage::remedy(session, run));
-        let place = place_of(session, &chapter_row::draw(session));
-        let says = paragraph(session, &says);
-        return Some(Narration { place, title, says, stuck, help, voters: Vec::new() });
-    }
-    let story = run.stories().all().nth(place)?.until(run.world().now())?;
-    let chapter = *story.chapters.get(nth)?;
-    with_teller(session, run, |teller| {
-        let told = teller.chapter(&story, &chapter);
-        Some(Narration {
-            place: place_of(session, &chapter_row::draw(session)),
-            title: told.title,
-            says: paragraph(session, &told.says),
-            stuck: outage::cause(teller.lang, run)
-                .unwrap_or_else(|| outage::aborted(teller, &story)),
-            help: help(session, run, &story),
-            voters: voters_in(teller, &story, chapter.kind),
-        })
-    })
+    let [title, says] = if let Some(it) = run.operations().get(place) {
+        operation_text::chapter(session.page.lang, run, it, it.chapters.get(nth)?.1)
+    } else {
+        let story = run.stories().all().nth(place)?.until(run.world().now())?;
+        let chapter = story.chapters.get(nth)?;
+        let told = with_teller(session, run, |teller| teller.chapter(&story, chapter));
+        [told.title, told.says]
+    };
+    Some((title, paragraph(session, &says)))
 }
 
 /// Formats a chapter's text. It is empty while a repeated chapter plays too quickly to read; pausing shows it.
 fn paragraph(session: &Session, text: &str) -> Rich {
     let is_brisk = session.playback.playing && session.playback.director.is_brisk();
     Rich::of_narration(session.page.lang, if is_brisk { "" } else { text })
-}
-
-fn place_of(session: &Session, chapters: &Chapters) -> String {
-    let Some(here) = chapters.boxes.iter().position(|one| one.is_current) else {
-        return String::new();
-    };
-    let nth = ("nth", Arg::from(here + 1));
-    match chapters.usual {
-        Some(of) if here < of => text(session.page.lang, "chapter-of", &[nth, ("of", of.into())]),
-        _ => text(session.page.lang, "chapter-nth", &[nth]),
-    }
 }
 
 /// Who has voted; empty unless a chapter of this kind is part of an election.

@@ -1,9 +1,8 @@
 //! View data for narration.
 
 pub mod caption;
-pub mod chapter_row;
 pub mod chapter_symbols;
-pub mod chapter_text;
+pub(crate) mod chapter_text;
 pub mod initial_caption;
 pub mod log_sentence;
 pub(crate) mod lost_writes;

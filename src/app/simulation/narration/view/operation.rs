@@ -1,19 +1,16 @@
-//! Builds the chapter row and the summary card for a node join or a slot migration.
+//! Builds the names of the chapters and the summary for a node join or a slot migration.
 
 use crate::app::numbers::grouped;
 use crate::app::simulation::narration::operation_text::chapter;
-use crate::app::simulation::playback::view::time_format::{self, seconds};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::migration::Migration;
 use crate::app::simulation::run::operations::sample::{Transfer, slot_count};
 use crate::app::simulation::run::operations::{Kind, Operation, Phase};
 use crate::app::simulation::run::view::open_slots::why_not_fixable;
-use crate::protocol::view::chapters::{ChapterBox, Chapters};
 use crate::protocol::view::part::StoryPart;
 use crate::protocol::view::story_card::{FigureRow, StoryCard};
 use crate::say::{Lang, StoryPiece, text, word};
 use crate::shapes::spec::ContainerIx;
-use crate::words::Time;
 
 /// The most pairs of masters that a summary lists.
 const MAX_TRANSFERS: usize = 8;
@@ -33,35 +30,6 @@ pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPart, String) {
         Phase::JoinFailed | Phase::MoveStopped => (StoryPart::Silence, "phase-stopped"),
     };
     (part, word(lang, id))
-}
-
-#[inline(never)]
-pub(super) fn row(lang: Lang, run: &Run, story: usize, current: Option<usize>) -> Option<Chapters> {
-    let operation = run.operations().get(story)?;
-    let usual = match operation.kind {
-        Kind::Join(_) => [Phase::Handshake, Phase::Known, Phase::JoinedAsMaster],
-        Kind::Migration(_) => [Phase::SlotsOpen, Phase::NewOwner, Phase::Moved],
-    };
-    let times: Vec<Time> = operation.chapters.iter().map(|(at, _)| *at).collect();
-    let mut labels = time_format::row(lang, run.zero(), &times).into_iter();
-    let to_come = usual.into_iter().skip(times.len()).filter(|_| operation.end().is_none());
-    let phases = operation.chapters.iter().map(|(_, phase)| *phase).chain(to_come);
-    let mut row = Chapters::default();
-    for (nth, phase) in phases.enumerate() {
-        let (part, name) = label(lang, phase);
-        let at = times.get(nth).map(|at| seconds(run.zero(), *at));
-        let id = if at.is_some() { "chapter-go" } else { "chapter-to-come" };
-        let of = at.is_some().then_some((story, nth));
-        let args = [("name", name.as_str().into()), ("at", at.unwrap_or_default().into())];
-        let (time, is_current) = (labels.next().unwrap_or_default(), current == Some(nth));
-        if is_current {
-            row.current.clone_from(&name);
-        }
-        let spoken = text(lang, id, &args);
-        row.boxes.push(ChapterBox { part, name, time, is_current, of, spoken });
-    }
-    row.usual = Some(row.boxes.len());
-    Some(row)
 }
 
 #[inline(never)]

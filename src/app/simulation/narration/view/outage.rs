@@ -5,7 +5,6 @@ use crate::app::simulation::run::Run;
 use crate::internal::diagnosis::{Cause, Diagnosis, Waiting, Wording};
 use crate::internal::story::{events, has_failure, still_down};
 use crate::protocol::msg::Msg;
-use crate::protocol::view::actions::{Advice, NodeButton};
 use crate::protocol::view::narration::RecoveryButton;
 use crate::say::Lang;
 use crate::story::tell::Teller;
@@ -20,7 +19,7 @@ pub(crate) fn cause(lang: Lang, run: &Run) -> Option<String> {
     (diagnosis.is_down && lasts(run, &diagnosis)).then(|| sentences(lang, run, &diagnosis))
 }
 
-fn lasts(run: &Run, diagnosis: &Diagnosis) -> bool {
+pub(crate) fn lasts(run: &Run, diagnosis: &Diagnosis) -> bool {
     diagnosis.waiting != Waiting::Yes && has_failure(run.stories(), diagnosis, run.world().now())
 }
 
@@ -61,19 +60,5 @@ pub(crate) fn remedy(session: &Session, run: &Run) -> Option<RecoveryButton> {
         let [(Millis(0), action)] = remedy.actions() else { return None };
         let label = remedy.title(session.page.lang, &|ix| run.name_of(ix));
         Some(RecoveryButton { label, msg: Msg::Act(action.clone()) })
-    })
-}
-
-/// The advice that replaces the diagnosis card in the released view, which has no such card.
-pub(crate) fn advice(session: &Session) -> Option<Advice> {
-    let run = session.run.as_ref().filter(|_| session.screen().follows_run)?;
-    let diagnosis = Some(run.diagnosis()).filter(|it| lasts(run, it))?;
-    let button = remedy(session, run).map(|RecoveryButton { label, msg }| {
-        let (says, command) = Default::default();
-        NodeButton { key: "", label, says, msg: Some(msg), command, danger: false }
-    });
-    Some(Advice {
-        says: sentences(session.page.lang, run, &diagnosis),
-        deeds: Vec::from_iter(button),
     })
 }

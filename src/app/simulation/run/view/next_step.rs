@@ -4,11 +4,11 @@ use crate::app::Session;
 use crate::app::simulation::console::shell::address;
 use crate::app::simulation::run::Run;
 use crate::compose::{Code, Severity};
-use crate::protocol::internal::COPY_CONF;
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::{COPY_CONF, Message};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lab::FileChange;
 use crate::protocol::page::{Panel, Topic};
-use crate::protocol::view::actions::{Advice, NodeButton};
 use crate::protocol::view::partition::Choice;
 use crate::say::{Lang, text, word};
 use crate::shapes::Spec;
@@ -16,6 +16,12 @@ use crate::sim::ContainerState::{Created, Exited, Loading, Starting};
 use crate::words::Slot;
 
 const MIN_MASTERS: usize = 3;
+
+/// A step that the user has to take, and the buttons that take it.
+pub(crate) struct Advice {
+    pub(crate) text: String,
+    pub(crate) buttons: Vec<Button>,
+}
 
 pub(crate) fn advice(session: &Session) -> Option<Advice> {
     let is_own = session
@@ -37,13 +43,17 @@ pub(crate) fn in_files(session: &Session) -> Vec<Choice> {
         return Vec::new();
     }
     let buttons =
-        advice(session).or_else(|| missing_files(session)).into_iter().flat_map(|it| it.deeds);
-    let is_useful = |it: &NodeButton| match &it.msg {
-        Some(Msg::Files(FileChange::New(path))) => session.bench.files().get(path).is_none(),
-        Some(Msg::Boot) => !it.command.is_empty(),
-        _ => true,
+        advice(session).or_else(|| missing_files(session)).into_iter().flat_map(|it| it.buttons);
+    let choice = |Button { label, message, commands, .. }| {
+        let msg = message.and_then(Message::into_released);
+        let is_useful = match &msg {
+            Some(Msg::Files(FileChange::New(path))) => session.bench.files().get(path).is_none(),
+            Some(Msg::Boot) => !commands.is_empty(),
+            _ => true,
+        };
+        is_useful.then_some(Choice { label, msg, on: false })
     };
-    buttons.filter(is_useful).map(|it| Choice { label: it.label, msg: it.msg, on: false }).collect()
+    buttons.filter_map(choice).collect()
 }
 
 #[inline(never)]
@@ -58,18 +68,18 @@ fn next(session: &Session) -> Option<Advice> {
         Some(run) if !is_outdated(session, run) => {
             return without_cluster(session, run);
         }
-        Some(_) => ("next-boot", button(word(lang, "boot-changed"), Msg::Boot)),
+        Some(_) => ("next-boot", Button::new(word(lang, "boot-changed"), Msg::Boot)),
         None if has_compose && bench.project().spec.is_none() => return None,
         None if has_compose => (
             "next-up",
-            NodeButton {
-                command: "docker-compose up -d".into(),
-                ..button(word(lang, "next-up-button"), Msg::Boot)
+            Button {
+                commands: vec!["docker-compose up -d".into()],
+                ..Button::new(word(lang, "next-up-button"), Msg::Boot)
             },
         ),
         None => ("next-compose", file_button(lang, "file-make", "docker-compose.yml")),
     };
-    Some(Advice { says: word(lang, id), deeds: vec![button] })
+    Some(Advice { text: word(lang, id), buttons: vec![button] })
 }
 
 fn file_problem(session: &Session) -> Option<Advice> {
@@ -79,7 +89,7 @@ fn file_problem(session: &Session) -> Option<Advice> {
     let mut needed = files.compose_file().map(|(path, _)| path).into_iter().chain(configs);
     if let Some(path) = needed.find(|path| files.get(path).is_some_and(|it| it.trim().is_empty())) {
         let says = text(lang, "next-fill", &[("name", path.into())]);
-        return Some(Advice { says, deeds: vec![file_button(lang, "next-open", path)] });
+        return Some(Advice { text: says, buttons: vec![file_button(lang, "next-open", path)] });
     }
     missing_files(session).or_else(|| {
         let error = reading.diagnostics.iter().find(|it| it.severity() == Severity::Error);
@@ -87,7 +97,10 @@ fn file_problem(session: &Session) -> Option<Advice> {
             error.or(reading.diagnostics.iter().find(|it| it.code == Code::ClusterDisabled))?;
         let told = diagnostic.localize(lang);
         let says = format!("{} {}", told.says, told.more.join(" "));
-        Some(Advice { says, deeds: vec![file_button(lang, "next-open", &diagnostic.at.file)] })
+        Some(Advice {
+            text: says,
+            buttons: vec![file_button(lang, "next-open", &diagnostic.at.file)],
+        })
     })
 }
 
@@ -117,26 +130,26 @@ fn missing_files(session: &Session) -> Option<Advice> {
                 ("ports", ports.into()),
                 ("count", copies.ports.len().into()),
             ];
-            let copy = button(text(lang, "next-copy", &args), COPY_CONF);
-            NodeButton { says: word(lang, "next-copy-says"), ..copy }
+            let copy = Button::new(text(lang, "next-copy", &args), COPY_CONF);
+            Button { description: word(lang, "next-copy-says"), ..copy }
         }
         None => file_button(lang, "file-make", first),
     };
     let says = format!("{} {}", missing_sentence(lang, &paths), word(lang, "next-conf-effect"));
-    Some(Advice { says, deeds: vec![button] })
+    Some(Advice { text: says, buttons: vec![button] })
 }
 
 fn without_cluster(session: &Session, run: &Run) -> Option<Advice> {
     let (lang, world) = (session.page.lang, run.world());
     let nodes: Vec<_> = world.nodes().filter(|(_, node)| node.config().cluster_enabled).collect();
     let assigned = nodes.iter().map(|(_, node)| node.cluster().assigned()).max().unwrap_or(0);
-    let with = |id, name: &str, button: Option<NodeButton>| {
+    let with = |id, name: &str, button: Option<Button>| {
         let args = [
             ("name", name.into()),
             ("count", nodes.len().into()),
             ("slots", usize::from(assigned).into()),
         ];
-        Some(Advice { says: text(lang, id, &args), deeds: button.into_iter().collect() })
+        Some(Advice { text: text(lang, id, &args), buttons: button.into_iter().collect() })
     };
     if let Some(ix) = world.container_ixs().find(|ix| matches!(world.state(*ix), Exited(1..))) {
         let name = run.container_name(ix);
@@ -154,7 +167,7 @@ fn without_cluster(session: &Session, run: &Run) -> Option<Advice> {
     });
     if is_starting || run.busy().is_some() || assigned == Slot::COUNT || world.now() == run.start()
     {
-        let play = || button(word(lang, "toast-play"), Msg::TogglePlay);
+        let play = || Button::new(word(lang, "toast-play"), Msg::TogglePlay);
         return with("next-starting", "", (!session.playback.playing).then(play));
     }
     if nodes.len() < MIN_MASTERS {
@@ -185,16 +198,11 @@ fn is_outdated(session: &Session, run: &Run) -> bool {
     session.bench.reading().spec.iter().flat_map(settings).any(|it| !running.contains(&it))
 }
 
-fn button(label: String, msg: Msg) -> NodeButton {
-    let (says, command) = Default::default();
-    NodeButton { key: "", label, says, msg: Some(msg), command, danger: false }
-}
-
-fn command(lang: Lang, id: &str, line: String) -> NodeButton {
-    NodeButton { command: line.clone(), ..button(word(lang, id), Msg::Say(line)) }
+fn command(lang: Lang, id: &str, line: String) -> Button {
+    Button { commands: vec![line.clone()], ..Button::new(word(lang, id), Msg::Say(line)) }
 }
 
 /// A button that opens a file in the editor, creating it if necessary.
-fn file_button(lang: Lang, id: &str, path: &str) -> NodeButton {
-    button(text(lang, id, &[("name", path.into())]), Msg::Files(FileChange::New(path.into())))
+fn file_button(lang: Lang, id: &str, path: &str) -> Button {
+    Button::new(text(lang, id, &[("name", path.into())]), Msg::Files(FileChange::New(path.into())))
 }

@@ -33,16 +33,21 @@ use source::{Draft, Source};
 const MAX_ACTIONS: usize = 3;
 
 /// The card to show. `None` while a topic or the client settings occupy the column.
-pub(crate) fn draw(session: &Session, members: &Members, view: &View) -> Option<Card> {
+pub(crate) fn draw(
+    session: &Session,
+    members: &Members,
+    view: &View,
+    shows_details: bool,
+) -> Option<Card> {
     if !session.shows_cluster() {
         return None;
     }
     let lang = session.page.lang;
     let Some(run) = &session.run else {
-        let draft = session.screen().follows_run.then(|| results::without_run(session, view))?;
+        let draft = session.screen().follows_run.then(|| results::without_run(session, members))?;
         return Some(finish(session, view, draft));
     };
-    let source = Source { session, run, members, view, lang };
+    let source = Source { session, run, members, view, lang, shows_details };
     if let Some(opened) = results::refusal(&source).or_else(|| editors::draw(&source)) {
         return Some(finish(session, view, opened));
     }
@@ -58,7 +63,7 @@ pub(crate) fn draw(session: &Session, members: &Members, view: &View) -> Option<
     let said = draft.card.text.to_text();
     draft.card.notes.retain(|it| it.to_text() != said);
     draft.shorten();
-    if session.card_state.shows_details {
+    if shows_details {
         // An older result may no longer be true.
         let others = outranked.into_iter().chain(drafts.filter(|it| it.status != Status::Ended));
         draft.card.details = Some(details::draw(&source, &draft, others));

@@ -4,10 +4,12 @@ use super::sentences::{join, split_off};
 use super::source::{Draft, Source};
 use crate::app::controls::keys::view::result_text;
 use crate::app::controls::keys::{DEFAULT_PATTERN, actions};
+use crate::app::controls::view::node_actions;
 use crate::app::session::screen::panel_placement;
 use crate::app::simulation::narration::view::initial_caption::describe_cluster;
 use crate::app::simulation::narration::view::log_sentence;
-use crate::app::view::View;
+use crate::app::simulation::run::view::next_step::Advice;
+use crate::app::simulation::run::view::server_state::Members;
 use crate::app::{Notice, Session};
 use crate::internal::key_set::KeySet;
 use crate::protocol::internal::Message;
@@ -17,7 +19,6 @@ use crate::protocol::internal::card::{ActionStyle, CardKind};
 use crate::protocol::internal::keys::KeysMessage;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Panels;
-use crate::protocol::view::actions::Advice;
 use crate::protocol::view::rich::{self, Rich};
 use crate::say::{text, word};
 use crate::shapes::spec::ContainerIx;
@@ -129,10 +130,10 @@ pub(super) fn refusal(source: &Source<'_>) -> Option<Draft> {
 
 /// The card of a lab whose files have not started.
 #[inline(never)]
-pub(super) fn without_run(session: &Session, view: &View) -> Draft {
+pub(super) fn without_run(session: &Session, members: &Members) -> Draft {
     let lang = session.page.lang;
     let title = word(lang, "card-set-up");
-    match &view.advice {
+    match node_actions::advice(session, members) {
         Some(advice) => of_advice(title, advice),
         None => Draft::new(CardKind::Start, title, Rich::of(&word(lang, "notice-nothing-to-run"))),
     }
@@ -141,10 +142,16 @@ pub(super) fn without_run(session: &Session, view: &View) -> Draft {
 /// Shows advice on an unfinished setup in place of a less informative card. Returns the chosen card and the outranked
 /// one.
 pub(super) fn or_advice(source: &Source<'_>, mut latest: Draft) -> (Draft, Option<Draft>) {
-    let Some(advice) = &source.view.advice else { return (latest, None) };
+    let Some(advice) = node_actions::advice(source.session, source.members) else {
+        return (latest, None);
+    };
     let has_cluster = 0 < source.run.world().service().served();
     let title = word(source.lang, if has_cluster { "card-new-server" } else { "card-set-up" });
     let mut advice = of_advice(title, advice);
+    if has_cluster {
+        // A tour takes the place of a card of the kind `Start`.
+        advice.card.kind = CardKind::Change;
+    }
     let is_operation = latest.story.is_some_and(|it| source.run.operations().get(it).is_some());
     match latest.card.kind {
         CardKind::Start | CardKind::Change => (advice, None),
@@ -158,22 +165,13 @@ pub(super) fn or_advice(source: &Source<'_>, mut latest: Draft) -> (Draft, Optio
 }
 
 #[inline(never)]
-fn of_advice(title: String, advice: &Advice) -> Draft {
-    let mut draft = Draft::new(CardKind::Start, title, Rich::of(&advice.says));
-    for (index, it) in advice.deeds.iter().enumerate() {
-        let button = Button {
-            label: it.label.clone(),
-            message: it.msg.clone().map(Into::into),
-            reason: if it.msg.is_none() { it.says.clone() } else { String::new() },
-            commands: Vec::from_iter(Some(it.command.clone()).filter(|it| !it.is_empty())),
-            ..Button::default()
-        };
-        draft.add(button, if index == 0 { ActionStyle::Main } else { ActionStyle::Plain });
-        let explanation = Rich::marked(&join([
-            if it.command.is_empty() { String::new() } else { format!("`{}`", it.command) },
-            it.says.clone(),
-        ]));
+fn of_advice(title: String, advice: Advice) -> Draft {
+    let mut draft = Draft::new(CardKind::Start, title, Rich::of(&advice.text));
+    for (index, button) in advice.buttons.into_iter().enumerate() {
+        let commands = button.commands.iter().map(|it| format!("`{it}`"));
+        let explanation = Rich::marked(&join(commands.chain([button.description.clone()])));
         draft.paragraphs.extend(Some(explanation).filter(|it| !it.0.is_empty()));
+        draft.add(button, if index == 0 { ActionStyle::Main } else { ActionStyle::Plain });
     }
     draft
 }

@@ -20,6 +20,7 @@ pub(super) struct Source<'a> {
     /// The other parts of the view.
     pub(super) view: &'a View,
     pub(super) lang: Lang,
+    pub(super) shows_details: bool,
 }
 
 impl Source<'_> {

@@ -22,7 +22,7 @@ pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draf
     let is_exercise =
         class.at.iter().any(|at| matches!(at.stage, PartPhase::Work | PartPhase::Solved));
     let has_details = is_exercise && !class.withholds_explanations();
-    if has_details && (session.card_state.shows_details || session.diagnosis.is_requested) {
+    if has_details && (source.shows_details || session.diagnosis.is_requested) {
         let start = || Some(super::results::start(source));
         let mut draft = diagnosis::draw(source).or(event).or_else(start)?;
         draft.card.actions.clear();

@@ -5,6 +5,7 @@ use super::results::{add_course_offer, add_keys_button};
 use super::source::{Draft, Source, action};
 use crate::app::controls::keys::actions;
 use crate::app::lessons::first_steps::TourStep;
+use crate::app::lessons::view::first_steps;
 use crate::app::view::card::subject::Status;
 use crate::app::view::playground::next_message;
 use crate::protocol::internal::button::Button;
@@ -17,7 +18,7 @@ use crate::say::word;
 /// The tour's card, if it applies. `latest` is the card that would be shown without the tour.
 pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {
     let session = source.session;
-    let tour = source.view.steps.as_ref()?;
+    let tour = &first_steps::draw(session, source.members)?;
     if !session.screen().has_text || session.what_if.watching.is_some() {
         return None;
     }

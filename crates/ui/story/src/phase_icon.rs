@@ -1,4 +1,4 @@
-//! The icons for the phases of a failure, used in the chapter row, on the timeline and wherever a phase is named.
+//! The icons for the phases of a failure, which the timeline shows.
 //!
 //! They differ in shape first and in colour second. Each is drawn around the origin, within a radius of 8 units.
 
@@ -43,17 +43,4 @@ pub(super) fn symbol(part: StoryPart) -> Html {
             <><circle class="m" r="7" /><path class="m bare" d="M0 3.4V-3M-2.8-.4 0-3.2 2.8-.4" /></>
         },
     }
-}
-
-/// Properties of [`Symbol`].
-#[derive(Properties, PartialEq)]
-pub struct SymbolProps {
-    /// The phase whose icon is drawn.
-    pub part: StoryPart,
-}
-
-/// A decorative icon, for use beside a text that names the phase.
-#[component]
-pub fn Symbol(SymbolProps { part }: &SymbolProps) -> Html {
-    html! { <svg class="gl" viewBox="-9 -9 18 18" aria-hidden="true">{ symbol(*part) }</svg> }
 }

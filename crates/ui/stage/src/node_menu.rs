@@ -3,50 +3,27 @@
 
 use crate::browser;
 use crate::focus::on_left;
-use crate::shared::Shared;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::node_menu::{MenuItem, NodeMenuView};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::menu::Menu;
 use slotlab_ui_kit::internal::{
-    ActionButton, CommandPreview, CommandPreviewState, ShowCommands, place_popup,
-    use_context_parts, use_dispatch,
+    ActionButton, CommandPreview, CommandPreviewState, ShowCommands, place_popup, use_dispatch,
 };
 use slotlab_ui_kit::keyboard;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-/// Properties of [`NodeMenu`].
 #[derive(Properties, PartialEq)]
-pub struct NodeMenuProps {
-    /// The menu's content, if it is open.
-    pub menu: Shared<Option<Menu>>,
-    /// The language.
+pub struct OpenMenuProps {
+    pub menu: NodeMenuView,
     pub lang: Lang,
-    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The node menu, if it is open.
 #[component]
-pub fn NodeMenu(NodeMenuProps { menu, lang, on_msg }: &NodeMenuProps) -> Html {
-    let context = use_context_parts();
-    let Some(menu) = &**menu else { return Html::from("") };
-    let view = (*context.node_menu).clone().filter(|it| it.node == menu.node);
-    html! { <OpenMenu key={menu.node.0} menu={view.unwrap_or_else(|| menu.into())} lang={*lang} {on_msg} /> }
-}
-
-#[derive(Properties, PartialEq)]
-struct OpenMenuProps {
-    menu: NodeMenuView,
-    lang: Lang,
-    on_msg: Callback<Msg>,
-}
-
-#[component]
-fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
+pub fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
     let frame = use_node_ref();
     let path = use_state(Vec::<usize>::new);
     let previews = use_context::<CommandPreviewState>();
@@ -67,9 +44,9 @@ fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
         })
     };
     let item = |(index, item): (usize, &MenuItem)| match item {
-        MenuItem::Action(button, description) => html! {
+        MenuItem::Action(button) => html! {
             <ActionButton button={(**button).clone()} class="menu-item" {on_msg}>
-                if !path.is_empty() { <small>{ description }</small> }
+                if !path.is_empty() { <small>{ &button.description }</small> }
             </ActionButton>
         },
         MenuItem::Submenu(label, _) => {
@@ -156,8 +133,8 @@ fn keys(
                 .iter()
                 .find(|(own, _)| own.eq_ignore_ascii_case(&keyboard::name(&event)))
             {
-                Some((_, msg)) if event.alt_key() && !event.ctrl_key() && !event.meta_key() => {
-                    act.emit(msg.clone().into())
+                Some((_, message)) if event.alt_key() && !event.ctrl_key() && !event.meta_key() => {
+                    act.emit(message.clone())
                 }
                 _ => return,
             },

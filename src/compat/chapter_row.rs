@@ -3,13 +3,15 @@
 
 pub use slotlab_protocol::view::chapters::{ChapterBox, Chapters};
 
-use super::chapter_symbols::{StoryPart, usual};
-use super::{chapter_symbols, operation};
 use crate::app::Session;
 use crate::app::simulation::narration::current_story::NarrationItem;
+use crate::app::simulation::narration::view::chapter_symbols::{StoryPart, usual};
+use crate::app::simulation::narration::view::{chapter_symbols, operation};
 use crate::app::simulation::playback::view::time_format;
 use crate::app::simulation::playback::view::time_format::seconds;
-use crate::say::{Arg, text, word};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::operations::{Kind, Phase};
+use crate::say::{Arg, Lang, text, word};
 use crate::story::{ChapterKind, Story, StoryOutcome};
 use crate::words::{Slot, Time};
 
@@ -61,7 +63,7 @@ fn of_operation(session: &Session) -> Option<Chapters> {
         Some(NarrationItem::Card(story)) => (story, None),
         None => (session.playback.director.beat()?.of.0, None),
     };
-    operation::row(session.page.lang, session.run.as_ref()?, story, current)
+    operation_row(session.page.lang, session.run.as_ref()?, story, current)
 }
 
 /// The progress of the current box in wall time, from 0 to 1. An election is one box with a beat for each vote.
@@ -90,7 +92,7 @@ fn is_vote(kind: ChapterKind) -> bool {
 
 /// The index of the story on the screen, the story, and the index of the chapter at the cursor. The last is `None` once
 /// the story has finished and playback continues.
-pub(crate) fn shown(session: &Session) -> Option<(usize, &Story, Option<usize>)> {
+fn shown(session: &Session) -> Option<(usize, &Story, Option<usize>)> {
     let run = session.run.as_ref()?;
     let beat = session.playback.director.beat().filter(|beat| beat.at <= run.world().now());
     // The row is about the same failure as the card.
@@ -158,4 +160,32 @@ fn to_come(session: &Session, story: &Story) -> Vec<ChapterBox> {
             ChapterBox { part, name, time, is_current: false, of: None, spoken }
         })
         .collect()
+}
+
+fn operation_row(lang: Lang, run: &Run, story: usize, current: Option<usize>) -> Option<Chapters> {
+    let it = run.operations().get(story)?;
+    let usual = match it.kind {
+        Kind::Join(_) => [Phase::Handshake, Phase::Known, Phase::JoinedAsMaster],
+        Kind::Migration(_) => [Phase::SlotsOpen, Phase::NewOwner, Phase::Moved],
+    };
+    let times: Vec<Time> = it.chapters.iter().map(|(at, _)| *at).collect();
+    let mut labels = time_format::row(lang, run.zero(), &times).into_iter();
+    let to_come = usual.into_iter().skip(times.len()).filter(|_| it.end().is_none());
+    let phases = it.chapters.iter().map(|(_, phase)| *phase).chain(to_come);
+    let mut row = Chapters::default();
+    for (nth, phase) in phases.enumerate() {
+        let (part, name) = operation::label(lang, phase);
+        let at = times.get(nth).map(|at| seconds(run.zero(), *at));
+        let id = if at.is_some() { "chapter-go" } else { "chapter-to-come" };
+        let of = at.is_some().then_some((story, nth));
+        let args = [("name", name.as_str().into()), ("at", at.unwrap_or_default().into())];
+        let (time, is_current) = (labels.next().unwrap_or_default(), current == Some(nth));
+        if is_current {
+            row.current.clone_from(&name);
+        }
+        let spoken = text(lang, id, &args);
+        row.boxes.push(ChapterBox { part, name, time, is_current, of, spoken });
+    }
+    row.usual = Some(row.boxes.len());
+    Some(row)
 }
