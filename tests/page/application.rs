@@ -2,8 +2,8 @@
 
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::client::Preset;
-use slotlab::internal::page::View;
 use slotlab::protocol::msg::application::ApplicationMsg;
 use slotlab::protocol::page::{ConsoleTab, Topic};
 use slotlab::protocol::view::application::ApplicationView;
@@ -22,11 +22,8 @@ impl Tab {
         tab.skip(4000);
         tab
     }
-    pub(crate) fn extra(&self) -> View {
-        slotlab::internal::page::view(&self.session)
-    }
     pub(crate) fn panel(&self) -> ApplicationView {
-        self.extra().application.expect("the panel is open")
+        self.view().application.expect("the panel is open")
     }
     /// Chooses the entry with this label, and lets the page finish what that starts.
     #[track_caller]
@@ -39,7 +36,7 @@ impl Tab {
     }
     pub(crate) fn finish_replay(&mut self) {
         (0..1000).for_each(|_| self.send(Msg::Frame { elapsed: 0 }));
-        assert!(self.extra().replay.is_none_or(|it| !it.is_computing));
+        assert!(self.view().replay.is_none_or(|it| !it.is_computing));
     }
     pub(crate) fn set_client_option(&mut self, name: &str, value: &str) {
         let row = self.panel().options.into_iter().find(|it| it.name == name).expect(name);
@@ -53,10 +50,10 @@ impl Tab {
 #[test]
 fn keep_writing_offers_the_libraries_and_a_choice_can_be_undone() {
     let mut tab = Tab::new();
-    assert_eq!((tab.extra().application, tab.extra().offers), Default::default());
+    assert_eq!((tab.view().application, tab.view().offers), Default::default());
     tab.send(Msg::Application(true));
     assert_eq!(tab.running_clients(), ["default"]);
-    tab.choose_entry(&tab.extra().offers.libraries, "Lettuce 6.8");
+    tab.choose_entry(&tab.view().offers.libraries, "Lettuce 6.8");
     tab.set_client_option("RedisURI.timeout", "1 s");
     assert_eq!(tab.running_clients(), ["lettuce:6.8 RedisURI.timeout=1s"]);
     assert_has(
@@ -150,7 +147,7 @@ fn a_summary_leads_to_the_same_failure_with_a_library() {
     tab.kill("7002");
     tab.say("set b 1");
     tab.play(25);
-    tab.choose_entry(&tab.extra().offers.in_summary, "Try your client library");
+    tab.choose_entry(&tab.view().offers.in_summary, "Try your client library");
     tab.choose_entry(&tab.panel().libraries, "Lettuce 6.8");
     assert_eq!((tab.panel().title, tab.panel().notes), (STUCK.into(), vec![]));
     assert_has(&tab.rows().concat(), "to send RPUSH");
@@ -179,7 +176,8 @@ fn the_panel_and_the_summary_agree_with_the_keys_for_every_library() {
         assert_eq!(tab.panel().title != STUCK, is_back, "{preset:?}");
         assert!(tab.panel().snippet.is_some());
         tab.send(ApplicationMsg::Show(false).into());
-        let (card, caption) = (tab.view().card.expect("a summary"), tab.view().caption.text);
+        let (card, caption) =
+            (view::summary(&tab.session).expect("a summary"), tab.view().caption.text);
         let row = card.rows.iter().find(|it| it.label == "Application downtime").expect("a row");
         assert_eq!(row.value.starts_with("over"), !is_back);
         let sentence = if is_back {
@@ -199,7 +197,7 @@ fn flagged_writes_are_on_the_timeline_in_the_log_and_in_the_summary() {
         ("lettuce&client-option=RedisURI.timeout=2s", "failed but applied", "but was applied"),
     ] {
         let mut tab = Tab::writing(client);
-        let legend = |tab: &Tab| format!("{:?}", tab.extra().flagged_writes.legend);
+        let legend = |tab: &Tab| format!("{:?}", tab.view().flagged_writes.legend);
         tab.send(Msg::Act(Action::Pause(tab.node("7002"))));
         tab.skip(1950);
         assert_has(&legend(&tab), "1 waiting");
@@ -208,7 +206,7 @@ fn flagged_writes_are_on_the_timeline_in_the_log_and_in_the_summary() {
         tab.skip(4000);
         assert_has(&legend(&tab), &format!("1 {flag}"));
         tab.send(Msg::Card(0));
-        let rows = tab.view().card.expect("a summary").rows;
+        let rows = view::summary(&tab.session).expect("a summary").rows;
         assert!(rows.iter().any(|it| it.label.ends_with(flag) && it.value == "1"), "{rows:?}");
         tab.send(Msg::Console(ConsoleTab::Log));
         let log = format!("{:?}", tab.view().console);
@@ -253,7 +251,7 @@ fn errors_with_another_cause_are_not_the_downtime_of_a_failure() {
     let downtime = |tab: &mut Tab| {
         tab.send(Msg::Card(0));
         tab.send(ApplicationMsg::Show(false).into());
-        let rows = tab.view().card.expect("a summary").rows;
+        let rows = view::summary(&tab.session).expect("a summary").rows;
         tab.send(ApplicationMsg::Show(true).into());
         rows.into_iter().find(|it| it.label == "Application downtime").expect("a row").value
     };
@@ -297,7 +295,7 @@ fn a_second_failure_continues_the_outage_of_the_first() {
     assert_has(&tab.panel().explanation.to_text(), "still points to 7001");
     tab.send(Msg::Card(1));
     tab.send(ApplicationMsg::Show(false).into());
-    let rows = tab.view().card.expect("a summary").rows;
+    let rows = view::summary(&tab.session).expect("a summary").rows;
     let row = rows.iter().find(|it| it.label == "Application downtime").expect("a row");
     assert_has(&row.value, "over 40");
 }

@@ -6,6 +6,7 @@ mod reload;
 mod screens;
 
 use crate::browser::lessons;
+use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
 use slotlab::node::commands;
@@ -20,7 +21,6 @@ use slotlab::session::page::{Dialog, Page, Panel};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Application, Group, Place};
 use slotlab::teach::HandIn;
-use slotlab::view;
 use slotlab::view::article::{Snippet, SnippetPreparation};
 use slotlab::words::Millis;
 use std::collections::BTreeMap;
@@ -73,7 +73,7 @@ fn a_command_that_repeats_without_end_is_interrupted_before_the_memory_is_gone()
         (0..terminals).for_each(|_| session.update(Msg::Say(line.into())));
         let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
         session.update(Msg::Seek(later));
-        let notice = view::notice(&session).unwrap_or_default();
+        let notice = slotlab::view::notice(&session).unwrap_or_default();
         assert!(notice.ends_with("stopped with Ctrl-C."), "{line}: {notice}");
         session.update(Msg::Seek(later));
         let run = session.run.as_ref().expect("it runs");
@@ -92,7 +92,7 @@ fn after_a_flood_the_prompt_is_where_a_redirection_had_led_it() {
     session.update(Msg::Say("4294967296 ping".into()));
     let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
     session.update(Msg::Seek(later));
-    assert!(view::notice(&session).is_some() && led != first);
+    assert!(slotlab::view::notice(&session).is_some() && led != first);
     assert_eq!(session.asked(), led);
 }
 
@@ -111,12 +111,12 @@ fn a_run_that_never_stops_saying_something_stops_time_before_the_memory_is_gone(
     let entries = session.run.as_ref().map_or(0, |run| run.log().len());
     assert!((250_000..260_000).contains(&entries), "{entries} entries");
     assert!(
-        view::notice(&session)
+        slotlab::view::notice(&session)
             .is_some_and(|it| it.starts_with("This run has reached its length limit"))
     );
     session.update(Msg::Dismiss);
     session.update(Msg::Seek(start));
-    assert_eq!((now(&session), view::notice(&session)), (start, None), "one can go back");
+    assert_eq!((now(&session), slotlab::view::notice(&session)), (start, None), "one can go back");
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn a_long_reshard_is_no_flood() {
     session.update(Msg::Seek(later));
     let run = session.run.as_ref().expect("it runs");
     assert!(20_000 < run.log().len(), "only {} entries", run.log().len());
-    assert_eq!((run.world().now(), view::notice(&session)), (later, None));
+    assert_eq!((run.world().now(), slotlab::view::notice(&session)), (later, None));
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn an_article_shows_its_own_lab_and_keeps_nothing() {
     let mut session = article(&wanted, &[("lab.1", own), ("lang", "ko")]);
     let shown = view::of(&session);
     assert_eq!(session.shelf.used().len(), 0, "the reader's own labs are not the article's");
-    assert!(session.page.open.has(Panel::Node) && shown.steps.is_none());
+    assert!(session.page.open.has(Panel::Node) && view::tour(&session).is_none());
     assert!(shown.stage.discs.iter().any(|disc| disc.name.contains("host")), "the author's lab");
     session.update(Msg::Say("set score 42".into()));
     pass(&mut session, 3000);
@@ -413,11 +413,15 @@ fn a_replay_plays_by_itself_and_does_not_give_its_end_away() {
     let mut session =
         article(&[("script", "wait 9 s; kill 7001; wait 90 s"), ("at", "replay")], &[]);
     let first = view::of(&session);
-    assert!(first.card.is_none() && first.steps.is_none() && first.transport.playing);
+    assert!(
+        view::summary(&session).is_none()
+            && view::tour(&session).is_none()
+            && first.transport.playing
+    );
     pass(&mut session, 2_500);
-    assert!(view::of(&session).telling.is_some(), "chapter by chapter");
+    assert!(view::chapter(&session).is_some(), "chapter by chapter");
     pass(&mut session, 30_000);
-    assert!(view::of(&session).card.is_some_and(|card| card.title.contains("7004")));
+    assert!(view::summary(&session).is_some_and(|card| card.title.contains("7004")));
     let run = session.run.as_ref().expect("it runs");
     assert_eq!(run.world().now(), run.timeline().horizon(), "who types now is not in the past");
 }

@@ -4,6 +4,7 @@ use crate::browser::Browser;
 use crate::classroom::{does, grade_for, stage, student};
 use crate::gradable::built_in;
 use crate::skipped::THREE_KEYS;
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::say::Lang;
@@ -13,7 +14,7 @@ use slotlab::session::lab::FileChange;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Handout, Homework, Submission, exercise};
-use slotlab::view::{self, exercise::ExerciseOffer};
+use slotlab::view::exercise::ExerciseOffer;
 
 const ONE_KEY: &str = "---
 title: One key
@@ -93,10 +94,10 @@ impl Student {
         })
         .collect()
     }
-    fn panel(&self) -> view::class::ClassView {
+    fn panel(&self) -> slotlab::view::class::ClassView {
         view::of(&self.session).class.expect("an exercise is open")
     }
-    fn hand_in(&mut self) -> view::exercise::HandInView {
+    fn hand_in(&mut self) -> slotlab::view::exercise::HandInView {
         self.press(AssignmentMsg::HandIn);
         view::of(&self.session).hand_in.expect("it is shown")
     }

@@ -5,10 +5,10 @@ use crate::classroom::{BACK, does, grade, grade_for, stage, student};
 use crate::gradable::Random;
 use crate::skipped::THREE_KEYS;
 use crate::storage::{Tab, events};
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};
-use slotlab::view;
 use std::collections::BTreeSet;
 
 fn begin(browser: &mut Browser, exercise: &str, name: &str) -> Session {

@@ -15,7 +15,7 @@ fn open(tab: &mut Tab, control: ControlTab) {
 
 /// The selected tab, whose panel must be the only one.
 fn selected(tab: &Tab) -> Option<ControlTab> {
-    let page = tab.page();
+    let page = tab.view();
     let panels =
         [page.nodes_panel.is_some(), page.keys_panel.is_some(), page.failures_panel.is_some()];
     assert_eq!(panels, ControlTab::ALL.map(|it| Some(it) == page.bar.open));
@@ -23,7 +23,7 @@ fn selected(tab: &Tab) -> Option<ControlTab> {
 }
 
 fn is_first_screen(tab: &Tab) -> bool {
-    !tab.page().playground.expect("it is no article").hidden.is_empty()
+    tab.view().bar.is_first_screen
 }
 
 #[test]
@@ -52,17 +52,17 @@ fn a_new_server_opens_nodes_and_a_partition_failures() {
     tab.send(Msg::Partition(PartitionMsg::Draw));
     assert_eq!(selected(&tab), Some(Failures));
     open(&mut tab, Keys);
-    assert_eq!((selected(&tab), tab.page().partition), (Some(Keys), None));
+    assert_eq!((selected(&tab), tab.view().partition), (Some(Keys), None));
 }
 
 #[test]
 fn the_bar_leads_back_from_what_an_address_opens() {
     for query in ["topic=hash", "topic=build", "topic=what-if", "client=lettuce:6.8"] {
         let mut tab = Tab::at(query);
-        assert_eq!((tab.page().screen.has_bar(), selected(&tab)), (true, None), "{query}");
+        assert_eq!((tab.view().screen.has_bar(), selected(&tab)), (true, None), "{query}");
         open(&mut tab, Nodes);
         assert_eq!(selected(&tab), Some(Nodes), "{query}");
-        assert_eq!(tab.page().diagram, None, "{query}");
+        assert_eq!(tab.view().diagram, None, "{query}");
     }
 }
 
@@ -72,7 +72,7 @@ fn the_bar_closes_node_details_that_cover_its_panel() {
     tab.send(Msg::Resized { window: (1280.0, 720.0), stage: (880.0, 516.0), track: 400.0 });
     tab.send(Msg::Panel(Panel::Node));
     open(&mut tab, Keys);
-    assert!(!tab.page().outline.open.node);
+    assert!(!tab.view().outline.open.node);
 }
 
 #[test]
@@ -95,8 +95,8 @@ fn returning_to_a_lab_with_a_failure_keeps_the_tab() {
     tab.play(1);
     open(&mut tab, Keys);
     tab.send(Msg::OpenLab("three-hosts".into()));
-    assert!(tab.page().timeline.marks.is_empty());
+    assert!(tab.view().timeline.marks.is_empty());
     tab.send(Msg::Undo);
-    assert!(!tab.page().timeline.marks.is_empty());
+    assert!(!tab.view().timeline.marks.is_empty());
     assert_eq!(selected(&tab), Some(Keys));
 }

@@ -1,12 +1,12 @@
 //! Tests timeline branches: acting at an earlier time keeps the previous future as another branch.
 
+use crate::view::{self, View};
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::timeline::BranchId;
 use slotlab::view::part::StoryPart;
-use slotlab::view::{self, View};
 
 /// Seeks to this many simulated seconds after the start.
 fn seek(session: &mut Session, seconds: u64) {

@@ -16,7 +16,7 @@ use slotlab::sim::Action;
 
 #[track_caller]
 pub(crate) fn card(tab: &Tab) -> Card {
-    tab.page().main_card.expect("the column has a card")
+    tab.view().main_card.expect("the column has a card")
 }
 
 /// Presses the card's action with this label.
@@ -200,7 +200,7 @@ fn a_diagnosis_outranks_the_failure_and_offers_its_best_remedy() {
     assert_eq!(labels(&tried)[..2], ["Apply", "Watch"]);
     press(&mut tab, "Apply");
     tab.skip(20_000);
-    assert_eq!(tab.page().data.totals.served, 300);
+    assert_eq!(tab.view().data.totals.served, 300);
     assert_ne!(card(&tab).kind, CardKind::Diagnosis);
 }
 

@@ -2,6 +2,7 @@
 
 use crate::browser::{Browser, lessons};
 use crate::classroom::{stage, student};
+use crate::view;
 use serde_json::Value;
 use slotlab::api::ArticleConnection;
 use slotlab::internal::page;
@@ -18,7 +19,6 @@ use slotlab::session::page::{Dialog, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, LessonLine, exercise, loose_line};
 use slotlab::verify::verify_exercise;
-use slotlab::view;
 
 const FILE: &str = r#"---
 title: Few keys

@@ -2,6 +2,7 @@
 
 use crate::course::Tab;
 use crate::tab::assert_has;
+use crate::view;
 use serde_json::{Value, json};
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
@@ -16,7 +17,6 @@ use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::teach::LessonLine;
 use slotlab::timeline::link::{pack_version, unpack_version};
-use slotlab::view;
 
 const PILE_UP: &str = "lesson=challenge-pile-up";
 
@@ -94,7 +94,8 @@ fn the_twelve_challenges_are_listed_once_by_chapter() {
         assert!(score(link).starts_with("Par: ") && !link.summary.is_empty(), "{link:?}");
     }
     tab.press(ChallengesMessage::Outline);
-    let library = format!("{:?}", view::of(&tab.session).map);
+    let library =
+        format!("{:?}", Vec::from_iter(tab.learn().chapters.into_iter().flat_map(|it| it.lessons)));
     assert!(library.contains("exercise-hash-tags") && !library.contains("challenge-"));
     tab.send(Msg::Dialog(Some(Dialog::Desk)));
     assert_has(&format!("{:?}", view::of(&tab.session).desk), "challenge-pile-up");

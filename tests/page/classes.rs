@@ -54,26 +54,26 @@ impl Teacher {
         self.0.send(Msg::Uploads(texts.iter().map(upload).collect()));
     }
     fn list(&self) -> ClassList {
-        let Some(ClassesView::List(list)) = self.0.page().classes else { panic!("no list") };
+        let Some(ClassesView::List(list)) = self.0.view().classes else { panic!("no list") };
         *list
     }
     fn own_titles(&self) -> Vec<String> {
         self.list().cards.into_iter().rev().skip(3).map(|card| card.title).collect()
     }
     fn editor(&self) -> ClassEditor {
-        let Some(ClassesView::Editor(editor)) = self.0.page().classes else { panic!("no editor") };
+        let Some(ClassesView::Editor(editor)) = self.0.view().classes else { panic!("no editor") };
         *editor
     }
     fn plan(&mut self, id: &str) -> ClassPlan {
         self.0.dispatch(Message::Classes(ClassesMsg::Plan(Some(id.into()))));
-        let Some(ClassesView::Plan(plan)) = self.0.page().classes else {
+        let Some(ClassesView::Plan(plan)) = self.0.view().classes else {
             panic!("{:?}", self.list())
         };
         *plan
     }
     /// Presses the first button with this label.
     fn press(&mut self, label: &str) {
-        let buttons: Vec<Button> = match self.0.page().classes.expect("the tab") {
+        let buttons: Vec<Button> = match self.0.view().classes.expect("the tab") {
             ClassesView::List(list) => {
                 list.cards.into_iter().flat_map(|it| it.buttons).chain(list.restore).collect()
             }
@@ -95,7 +95,7 @@ impl Teacher {
     /// Opens every slide of the first card's class, and reads the link on the last.
     fn presented_homework(&mut self) -> Homework {
         self.press("Present");
-        let shown = |tab: &Tab| tab.page().presentation.expect("a presentation");
+        let shown = |tab: &Tab| tab.view().presentation.expect("a presentation");
         for slide in 1..shown(&self.0).slides.len() {
             self.0.dispatch(Message::Presentation(PresentationMessage::GoTo(slide)));
         }

@@ -3,6 +3,7 @@
 
 use crate::browser;
 use crate::browser::Browser;
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::protocol;
 use slotlab::say::Lang;
@@ -18,7 +19,6 @@ use slotlab::sim::Action;
 use slotlab::teach::hand_in::HandInError;
 use slotlab::teach::{HandIn, Handout, Lesson, LessonLine, PartError, Task, exercise};
 use slotlab::timeline::link::{pack, unpack};
-use slotlab::view;
 use slotlab::view::grades::{csv, rows};
 
 /// An exercise in which two masters are down, and one of them can be started again.
@@ -276,7 +276,7 @@ fn a_classroom_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
         greeting.starts_with("What Ada did, from 0 to ") && greeting.ends_with(" s: start 7001"),
         "{greeting}"
     );
-    assert!(view::of(&session).steps.is_none(), "the first minute's steps are not hers");
+    assert!(view::tour(&session).is_none(), "the first minute's steps are not hers");
     assert_eq!(view::of(&session).top.state, "Cluster down", "it begins where the exercise did");
     play(&mut browser, &mut session, 30);
     assert_eq!(view::of(&session).top.state, "Cluster ok");
@@ -409,12 +409,13 @@ fn lessons_can_be_solved_under_any_name() {
 #[test]
 fn a_goal_that_was_missed_says_by_how_much() {
     let (mut browser, mut session) = student("#exercise=how-long", "Ada", Lang::En);
-    let misses = |session: &Session| match view::class::draw(session).map(|class| class.body) {
-        Some(view::class::TaskView::Work { goals, .. }) => {
-            goals.into_iter().map(|goal| goal.miss).collect::<String>()
-        }
-        other => panic!("{other:?}"),
-    };
+    let misses =
+        |session: &Session| match slotlab::view::class::draw(session).map(|class| class.body) {
+            Some(slotlab::view::class::TaskView::Work { goals, .. }) => {
+                goals.into_iter().map(|goal| goal.miss).collect::<String>()
+            }
+            other => panic!("{other:?}"),
+        };
     for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
         browser.send(&mut session, Msg::Class(step));
     }

@@ -1,5 +1,6 @@
 //! Tests the console after a failure: a typed command reaches a node that can answer, at the time shown on the screen.
 
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::session::console::PromptKey;
 use slotlab::session::effect::BrowserState;
@@ -9,7 +10,7 @@ use slotlab::session::paste::PasteMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
-use slotlab::view::{self, rail};
+use slotlab::view::rail;
 use slotlab::words::Time;
 
 /// A master without a replica has failed, and one slot was lost.
@@ -114,7 +115,7 @@ fn in_an_open_panel_the_connection_dies_as_it_does_in_a_terminal() {
 
 /// Seeks to the time at which the master was flagged `PFAIL`, through its row on the card.
 fn look_back(session: &mut Session) -> Time {
-    let at = view::of(session).card.expect("it is told").rows[0].at.expect("it has a moment");
+    let at = view::summary(session).expect("it is told").rows[0].at.expect("it has a moment");
     session.update(Msg::Seek(at));
     at
 }
@@ -155,7 +156,7 @@ fn runs_in_which_the_same_was_typed_are_told_apart_by_the_moment() {
     say(&mut session, "get score");
     let at = look_back(&mut session);
     say(&mut session, "get score");
-    let at = view::clock::seconds(session.run.as_ref().expect("it runs").zero(), at);
+    let at = slotlab::view::clock::seconds(session.run.as_ref().expect("it runs").zero(), at);
     let names = run_names(&session);
     assert_eq!(names[1], format!("Run 2 ({at} s): You typed get score"));
     assert!(names[0].starts_with("Run 1 (") && !names[0].contains(&at), "{names:?}");
@@ -225,7 +226,7 @@ fn a_project_whose_cluster_never_forms_has_had_no_failure() {
     session.playback.playing = true;
     pass(&mut session, 20);
     let view = view::of(&session);
-    assert_eq!(view.card.map(|card| card.title), None);
+    assert_eq!(view::summary(&session), None);
     assert!(format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
     let says = diagnostics(&session);
     let about_it = says.iter().filter(|says| says.contains("127.0.0.1")).count();

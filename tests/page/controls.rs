@@ -1,6 +1,8 @@
 //! Tests the page's controls for nodes, keys and the lab.
 
+use crate::view::{self, View};
 use slotlab::compose::labs;
+use slotlab::protocol::internal::button::Button;
 use slotlab::session::keys::{KeySpread, KeysMsg};
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{InspectorTab, Page};
@@ -11,7 +13,7 @@ use slotlab::sim::{Action, ContainerState, What, WriteOutcome};
 use slotlab::view::actions::{self, NodeActions, NodeButton};
 use slotlab::view::inspector::TabView;
 use slotlab::view::member::Members;
-use slotlab::view::{self, View};
+
 use slotlab::words::Slot;
 
 fn pass(session: &mut Session, seconds: u64) {
@@ -57,7 +59,7 @@ fn a_click_selects_exactly_what_was_clicked_also_the_second_time() {
     for _ in 0..2 {
         session.update(Msg::Pick(first));
         assert_eq!(session.selected, Some(first));
-        assert_eq!(view::of(&session).menu.expect("its card opens").title, "7001");
+        assert_eq!(view::of(&session).node_menu.expect("its menu opens").title, "7001");
     }
 }
 
@@ -74,35 +76,27 @@ fn a_key_acts_on_the_node_with_the_focus_and_on_no_other() {
     assert_eq!(actions::for_key(&session, "7001", "x"), None);
 }
 
+/// A button of a node's menu.
+fn menu_item(lab_name: &str, nth: usize, label: &str) -> Button {
+    let mut session = lab(lab_name);
+    session.update(Msg::Menu(server(&session, nth)));
+    view::menu_buttons(&session).into_iter().find(|it| it.label == label).expect(label)
+}
+
 #[test]
 fn a_crash_says_what_the_file_makes_docker_do() {
-    let session = lab("tutorial-6");
-    let crash = of(&session, server(&session, 0));
-    let crash = named(&crash.more, "Crash (restart policy applies)");
-    assert!(crash.says.contains("restart: always"), "{}", crash.says);
-    assert!(crash.says.contains("usually no failover"), "{}", crash.says);
+    let crash = menu_item("tutorial-6", 0, "Crash (restart policy applies)").description;
+    assert!(crash.contains("restart: always") && crash.contains("usually no failover"), "{crash}");
 }
 
 #[test]
-fn who_goes_down_as_well_is_said_before() {
-    let session = lab("tutorial-6");
-    let owner = of(&session, server(&session, 0));
-    let kill = named(&owner.more, "Kill the container");
-    assert!(kill.says.contains("7002, 7003, 7004, 7005, 7006. Clients cannot"), "{}", kill.says);
-    assert_eq!(kill.command, "docker kill redis-master-1");
-    let other = of(&session, server(&session, 1));
-    assert!(!named(&other.more, "Kill the container").says.contains("7003"));
-
-    let hosts = lab("three-hosts");
-    let power = of(&hosts, server(&hosts, 0));
-    let power = named(&power.more, "Power off the host");
-    assert!(power.says.contains("1b"), "{}", power.says);
-    assert!(!power.says.contains("2a"), "{}", power.says);
-}
-
-/// The buttons that the page offers for the newly added server.
-fn offered(session: &Session) -> Vec<NodeButton> {
-    view::of(session).advice.map(|advice| advice.deeds).unwrap_or_default()
+fn a_fault_names_the_other_servers_that_it_stops() {
+    let kill = menu_item("tutorial-6", 0, "Kill the container");
+    assert!(kill.description.contains("7002, 7003, 7004, 7005, 7006. Clients cannot"), "{kill:?}");
+    assert_eq!(kill.commands, ["docker kill redis-master-1"]);
+    assert!(!menu_item("tutorial-6", 1, "Kill the container").description.contains("7003"));
+    let power = menu_item("three-hosts", 0, "Power off the host").description;
+    assert!(power.contains("1b") && !power.contains("2a"), "{power}");
 }
 
 #[test]
@@ -116,8 +110,8 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     assert_ne!(session.asked(), Some(added), "the prompt stays with who can answer");
     pass(&mut session, 2);
     assert!(view::of(&session).stage.discs.iter().any(|disc| disc.name == "7007"));
-    let join = offered(&session);
-    assert_eq!(join, of(&session, added).join, "the card and the column offer the same");
+    let join = of(&session, added).join;
+    assert!(view::card_buttons(&session).into_iter().eq(join.iter().cloned().map(Button::from)));
     let master = named(&join, "Add to the cluster as a master");
     assert_eq!(master.command, "redis-cli --cluster add-node 127.0.0.1:7007 127.0.0.1:7001");
     session.update(master.msg.clone().expect("it works"));
@@ -136,7 +130,7 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     let run = session.run.as_ref().expect("it runs");
     let node = run.world().node(added).expect("it runs");
     assert_eq!(node.cluster().me().slots().len(), 4096);
-    assert_eq!((offered(&session), of(&session, added).join), (vec![], vec![]));
+    assert_eq!(of(&session, added).join, []);
     for _ in 0..3 {
         session.update(Msg::Undo);
     }
@@ -184,8 +178,8 @@ fn a_replica_that_is_killed_right_after_boot_is_still_a_replica() {
     let ix = server(&session, 3);
     session.update(Msg::Act(Action::KillProcess(ix)));
     session.update(Msg::Menu(ix));
-    let menu = view::of(&session).menu.expect("it is open");
-    assert_eq!(menu.sub, "replica of 7001 · down");
+    let menu = view::of(&session).node_menu.expect("it is open");
+    assert_eq!(menu.summary, "replica of 7001 · down");
 }
 
 #[test]
@@ -201,7 +195,7 @@ fn the_log_of_a_node_is_read_from_top_to_bottom() {
     assert!(lines.windows(2).all(|pair| at(&pair[0]) <= at(&pair[1])), "{lines:?}");
 }
 
-fn keys(view: View) -> view::keys::KeysListing {
+fn keys(view: View) -> slotlab::view::keys::KeysListing {
     match view.inspector.expect("one is selected").body {
         TabView::Keys(keys) => *keys,
         other => panic!("the keys are open, not {other:?}"),
@@ -209,15 +203,10 @@ fn keys(view: View) -> view::keys::KeysListing {
 }
 
 #[test]
-fn where_a_key_goes_is_said_before_it_is_sent() {
+fn an_open_key_shows_its_value_and_where_it_can_move() {
     let mut session = lab("tutorial-6");
     session.update(Msg::Select(server(&session, 0)));
     session.update(Msg::Inspector(InspectorTab::Keys));
-    let form = keys(view::of(&session)).form;
-    assert_eq!(
-        (form.goes.as_str(), form.send.as_str()),
-        ("Hashes to slot 5176, on node 7001.", "Run set score 42")
-    );
     session.update(Msg::Keys(KeysMsg::Send));
     pass(&mut session, 1);
     session.update(Msg::Keys(KeysMsg::Open(Some("score".into()))));

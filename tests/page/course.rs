@@ -10,6 +10,7 @@ mod restored;
 mod steps;
 
 use crate::browser::{Browser, lessons};
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::learn::LearnView;
@@ -19,12 +20,11 @@ use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::page::{Dialog, NarrationPace};
-use slotlab::protocol::view::course::{CourseOutline, CourseView};
+use slotlab::protocol::view::course::CourseView;
 use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Course, Lesson, LessonLine, Piece, Task, bundle, read};
-use slotlab::view;
 
 /// Starts in the middle of a lesson, and leaves out the end of another.
 const SHORT: &str = "# Short\n## One\nminutes: 2\nsteps: two-masters 2, moved 1\n## Two\nminutes: 2\nsteps: ask 1, ask 2\n";
@@ -84,15 +84,10 @@ impl Tab {
         self.send(Msg::Class(msg));
     }
     fn course(&self) -> CourseView {
-        slotlab::internal::page::view(&self.session).course
-    }
-    /// The outline in the released course dialog.
-    pub(crate) fn outline(&self) -> CourseOutline {
-        let extra = view::extra(&self.session, &view::of(&self.session));
-        extra.course.outline.expect("the outline is open")
+        view::of(&self.session).course
     }
     pub(crate) fn learn(&self) -> LearnView {
-        slotlab::internal::page::view(&self.session).learn.expect("the Learn page is open")
+        view::of(&self.session).learn.expect("the Learn page is open")
     }
     fn address(&self) -> String {
         view::of(&self.session).navigation.query
@@ -161,9 +156,9 @@ fn both_languages_and_the_card_have_the_same_steps() {
     assert_eq!(digests(Lang::En), digests(Lang::Ko));
     let first_visit = Tab::at("");
     assert!(first_visit.session.class.lessons().is_empty(), "the card fetches nothing");
-    let outline = Tab::at("course").outline();
+    let outline = Tab::at("course").learn();
     assert_eq!(first_visit.course().progress.len(), outline.chapters.len());
-    assert!(outline.chapters.iter().all(|chapter| !chapter.library.is_empty()));
+    assert!(outline.chapters.iter().all(|chapter| !chapter.lessons.is_empty()));
 }
 
 #[test]
@@ -224,9 +219,9 @@ fn every_step_works_from_its_address_and_completes_only_itself() {
 fn an_unknown_address_opens_the_outline() {
     for query in ["course=9", "course=1.99", "course=0.0", "course=x", "lesson=x"] {
         let tab = Tab::at(query);
-        assert_eq!(tab.outline().done, "0 of 8 chapters done");
+        assert!(tab.learn().chapters[0].is_current);
         assert!(
-            view::notice(&tab.session).is_some_and(|it| it.contains("no such step")),
+            slotlab::view::notice(&tab.session).is_some_and(|it| it.contains("no such step")),
             "{query}"
         );
     }

@@ -3,6 +3,7 @@
 use crate::geometry::{faults, labels::nearest};
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::protocol::article::Article;
 use slotlab::protocol::effect::BrowserState;
 use slotlab::protocol::internal::Message;
@@ -35,7 +36,7 @@ fn with_keys(pattern: &str) -> Tab {
 }
 
 fn ring(tab: &Tab) -> DataRing {
-    tab.page().data.ring.expect("the playground's ring has keys")
+    tab.view().data.ring.expect("the playground's ring has keys")
 }
 
 fn drawn(tab: &Tab, mark: KeyMark) -> u64 {
@@ -54,7 +55,7 @@ fn texts(tab: &Tab) -> String {
 }
 
 fn headline(tab: &Tab) -> String {
-    tab.page().data.headline.map(|it| format!("{} {}", it.lead, it.rest)).expect("a headline")
+    tab.view().data.headline.map(|it| format!("{} {}", it.lead, it.rest)).expect("a headline")
 }
 
 /// Each of the three shards has one figure, beside its master, and no text covers another.
@@ -63,7 +64,7 @@ fn assert_figures(tab: &mut Tab, figures: [&str; 3]) {
     for size in PHONES.into_iter().chain([(440.0, 330.0), (360.0, 230.0), LAPTOP]) {
         for lang in [Lang::Ko, Lang::En] {
             (tab.session.page.stage, tab.session.page.lang) = (size, lang);
-            let stage = tab.page().stage;
+            let stage = tab.view().stage;
             assert_eq!(faults(&stage), Vec::<String>::new());
             let figured = stage
                 .labels
@@ -133,7 +134,7 @@ fn an_empty_ring_offers_keys_once_the_tour_does_not() {
     let button = ring(&tab).add_button.expect("a button");
     assert_eq!(button.label, "Add 300 keys");
     add(&mut tab, &button.pattern);
-    assert_eq!((ring(&tab).add_button, tab.page().data.status), (None, "300 keys served".into()));
+    assert_eq!((ring(&tab).add_button, tab.view().data.status), (None, "300 keys served".into()));
 }
 
 #[test]
@@ -201,7 +202,7 @@ fn typed_keys_are_previewed_but_not_counted() {
     let mut tab = with_keys("user:1..300");
     let before = ring(&tab);
     tab.dispatch(Message::Keys(KeysMessage::Type("cart:1..50".into())));
-    assert_eq!((drawn(&tab, KeyMark::Preview), tab.page().data.totals.total()), (50, 300));
+    assert_eq!((drawn(&tab, KeyMark::Preview), tab.view().data.totals.total()), (50, 300));
     assert!(ring(&tab).grown_columns(&before).is_empty());
     tab.kill("7001");
     assert_eq!(drawn(&tab, KeyMark::Preview), 0, "the field is no longer shown");
@@ -248,7 +249,7 @@ fn a_hot_key_has_a_callout_and_each_node_its_share() {
     assert_eq!(tab.view().stage.keys[0].slot, 16012);
     tab.dispatch(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
     tab.skip(10_000);
-    let share = tab.page().data.nodes[2].share.expect("there is traffic");
+    let share = tab.view().data.nodes[2].share.expect("there is traffic");
     assert_eq!(
         headline(&tab),
         format!("One key keeps one shard busy. 7003 serves {share}% of requests.")
@@ -264,9 +265,9 @@ fn without_a_majority_keys_and_the_last_arc_are_hollow_in_every_view() {
     tab.kill("7001");
     tab.kill("7002");
     tab.skip(30_000);
-    assert_eq!(tab.page().data.totals, KeyTotals { served: 0, unavailable: 300, lost: 0 });
+    assert_eq!(tab.view().data.totals, KeyTotals { served: 0, unavailable: 300, lost: 0 });
     assert_eq!(
-        (drawn(&tab, KeyMark::Unavailable), &*tab.page().data.status),
+        (drawn(&tab, KeyMark::Unavailable), &*tab.view().data.status),
         (300, "no key is served")
     );
     for part in
@@ -321,7 +322,7 @@ fn pasted(nodes: &str) -> Tab {
 #[test]
 fn keys_without_a_copy_are_crosses() {
     let mut tab = pasted("m0 m1 m2");
-    let first = tab.page().data.nodes.remove(0);
+    let first = tab.view().data.nodes.remove(0);
     tab.kill(&first.name);
     assert_eq!((drawn(&tab, KeyMark::Lost), first.keys), (95, Some(95)));
     assert_has(&headline(&tab), "95 keys are lost.");
@@ -334,7 +335,7 @@ fn a_large_cluster_has_a_tick_for_each_shard_and_at_most_eight_labels() {
     assert_eq!(tab.view().stage.discs.iter().filter(|it| it.class.contains("as-tick")).count(), 20);
     assert_eq!(counts(&tab), 1);
     assert_has(&texts(&tab), "fullest");
-    tab.page().data.nodes.iter().step_by(4).for_each(|node| tab.kill(&node.name));
+    tab.view().data.nodes.iter().step_by(4).for_each(|node| tab.kill(&node.name));
     assert!((5..=8).contains(&counts(&tab)), "{:?}", tab.labels());
 }
 
@@ -354,8 +355,7 @@ fn a_phone_draws_no_packets_to_the_hidden_client_of_a_rebalance() {
         }
     }
     assert!(is_from_host(&tab));
-    let flights =
-        |tab: &Tab| slotlab::view::moment::draw(&tab.session, &tab.view()).packets.flights.len();
+    let flights = |tab: &Tab| view::moment(&tab.session, &tab.view()).packets.flights.len();
     let on_phone = flights(&tab);
     tab.session.page.stage = LAPTOP;
     assert!(on_phone < flights(&tab));
@@ -365,7 +365,7 @@ fn a_phone_draws_no_packets_to_the_hidden_client_of_a_rebalance() {
 fn routine_gossip_is_not_drawn() {
     let mut tab = Tab::new();
     tab.play(3);
-    let packets = slotlab::view::moment::draw(&tab.session, &tab.view()).packets;
+    let packets = view::moment(&tab.session, &tab.view()).packets;
     assert!(packets.flights.is_empty() && packets.ghosts.is_empty(), "{packets:?}");
 }
 
@@ -378,13 +378,13 @@ fn an_embed_shows_its_keys_arrive_and_starts_its_script_at_the_same_moment_at_an
         let mut tab = Tab { session: Session::start(&kept, Page::default()), ..Tab::new() };
         tab.session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::Quick)));
         assert!(tab.session.is_preparing_article());
-        assert_has(&format!("{:?}", tab.page().data.ring), "Adding 4,000 keys…");
+        assert_has(&format!("{:?}", tab.view().data.ring), "Adding 4,000 keys…");
         for _ in 0..100 {
             if tab.session.is_preparing_article() {
                 tab.session.update(Msg::Frame { elapsed });
             }
         }
-        assert_eq!(tab.page().data.totals.served, 3_999);
+        assert_eq!(tab.view().data.totals.served, 3_999);
         tab.session.run.as_ref().expect("a run").timeline().actions().to_vec()
     });
     assert_eq!(actions[0], actions[1]);
@@ -400,13 +400,13 @@ fn an_embedded_run_with_a_script_refuses_keys() {
     tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
     assert_has(&format!("{:?}", tab.view().notice), "must bring its own keys");
     tab.skip(1000);
-    assert_eq!(tab.page().data.totals.served, 1);
+    assert_eq!(tab.view().data.totals.served, 1);
 }
 
 #[test]
 fn an_earlier_loss_does_not_hide_an_outage() {
     let mut tab = pasted("m0 m1 m2");
-    tab.kill(&tab.page().data.nodes[0].name);
+    tab.kill(&tab.view().data.nodes[0].name);
     tab.skip(40_000);
     assert_has(&headline(&tab), "205 keys are unavailable. Another 95 are lost.");
 }

@@ -15,7 +15,7 @@ use slotlab::session::class::PartPhase;
 const AT_PAR: [usize; 7] = [0, 1, 2, 1, 2, 0, 2];
 
 fn view(tab: &Tab) -> DesignView {
-    tab.page().design.expect("an editor")
+    tab.view().design.expect("an editor")
 }
 
 fn board(tab: &Tab) -> Board {
@@ -158,7 +158,7 @@ fn the_courses_design_is_saved_as_a_lab() {
     assert_eq!(labs.get(labs.open().lab).expect("a lab").name, "My design");
     assert_has(&tab.rows()[6], "7007 | host-3");
     tab.skip(2_000);
-    assert_eq!(tab.page().data.totals.served, 300);
+    assert_eq!(tab.view().data.totals.served, 300);
     assert!(!crate::card::card(&tab).is_tour && !crate::card::card(&tab.reopened()).is_tour);
 }
 

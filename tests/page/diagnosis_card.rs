@@ -42,7 +42,7 @@ fn send(tab: &mut Tab, message: DiagnosisMessage) {
 
 #[track_caller]
 fn card(tab: &Tab) -> CardView {
-    tab.page().diagnosis.expect("something is wrong").card.expect("the card is open")
+    tab.view().diagnosis.expect("something is wrong").card.expect("the card is open")
 }
 
 #[track_caller]
@@ -67,7 +67,7 @@ fn is_trying(tab: &Tab) -> bool {
 /// The keys that are served and lost ten seconds later.
 fn keys_later(tab: &mut Tab) -> (u64, u64) {
     tab.skip(10_000);
-    let totals = tab.page().data.totals;
+    let totals = tab.view().data.totals;
     (totals.served, totals.lost)
 }
 
@@ -89,13 +89,13 @@ fn after_75_seconds_without_a_majority_each_remedy_does_what_the_card_says() {
         assert_eq!(keys_later(&mut tab), keys, "{title}");
         assert_has(&tab.view().undo.undo.expect("it can be undone"), undo);
         tab.send(Msg::Undo);
-        assert_eq!(tab.page().data.totals.unavailable, 300, "one Undo takes back {title}");
+        assert_eq!(tab.view().data.totals.unavailable, 300, "one Undo takes back {title}");
     }
     tab.send(Msg::Redo);
     let mut other = Tab::new();
     other.send(Msg::Open(tab.session.recording().expect("it runs").to_link()));
     other.browser.settle(&mut other.session);
-    assert_eq!((other.page().data.totals.served, other.page().diagnosis), (300, None));
+    assert_eq!((other.view().data.totals.served, other.view().diagnosis), (300, None));
 }
 
 #[test]
@@ -120,7 +120,7 @@ fn an_ordinary_failover_opens_the_card_only_on_request() {
     tab.kill("7001");
     for _ in 0..50 {
         tab.skip(200);
-        assert!(tab.page().diagnosis.is_none_or(|it| it.card.is_none() && !it.has_button));
+        assert!(tab.view().diagnosis.is_none_or(|it| it.card.is_none() && !it.has_button));
     }
     tab.kill("7002");
     send(&mut tab, DiagnosisMessage::Open);
@@ -133,7 +133,7 @@ fn every_tab_has_the_diagnosis_and_show_changes_nothing() {
     tab.send(Msg::Lang(Lang::Ko));
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
     assert!(
-        tab.page().diagnosis.is_some_and(|it| it.card.is_some() && it.title == "왜 멈췄을까요?")
+        tab.view().diagnosis.is_some_and(|it| it.card.is_some() && it.title == "왜 멈췄을까요?")
     );
     let evidence = |tab: &Tab| card(tab).findings[0].evidence[0].clone();
     let (before, id) = (tab.session.recording(), evidence(&tab).id);
@@ -305,7 +305,7 @@ fn an_exercise_has_the_cause_and_no_remedies() {
     }
     tab.skip(10_000);
     assert!(tab.session.class.at.is_some());
-    assert!(tab.page().diagnosis.expect("it is down").has_button);
+    assert!(tab.view().diagnosis.expect("it is down").has_button);
     send(&mut tab, DiagnosisMessage::Open);
     assert_has(&card(&tab).findings[0].cause, "2 of 3 masters");
     assert_eq!(card(&tab).remedies, None);
@@ -344,14 +344,14 @@ fn reassigning_a_dead_shard_is_no_migration() {
     send(&mut tab, DiagnosisMessage::Apply(forget.id));
     tab.skip(10_000);
     assert_eq!(tab.world().service().served(), 16384);
-    assert!(tab.page().nodes_panel.is_none(), "the tab Nodes would count its keys as moved");
+    assert!(tab.view().nodes_panel.is_none(), "the tab Nodes would count its keys as moved");
 }
 
 #[test]
 fn a_listing_without_a_majority_is_neither_empty_nor_half_healthy() {
     let mut tab = pasted(include_str!("../cases/pasted/two-masters-one-down/state.txt"));
     assert_has(&card(&tab).notes.concat(), "stop serving too");
-    assert_has(&format!("{:?}", tab.page().data), "A listing shows no keys");
+    assert_has(&format!("{:?}", tab.view().data), "A listing shows no keys");
     tab.skip(30_000);
     assert_eq!(tab.world().service().served(), 0);
 }

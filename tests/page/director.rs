@@ -1,6 +1,7 @@
 //! Tests the director, which paces playback so that every step of a failure is visible, at any node timeout and number
 //! of masters.
 
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::session::card::NarrationItem;
 use slotlab::session::lab::Workbench;
@@ -300,7 +301,7 @@ fn the_stage_is_not_ahead_of_the_story_of_a_typed_failover() {
     let mut titles: Vec<String> = Vec::new();
     for _ in 0..700 {
         session.update(Msg::Frame { elapsed: 20_000 });
-        let Some(telling) = slotlab::view::of(&session).telling else { continue };
+        let Some(telling) = view::chapter(&session) else { continue };
         let world = session.run.as_ref().expect("it runs").world();
         let mut nodes = world.nodes().map(|(_, node)| node);
         let leads = nodes.any(|it| it.config().port == 7004 && it.cluster().me().is_master());

@@ -1,11 +1,11 @@
 //! Tests the exact text of the console's Compose tab, during and after the tutorial's startup.
 
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
-use slotlab::view;
 
 const UP: &str = "$ docker compose up -d";
 const WARNING: &str = "time=\"2024-09-21T14:36:06+09:00\" level=warning \

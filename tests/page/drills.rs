@@ -1,13 +1,13 @@
 //! Tests the practice questions: for any seed exactly one choice matches the servers' behaviour, and the page can ask
 //! and explain it.
 
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::drill::DrillMsg;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::drill::{Drill, Topic, exercises};
-use slotlab::view;
 use slotlab::words::{Seed, Slot};
 use std::collections::BTreeSet;
 

@@ -1,6 +1,7 @@
 //! The empty lab names the next step, and gives one diagnosis for each cause.
 
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::protocol::msg::lab::EMPTY_LAB;
 use slotlab::session::Msg;
 
@@ -10,9 +11,8 @@ const CONF: &str =
 
 #[track_caller]
 fn follow(tab: &mut Tab, says: &str) {
-    let advice = tab.view().advice.expect("there is a next step");
-    assert_has(&advice.says, says);
-    tab.send(advice.deeds[0].msg.clone().expect("enabled"));
+    assert_has(&view::full_text(&tab.session), says);
+    tab.dispatch(view::card_buttons(&tab.session).remove(0).message.expect("enabled"));
 }
 
 fn with_one_conf(compose: &str) -> Tab {
@@ -21,7 +21,7 @@ fn with_one_conf(compose: &str) -> Tab {
     follow(&mut tab, "Compose file");
     follow(&mut tab, "docker-compose.yml is empty");
     tab.send(Msg::Edit { file: "docker-compose.yml".into(), text: compose.into() });
-    assert_has(&tab.view().advice.expect("a diagnosis").says, "6 configuration files");
+    assert_has(&view::full_text(&tab.session), "6 configuration files");
     tab.send(Msg::PasteInPrompt { text: CONF.into(), before: String::new() });
     tab
 }
@@ -42,7 +42,8 @@ fn five_missing_files_are_one_error_that_copies_fix() {
     assert_eq!(copy, Some(CONF.replacen("7001", "7006", 2).as_str()));
     follow(&mut tab, "Boot again");
     tab.play(8);
-    assert_eq!((tab.world().service().served(), tab.view().advice), (16384, None));
+    assert_eq!(tab.world().service().served(), 16384);
+    assert!(!view::card(&tab.session).title.contains("Set up"));
 }
 
 #[test]

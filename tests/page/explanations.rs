@@ -2,6 +2,7 @@
 
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::why::{ERRORS, Question, has_explanation};
 use slotlab::protocol::page::{ConsoleTab, NarrationPace};
@@ -148,7 +149,12 @@ fn drain_moves_the_slots_and_keys_away_and_removes_the_node() {
     tab.play(40);
     let seen = tab.world().node(tab.node("7001")).expect("it runs").cluster().topology().nodes;
     assert!(seen.iter().all(|node| node.address.port != 7003), "{seen:#?}");
-    assert_has(&tab.view().card.expect("a summary").plain, "7001: 8,192 · 7002: 8,192");
+    assert_eq!(
+        tab.labels().iter().filter(|it| it.contains("8,192")).count(),
+        2,
+        "{:?}",
+        tab.labels()
+    );
     assert_has(&tab.view().hints.notes[0].to_text(), "has left the cluster");
     tab.say("redis-cli -c -p 7001 get foo");
     assert_has(&tab.view().console.entry.answer.last().expect("an answer").text(), "bar");
@@ -163,18 +169,18 @@ fn failing(pace: NarrationPace) -> Tab {
 }
 
 fn chapter(tab: &Tab) -> Option<String> {
-    tab.view().telling.map(|telling| telling.title)
+    view::chapter(&tab.session).map(|it| it.title)
 }
 
 #[test]
 fn step_by_step_waits_for_next_and_stays_chosen() {
     let mut tab = failing(NarrationPace::Step);
     let mut presses = 0;
-    while tab.view().card.is_none() {
+    while view::summary(&tab.session).is_none() {
         tab.browser.wait(&mut tab.session, 15);
         let waiting = (chapter(&tab), tab.world().now());
         tab.browser.wait(&mut tab.session, 5);
-        if tab.view().card.is_none() {
+        if view::summary(&tab.session).is_none() {
             assert_eq!((chapter(&tab), tab.world().now()), waiting);
             assert_eq!(tab.view().undo.toast, None, "Next is the only way on that is offered");
             tab.send(Msg::Continue);
@@ -219,8 +225,8 @@ fn an_application_starts_on_the_side_of_the_prompt_and_the_summary_survives_a_re
     assert_has(&tab.view().hints.lost_writes.expect("a note").to_text(), "score \"4 2\", RPUSH");
     tab.send(Msg::Partition(PartitionMsg::Heal));
     tab.play(20);
-    let summary = tab.view().card.expect("a summary").plain;
-    assert_eq!(tab.reopened().view().card.map(|card| card.plain), Some(summary));
+    let summary = view::summary(&tab.session).expect("a summary").plain;
+    assert_eq!(view::summary(&tab.reopened().session).map(|card| card.plain), Some(summary));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The Failures panel and the node menu, used through the buttons that they show.
 
-use crate::lesson_controls::{UNSOLVED, enter};
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::button::Button;
@@ -22,7 +22,7 @@ fn lab() -> Tab {
 }
 
 fn panel(tab: &Tab) -> FailuresPanelView {
-    tab.page().failures_panel.expect("its tab is open")
+    tab.view().failures_panel.expect("its tab is open")
 }
 
 #[track_caller]
@@ -49,24 +49,22 @@ fn faults(tab: &Tab) -> Vec<String> {
 
 fn menu(tab: &mut Tab, node: &str) -> Vec<MenuItem> {
     tab.send(Msg::Menu(tab.node(node)));
-    let items = tab.page().node_menu.expect("it is open").items;
+    let items = tab.view().node_menu.expect("it is open").items;
     tab.send(Msg::CloseMenu);
     items
 }
 
-/// The buttons on all pages of a menu.
-fn buttons(items: Vec<MenuItem>) -> Vec<Button> {
-    let of = |item| match item {
-        MenuItem::Action(button, _) => vec![*button],
-        MenuItem::Submenu(_, items) => buttons(items),
-        MenuItem::Separator | MenuItem::ShowCommands => Vec::new(),
-    };
-    items.into_iter().flat_map(of).collect()
+/// The buttons on all pages of a node's menu.
+pub(crate) fn buttons(tab: &mut Tab, node: &str) -> Vec<Button> {
+    tab.send(Msg::Menu(tab.node(node)));
+    let buttons = view::menu_buttons(&tab.session);
+    tab.send(Msg::CloseMenu);
+    buttons
 }
 
 #[track_caller]
 pub(crate) fn choose(tab: &mut Tab, node: &str, label: &str) -> Message {
-    let button = buttons(menu(tab, node)).into_iter().find(|it| it.label == label).expect(label);
+    let button = buttons(tab, node).into_iter().find(|it| it.label == label).expect(label);
     let message = button.message.expect(&button.reason);
     tab.dispatch(message.clone());
     message
@@ -75,7 +73,7 @@ pub(crate) fn choose(tab: &mut Tab, node: &str, label: &str) -> Message {
 /// The first page of a menu.
 pub(crate) fn labels(tab: &mut Tab, node: &str) -> Vec<String> {
     let label = |item| match item {
-        MenuItem::Action(button, _) => Some(button.label),
+        MenuItem::Action(button) => Some(button.label),
         MenuItem::Submenu(label, _) => Some(label),
         MenuItem::Separator | MenuItem::ShowCommands => None,
     };
@@ -204,35 +202,7 @@ fn fail_a_node_opens_the_same_menu() {
     let mut tab = lab();
     press(&mut tab, &["Fail a node…", "7005"]);
     assert_eq!(panel(&tab).nodes, []);
-    assert_eq!(tab.page().node_menu.expect("it is open").items, menu(&mut tab, "7005"));
-}
-
-#[test]
-fn a_part_that_names_no_section_allows_the_released_actions_and_no_more() {
-    for controls in ["nodes", "nodes roles", "nodes replicate"] {
-        let mut tab = enter(Tab::new(), &format!("controls: {controls}"), UNSOLVED);
-        tab.kill("7003");
-        for node in ["7001", "7003", "7004", "7006"] {
-            tab.send(Msg::Menu(tab.node(node)));
-            let released = tab.view().menu.expect("it is open").deeds;
-            let released = [released.first, released.more].concat();
-            let released: Vec<Message> =
-                released.into_iter().filter_map(|it| Some(it.msg?.into())).collect();
-            let mut offered = buttons(menu(&mut tab, node));
-            for message in &released {
-                assert!(
-                    offered.iter().any(|it| it.message.as_ref() == Some(message)),
-                    "{message:?}"
-                );
-            }
-            // The released menu added these to its list of actions.
-            offered.retain(|it| {
-                !["Forced", "Without a vote", "Open a terminal", "Details"].contains(&&*it.label)
-            });
-            offered.retain(|it| it.message.as_ref().is_some_and(|it| !released.contains(it)));
-            assert_eq!(offered, [], "{controls}: {node}");
-        }
-    }
+    assert_eq!(tab.view().node_menu.expect("it is open").items, menu(&mut tab, "7005"));
 }
 
 #[test]
@@ -250,7 +220,7 @@ fn each_promotion_needs_what_its_description_says() {
             let MenuItem::Submenu(_, mut kinds) = menu(&mut tab, "7004").remove(0) else {
                 panic!("no Promote")
             };
-            let MenuItem::Action(button, _) = kinds.remove(kind) else { panic!("no button") };
+            let MenuItem::Action(button) = kinds.remove(kind) else { panic!("no button") };
             button.message.into_iter().for_each(|message| tab.dispatch(message));
             tab.skip(2_000);
             is_master(&tab, "7004")
@@ -272,15 +242,15 @@ fn starting_one_killed_node_leaves_the_other_down() {
 fn controls(tab: &mut Tab) -> Vec<Button> {
     let mut all = Vec::new();
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
-    let keys = tab.page().keys_panel.expect("it is open");
+    let keys = tab.view().keys_panel.expect("it is open");
     all.extend(keys.add.samples.into_iter().chain([keys.add.button]));
     all.extend(keys.traffic.modes);
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
-    let nodes = tab.page().nodes_panel.expect("it is open");
+    let nodes = tab.view().nodes_panel.expect("it is open");
     all.extend([nodes.add_master, nodes.add_replica, nodes.rebalance]);
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
     all.extend(panel(tab).faults.into_iter().map(|it| it.restore));
-    all.extend(tab.view().stage.discs.iter().flat_map(|it| buttons(menu(tab, &it.name))));
+    all.extend(tab.view().stage.discs.iter().flat_map(|it| buttons(tab, &it.name)));
     let only_opens = |it: &str| it.ends_with('…') || ["Details", "Open a terminal"].contains(&it);
     all.retain(|it| it.message.is_some() && !only_opens(&it.label));
     all
@@ -313,7 +283,7 @@ fn every_control_previews_commands_or_a_comment() {
 
 #[test]
 fn a_partition_previews_the_addresses_of_its_other_side() {
-    let commands = |tab: &Tab| tab.page().partition_commands.concat();
+    let commands = |tab: &Tab| tab.view().partition_commands.concat();
     let mut tab = Tab::new();
     tab.send(Msg::OpenLab("three-hosts".into()));
     tab.skip(5_000);

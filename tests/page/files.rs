@@ -1,10 +1,10 @@
 //! Tests the files panel: creating, renaming, deleting and dropping files, all of which can be undone.
 
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::session::lab::{FileChange, Workbench};
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
-use slotlab::view;
 
 fn session() -> Session {
     Session::new(Workbench::tutorial(), Page::default())
@@ -81,7 +81,10 @@ fn a_diagnostic_that_misses_a_file_offers_to_make_it() {
     let files = Files::new().with("docker-compose.yml", OWN);
     let mut session = Session::new(Workbench::new(files), Page::default());
     let make = |session: &Session| {
-        view::rail::draw(session).remarks.into_iter().find_map(|diagnostic| diagnostic.make)
+        slotlab::view::rail::draw(session)
+            .remarks
+            .into_iter()
+            .find_map(|diagnostic| diagnostic.make)
     };
     let (file, says) = make(&session).expect("conf/redis.conf is missing");
     assert_eq!((file.as_str(), says.as_str()), ("conf/redis.conf", "Create conf/redis.conf"));
@@ -136,7 +139,7 @@ fn what_is_written_in_one_go_is_one_step() {
 
 fn readers(session: &mut Session, file: &str) -> String {
     session.update(Msg::OpenFile(file.into()));
-    view::rail::draw(session).readers
+    slotlab::view::rail::draw(session).readers
 }
 
 #[test]
@@ -162,7 +165,7 @@ fn the_open_file_says_which_servers_read_it() {
 
 /// The boot button's label and its description.
 fn boots(session: &Session) -> (String, String) {
-    let rail = view::rail::draw(session);
+    let rail = slotlab::view::rail::draw(session);
     (rail.boot, rail.boot_says)
 }
 
@@ -189,7 +192,7 @@ fn the_button_that_boots_says_what_starts_anew_and_knows_what_runs() {
 #[test]
 fn one_change_can_be_made_in_all_six_files() {
     let mut session = session();
-    let spread = |session: &Session| view::rail::draw(session).spread;
+    let spread = |session: &Session| slotlab::view::rail::draw(session).spread;
     let text = |session: &Session, file: &str| {
         session.bench.files().get(file).expect("it is there").to_owned()
     };

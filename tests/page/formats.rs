@@ -1,6 +1,7 @@
 //! Stored formats: newer data is reported as newer, and invisible differences in a file do no harm.
 
 use crate::browser::Browser;
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::session::lab::FileChange;
@@ -11,7 +12,7 @@ use slotlab::sim::Action;
 use slotlab::teach::{Handout, exercise};
 use slotlab::timeline::link::{pack, pack_version};
 use slotlab::timeline::{Recording, RecordingError};
-use slotlab::view::{self, lab_store::LabListing};
+use slotlab::view::lab_store::LabListing;
 use slotlab::words::{Rng, Seed};
 
 const RECORDING: &str = include_str!("../released/741d0831/recording-page.json");

@@ -5,6 +5,7 @@
 
 pub(crate) mod labels;
 
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::forecast::FutureRole;
 use slotlab::session::lab::Workbench;
@@ -25,7 +26,6 @@ use slotlab::view::scene::Scene;
 use slotlab::view::stage;
 use slotlab::view::stage::Stage;
 use slotlab::view::width::{Typeface, width};
-use slotlab::view::{self, moment};
 use slotlab::words::{NodeId, Slot, SlotSet};
 use std::sync::Arc;
 
@@ -406,7 +406,7 @@ fn what_packets_say_covers_nothing_in_any_chapter_of_a_failover() {
         for size in SIZES {
             session.page.stage = size;
             let view = view::of(&session);
-            let packets = moment::draw(&session, &view).packets;
+            let packets = view::moment(&session, &view).packets;
             let mut stage = view.stage;
             let mut keys = Vec::new();
             for said in packets.said {

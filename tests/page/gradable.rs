@@ -4,6 +4,7 @@
 use crate::browser::{self, Browser};
 use crate::classroom::{does, grade_for, stage, student};
 use crate::skipped::THREE_KEYS;
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::class::grade::{Grade, TaskResult};
 use slotlab::session::class::{ClassMsg, PartPhase};
@@ -11,7 +12,6 @@ use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Place};
 use slotlab::teach::hand_in::MAX_PART_US;
 use slotlab::teach::{HandIn, Lesson, LessonLine, PartError, bundle, exercise, read};
-use slotlab::view;
 
 /// The first check holds before its part begins, and has to be made true again.
 const RESTORE: &str = "---

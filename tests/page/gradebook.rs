@@ -7,6 +7,7 @@ mod rosters;
 mod submitters;
 
 use crate::browser::Browser;
+use crate::view;
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::submitters_message::SubmittersMessage;
@@ -23,7 +24,6 @@ use slotlab::sim::Action;
 use slotlab::teach::{
     AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Submission, Work, exercise, seed_of,
 };
-use slotlab::view;
 use slotlab::view::classroom::ClassroomView;
 
 /// An exercise in which server 700`n` is down and has to be started.

@@ -2,6 +2,7 @@
 
 use crate::browser::Browser;
 use crate::classroom::{does, stage, student};
+use crate::view;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::view::class::PieceView;
@@ -12,7 +13,7 @@ use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, Handout, Homework, Lesson, exercise};
-use slotlab::view::{self, classroom::ClassroomView};
+use slotlab::view::classroom::ClassroomView;
 
 const FILE: &str = "---\ntitle: One key\n---\n## Write it\n```check\n- It is there => total_keys == 1\n```\n\
     ```hint\nUse SET.\n```\nWell done.\n``` solution\n$ set secret 1\n```\nThat is all.\n```wrong\n$ get secret\n```\n";
@@ -79,7 +80,7 @@ impl Tab {
     }
     fn draft_error(&self) -> String {
         let view = view::of(&self.1);
-        let error = slotlab::internal::page::view(&self.1).hand_out.draft_error;
+        let error = view::of(&self.1).hand_out.draft_error;
         assert_eq!(view.author.expect("it is open").works, error.is_empty());
         error
     }

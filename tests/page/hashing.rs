@@ -1,6 +1,7 @@
 //! The topic "Hash a key". Slots and counts were checked against Redis 7.0.15.
 
 use crate::browser::Browser;
+use crate::view;
 use slotlab::protocol::msg::hashing::HashMsg;
 use slotlab::protocol::page::Topic;
 use slotlab::protocol::view::hashing::{HashView, KeyListView};
@@ -11,7 +12,6 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::files::{Upload, UploadError};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
-use slotlab::view;
 use slotlab::words::Slot;
 
 struct Tab(Browser, Session);
@@ -227,15 +227,6 @@ fn a_lesson_opens_in_its_own_topic() {
     tab.send(Msg::Class(ClassMsg::Enter("crossslot".into())));
     let view = view::of(&tab.1);
     assert!(view.class.is_some() && view.hashing.is_none());
-}
-
-#[test]
-fn help_opens_the_form_for_many_keys_without_a_selected_node() {
-    let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(Dialog::Help)));
-    let help = view::of(&tab.1).deeds.into_iter().find(|it| it.title.contains("hundred keys"));
-    help.expect("it is offered").does.into_iter().for_each(|msg| tab.send(msg));
-    assert!(view::of(&tab.1).inspector.is_some());
 }
 
 #[test]

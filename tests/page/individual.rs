@@ -6,6 +6,7 @@ mod spellings;
 
 use crate::browser::Browser;
 use crate::classroom::{BACK, does, stage, student};
+use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
 use slotlab::protocol::msg::class::AssignmentMsg;
@@ -19,7 +20,6 @@ use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::AnswerValue::{Prediction, Typed, Why};
 use slotlab::teach::{ExerciseAttempt, Handout, Homework, RecordedAnswer, exercise};
-use slotlab::view;
 use slotlab::words::Slot;
 
 const FILE: &str = include_str!("samples/individual.md");
@@ -95,7 +95,7 @@ fn assignment(id: u32, withholds_solutions: bool) -> String {
 const BEGIN: ClassMsg = ClassMsg::Assignment(AssignmentMsg::Begin(0));
 
 fn status(session: &Session, question: usize) -> String {
-    slotlab::internal::page::view(session).lesson.answer_fields[question].status.clone()
+    view::of(session).lesson.answer_fields[question].status.clone()
 }
 
 fn graded(attempt: ExerciseAttempt) -> (Grade, GradeDetails) {

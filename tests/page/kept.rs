@@ -2,8 +2,10 @@
 
 use crate::browser::Browser;
 use crate::storage::released;
+use crate::view;
 use serde_json::Value;
 use slotlab::compose::Files;
+use slotlab::protocol::internal::learn::LinkState;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::lab::FileChange;
 use slotlab::session::lab_store::LabStoreMsg;
@@ -12,7 +14,7 @@ use slotlab::session::spot::LabId;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::timeline::BranchId;
-use slotlab::view::{self, timeline::TimelineView};
+use slotlab::view::timeline::TimelineView;
 
 fn now(session: &Session) -> u64 {
     let run = session.run.as_ref().expect("it runs");
@@ -234,7 +236,6 @@ fn many_runs_take_little_room() {
 #[test]
 fn whoever_goes_on_elsewhere_takes_their_progress_along() {
     let lesson = || Msg::Class(ClassMsg::Enter("moved".into()));
-    let map = |session: &Session| view::of(session).map.expect("all lessons");
     let mut browser = Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
@@ -250,10 +251,10 @@ fn whoever_goes_on_elsewhere_takes_their_progress_along() {
         Msg::Files(FileChange::Take(files))
     };
     other.send(&mut session, take());
-    assert_eq!(map(&session).came, "Imported progress for 1 lesson");
-    assert_eq!(map(&session).resume.map(|card| card.id).as_deref(), Some("moved"));
+    assert_eq!(view::learn(&session).status, "Imported progress for 1 lesson");
+    assert_eq!(view::lesson_state(&mut session, "moved"), Some(LinkState::Current));
     other.send(&mut session, take());
-    assert_eq!(map(&session).came, "Nothing new in that file");
+    assert_eq!(view::learn(&session).status, "Nothing new in that file");
     // The imported progress is saved in the other browser too.
     let session = other.reload(session);
     assert_eq!(session.class.progress.of("moved").map(|done| done.part), Some(1));
@@ -272,28 +273,7 @@ fn what_was_tried_after_the_last_prediction_stays_when_the_lesson_is_over() {
     }
     kill(&mut browser, &mut session, 0, 1);
     browser.send(&mut session, Msg::Class(ClassMsg::Next));
-    assert!(view::of(&session).map.is_some() && !is_up(&session, 0));
-}
-
-#[test]
-fn after_a_lesson_that_is_over_the_map_offers_the_one_behind_it() {
-    let mut browser = Browser::new();
-    let done = r#"{"moved":{"done":true,"date":1}}"#;
-    browser.always.insert("lessons".into(), done.into());
-    let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
-    let lessons = session.class.lessons();
-    let library = lessons.iter().filter(|lesson| !crate::lessons::is_challenge(lesson));
-    let behind = library.skip_while(|lesson| lesson.id != "moved").nth(1);
-    let offered = view::of(&session).map.and_then(|map| map.resume).map(|card| card.id);
-    assert_eq!(offered.as_ref(), behind.map(|lesson| &lesson.id));
-
-    let value = Some(r#"{"moved":{"done":true,"unsolved":[1],"date":2}}"#.into());
-    browser.send(&mut session, Msg::Elsewhere { key: "lessons".into(), value });
-    let offered = view::of(&session).map.and_then(|map| map.resume).map(|card| card.id);
-    assert_eq!(offered.as_deref(), Some("moved"), "unless an exercise of it was passed over");
-    browser.send(&mut session, Msg::Class(ClassMsg::Enter("moved".into())));
-    assert_eq!(session.class.at.as_ref().map(|at| at.part), Some(1), "and there one goes on");
+    assert!(view::of(&session).learn.is_some() && !is_up(&session, 0));
 }
 
 #[test]

@@ -20,7 +20,7 @@ fn send(tab: &mut Tab, message: KeysMessage) {
 
 fn panel(tab: &mut Tab) -> KeysPanelView {
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
-    tab.page().keys_panel.expect("the tab is open")
+    tab.view().keys_panel.expect("the tab is open")
 }
 
 /// Types a text, and presses the field's button.
@@ -153,7 +153,7 @@ fn any_key_can_be_added_edited_and_deleted_and_no_text_becomes_a_command() {
     let mut tab = filled();
     send(&mut tab, KeysMessage::Type(" user:46 ".into()));
     assert_has(&panel(&mut tab).add.note, "Found in slot 16012 (7003)");
-    assert_eq!(tab.page().pins, None);
+    assert_eq!(tab.view().pins, None);
     for name in ["a:1..3", "it's $(x); flushall", "사용자 1", "-h", r"\xff\n"] {
         enter(&mut tab, &format!("\"{name}\""), "Add 1");
         assert_eq!(dbsizes(&tab).iter().sum::<usize>(), 301, "{name}");

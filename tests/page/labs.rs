@@ -1,13 +1,13 @@
 //! Tests "My labs": opening, booting, reloading or closing never loses the user's own work.
 
 use crate::browser::Browser;
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::spot::{LabId, RunRef};
 use slotlab::session::{Msg, Notice, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
-use slotlab::view;
 
 /// Virtual microseconds since the clock's zero.
 fn clock(session: &Session) -> i64 {
@@ -99,7 +99,7 @@ fn a_reload_shows_the_story_that_was_told() {
     let kill = kill(&session, 0);
     browser.send(&mut session, kill);
     browser.wait(&mut session, 40);
-    let card = |session: &Session| slotlab::view::of(session).card.map(|card| card.title);
+    let card = |session: &Session| view::summary(session).map(|card| card.title);
     let before = card(&session);
     assert!(before.is_some());
     assert_eq!(card(&browser.reload(session)), before);

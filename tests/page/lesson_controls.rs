@@ -24,27 +24,24 @@ pub(crate) fn enter(mut tab: Tab, view: &str, task: &str) -> Tab {
 }
 
 fn controls(tab: &Tab) -> LessonControlsView {
-    tab.page().lesson_controls.expect("a lesson is open")
+    tab.view().lesson_controls.expect("a lesson is open")
 }
 
 #[test]
 fn a_part_has_only_the_panels_and_verbs_that_it_names() {
     let mut tab = enter(Tab::new(), "view: data\ncontrols: move-slots find-key", UNSOLVED);
-    let (view, page) = (tab.page().screen, tab.page());
+    let (view, page) = (tab.view().screen, tab.view());
     assert_eq!(view.tabs.iter().collect::<Vec<_>>(), [ControlTab::Nodes, ControlTab::Keys]);
     assert!(view.sections.has(Section::FindKey) && !view.sections.has(Section::Links));
     assert!(page.nodes_panel.is_some() && page.node_drag.replicas.is_empty());
     assert!(page.data.ring.expect("it has key dots").add_button.is_none());
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
-    assert!(tab.page().keys_panel.is_some());
+    assert!(tab.view().keys_panel.is_some());
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
-    assert!(tab.page().failures_panel.is_none());
+    assert!(tab.view().failures_panel.is_none());
     tab.send(Msg::Menu(tab.node("7001")));
-    let items = tab.page().node_menu.expect("it is open").items;
-    assert!(
-        matches!(&items[..], [MenuItem::Action(it, _)] if it.label == "Move slots…"),
-        "{items:?}"
-    );
+    let items = tab.view().node_menu.expect("it is open").items;
+    assert!(matches!(&items[..], [MenuItem::Action(it)] if it.label == "Move slots…"), "{items:?}");
 }
 
 #[test]
@@ -54,7 +51,7 @@ fn the_playground_gets_its_tab_and_fields_back() {
     tab = enter(tab, "controls: failures-panel keys-panel", UNSOLVED);
     tab.dispatch(Message::Keys(KeysMessage::Type("other".into())));
     tab.send(Msg::Class(ClassMsg::Leave));
-    assert_eq!(tab.page().keys_panel.expect("it is open again").add.text, "mine:1..5");
+    assert_eq!(tab.view().keys_panel.expect("it is open again").add.text, "mine:1..5");
 }
 
 #[test]
@@ -62,7 +59,7 @@ fn a_dragged_replica_shows_its_real_command_until_it_is_undone() {
     let mut tab = enter(Tab::new(), "view: data\ncontrols: move-replica", UNSOLVED);
     let replica = tab.node("7004");
     tab.dispatch(Message::Nodes(NodesMessage::HoldReplica { replica, is_dragged: true }));
-    let master = tab.page().node_drag.held.expect("it is held").targets[0].0;
+    let master = tab.view().node_drag.held.expect("it is held").targets[0].0;
     tab.dispatch(Message::Nodes(NodesMessage::DropReplica(Some(master))));
     assert_has(&controls(&tab).commands[0], "7004 cluster replicate <id of 700");
     tab.send(Msg::Undo);
@@ -129,7 +126,7 @@ fn with_the_pace_step_each_chapter_waits_for_next() {
     let mut titles = Vec::new();
     while tab.world().service().served() < 16_384 {
         tab.browser.wait(&mut tab.session, 6);
-        assert!(!tab.page().transport.playing && titles.len() < 20, "{titles:?}");
+        assert!(!tab.view().transport.playing && titles.len() < 20, "{titles:?}");
         titles.push(card(&tab).title);
         press(&mut tab, "Next event");
     }
@@ -142,7 +139,7 @@ fn a_step_without_a_chapter_ahead_passes_one_second() {
     let before = tab.world().now();
     tab.dispatch(Message::LessonControls(LessonControlsMessage::Step));
     assert_eq!(tab.world().now().micros_since(before), 1_000_000);
-    assert!(controls(&tab).has_clock && tab.session.is_paused() && tab.page().notice.is_none());
+    assert!(controls(&tab).has_clock && tab.session.is_paused() && tab.view().notice.is_none());
 }
 
 #[test]

@@ -45,7 +45,7 @@ fn sample() -> Tab {
 }
 
 fn form(tab: &Tab) -> LessonInputView {
-    tab.page().lesson_input.expect("the part has a form")
+    tab.view().lesson_input.expect("the part has a form")
 }
 
 fn field(tab: &Tab, name: &str) -> FieldView {

@@ -18,11 +18,11 @@ mod verifier;
 
 use crate::browser::{Browser, lessons};
 use crate::side;
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Exercise, Lesson, LessonLine, Piece, Task, bundle, read};
-use slotlab::view;
 use slotlab::view::class::{ClassView, PieceView, TaskView};
 
 /// The lessons that are the same for everybody. `individual` tests the others.
@@ -310,16 +310,15 @@ fn who_pastes_an_error_is_led_to_its_lesson() {
     for lesson in library() {
         let symptom = lesson.symptoms[0].clone();
         browser.send(&mut session, Msg::Class(ClassMsg::Search(format!("(error) {symptom}"))));
-        let map = view::of(&session).map.expect("it is open");
-        let found: Vec<&str> = map.found.iter().map(|card| card.id.as_str()).collect();
-        assert!(found.contains(&lesson.id.as_str()), "{symptom}: {found:?}");
+        let found = view::found(&session);
+        assert!(found.contains(&lesson.id), "{symptom}: {found:?}");
     }
     browser.send(&mut session, Msg::Class(ClassMsg::Search("old master".into())));
-    assert_eq!(view::of(&session).map.expect("it is open").found[0].id, "no-failback");
+    assert_eq!(view::found(&session)[0], "no-failback");
     browser.send(&mut session, Msg::Lang(Lang::Ko));
     for word in ["슬롯", "장애"] {
         browser.send(&mut session, Msg::Class(ClassMsg::Search(word.into())));
-        assert!(!view::of(&session).map.expect("it is open").found.is_empty(), "{word}");
+        assert!(!view::found(&session).is_empty(), "{word}");
     }
 }
 

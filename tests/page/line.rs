@@ -1,5 +1,6 @@
 //! Tests drawing a network partition line with the keyboard: the focus, the keys, and the notes shown meanwhile.
 
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::session::cut::{PartitionEffect, Scope};
 use slotlab::session::effect::Effect;
@@ -10,7 +11,6 @@ use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Place};
-use slotlab::view;
 use slotlab::view::ground::PacketRouter;
 use slotlab::view::partition::PartitionNote;
 

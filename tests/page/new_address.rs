@@ -1,6 +1,7 @@
 //! Restarting nodes at a new address, from the menu and the console.
 
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::export;
 use slotlab::say::Lang;
@@ -16,11 +17,11 @@ fn each_menu_item_does_what_its_command_does_and_survives_a_reload() {
     ] {
         let (mut clicked, mut typed) = (Tab::new(), Tab::new());
         clicked.send(Msg::Pick(clicked.node("7001")));
-        let items = clicked.view().menu.expect("its menu").deeds.more;
+        let items = view::menu_buttons(&clicked.session);
         let item = items.into_iter().find(|it| it.label == label).expect(label);
-        clicked.send(item.msg.expect("it is enabled"));
+        clicked.dispatch(item.message.expect("it is enabled"));
         assert_ne!(clicked.world().spec(), typed.world().spec());
-        typed.send(Msg::Say(item.command));
+        typed.send(Msg::Say(item.commands.concat()));
         assert_eq!(clicked.world().spec(), typed.world().spec());
         for tab in [&clicked, &typed] {
             let shown = format!("{:?}", tab.view());

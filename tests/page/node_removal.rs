@@ -4,6 +4,7 @@ use crate::failures_panel::choose;
 use crate::lesson_controls::{UNSOLVED, enter};
 use crate::nodes_panel::{assert_whole, follows, lab, names, press, reloaded, settle};
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::protocol::page::{StageKind, Topic};
 use slotlab::session::Msg;
 use slotlab::session::run::Run;
@@ -64,7 +65,7 @@ fn a_failed_master_is_replaced_with_the_controls_alone() {
         tab.skip(20_000);
         choose(&mut tab, "7001", "Remove");
         tab.play(2);
-        assert_eq!((tab.view().card, tab.view().telling), (None, None), "{fault}");
+        assert_eq!(view::card(&tab.session).title, "You removed 7001", "{fault}");
         assert_eq!(
             (run(&tab).stories().all().count(), tab.world().rules().count()),
             (1, 0),
@@ -88,7 +89,7 @@ fn time_goes_on_when_a_node_is_removed_in_the_middle_of_its_narration() {
     tab.play(5);
     assert!(2_000_000 < tab.world().now().micros_since(removed_at) && !tab.session.is_paused());
     assert_eq!(tab.view().caption.text, "You removed 7005");
-    assert!(tab.view().chapters.boxes.is_empty());
+    assert_eq!(view::card(&tab.session).title, "You removed 7005");
 }
 
 #[test]

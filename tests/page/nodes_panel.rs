@@ -2,6 +2,7 @@
 
 use crate::card::{card, comparison};
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::button::Button;
@@ -31,7 +32,7 @@ pub(crate) fn lab(keys: impl Iterator<Item = String>) -> Tab {
 
 pub(crate) fn panel(tab: &mut Tab) -> NodesPanelView {
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
-    tab.page().nodes_panel.expect("its tab is open")
+    tab.view().nodes_panel.expect("its tab is open")
 }
 
 fn send(tab: &mut Tab, message: NodesMessage) {
@@ -226,7 +227,7 @@ fn a_held_replica_goes_to_the_master_that_is_pressed() {
         send(&mut tab, NodesMessage::HoldReplica { replica, is_dragged: false });
         tab.send(Msg::Pick(tab.node(pressed)));
         settle(&mut tab);
-        assert!(follows(&tab, "7004", master) && tab.page().node_drag.held.is_none());
+        assert!(follows(&tab, "7004", master) && tab.view().node_drag.held.is_none());
     }
 }
 
@@ -259,9 +260,8 @@ fn a_drain_that_is_reloaded_midway_offers_the_removal() {
     settle(&mut tab);
     assert_eq!(node(&tab, "7001").cluster().known(), 5);
     assert_eq!(card(&tab).title, "You removed 7003");
-    assert!(tab.view().card.is_some() && tab.view().console.entry.answer.is_empty());
+    assert!(tab.view().console.entry.answer.is_empty());
     tab.send(Msg::Isolate(tab.node("7001")));
-    assert_eq!(tab.view().card, None);
     assert_eq!(card(&tab).title, "Network partition");
 }
 
@@ -287,7 +287,8 @@ fn an_embed_drains_and_removes_a_master() {
 
 #[test]
 fn a_reload_brings_no_advice_to_rebalance() {
-    assert_eq!(reloaded(with_fourth_master()).view().advice, None);
+    let buttons = view::card_buttons(&reloaded(with_fourth_master()).session);
+    assert!(buttons.iter().all(|it| !it.commands.concat().contains("rebalance")), "{buttons:?}");
 }
 
 #[test]

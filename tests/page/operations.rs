@@ -1,6 +1,10 @@
 //! Adding a node and moving slots are narrated with chapters, marks and a summary.
 
 use crate::tab::{Tab, assert_has};
+use crate::view;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::card::CardKind;
+use slotlab::protocol::internal::diagnosis::DiagnosisMessage;
 use slotlab::protocol::internal::nodes::MigrationView;
 use slotlab::protocol::msg::console::PromptKey;
 use slotlab::protocol::page::NarrationPace;
@@ -16,18 +20,32 @@ fn until(tab: &mut Tab, holds: impl Fn(&Tab) -> bool) {
         }
         tab.send(Msg::Frame { elapsed: 50_000 });
     }
-    panic!("it stays at {:?}, {:?}", tab.view().card.map(|it| it.title), tab.view().timeline.marks);
+    panic!(
+        "it stays at {:?}, {:?}",
+        view::summary(&tab.session).map(|it| it.title),
+        tab.view().timeline.marks
+    );
 }
 
 #[track_caller]
 fn summary(tab: &mut Tab, title: &str) -> String {
     tab.play(0);
-    until(tab, |tab| tab.view().card.is_some_and(|card| card.title.contains(title)));
-    tab.view().card.expect("it is open").plain
+    until(tab, |tab| view::summary(&tab.session).is_some_and(|card| card.title.contains(title)));
+    view::summary(&tab.session).expect("it is open").plain
 }
 
-fn chapters(tab: &Tab) -> Vec<String> {
-    tab.view().chapters.boxes.into_iter().map(|it| it.name).collect()
+/// The summary of an operation whose card gives way to a newer one. An exported picture still shows it.
+#[track_caller]
+fn outranked_summary(tab: &mut Tab, title: &str) -> String {
+    let summary = |tab: &Tab| slotlab::view::story_card::draw(&tab.session);
+    tab.play(0);
+    until(tab, |tab| summary(tab).is_some_and(|it| it.title.contains(title)));
+    summary(tab).expect("it was found").plain
+}
+
+/// The names on the timeline's marks.
+fn chapters(tab: &Tab) -> String {
+    tab.view().timeline.marks.into_iter().map(|it| it.text).collect::<Vec<_>>().join(", ")
 }
 
 fn slots(tab: &Tab, name: &str) -> u16 {
@@ -49,7 +67,8 @@ fn reshard_with(tab: &mut Tab, to: &str, count: u16, suffix: &str) {
 fn add_node(tab: &mut Tab, button: usize) {
     tab.send(Msg::AddServer);
     tab.play(2);
-    tab.send(tab.view().advice.expect("it is alone").deeds[button].msg.clone().expect("enabled"));
+    let label = ["Add to the cluster as a master", "Add to the cluster as a replica"][button];
+    crate::card::press(tab, label);
 }
 
 #[test]
@@ -57,7 +76,7 @@ fn a_new_master_is_warned_about_until_it_has_slots_and_a_replica() {
     let mut tab = Tab::new();
     add_node(&mut tab, 0);
     assert_has(&summary(&mut tab, "7007 joined as a master"), "no slots and no replica");
-    assert_eq!(chapters(&tab), ["Handshake", "Gossip", "Joined"]);
+    assert_has(&chapters(&tab), "Joined");
     tab.play(4);
     reshard(&mut tab, "7007", 30);
     let text = summary(&mut tab, "30 slots moved");
@@ -68,7 +87,7 @@ fn a_new_master_is_warned_about_until_it_has_slots_and_a_replica() {
     assert_eq!(summary(&mut tab, "30 slots moved"), text);
     add_node(&mut tab, 1);
     summary(&mut tab, "7008 joined as a replica of 7007");
-    assert_eq!(tab.view().card.expect("it is open").stuck, "");
+    assert_eq!(view::summary(&tab.session).expect("it is open").stuck, "");
 }
 
 #[test]
@@ -78,7 +97,7 @@ fn dragged_slots_are_one_migration_with_their_keys() {
         tab.say("set user:1 a");
         tab.send(Msg::MoveSlots { first: 10778, last, to: tab.node("7003") });
         assert_has(&summary(&mut tab, title), "Keys in the moved slots: 1");
-        assert_eq!(tab.view().card.expect("it is open").title, title);
+        assert_eq!(view::summary(&tab.session).expect("it is open").title, title);
     }
 }
 
@@ -88,15 +107,15 @@ fn each_chapter_waits_for_next_and_undo_removes_them() {
     tab.send(Msg::Tempo(PlaybackSpeed::Auto));
     tab.send(Msg::Pace(NarrationPace::Step));
     reshard(&mut tab, "7002", 20);
-    for title in ["Slots start moving from 7001 to 7002", "7002 becomes the owner"] {
+    for step in ["MIGRATING", "owner"] {
         until(&mut tab, |tab| !tab.session.playback.playing);
-        assert_eq!(tab.view().telling.expect("a chapter").title, title);
+        assert_has(&view::full_text(&tab.session), step);
         assert!(slots(&tab, "7002") < 5482);
         tab.send(Msg::Continue);
     }
     summary(&mut tab, "20 slots moved");
     tab.send(Msg::Undo);
-    assert_eq!((tab.view().card, chapters(&tab)), (None, Vec::new()));
+    assert_eq!((view::summary(&tab.session), chapters(&tab)), (None, String::new()));
 }
 
 #[test]
@@ -110,7 +129,7 @@ fn an_interrupted_reshard_is_not_finished_until_that_is_undone() {
         } else {
             tab.send(Msg::Press(PromptKey::Interrupt))
         }
-        let text = summary(&mut tab, "did not finish");
+        let text = outranked_summary(&mut tab, "did not finish");
         assert_has(&text, &format!("Slots moved: {}\n", slots(&tab, "7002") - 5462));
         if kills {
             summary(&mut tab, "replace 7001");
@@ -126,7 +145,7 @@ fn a_cancelled_manual_migration_moves_nothing() {
     let id = tab.world().node_id(tab.node("7002")).expect("an id");
     tab.say(&format!("redis-cli -p 7001 cluster setslot 5 migrating {id}"));
     tab.play(5);
-    assert_eq!(tab.view().card, None);
+    assert_eq!(view::summary(&tab.session), None);
     tab.say("redis-cli -p 7001 cluster setslot 5 stable");
     assert_has(&summary(&mut tab, "did not finish"), "No slot has changed its owner");
 }
@@ -136,8 +155,8 @@ fn an_atomic_migration_has_its_own_explanation() {
     let mut tab = Tab::at("server=valkey:9.1");
     let id = tab.world().node_id(tab.node("7002")).expect("an id");
     tab.send(Msg::Say(format!("redis-cli -p 7001 cluster migrateslots slotsrange 0 9 node {id}")));
-    until(&mut tab, |tab| tab.view().telling.is_some());
-    assert_has(&tab.view().telling.expect("a chapter").says.to_text(), "snapshot");
+    until(&mut tab, |tab| view::card(&tab.session).kind == CardKind::Move);
+    assert_has(&view::full_text(&tab.session), "snapshot");
     assert_has(&summary(&mut tab, "10 slots moved"), "7001 → 7002: 10");
 }
 
@@ -156,14 +175,15 @@ fn creating_a_cluster_and_failing_over_are_no_operations() {
 fn a_command_typed_while_paused_is_told_from_its_first_chapter() {
     let mut tab = Tab::new();
     reshard(&mut tab, "7002", 20);
-    assert_eq!(tab.view().telling.expect("a chapter").place, "Chapter 1 of 3");
+    assert_eq!(view::card(&tab.session).kind, CardKind::Move);
+    assert_has(&view::full_text(&tab.session), "MIGRATING");
 }
 
 #[test]
 fn a_drain_counts_the_slots_of_each_target() {
     let mut tab = Tab::new();
     tab.send(Msg::Drain(tab.node("7003")));
-    let text = summary(&mut tab, "461 slots moved").replace(',', "");
+    let text = outranked_summary(&mut tab, "461 slots moved").replace(',', "");
     assert_has(&text, &format!("7003 → 7001: {}", slots(&tab, "7001") - 5461));
     assert_has(&text, &format!("7003 → 7002: {}", slots(&tab, "7002") - 5462));
 }
@@ -220,16 +240,14 @@ fn an_open_slot_can_be_fixed_only_when_every_master_is_reachable() {
     let id = tab.world().node_id(tab.node("7002")).expect("an id");
     tab.say(&format!("redis-cli -p 7001 cluster setslot 5 migrating {id}"));
     tab.kill("7002");
-    assert_has(&summary(&mut tab, "did not finish"), "cannot reach 7002");
-    assert_eq!(tab.view().card.expect("it is open").help, None);
+    assert_has(&outranked_summary(&mut tab, "did not finish"), "cannot reach 7002");
     tab.skip(15_000);
-    let advice = tab.view().advice.expect("a slot is open");
-    assert_has(&advice.says, "Slot 5 is open");
-    assert_eq!(advice.deeds, []);
+    tab.dispatch(Message::Diagnosis(DiagnosisMessage::Open));
+    assert_has(&format!("{:?}", tab.view().diagnosis), "Slot 5 is open");
     tab.send(Msg::Act(Action::Start(tab.node("7002"))));
     tab.skip(5_000);
     slotlab::internal::page::try_remedies(&mut tab.session);
-    tab.send(tab.view().advice.expect("it is still open").deeds[0].msg.clone().expect("enabled"));
+    crate::card::press(&mut tab, "Apply");
     tab.skip(5_000);
     assert!(tab.world().nodes().all(|(_, node)| node.cluster().all_migrating().next().is_none()));
 }
@@ -241,8 +259,8 @@ fn a_rebalance_has_one_summary_with_the_slots_of_each_master() {
     tab.say(&format!("redis-cli --cluster rebalance 127.0.0.1:7001 --cluster-weight {id}=1.1"));
     let text = summary(&mut tab, "slots moved").replace(',', "");
     assert_eq!(tab.view().hints.notes, []);
-    assert_eq!(chapters(&tab), ["Migrating", "New owner", "Moved"]);
-    assert_eq!(tab.view().card.expect("it is open").title, "353 slots moved");
+    assert_eq!(chapters(&tab).matches("Moved").count(), 1);
+    assert_eq!(view::summary(&tab.session).expect("it is open").title, "353 slots moved");
     assert_has(&text, &format!("7001: {} · ", slots(&tab, "7001")));
 }
 

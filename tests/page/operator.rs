@@ -1,9 +1,9 @@
 //! Tests running `redis-cli --cluster` in the page's console, including answering its prompts.
 
+use crate::view;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
 use slotlab::session::{Msg, Session};
-use slotlab::view;
 use slotlab::view::console::TextStyle;
 
 /// The tutorial's cluster, a while after it was made.

@@ -1,10 +1,10 @@
 //! Tests the console with a production-like project, which has a password and servers that announce hostnames.
 
 use crate::shell::{at_30_s, pass, say, shown};
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::session::lab::Workbench;
 use slotlab::session::{Msg, Session};
-use slotlab::view;
 
 const FILE: &str = include_str!("../testdata/compose/inner-names/docker-compose.yml");
 
@@ -64,8 +64,9 @@ fn the_first_step_leads_past_a_password() {
     let mut session = at_30_s(Workbench::tutorial());
     ask(&mut session, "redis-cli --cluster call 127.0.0.1:7001 config set requirepass s3cret");
     ask(&mut session, "redis-cli -c -p 7001");
-    let button = view::of(&session).steps.and_then(|it| it.steps[0].button.clone());
-    session.update(button.expect("the tour offers keys").msg);
+    session.update(Msg::Steps(true));
+    let button = view::tour(&session).expect("the tour offers keys").actions.remove(0).button;
+    slotlab::internal::page::dispatch(&mut session, button.message.expect("it is enabled"));
     pass(&mut session, 3000);
-    assert_eq!(slotlab::internal::page::view(&session).data.totals.served, 300);
+    assert_eq!(view::of(&session).data.totals.served, 300);
 }

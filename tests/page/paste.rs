@@ -1,5 +1,6 @@
 //! Tests pasting cluster output into the page: the immediate feedback, and the lab that it becomes.
 
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::compose::hosts::{self, Placement};
 use slotlab::protocol::msg::builder::HostMsg;
@@ -11,7 +12,6 @@ use slotlab::session::paste::PasteMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::story::StoryOutcome;
-use slotlab::view;
 use std::fs;
 
 fn recorded(name: &str) -> String {
@@ -140,12 +140,8 @@ fn a_broken_cluster_is_shown_as_it_is_with_its_causes() {
     session.update(Msg::Cluster(PasteMsg::Open));
     let owners = session.run.as_ref().expect("it runs").world().service().owners();
     assert_eq!(owners.len(), 3, "the slots of a failed master are not nobody's");
-    let advice = view::of(&session).advice.expect("it is down");
-    assert!(
-        advice.says.contains("7113") && advice.says.contains("Slot 5460 is open"),
-        "{advice:?}"
-    );
-    assert_eq!(advice.deeds, [], "nothing was tried yet");
+    let shown = format!("{:?}", view::of(&session).diagnosis.and_then(|it| it.card));
+    assert!(shown.contains("7113") && shown.contains("Slot 5460 is open"), "{shown}");
     let view = view::of(&session);
     assert!(!view.outline.warns, "nobody is warned of files that the page wrote");
 }

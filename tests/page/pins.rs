@@ -11,11 +11,11 @@ use slotlab::session::Msg;
 use slotlab::sim::{Action, Group};
 
 pub(crate) fn strip(tab: &Tab) -> PinsView {
-    tab.page().pins.expect("a key is pinned")
+    tab.view().pins.expect("a key is pinned")
 }
 
 pub(crate) fn names(tab: &Tab) -> Vec<String> {
-    tab.page().pins.into_iter().flat_map(|it| it.keys).map(|it| it.name).collect()
+    tab.view().pins.into_iter().flat_map(|it| it.keys).map(|it| it.name).collect()
 }
 
 pub(crate) fn pin(tab: &mut Tab, key: impl Into<Vec<u8>>) {
@@ -69,7 +69,7 @@ fn a_write_on_a_cut_off_master_is_marked_as_lost_until_the_key_is_written_again(
     assert_eq!(names(&tab), ["order:pen", "order:hat"]);
     assert_eq!(write(&mut tab, "paid"), "7001 replied OK");
     assert_eq!(rows(&tab), ["7001 paid", "7004 unpaid stale"]);
-    assert_has(&format!("{:?}", tab.page().stage.labels), "paid on 7001 only");
+    assert_has(&format!("{:?}", tab.view().stage.labels), "paid on 7001 only");
     tab.skip(15_000);
     assert_eq!(rows(&tab), ["7004 unpaid paid lost", "7001 paid not the owner"]);
     tab.send(Msg::Act(Action::Heal));
@@ -151,7 +151,7 @@ fn a_fourth_pin_replaces_the_oldest_and_pinning_does_nothing_to_the_run() {
     for key in ["a", "b", "c"] {
         tab.dispatch(Message::Pins(PinsMessage::Unpin(key.into())));
     }
-    assert_eq!((tab.page().pins, tab.session.report()), (None, before));
+    assert_eq!((tab.view().pins, tab.session.report()), (None, before));
 }
 
 #[test]
@@ -159,21 +159,21 @@ fn pins_are_in_the_address_and_the_shared_link_and_stay_with_their_lab() {
     let mut tab = unpaid();
     pin(&mut tab, "a b");
     let query = "?pin=order:pen%20%22a%20b%22";
-    assert_eq!(tab.page().navigation.query, query);
+    assert_eq!(tab.view().navigation.query, query);
     tab.send(Msg::Dialog(Some(Dialog::Share)));
-    assert_has(&tab.page().share.and_then(|it| it.link).expect("a link"), query);
+    assert_has(&tab.view().share.and_then(|it| it.link).expect("a link"), query);
     let mut tab = tab.reopened();
     let pairs = vec![("pin".into(), "order:pen \"a b\"".into())];
     tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
     assert_eq!(rows(&tab), ["7001 unpaid", "7004 unpaid"]);
     tab.send(Msg::OpenLab("three-masters".into()));
     tab.browser.settle(&mut tab.session);
-    assert_eq!(tab.page().pins, None);
+    assert_eq!(tab.view().pins, None);
     tab.send(Msg::Undo);
     assert_eq!(names(&tab), ["order:pen", "\"a b\""]);
     assert_eq!(names(&crate::keys_panel::embed(&[("pin", "a:1..2")])), ["a:1", "a:2"]);
     for query in ["pin=a b c d", "pin=\"open"] {
-        assert_has(&Tab::at(query).page().notice.expect(query), "“pin”");
+        assert_has(&Tab::at(query).view().notice.expect(query), "“pin”");
     }
 }
 
@@ -183,10 +183,10 @@ fn no_name_on_a_small_ring_reads_as_a_part_of_the_total() {
     tab.skip(2_000);
     for height in [230.0, 260.0, 290.0, 320.0] {
         tab.session.page.stage = (390.0, height);
-        let labels = tab.page().stage.labels;
+        let labels = tab.view().stage.labels;
         assert!(labels.iter().all(|it| it.lines.last().is_none_or(|it| it.text != "{shop}")));
     }
-    let has_total = |tab: &Tab| format!("{:?}", tab.page().data.ring).contains("key-total");
+    let has_total = |tab: &Tab| format!("{:?}", tab.view().data.ring).contains("key-total");
     assert!(has_total(&tab));
     pin(&mut tab, "user:46");
     assert!(!has_total(&tab));

@@ -1,10 +1,10 @@
 //! A driver written for Slotlab 0.1.0, which knows only `Effect::Keep` and `Effect::Forget`, keeps saving labs.
 
+use crate::view;
 use slotlab::session::effect::{BrowserState, Effect};
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
-use slotlab::view;
 
 #[derive(Default)]
 struct Driver {

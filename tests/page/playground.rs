@@ -3,6 +3,7 @@
 use crate::browser::Browser;
 use crate::card::card;
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
@@ -43,12 +44,15 @@ fn watch(tab: &mut Tab) -> (usize, Vec<String>) {
     let mut paragraphs = Vec::new();
     for frame in 0..2000 {
         tab.send(Msg::Frame { elapsed: 100_000 });
-        let page = tab.page();
-        if page.card.is_some() && 10 < frame {
+        if view::summary(&tab.session).is_some() && 10 < frame {
             paragraphs.dedup();
             return (frame / 10, paragraphs);
         }
-        paragraphs.extend(page.telling.map(|it| it.says.to_text()).filter(|it| !it.is_empty()));
+        paragraphs.extend(
+            view::chapter(&tab.session).map(|it| it.text.to_text()).filter(|text| {
+                tab.view().main_card.iter().any(|it| it.announcement.contains(text))
+            }),
+        );
     }
     panic!("no summary after {:?}", paragraphs.last());
 }
@@ -60,7 +64,7 @@ fn the_first_tour_shows_the_vote_without_microseconds() {
     let mut paces = Vec::new();
     for _ in 0..600 {
         tab.send(Msg::Frame { elapsed: 100_000 });
-        let moment = slotlab::view::moment::draw(&tab.session, &tab.view());
+        let moment = view::moment(&tab.session, &tab.view());
         assert!(moment.loupe.is_none() && !moment.pace.contains('×'), "{}", moment.pace);
         paces.push(moment.pace);
     }
@@ -118,8 +122,9 @@ fn a_failover_before_the_first_key_does_not_complete_the_tour() {
     tab.kill("7003");
     tab.skip(30_000);
     tab.say("set score 42");
-    let steps = tab.view().steps.expect("the tour goes on");
-    assert_eq!(steps.says.to_text(), "7001 holds 1 key. What if it fails?");
+    tab.send(Msg::Steps(true));
+    let steps = view::tour(&tab.session).expect("the tour goes on");
+    assert_eq!(steps.text.to_text(), "7001 holds 1 key. What if it fails?");
 }
 
 #[test]
@@ -157,7 +162,7 @@ fn a_failover_is_narrated_once_and_then_on_request() {
     let (seconds, paragraphs) = watch(&mut tab);
     assert!(seconds <= 8 && paragraphs.is_empty(), "{seconds} s: {paragraphs:?}");
 
-    tab.send(Msg::Watch(tab.page().card.expect("a summary").story));
+    tab.send(Msg::Watch(view::summary(&tab.session).expect("a summary").story));
     let (seconds, paragraphs) = watch(&mut tab);
     assert!(30 < seconds && 6 <= paragraphs.len(), "{seconds} s: {paragraphs:?}");
 }

@@ -3,6 +3,7 @@
 
 use crate::browser::lessons;
 use crate::course::Tab;
+use crate::view;
 use slotlab::internal::lesson::{accept_outside, outside_report};
 use slotlab::protocol::internal::teacher::Prompt;
 use slotlab::protocol::msg::class::AssignmentMsg;
@@ -18,7 +19,6 @@ use slotlab::shapes::files::Upload;
 use slotlab::teach::{
     Handout, Homework, Lesson, LessonLine, Task, bundle, exercise, loose_line, read,
 };
-use slotlab::view;
 
 /// Five points. The third goal holds at the start, and the fourth after waiting.
 const FILE: &str = "---\ntitle: Keys\n---\n```begin\nkill 7003\n```\n## Keys\n\
@@ -85,7 +85,7 @@ impl Tab {
         view::of(&self.session).desk.expect("the dialog").gradebook.rows[0].total
     }
     fn teacher_prompts(&self) -> Vec<Prompt> {
-        slotlab::internal::page::view(&self.session).teacher.expect("the dialog").prompts
+        view::of(&self.session).teacher.expect("the dialog").prompts
     }
     fn decide(&mut self, choice: usize) {
         let message = self.teacher_prompts()[0].choices[choice].message.clone();
@@ -105,7 +105,8 @@ fn graded(lessons: Vec<Lesson>, texts: &[&str]) -> Grader {
 
 /// The first student's score in an assignment.
 fn score(grader: &Grader, assignment: usize) -> Option<usize> {
-    let csv = view::gradebook::feedback_csv(Lang::En, grader, Some(assignment), "").ok()?;
+    let csv =
+        slotlab::view::gradebook::feedback_csv(Lang::En, grader, Some(assignment), "").ok()?;
     csv.lines().nth(1)?.split(',').nth(3)?.trim_matches('"').parse().ok()
 }
 
@@ -181,7 +182,7 @@ fn a_wrong_answer_costs_one_point_and_a_restart_costs_none() {
     }
     teacher.send(FeedbackMsg::Edit(0));
     teacher.await_replays();
-    let report = slotlab::internal::page::view(&teacher.session).feedback.report.expect("a report");
+    let report = view::of(&teacher.session).feedback.report.expect("a report");
     assert_eq!(report.exercises[0].notes, ["4 of 5 points"]);
     assert_eq!(report.exercises[0].tasks[0].notes, ["4 of 5 points"]);
 
@@ -322,7 +323,7 @@ fn the_teacher_is_told_of_zeros_kept_grades_and_local_links() {
     assert_eq!(kept.map(|it| &it.name).collect::<Vec<_>>(), ["Ada", "On Paper"]);
     for (address, warns) in [("http://127.0.0.1:8080/", true), ("https://example.org/", false)] {
         teacher.session.page.address = address.into();
-        let export = slotlab::internal::page::view(&teacher.session).roster.export;
+        let export = view::of(&teacher.session).roster.export;
         assert_eq!(export.expect("a roster").help.contains("cannot open"), warns);
     }
 }

@@ -4,13 +4,13 @@ mod classes;
 
 use crate::browser::{Browser, lessons};
 use crate::side;
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::classroom::ClassroomMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Lesson, OWN, bundle, read};
-use slotlab::view;
 use slotlab::view::class::{ClassView, CountedChoice, TaskView, present};
 
 fn all() -> Vec<Lesson> {

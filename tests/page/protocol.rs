@@ -206,7 +206,7 @@ fn the_released_backend_keeps_extra_parts_until_they_are_taken() {
     let playground = extra.playground.open().flatten().expect("it has changed");
     assert!(playground.has_all_tools && !extra.course.is_new());
     let session = engine.session();
-    assert_eq!(view::extra(session, &view::of(session)).playground, Some(playground));
+    assert_eq!(slotlab::view::extra(session, &view::of(session)).playground, Some(playground));
 }
 
 #[test]

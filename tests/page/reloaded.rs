@@ -2,6 +2,7 @@
 
 use crate::browser::Browser;
 use crate::classroom::{BACK, does, grade, hand_in, stage, student};
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::class::{ClassMsg, PartPhase};
@@ -9,7 +10,6 @@ use slotlab::session::classroom::ClassroomMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
-use slotlab::view;
 
 fn reload(browser: &mut Browser, session: Session) -> Session {
     let mut session = browser.reload(session);

@@ -15,7 +15,7 @@ const CLUSTER: usize = 0;
 const APPLICATION: usize = 1;
 
 fn shown(tab: &Tab) -> ReplayView {
-    tab.extra().replay.expect("a replay is open")
+    tab.view().replay.expect("a replay is open")
 }
 
 fn replay(tab: &mut Tab, change: &str) -> ReplayView {
@@ -57,10 +57,10 @@ fn two_options_fix_lettuce_and_undo_takes_them_back_one_by_one() {
         ("Your application is writing again.".into(), now)
     );
     for msg in [Msg::Undo, Msg::Undo] {
-        assert!(tab.extra().replay.is_some());
+        assert!(tab.view().replay.is_some());
         tab.send(msg);
     }
-    assert_eq!((tab.extra().replay, tab.running_clients()), (None, vec!["lettuce:6.8".into()]));
+    assert_eq!((tab.view().replay, tab.running_clients()), (None, vec!["lettuce:6.8".into()]));
     tab.send(Msg::Redo);
     tab.send(Msg::Redo);
     tab.finish_replay();
@@ -97,7 +97,7 @@ fn switching_the_version_offers_the_failure_on_that_version() {
     for (name, label) in [("valkey:9.1", "Valkey 9.1"), ("redis:8.8", "Redis 8.8")] {
         let mut tab = failed_over(Tab::new());
         tab.send(Msg::Server(name.into()));
-        let offer = tab.extra().offers.on_new_version;
+        let offer = tab.view().offers.on_new_version;
         tab.choose_entry(offer.as_slice(), &format!("Replay the last failure on {label}"));
         let runs = shown(&tab).runs;
         assert_eq!([&runs[0].setting, &runs[1].setting], ["Redis 7.0", label]);
@@ -153,7 +153,7 @@ fn acting_in_the_replay_continues_it_and_undo_returns_to_the_original() {
     replay(&mut tab, "client:jedis");
     tab.send(ReplayMsg::Stage(true).into());
     tab.kill("7003");
-    assert_eq!((tab.extra().replay, tab.running_clients().len()), (None, 1));
+    assert_eq!((tab.view().replay, tab.running_clients().len()), (None, 1));
     tab.send(Msg::Undo);
     assert!(tab.world().node(tab.node("7003")).is_some());
     tab.send(Msg::Undo);

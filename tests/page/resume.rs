@@ -3,6 +3,7 @@
 mod assignments;
 
 use crate::browser::lessons;
+use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
 use slotlab::protocol::page::Dialog;
@@ -13,7 +14,6 @@ use slotlab::session::effect::{BrowserState, Effect};
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, Task};
-use slotlab::view;
 
 /// A frame in a browser that has stored nothing.
 struct Frame {

@@ -4,6 +4,7 @@ use crate::browser::Browser;
 use crate::classroom::student;
 use crate::released;
 use crate::tab::Tab;
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::internal::action::{ScriptMode, SimAction};
 use slotlab::say::Lang;
@@ -16,7 +17,6 @@ use slotlab::sim::{Action, Place};
 use slotlab::teach::{HandIn, Handout, Homework, exercise};
 use slotlab::timeline::Recording;
 use slotlab::timeline::link::unpack;
-use slotlab::view;
 use std::fs;
 use std::path::PathBuf;
 

@@ -1,12 +1,12 @@
 //! Tests the console by typing lines and checking what it shows.
 
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::session::console::PromptKey;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Group};
-use slotlab::view;
 
 /// The tutorial's cluster some time after its creation, paused.
 fn tutorial() -> Session {

@@ -1,6 +1,7 @@
 //! Tests links that name a built-in lab by its revision: they must be short, and must keep opening in later versions.
 
 use crate::browser::Browser;
+use crate::view;
 use slotlab::compose::{self, labs::LABS};
 use slotlab::protocol::storage::checksum;
 use slotlab::say::Lang;
@@ -13,7 +14,7 @@ use slotlab::sim::Action;
 use slotlab::teach::{Handout, Homework, exercise};
 use slotlab::timeline::link::{MARK, pack_version};
 use slotlab::timeline::{Recording, RecordingError, Setting};
-use slotlab::view::{self, qr};
+use slotlab::view::qr;
 use slotlab::words::Seed;
 use std::fs;
 

@@ -2,11 +2,11 @@
 
 use crate::browser::Browser;
 use crate::classroom::{does, stage, student};
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
-use slotlab::view;
 
 pub(crate) const THREE_KEYS: &str = "---
 title: Three keys

@@ -1,5 +1,6 @@
 //! Tests dragging slots from the ring to another master.
 
+use crate::view;
 use slotlab::compose::labs;
 use slotlab::internal::page;
 use slotlab::protocol::internal::{Message, nodes::NodesMessage};
@@ -9,7 +10,6 @@ use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Entry, What};
-use slotlab::view;
 use slotlab::view::console::ConsoleLine;
 use slotlab::view::curve::Point;
 use slotlab::view::home::angle_of;

@@ -1,5 +1,6 @@
 //! Tests that the cluster diagram (the stage) follows a run: node positions, colours, partitions and labels.
 
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::cut::{CutDirection, PartitionEffect};
@@ -10,7 +11,6 @@ use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Place};
-use slotlab::view;
 use slotlab::view::curve::Point;
 use slotlab::view::disc::Disc;
 use slotlab::view::stage::Stage;
@@ -159,7 +159,7 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
     let corner = |x: f64, y: f64| Point { x: at.x + x, y: at.y + y };
     let around =
         [corner(-40.0, -40.0), corner(40.0, -40.0), corner(40.0, 40.0), corner(-40.0, 40.0)];
-    let behind = view::stroke::behind(&calm, &around);
+    let behind = slotlab::view::stroke::behind(&calm, &around);
     assert_eq!(behind, [server(&session, 0)]);
     session.update(Msg::Partition(PartitionMsg::Around(behind)));
     session.update(Msg::Partition(PartitionMsg::Way(CutDirection::Out)));
@@ -172,8 +172,6 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
         "{:?}",
         view.stage.labels
     );
-    let tool = view.stage.tools.last().expect("a button on the stage");
-    assert_eq!((tool.text.as_str(), &tool.msg), ("Heal", &Msg::Partition(PartitionMsg::Heal)));
     let note = view.partition.expect("a note beside the ring");
     assert_eq!(note.title, "7001 is up, but in the minority");
     assert_eq!(
@@ -184,8 +182,6 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
     session.update(Msg::Partition(PartitionMsg::Heal));
     let healed = view::of(&session);
     assert!(healed.stage.walls.is_empty() && healed.partition.is_none());
-    let tool = healed.stage.tools.last().expect("a button on the stage");
-    assert_eq!(tool.text, "Partition");
 }
 
 #[test]
@@ -195,7 +191,7 @@ fn a_line_across_the_stage_puts_the_fewer_behind_it() {
     let (first, last) = (disc(&calm, "7001").at, disc(&calm, "7005").at);
     // From above the ring down to its right, past 7001, 7004 and 7005.
     let x = calm.ring.center.x + 30.0;
-    let behind = view::stroke::behind(
+    let behind = slotlab::view::stroke::behind(
         &calm,
         &[
             Point { x, y: 10.0 },
@@ -249,7 +245,7 @@ fn a_key_stays_on_the_ring_when_all_who_had_it_are_down() {
         let ix = server(&session, node);
         session.update(Msg::Act(Action::KillProcess(ix)));
         seek(&mut session, until);
-        let keys = slotlab::internal::page::view(&session).data.ring.expect("a ring").dots;
+        let keys = view::of(&session).data.ring.expect("a ring").dots;
         assert_eq!(keys.len(), 1, "after {until} s");
         assert_eq!(keys[0].key, b"user:1");
     }
@@ -258,17 +254,16 @@ fn a_key_stays_on_the_ring_when_all_who_had_it_are_down() {
 #[test]
 fn the_first_steps_are_there_only_while_they_are_true() {
     let mut session = tutorial();
-    let intro = view::of(&session).steps.expect("a whole cluster has its first steps");
-    assert!(!intro.news);
+    assert!(view::tour(&session).is_some(), "a whole cluster has its tour");
     session.update(Msg::Act(Action::KillProcess(server(&session, 3))));
-    assert!(view::of(&session).steps.is_none(), "7001 has no replica that could take over");
+    assert!(view::tour(&session).is_none(), "7001 has no replica that could take over");
     // Then the master: the cluster is down, and refuses the write.
     session.update(Msg::Act(Action::KillProcess(server(&session, 0))));
     seek(&mut session, 30);
     session.update(Msg::Say("set score 42".into()));
     seek(&mut session, 32);
     let view = view::of(&session);
-    assert!(view.steps.is_none());
+    assert!(view::tour(&session).is_none());
     assert!(!says(&view.stage, "score"), "a refused write is not on the ring");
 }
 
@@ -280,16 +275,12 @@ fn while_a_line_is_drawn_a_node_goes_behind_it_and_enter_finishes() {
     for msg in [Msg::Partition(PartitionMsg::Draw), Msg::Pick(node)] {
         session.update(msg);
     }
-    assert_eq!(view::of(&session).menu, None, "no card opens over the line");
+    assert_eq!(view::of(&session).node_menu, None, "no card opens over the line");
     session.update(Msg::Enter(node));
     assert!(session.drawing.is_none());
-    let tools = view::of(&session).stage.tools;
-    assert!(
-        tools.iter().any(|tool| tool.msg == Msg::Partition(PartitionMsg::Heal)),
-        "it can be healed"
-    );
+    assert!(view::of(&session).partition.is_some(), "the network is split");
     session.update(Msg::Enter(node));
-    assert!(view::of(&session).menu.is_some(), "without a line Enter opens the card");
+    assert!(view::of(&session).node_menu.is_some(), "without a line Enter opens the card");
 }
 
 #[test]
@@ -298,9 +289,9 @@ fn many_keys_are_a_written_key_too() {
     session.update(Msg::Keys(keys::KeysMsg::Spread(keys::KeySpread::Even)));
     session.update(Msg::Keys(keys::KeysMsg::Send));
     seek(&mut session, 16);
-    let steps = view::of(&session).steps.expect("the first steps");
-    assert_eq!(steps.steps[0].stands, view::steps::StepStatus::Done);
-    assert!(steps.says.to_text().contains("7001 holds"), "{}", steps.says.to_text());
+    let tour = view::tour(&session).expect("the tour");
+    assert_eq!(tour.label, "Step 2 of 3");
+    assert!(tour.text.to_text().contains("7001 holds"), "{tour:?}");
 }
 
 #[test]
@@ -341,7 +332,7 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     browser.send(&mut session, Msg::Class(ClassMsg::Lock));
     let is_told = (0..1000).any(|_| {
         browser.send(&mut session, Msg::Frame { elapsed: 50_000 });
-        view::of(&session).telling.is_some_and(|told| told.title == "7004 migrates to 7002")
+        view::chapter(&session).is_some_and(|told| told.title == "7004 migrates to 7002")
     });
     assert!(is_told, "while it is watched");
     browser.send(&mut session, Msg::Class(ClassMsg::End));
@@ -349,5 +340,8 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     session.class.at = None;
     assert_eq!(spares(&session), [Some("7002"), Some("7001")]);
     let marks = view::of(&session).timeline.marks;
-    assert!(marks.iter().any(|mark| mark.part == view::part::StoryPart::Migrated), "{marks:?}");
+    assert!(
+        marks.iter().any(|mark| mark.part == slotlab::view::part::StoryPart::Migrated),
+        "{marks:?}"
+    );
 }

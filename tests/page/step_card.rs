@@ -18,7 +18,7 @@ use slotlab::say::Lang;
 const QUESTION: &str = "```answer\n- Which node is the master of slot 0 now? => master_of(0)\n```";
 
 fn tabs(tab: &Tab) -> Vec<ControlTab> {
-    tab.page().screen.tabs.iter().collect()
+    tab.view().screen.tabs.iter().collect()
 }
 
 fn open(tab: &mut Tab, which: ControlTab) {
@@ -32,24 +32,24 @@ fn show_details(tab: &mut Tab, is_open: bool) {
 #[test]
 fn an_exercise_that_names_no_controls_has_its_buttons_in_the_three_tabs_and_gains_no_operation() {
     let mut tab = enter(Tab::new(), "view: ring", UNSOLVED);
-    let screen = tab.page().screen;
+    let screen = tab.view().screen;
     assert_eq!(tabs(&tab), ControlTab::ALL);
     assert!(screen.has_timeline && screen.has_prompt && screen.has_files && screen.has_views);
     for section in [Section::AddMaster, Section::Rebalance, Section::AddKeys, Section::Traffic] {
         assert!(!screen.sections.has(section), "{section:?}");
     }
-    let add = tab.page().nodes_panel.expect("Nodes is open first").add_server;
+    let add = tab.view().nodes_panel.expect("Nodes is open first").add_server;
     tab.dispatch(add.message.expect("it is enabled"));
     tab.skip(2000);
     assert_eq!(tab.world().nodes().count(), 7);
     open(&mut tab, ControlTab::Keys);
-    let traffic = tab.page().keys_panel.expect("it is open").traffic;
+    let traffic = tab.view().keys_panel.expect("it is open").traffic;
     assert!(traffic.keep_writing.is_some() && traffic.modes.is_empty());
     tab.send(Msg::Menu(tab.node("7007")));
-    let menu = format!("{:?}", tab.page().node_menu.expect("it is open").items);
+    let menu = format!("{:?}", tab.view().node_menu.expect("it is open").items);
     assert_has(&menu, "add-node");
     tab.send(Msg::Menu(tab.node("7001")));
-    assert!(!format!("{:?}", tab.page().node_menu).contains("Add a replica"));
+    assert!(!format!("{:?}", tab.view().node_menu).contains("Add a replica"));
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn each_released_keyword_opens_only_its_own_tab() {
 fn a_step_that_offers_only_partitions_heals_them_but_does_not_undo_its_setup() {
     let task = format!("```begin\nkill 7006\n```\n\n{UNSOLVED}");
     let mut tab = enter(Tab::new(), "controls: partition", &task);
-    let heal = |tab: &Tab| tab.page().failures_panel.expect("it is open").restore_all;
+    let heal = |tab: &Tab| tab.view().failures_panel.expect("it is open").restore_all;
     assert_eq!(heal(&tab).message, None);
     tab.dispatch(Message::Failures(FailuresMessage::TogglePartition));
     assert_eq!(card(&tab).block, Some(Block::PartitionEditor));
@@ -120,9 +120,9 @@ fn back_leads_from_the_diagnosis_to_the_step() {
 fn an_open_prediction_has_neither_the_status_nor_a_card() {
     let predict = "```predict\nIs it up?\n> kill 7001\n> wait 20 s\n- Yes => promotions == 1\n- No => promotions == 0\n```";
     let mut tab = enter(Tab::new(), "view: ring", predict);
-    assert!(!tab.page().screen.has_status && tab.page().main_card.is_none());
+    assert!(!tab.view().screen.has_status && tab.view().main_card.is_none());
     tab.send(Msg::Class(ClassMsg::Guess(0)));
-    assert!(!tab.page().screen.has_status && tab.page().main_card.is_none());
+    assert!(!tab.view().screen.has_status && tab.view().main_card.is_none());
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn a_graded_question_gets_no_status_no_summary_and_no_details() {
     tab.kill("7001");
     tab.skip(30_000);
     show_details(&mut tab, true);
-    let page = tab.page();
+    let page = tab.view();
     assert!(page.class.is_some() && !page.screen.has_status);
     assert_eq!(page.main_card, None);
 }
@@ -144,10 +144,10 @@ fn a_refusal_takes_the_card_until_the_next_press() {
     let refusal = card(&tab);
     assert_eq!(
         (refusal.kind, Some(refusal.text.to_text())),
-        (CardKind::Refusal, tab.page().notice)
+        (CardKind::Refusal, tab.view().notice)
     );
     tab.kill("7001");
-    assert_eq!((card(&tab).title.as_str(), tab.page().notice), ("7001 died", None));
+    assert_eq!((card(&tab).title.as_str(), tab.view().notice), ("7001 died", None));
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn where_the_card_may_be_covered_a_refusal_stays_a_notice() {
     let mut tab = Tab::new();
     tab.send(Msg::Panel(Panel::Files));
     tab.send(Msg::Next);
-    assert!(card(&tab).kind != CardKind::Refusal && tab.page().notice.is_some());
+    assert!(card(&tab).kind != CardKind::Refusal && tab.view().notice.is_some());
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn on_a_phone_the_files_take_the_place_of_the_console() {
     tab.send(Msg::Resized { window: (390.0, 664.0), stage: (390.0, 220.0), track: 300.0 });
     tab.send(Msg::Show(Panel::Console));
     tab.send(Msg::Show(Panel::Files));
-    let open = tab.page().outline.open;
+    let open = tab.view().outline.open;
     assert!(open.files && !open.console);
 }
 
@@ -186,5 +186,5 @@ fn a_step_that_tests_a_design_without_an_editor_reports_a_fault() {
     let mut tab = enter(Tab::new(), "controls: fail-node", &task);
     tab.kill("7001");
     assert_eq!(card(&tab).title, "7001 died");
-    assert!(tab.page().screen.has_status);
+    assert!(tab.view().screen.has_status);
 }

@@ -2,12 +2,15 @@
 //! automatically.
 
 use crate::browser::Browser;
+use crate::view;
 use slotlab::compose::labs::LABS;
+use slotlab::internal::page::dispatch;
+use slotlab::protocol::internal::card::CardAction;
 use slotlab::say::Lang;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Group};
-use slotlab::view;
+use slotlab::view::member::Members;
 use slotlab::view::steps::{StepStatus, StepsView};
 
 fn open(lab: &str) -> Session {
@@ -16,8 +19,10 @@ fn open(lab: &str) -> Session {
     session
 }
 
+/// The progress that the card and an embed's `step` events follow.
 fn steps(session: &Session) -> StepsView {
-    view::of(session).steps.expect("the lab has steps")
+    let members = Members::of(session.run.as_ref().expect("it runs"));
+    slotlab::view::steps::draw(session, &members).expect("the lab has steps")
 }
 
 fn says(session: &Session) -> String {
@@ -41,11 +46,10 @@ fn server(session: &Session, name: &str) -> ContainerIx {
 
 /// Presses the current step's button, and returns the step's title and the button's label.
 fn press(session: &mut Session) -> (String, String) {
-    let next = steps(session).steps.into_iter().find(|step| step.stands == StepStatus::Current);
-    let next = next.expect("there is a next step");
-    let button = next.button.expect("it has a button");
-    session.update(button.msg);
-    (next.title, format!("{} {}", button.label, button.code).trim_end().to_owned())
+    let mut card = view::tour(session).expect("the card shows the tour");
+    let CardAction { button, code, .. } = card.actions.remove(0);
+    dispatch(session, button.message.expect("it is enabled"));
+    (card.title, format!("{} {code}", button.label).trim_end().to_owned())
 }
 
 fn pressed(title: &str, button: &str) -> (String, String) {
@@ -188,7 +192,7 @@ fn every_key_that_a_command_wrote_is_on_the_ring() {
         session.update(Msg::Say(line.into()));
         wait(&mut session, 1);
     }
-    let dots = slotlab::internal::page::view(&session).data.ring.expect("a ring").dots;
+    let dots = view::of(&session).data.ring.expect("a ring").dots;
     let mut names: Vec<_> = dots.iter().map(|dot| String::from_utf8_lossy(&dot.key)).collect();
     names.sort();
     assert_eq!(names, ["my key", "{a}1", "{a}2"], "MSETNX wrote none");

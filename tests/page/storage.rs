@@ -1,12 +1,13 @@
 //! Saved data: released formats, newer and damaged data, a full browser, two tabs, export and import.
 
 use crate::browser::Browser;
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::session::lab::FileChange;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::{Msg, Session};
-use slotlab::view::{self, lab_store::LabListing};
+use slotlab::view::lab_store::LabListing;
 use std::collections::BTreeMap;
 
 /// A browser with the `localStorage` that Slotlab 0.1.0 wrote.

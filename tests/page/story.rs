@@ -4,14 +4,13 @@
 mod claims;
 mod outage;
 
+use crate::view;
 use slotlab::internal::page;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Group};
-use slotlab::view;
-use slotlab::view::part::StoryPart;
 use slotlab::view::story_card::StoryCard;
 
 /// The tutorial's cluster, formed and synchronized.
@@ -36,7 +35,7 @@ fn pass(session: &mut Session, seconds: u64) {
 }
 
 fn card(session: &Session) -> StoryCard {
-    view::of(session).card.expect("a failure was told")
+    view::figures(session)
 }
 
 #[test]
@@ -78,27 +77,6 @@ fn the_card_says_what_became_of_the_old_master() {
 }
 
 #[test]
-fn who_is_back_before_anybody_took_over_has_only_service_to_come() {
-    let mut session = tutorial();
-    let cut = ["7003", "7006"].map(|port| server(&session, port));
-    session.update(Msg::Act(Action::partition(Group::of(cut), Group::all_but(cut), true)));
-    let parts = |session: &Session| -> Vec<(StoryPart, bool)> {
-        let boxes = view::of(session).chapters.boxes.into_iter();
-        boxes.map(|one| (one.part, one.of.is_some())).collect()
-    };
-    while !parts(&session).contains(&(StoryPart::Agreed, true)) {
-        pass(&mut session, 1);
-    }
-    session.update(Msg::Act(Action::Heal));
-    while !parts(&session).contains(&(StoryPart::Returned, true)) {
-        session.update(Msg::Frame { elapsed: 50_000 });
-    }
-    let coming: Vec<StoryPart> =
-        parts(&session).into_iter().filter(|(_, seen)| !seen).map(|(part, _)| part).collect();
-    assert_eq!(coming, [StoryPart::Served]);
-}
-
-#[test]
 fn whoever_stops_time_in_the_next_failure_reads_of_that_one() {
     let mut session = tutorial();
     session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
@@ -107,9 +85,7 @@ fn whoever_stops_time_in_the_next_failure_reads_of_that_one() {
     session.update(Msg::Act(Action::KillProcess(server(&session, "7002"))));
     pass(&mut session, 3);
     session.update(Msg::TogglePlay);
-    let view = view::of(&session);
-    assert!(view.card.is_none(), "the old story stands there");
-    assert!(view.telling.expect("a chapter").title.contains("7002"));
+    assert!(view::chapter(&session).expect("a chapter").title.contains("7002"));
 }
 
 #[test]
@@ -167,8 +143,7 @@ fn after_an_undo_an_old_return_is_no_news() {
     pass(&mut session, 1);
     session.update(Msg::Undo);
     session.update(Msg::Frame { elapsed: 16_000 });
-    let telling = view::of(&session).telling.map(|telling| telling.title);
-    assert_eq!(telling, None);
+    assert_eq!(view::card(&session).label, "Last result");
 }
 
 #[test]
@@ -198,11 +173,6 @@ fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_ov
     assert!(card.stuck.contains("7001 cannot replace 7004"), "{}", card.stuck);
     page::try_remedies(&mut session);
     assert_eq!(self::card(&session).help.map(|help| help.label).as_deref(), Some("Start 7004"));
-    let row = view::of(&session).chapters;
-    assert!(
-        row.boxes.iter().all(|own| own.part != StoryPart::Promoted),
-        "the row is about 7004, too"
-    );
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! `Tab`, the test helper that represents one open page in a simulated browser.
 
 use crate::browser::Browser;
+use crate::view::{self, View};
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::msg::navigation::NavigationMsg;
@@ -10,7 +11,6 @@ use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, World};
-use slotlab::view::{self, View};
 
 pub(crate) struct Tab {
     pub(crate) browser: Browser,
@@ -46,10 +46,6 @@ impl Tab {
     pub(crate) fn dispatch(&mut self, message: Message) {
         page::dispatch(&mut self.session, message);
         self.browser.serve(&mut self.session);
-    }
-    /// The view with all its parts.
-    pub(crate) fn page(&self) -> page::View {
-        page::view(&self.session)
     }
     pub(crate) fn navigate(&mut self, msg: NavigationMsg) {
         self.send(Msg::Navigate(msg));

@@ -1,5 +1,7 @@
 //! Tests the timeline, the narration's chapters, and the card beside the diagram during and after a failure.
 
+use crate::view;
+use slotlab::protocol::internal::card::{Block, CardKind};
 use slotlab::session::effect::Effect;
 use slotlab::session::lab::Workbench;
 use slotlab::session::lens::Zoom;
@@ -9,7 +11,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::story::ChapterKind;
 use slotlab::view::timeline::marks::DisruptionKind;
-use slotlab::view::{self, View};
+
 use slotlab::words::{Millis, Time};
 
 /// The tutorial's cluster at 20 s; 7001 is killed then.
@@ -47,26 +49,15 @@ fn pass(session: &mut Session, seconds: u64) {
     }
 }
 
-fn names(view: &View) -> Vec<String> {
-    let time = |time: &str| if time.is_empty() { " (to come)" } else { "" }.to_owned();
-    view.chapters.boxes.iter().map(|one| one.name.clone() + &time(&one.time)).collect()
-}
-
 #[test]
 fn during_an_election_the_text_says_who_asks_and_who_has_voted() {
     let mut session = failure();
     play_to(&mut session, ChapterKind::Asks);
     let view = view::of(&session);
-    let telling = view.telling.as_ref().expect("the director speaks");
-    assert_eq!(telling.place, "Chapter 4 of 6");
-    assert_eq!(telling.title, "7004 asks for votes");
-    let voters: Vec<&str> = telling.voters.iter().map(|voter| voter.name.as_str()).collect();
-    assert_eq!(voters, ["7001", "7002", "7003"]);
-    assert_eq!(
-        names(&view),
-        ["No reply", "Suspected", "Agreed", "Votes", "Promoted (to come)", "Restored (to come)"],
-        "nothing is foretold"
-    );
+    let card = view::chapter(&session).expect("a chapter");
+    assert_eq!(card.title, "7004 asks for votes");
+    let Some(Block::Voters(voters)) = card.block else { panic!("no voters: {card:?}") };
+    assert!(voters.iter().map(|it| &it.name).eq(["7001", "7002", "7003"]));
     assert!(view.caption.text.contains("asks for votes"), "{}", view.caption.text);
 }
 
@@ -75,7 +66,7 @@ fn the_card_of_a_failure_stays_until_it_is_closed_wherever_its_numbers_lead() {
     let mut session = failure();
     play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 3);
-    let card = view::of(&session).card.expect("the story is told");
+    let card = view::summary(&session).expect("the story is told");
     assert_eq!(card.title, "7004 was promoted to replace 7001");
     let labels: Vec<&str> = card.rows.iter().map(|row| row.label.as_str()).collect();
     assert_eq!(
@@ -92,21 +83,16 @@ fn the_card_of_a_failure_stays_until_it_is_closed_wherever_its_numbers_lead() {
     session.update(Msg::Seek(agreed));
     assert_eq!(now(&session), agreed);
     assert!(!session.playback.playing, "who goes to a moment stays there");
-    let there = view::of(&session).card.expect("it was not closed");
+    let there = view::figures(&session);
     assert_eq!(
         there.title, "A majority of masters agree: 7001 failed",
         "what is told is what is shown"
     );
     assert!(there.rows[1].is_here && !there.rows[2].is_here);
-    session.update(Msg::CloseCard);
-    let view = view::of(&session);
-    assert!(view.card.is_none() && view.telling.is_none());
-    session.update(Msg::Seek(agreed));
-    let again = view::of(&session).telling.expect("who comes back reads on");
-    assert_eq!(again.title, "A majority of masters agree: 7001 failed");
+    assert_eq!(view::card(&session).title, there.title);
     session.update(Msg::Watch(card.story));
     assert!(session.playback.playing);
-    assert_eq!(view::of(&session).telling.expect("it is told again").title, "7001 died");
+    assert_eq!(view::chapter(&session).expect("it is told again").title, "7001 died");
 }
 
 #[test]
@@ -114,13 +100,13 @@ fn a_click_on_the_votes_leads_to_where_they_are_seen_on_their_way() {
     let mut session = failure();
     play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 3);
-    let votes = view::of(&session).card.expect("the story is told").rows.remove(2);
+    let votes = view::summary(&session).expect("the story is told").rows.remove(2);
     session.update(Msg::Seek(votes.at.expect("it leads to its moment")));
     let view = view::of(&session);
-    let title = view.card.as_ref().expect("it was not closed").title.clone();
+    let title = view::card(&session).title;
     assert!(title.ends_with(" votes for 7004"), "{title}");
     assert!(view.caption.text.ends_with(" votes for 7004"), "{}", view.caption.text);
-    let moment = view::moment::draw(&session, &view);
+    let moment = view::moment(&session, &view);
     let says = moment.packets.flights.iter().map(|flight| flight.title.as_str());
     let votes = says.filter(|title| title.starts_with("AUTH_ACK")).count();
     assert!(0 < votes, "no vote is in the air");
@@ -142,7 +128,7 @@ fn an_outage_has_one_length_wherever_it_is_told() {
     for back in [0, 3, 6] {
         session.update(Msg::Seek(Time(end.0 - back * 1_000_000)));
         let view = view::of(&session);
-        let card = view.card.expect("its card is open");
+        let card = view::figures(&session);
         let row = card.rows.iter().find(|row| row.label.starts_with("Unavailable"));
         let length = &row.expect("slots are unavailable").value;
         assert!(view.caption.text.contains(length.as_str()), "{length}: {}", view.caption.text);
@@ -201,7 +187,10 @@ fn a_chosen_speed_is_kept_for_the_next_visit() {
     session.update(Msg::Tempo(PlaybackSpeed::Fixed(0)));
     let kept = Effect::Keep { key: "speed".into(), value: "1/10000".into() };
     assert!(session.take_effects().contains(&kept));
-    assert_eq!(view::transport::speed(session.page.lang, session.playback.tempo), "0.0001×");
+    assert_eq!(
+        slotlab::view::transport::speed(session.page.lang, session.playback.tempo),
+        "0.0001×"
+    );
 }
 
 #[test]
@@ -228,22 +217,17 @@ fn without_a_failure_the_next_chapter_is_not_a_minute_away() {
 }
 
 #[test]
-fn the_card_names_what_else_went_wrong_meanwhile_and_leads_there() {
+fn the_card_names_both_masters_of_overlapping_failures() {
     let mut session = failure();
     pass(&mut session, 1);
     let second = session.run.as_ref().expect("it runs").servers()[1];
     session.update(Msg::Act(Action::KillProcess(second)));
     pass(&mut session, 30);
-    let card = view::of(&session).card.expect("it is known that nobody can take over");
+    let card = view::summary(&session).expect("it is known that nobody can take over");
     assert_eq!(card.title, "No replica can replace 7002");
-    let others: Vec<&str> = card.besides.iter().map(|other| other.title.as_str()).collect();
-    assert_eq!(others, ["No replica can replace 7001"]);
-    session.update(Msg::Card(card.besides[0].story));
-    let other = view::of(&session).card.expect("the other failure has a card, too");
-    assert_eq!(other.title, "No replica can replace 7001");
-    assert_eq!(other.besides[0].title, "No replica can replace 7002");
-    pass(&mut session, 5);
-    assert_eq!(view::of(&session).card.expect("time goes on").title, other.title);
+    assert_eq!(view::card(&session).kind, CardKind::Diagnosis);
+    let shown = view::full_text(&session);
+    assert!(shown.contains("7001 and 7002"), "{shown}");
 }
 
 #[test]
@@ -270,23 +254,6 @@ fn before_an_action_nothing_is_said_of_it() {
     let start = session.run.as_ref().expect("it runs").start();
     session.update(Msg::Seek(start + Millis::from_s(18)));
     assert_eq!(view::of(&session).undo.toast, None);
-}
-
-#[test]
-fn a_shard_that_is_served_again_while_another_is_not_says_so() {
-    let mut session = failure();
-    let servers = session.run.as_ref().expect("it runs").servers().to_vec();
-    session.update(Msg::Seek(now(&session) + Millis(100)));
-    session.update(Msg::Act(Action::KillProcess(servers[1])));
-    session.update(Msg::Seek(now(&session) + Millis::from_s(10)));
-    session.update(Msg::Act(Action::Start(servers[0])));
-    session.update(Msg::Seek(now(&session) + Millis::from_s(20)));
-    let rows = [0, 1].map(|story| {
-        session.update(Msg::Chapter(story, 0));
-        names(&view::of(&session))
-    });
-    assert!(rows[1].iter().any(|name| name == "Restored"), "{rows:?}");
-    assert!(rows[0].iter().any(|name| name == "Shard restored"), "{rows:?}");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests that the status in the page's header shows exactly what clients experience, and that no text on the screen
 //! contradicts another.
 
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::session::lab::Workbench;
@@ -10,7 +11,6 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::ContainerIx;
 use slotlab::sim::{Action, Group, Rule, Verdict};
 use slotlab::story::tell::Teller;
-use slotlab::view;
 use slotlab::words::{Rng, Seed};
 use std::collections::BTreeSet;
 
@@ -93,17 +93,14 @@ const CONTRADICTIONS: [(&str, &str); 16] = [
     ("Cluster ok", "slots are not served"),
 ];
 
-/// The texts that are visible together: the status with the narration, caption and node labels, and the status with
+/// The texts that are visible together: the status with the card and its Details, the caption and node labels, and the status with
 /// each complete story.
 fn screens(session: &Session) -> Vec<String> {
     let view = view::of(session);
     let state = format!("{}, {}", view.top.state, view.top.detail);
-    let told =
-        view.telling.map(|told| format!("{}. {} {}", told.title, told.says.to_text(), told.stuck));
-    let note = view.partition.map(|note| format!("{}. {}", note.title, note.text));
+    let beside = view::full_text(session);
     let labels = view.stage.labels.iter().flat_map(|label| &label.lines);
     let labels: Vec<&str> = labels.map(|line| line.text.as_str()).collect();
-    let beside = told.or(note).unwrap_or_default();
     let ring = &view.stage.spoken;
     let mut screens =
         vec![format!("{state}\n{beside}\n{}\n{ring}\n{}", view.caption.text, labels.join("\n"))];
@@ -224,7 +221,10 @@ fn a_failure_is_played_and_told_with_any_timer_as_long_as_redis_allows() {
         seek(&mut session, 21);
         session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
         seek(&mut session, 50);
-        assert_ne!(view::of(&session).chapters, Default::default(), "{ports:?}");
+        assert!(
+            view::summary(&session).is_some() || view::chapter(&session).is_some(),
+            "{ports:?}"
+        );
     }
 }
 
@@ -250,7 +250,7 @@ fn only_a_failover_that_waits_for_its_master_is_told_to_lose_nothing() {
         session.update(Msg::Watch(0));
         let told = (0..200).find_map(|_| {
             session.update(Msg::Frame { elapsed: 20_000 });
-            view::of(&session).telling
+            view::chapter(&session).map(|_| view::full_text(&session))
         });
         assert!(format!("{told:?}").contains(says), "{words}: {told:?}");
     }
@@ -276,7 +276,7 @@ fn nothing_is_down_in_any_chapter_of_a_manual_failover() {
     let mut states: Vec<String> = Vec::new();
     for _ in 0..400 {
         session.update(Msg::Frame { elapsed: 50_000 });
-        let told = format!("{:?}", view::of(&session).telling);
+        let told = view::chapter(&session).map(|it| view::text(&it)).unwrap_or_default();
         assert!(!told.contains("unavailable") && !told.contains("is back"), "{told}");
         states.push(state(&session));
     }

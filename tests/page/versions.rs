@@ -1,6 +1,7 @@
 //! Choosing a server version, and what the page shows of it.
 
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::protocol::article::Article;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
@@ -13,7 +14,6 @@ use slotlab::session::lab::FileChange;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
-use slotlab::view;
 
 fn running(tab: &Tab) -> Vec<Profile> {
     tab.world().spec().profiles()
@@ -179,7 +179,7 @@ fn an_embed_plays_its_script_on_the_version_that_it_names() {
     assert_eq!(world.spec().profiles(), [Valkey91]);
     assert_eq!(world.nodes().map(|(_, node)| node.keyspace().len()).sum::<usize>(), 1);
     assert_has(
-        &view::notice(&start("redis:5")).expect("a notice"),
+        &slotlab::view::notice(&start("redis:5")).expect("a notice"),
         "redis:7.4, redis:8.8, valkey:9.1",
     );
 }
@@ -199,7 +199,7 @@ fn only_valkey_is_said_to_skip_the_election_delay() {
         let mut tab = on(profile);
         tab.kill("7002");
         tab.play(90);
-        let card = format!("{:?}", tab.view().card.expect("a summary"));
+        let card = format!("{:?}", view::summary(&tab.session).expect("a summary"));
         assert_eq!(card.contains("skips the election delay"), profile == Valkey91, "{card}");
     }
 }

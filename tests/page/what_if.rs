@@ -9,6 +9,7 @@ mod verdicts;
 use crate::browser::Browser;
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::page::NarrationPace;
@@ -342,12 +343,11 @@ fn the_zone_lesson_hides_the_fix_and_is_solved_from_the_menus_of_nodes() {
 
     tab.send(Msg::Class(ClassMsg::Next));
     for (node, label) in
-        [("7005", "CLUSTER FAILOVER"), ("7004", "Replicate 7003"), ("7006", "Replicate 7001")]
+        [("7005", "Planned"), ("7004", "Replicate 7003"), ("7006", "Replicate 7001")]
     {
         tab.send(Msg::Pick(tab.node(node)));
-        let menu = tab.view().menu.expect("its menu");
-        let entry = menu.deeds.first.iter().find(|it| it.label == label).expect(label);
-        tab.send(entry.msg.clone().expect("it is enabled"));
+        let entry = view::menu_buttons(&tab.session).into_iter().find(|it| it.label == label);
+        tab.dispatch(entry.and_then(|it| it.message).expect(label));
         tab.send(Msg::Class(ClassMsg::Do(LessonLine::Wait(10_000_000))));
     }
     assert_eq!(tab.session.class.at.expect("a lesson").stage, PartPhase::Solved);

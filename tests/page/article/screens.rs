@@ -2,6 +2,7 @@
 //! `src`.
 
 use super::{ask, pass};
+use crate::view;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
@@ -18,7 +19,6 @@ use slotlab::session::embedding::EmbedMsg;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::timeline::link::unpack;
-use slotlab::view;
 
 const OUTPUT: &str = "$ redis-cli -a hunter2 --cluster create 10.9.0.1:6379
 >>> Performing hash slots allocation on 6 nodes...
@@ -123,7 +123,7 @@ fn a_snippet_opens_the_topic_the_view_and_the_key() {
     ] {
         let reader = open(&snippets(&mut open(query)).0);
         assert_eq!(view::of(&reader).navigation.query, query);
-        assert_eq!(view::notice(&reader), None);
+        assert_eq!(slotlab::view::notice(&reader), None);
         assert!(reader.article.is_some_and(|article| !article.ring_alone), "{query}");
     }
 }
@@ -138,7 +138,10 @@ fn a_snippet_has_all_compared_keys_and_the_selected_one() {
     let reader = open(&snippets(&mut author).0);
     assert_eq!(view::of(&reader).hashing, view::of(&author).hashing);
     for bad in ["%22a", "1%202%203%204%205%206"] {
-        assert!(view::notice(&open(&format!("?topic=hash&keys={bad}"))).is_some(), "{bad}");
+        assert!(
+            slotlab::view::notice(&open(&format!("?topic=hash&keys={bad}"))).is_some(),
+            "{bad}"
+        );
     }
 }
 
@@ -202,7 +205,7 @@ fn an_unknown_step_or_create_is_reported() {
     for (option, says) in
         [("step=afinity", "affinity"), ("create=1.AAAA", "Share"), ("create=lab,-1", "Share")]
     {
-        let notice = view::notice(&open(&format!("?embed&topic=build&{option}")));
+        let notice = slotlab::view::notice(&open(&format!("?embed&topic=build&{option}")));
         assert!(notice.as_ref().is_some_and(|it| it.contains(says)), "{option}: {notice:?}");
     }
 }
@@ -250,9 +253,9 @@ fn only_a_snippet_of_the_ring_waits_behind_a_picture_of_the_ring() {
 fn a_bad_seed_or_server_is_reported_with_src_too() {
     let files = labs::find("three-masters").expect("a built-in lab").files_in(Lang::En);
     for option in ["seed=x", "server=redis:9"] {
-        let notice = view::notice(&load(&format!("?embed&src&{option}"), files.iter()));
+        let notice = slotlab::view::notice(&load(&format!("?embed&src&{option}"), files.iter()));
         assert!(
-            notice.is_some() && notice == view::notice(&open(&format!("?embed&{option}"))),
+            notice.is_some() && notice == slotlab::view::notice(&open(&format!("?embed&{option}"))),
             "{option}"
         );
     }

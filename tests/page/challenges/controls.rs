@@ -23,7 +23,7 @@ fn find<'a>(value: &'a Value, holds: &dyn Fn(&Value) -> bool) -> Option<&'a Valu
 
 /// The message of an enabled button in the menu or a panel.
 fn button(tab: &Tab, label: &str) -> Option<Message> {
-    let page = tab.page();
+    let page = tab.view();
     let views = json!([page.node_menu, page.nodes_panel, page.failures_panel, page.pins]);
     let button = find(&views, &|it| it["label"] == label && !it["message"].is_null())?;
     serde_json::from_value(button["message"].clone()).ok()

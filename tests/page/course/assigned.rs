@@ -1,6 +1,7 @@
 //! The course as an assignment: handing it out, working through it, and grading it.
 
 use super::{SHORT, Tab, course, library, steps};
+use crate::view;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
@@ -11,7 +12,6 @@ use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::gradebook::Grader;
 use slotlab::shapes::files::Upload;
 use slotlab::teach::{Course, Handout, Homework, LessonLine, Piece, Task};
-use slotlab::view;
 
 /// Assigns the course, does `work` in each step as a student, and returns the link and each step's exercise.
 fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
@@ -99,7 +99,7 @@ fn graded(course: &Course, code: String) -> Grader {
 fn the_whole_course_is_assigned_and_gets_full_marks() {
     let course = course(Lang::En);
     let grader = graded(&course, hand_in(&mut Tab::at("")));
-    let csv = view::gradebook::csv(Lang::En, &grader);
+    let csv = slotlab::view::gradebook::csv(Lang::En, &grader);
     let row = csv.lines().nth(1).expect("Ada's row");
     let scores: Vec<usize> = row.split('"').filter_map(|cell| cell.parse().ok()).collect();
     let columns = course.excerpts().iter().filter(|it| it.is_exercise()).count();

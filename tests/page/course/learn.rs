@@ -2,6 +2,7 @@
 
 use super::{Tab, steps};
 use crate::tab::assert_has;
+use crate::view;
 use slotlab::internal::page;
 use slotlab::protocol::internal::learn::{LearnLink, LinkState};
 use slotlab::protocol::msg::course::CourseMsg;
@@ -9,7 +10,6 @@ use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
-use slotlab::view;
 
 fn step(tab: &Tab, chapter: usize, step: usize) -> LearnLink {
     Tab::open(tab.browser.window(), "course").learn().chapters[chapter].steps.remove(step)

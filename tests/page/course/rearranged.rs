@@ -4,6 +4,7 @@ use super::released::{first_edition, read, stored};
 use super::{Tab, course, library, pairs};
 use crate::browser::{Browser, lessons};
 use crate::released::scores;
+use crate::view;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
 use slotlab::protocol::msg::course::CourseMsg;
@@ -13,7 +14,6 @@ use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::teach::bundle;
-use slotlab::view;
 
 const COURSE: &str = "# Later\n## One\nsteps: ask.new, ask.migrating, crossslot.hash-tag, hashing.braces\n\
     ## Two\nsteps: one-server.new, one-server.all-keys, moved.follow, crossslot.two-keys\n";

@@ -5,6 +5,7 @@ use super::{Tab, pairs};
 use crate::browser::{Browser, lessons};
 use crate::released::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::ClassroomMsg;
@@ -16,7 +17,6 @@ use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::teach::{Handout, Homework, LessonLine, exercise};
-use slotlab::view;
 
 pub(super) fn read(name: &str) -> String {
     std::fs::read_to_string(format!("tests/released/c3ae1202/{name}")).expect(name)
@@ -124,7 +124,7 @@ fn the_feedback_has_its_score_comment_and_mistake() {
     let mut tab = Tab::at("");
     tab.send(Msg::Open(read("feedback.txt")));
     tab.finish_grading();
-    let report = format!("{:?}", view::extra(&tab.session, &view::of(&tab.session)).feedback);
+    let report = format!("{:?}", view::of(&tab.session).feedback);
     for text in ["Delta Four", "55 / 100", "Give the keys one tag.", "mset a 1 b 2"] {
         assert_has(&report, text);
     }
@@ -148,7 +148,7 @@ fn assert_saved_data(browser: &Browser) {
     tab.class(ClassMsg::Accept("Beta Two".into()));
     tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(2)));
     tab.send(Msg::Navigate(NavigationMsg::Answer(0, "0".repeat(501))));
-    let screen = view::extra(&tab.session, &view::of(&tab.session)).lesson;
+    let screen = view::of(&tab.session).lesson;
     assert_has(&format!("{:?}", screen.answer_fields), "at most 500 characters. 1 try left");
     tab.send(Msg::Navigate(NavigationMsg::Answer(0, "10271".into())));
     assert_eq!(tab.phase(), PartPhase::Solved);

@@ -99,9 +99,7 @@ impl Release {
 
     fn assert_progress(&self, browser: &Browser) {
         let tab = Tab::open(browser.window(), "course");
-        let outline = format!("{:?}", tab.outline());
-        assert_has(&outline, "1 of 8 chapters done");
-        assert_has(&outline, "Continue chapter 2");
+        assert!(tab.learn().chapters[1].is_current);
         let checkout = tab.card(1);
         assert_eq!(checkout.label.to_text(), "Checkout");
         assert_has(&checkout.note, self.best_score);

@@ -3,6 +3,8 @@
 use super::Tab;
 use crate::browser::Browser;
 use crate::released::with_storage;
+use crate::view;
+use slotlab::protocol::internal::learn::{LearnChapter, LinkState};
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 
@@ -30,24 +32,20 @@ fn opened(file: &str) -> Tab {
 fn every_release_shows_the_chapters_and_lessons_that_were_finished() {
     let all = ["local-storage.json", "backup.json", "progress.json"];
     for (release, files, chapters, lessons) in [
-        ("1f724b2", &["run-1.link"][..], 0, ""),
-        ("741d0831", &["storage.json", "progress.json"], 0, "moved Open, crossslot Done"),
-        ("b53bc98d", &all[..2], 0, ""),
-        ("c3ae1202", &all, 1, "one-server Done"),
-        ("3257ff94", &all, 1, ""),
-        ("d2e998d6", &all, 1, ""),
+        ("1f724b2", &["run-1.link"][..], 0, [LinkState::New; 2]),
+        ("741d0831", &["storage.json", "progress.json"], 0, [LinkState::Current, LinkState::Done]),
+        ("b53bc98d", &all[..2], 0, [LinkState::New; 2]),
+        ("c3ae1202", &all, 1, [LinkState::New; 2]),
+        ("3257ff94", &all, 1, [LinkState::New; 2]),
+        ("d2e998d6", &all, 1, [LinkState::New; 2]),
     ] {
         for file in files.iter().map(|it| format!("{release}/{it}")) {
-            let tab = opened(&file);
-            let (outline, map) =
-                (tab.outline(), slotlab::view::of(&tab.session).map.expect("open"));
-            assert_eq!(outline.done, format!("{chapters} of 8 chapters done"), "{file}");
-            assert!(outline.chapters[chapters].is_current, "{file}");
-            let cards = map.chapters.iter().flat_map(|it| &it.lessons);
-            let begun = cards
-                .map(|it| format!("{} {:?}", it.id, it.stands))
-                .filter(|it| !it.ends_with("New"));
-            assert_eq!(begun.collect::<Vec<_>>().join(", "), lessons, "{file}");
+            let mut tab = opened(&file);
+            assert!(tab.learn().chapters[chapters].is_current, "{file}");
+            let states = ["moved", "crossslot"].map(|id| view::lesson_state(&mut tab.session, id));
+            assert_eq!(states, lessons.map(Some), "{file}");
+            let is_done = tab.session.class.progress.of("one-server").is_some_and(|it| it.done);
+            assert_eq!(is_done, release == "c3ae1202", "{file}");
         }
     }
 }
@@ -60,8 +58,10 @@ fn each_chapter_of_the_first_edition_stays_finished() {
         tab.import(&format!(
             r#"{{"slotlab":"progress","lessons":{{"course/{chapter}":{entry}}}}}"#
         ));
-        let outline = outline_of(&tab.browser).outline();
-        assert_eq!(outline.done, format!("{chapter} of 8 chapters done"));
+        let outline = outline_of(&tab.browser).learn();
+        let is_done =
+            |it: &&LearnChapter| it.steps.iter().all(|step| step.state == LinkState::Done);
+        assert_eq!(outline.chapters.iter().filter(is_done).count(), chapter);
         assert!(outline.chapters.get(chapter).is_none_or(|it| it.is_current), "{chapter}");
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{Tab, pairs, steps};
 use crate::browser::Browser;
+use crate::view;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
@@ -11,7 +12,6 @@ use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::session::spot::LabId;
 use slotlab::teach::{LessonLine, Piece, Task};
-use slotlab::view;
 
 /// A lab and an address.
 type HistoryEntry = (u64, String);
@@ -21,14 +21,10 @@ impl Tab {
         // Animations are not restored.
         self.session.page.still = true;
         self.class(ClassMsg::Search(String::new()));
-        let mut view = slotlab::internal::page::view(&self.session);
+        let mut view = view::of(&self.session);
         // Transient events are not restored either: while time runs, the narration may still be catching up.
         if view.transport.playing {
-            (view.telling, view.lesson.time_button, view.main_card) = (None, None, None);
-        }
-        // The narration of a fault begins with the next frame, which a step that waits for Play does not have.
-        if view.lesson_controls.as_ref().is_some_and(|it| it.awaits_play) {
-            view.telling = None;
+            (view.lesson.time_button, view.main_card) = (None, None);
         }
         // The design editor takes the picture's place.
         let board = view.design.and_then(|it| it.board);
@@ -37,7 +33,7 @@ impl Tab {
         let clock = (view.transport.playing, self.session.run.as_ref().map(|it| it.world().now()));
         let ring = view.diagram.is_none().then_some(&view.stage);
         let event = view.main_card.map(|it| (it.placement, it.title));
-        let text = (&view.class, view.lesson, view.course.step, view.telling.is_some(), event);
+        let text = (&view.class, view.lesson, view.course.step, event);
         let picture = design.ok_or((&view.diagram, ring));
         format!("{:?}", (clock, &view.navigation, text, picture))
     }
@@ -251,7 +247,7 @@ fn a_paused_step_keeps_its_play_button_and_an_open_report_stays_open() {
     tab.send(Msg::Say("set a 1".into()));
     tab.send(Msg::TogglePlay);
     tab.assert_restored(&previous, "paused");
-    assert!(view::extra(&tab.session, &view::of(&tab.session)).lesson.time_button.is_some());
+    assert!(view::of(&tab.session).lesson.time_button.is_some());
 }
 
 #[test]

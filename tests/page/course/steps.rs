@@ -3,6 +3,7 @@
 
 use super::{Tab, steps};
 use crate::tab::assert_has;
+use crate::view;
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::failures::FailuresMessage;
@@ -16,7 +17,6 @@ use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 use slotlab::teach::loose_line;
-use slotlab::view;
 use slotlab::view::class::TaskView;
 
 impl Tab {

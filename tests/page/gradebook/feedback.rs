@@ -3,6 +3,7 @@
 use super::{Teacher, set};
 use crate::browser::Browser;
 use crate::classroom::{BACK, does, hand_in, student};
+use crate::view;
 use serde_json::json;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
@@ -16,7 +17,6 @@ use slotlab::session::page::Dialog;
 use slotlab::teach::AnswerValue::{Typed, Why};
 use slotlab::teach::{ExerciseAttempt, Handout, Homework, RecordedAnswer};
 use slotlab::timeline::link::{pack, unpack};
-use slotlab::view;
 use slotlab::words::Slot;
 
 const INDIVIDUAL: &str = include_str!("../samples/individual.md");
@@ -39,7 +39,7 @@ impl Page {
         }
     }
     fn feedback(&self) -> FeedbackView {
-        slotlab::internal::page::view(&self.1).feedback
+        view::of(&self.1).feedback
     }
     fn report(&self) -> FeedbackReport {
         self.feedback().report.expect("it is shown")

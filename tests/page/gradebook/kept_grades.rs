@@ -3,6 +3,7 @@
 
 use super::downloads::roster_message;
 use super::{Teacher, set};
+use crate::view;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::submitters_message::SubmittersMessage;
 use slotlab::protocol::msg::roster::RosterMsg;
@@ -32,7 +33,7 @@ fn grades(teacher: &mut Teacher) -> Vec<String> {
 
 /// The text beside "Save file for upload".
 fn summary(teacher: &Teacher) -> String {
-    slotlab::internal::page::view(&teacher.1).roster.export.expect("a roster").writes
+    view::of(&teacher.1).roster.export.expect("a roster").writes
 }
 
 #[test]
@@ -92,7 +93,7 @@ fn an_unanswered_different_grade_is_named_beside_save_and_again_after_a_reload()
 fn a_group_s_work_counts_for_no_student_and_stops_the_upload_until_it_is_removed() {
     let mut teacher = class("");
     add(&mut teacher, "teamb_12_text.html", &set("Dee", &[true, true]));
-    let export = slotlab::internal::page::view(&teacher.1).roster.export.expect("a roster");
+    let export = view::of(&teacher.1).roster.export.expect("a roster");
     assert!(export.obstacle.expect("a reason").starts_with("Group submissions cannot"));
     assert!(teacher.view().gradebook.rows[1].handed_in_as.is_empty());
     teacher.deliver(Message::Submitters(SubmittersMessage::RemoveRow(2)));

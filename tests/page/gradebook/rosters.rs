@@ -4,6 +4,7 @@ mod upload;
 
 use super::{Teacher, digest, file, hand, set};
 use crate::browser::Browser;
+use crate::view;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
 use slotlab::protocol::view::roster::RosterView;
 use slotlab::protocol::workbook;
@@ -44,7 +45,7 @@ impl Teacher {
         self.paste(&Homework::new(title, files).to_link());
     }
     fn roster(&self) -> RosterView {
-        slotlab::internal::page::view(&self.1).roster
+        view::of(&self.1).roster
     }
     fn students(&self) -> String {
         let rows = self.view().gradebook.rows;

@@ -9,7 +9,7 @@ use slotlab::session::Msg;
 use slotlab::words::Reply;
 
 pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
-    let Some(card) = tab.page().main_card else { return };
+    let Some(card) = tab.view().main_card else { return };
     let (title, text) = (&card.title, card.text.to_text());
     let is_short = text.matches(". ").count() < 2 && card.actions.len() <= 3;
     findings.require(is_short && !title.is_empty(), "card: form", title, (&text, &card.actions));
@@ -57,9 +57,9 @@ pub(super) fn check_link(tab: &mut Tab, findings: &mut Findings) {
     tab.send(Msg::Seek(tab.world().now()));
     // Until there is a cluster, only the owner of the files gets advice on them.
     let has_cluster = tab.session.run.as_ref().is_some_and(|run| run.zero() <= run.world().now());
-    let is_own_run = |_: &Card| tab.page().replay.is_none() && tab.page().hints.watching.is_none();
+    let is_own_run = |_: &Card| tab.view().replay.is_none() && tab.view().hints.watching.is_none();
     let shown = tab
-        .page()
+        .view()
         .main_card
         .filter(|it| it.kind != CardKind::Editor && has_cluster)
         .filter(is_own_run);
@@ -68,6 +68,6 @@ pub(super) fn check_link(tab: &mut Tab, findings: &mut Findings) {
     other.send(Msg::Open(tab.session.recording().expect("it runs").to_link()));
     other.browser.settle(&mut other.session);
     other.send(Msg::Steps(false));
-    let opened = other.page().main_card.map(wording);
+    let opened = other.view().main_card.map(wording);
     findings.require(opened.as_ref() == Some(&shown), "card: shared link", shown, opened);
 }

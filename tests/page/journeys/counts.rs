@@ -2,11 +2,11 @@
 
 use super::findings::{Findings, number_before};
 use super::writes::{Write, count};
+use crate::view::View;
 use slotlab::protocol::view::story_card::StoryCard;
 use slotlab::protocol::view::writes::WriteResult;
 use slotlab::session::run::Run;
 use slotlab::sim::{Action, What};
-use slotlab::view::View;
 use slotlab::words::Slot;
 
 /// The timeline merges the marks of writes that are closer than this, and shows the worst.
@@ -44,7 +44,13 @@ impl Counts {
     }
 }
 
-pub(super) fn check(run: &Run, view: &View, writes: &[Write], findings: &mut Findings) {
+pub(super) fn check(
+    run: &Run,
+    view: &View,
+    figures: Option<StoryCard>,
+    writes: &[Write],
+    findings: &mut Findings,
+) {
     // The timeline shows the writes of all clients, once the application has made one.
     let has_written = writes.iter().any(|write| !write.is_typed && !write.is_open);
     let on_timeline = if has_written { writes } else { &[] };
@@ -57,7 +63,7 @@ pub(super) fn check(run: &Run, view: &View, writes: &[Write], findings: &mut Fin
     if view.caption.urgent.contains("lost") {
         findings.require(0 < *lost.end(), "alert", &view.caption.urgent, &lost);
     }
-    if let Some(card) = &view.card {
+    if let Some(card) = &figures {
         summary(run, card, &view.caption.text, writes, findings);
     }
 }

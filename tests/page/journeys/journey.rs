@@ -7,7 +7,9 @@ use super::step::Step;
 use super::writes::{self, EverLost, Write};
 use super::{card, counts, status};
 use crate::tab::Tab;
+use crate::view;
 use slotlab::protocol::page::Topic;
+use slotlab::protocol::view::story_card::StoryCard;
 use slotlab::session::Msg;
 use slotlab::session::card::NarrationItem;
 
@@ -78,7 +80,7 @@ impl Journey {
         }
         let run = self.tab.session.run.as_ref().expect("it runs");
         let cluster = Cluster::observe(run.world(), run.shown_servers());
-        self.keys.check(run, &self.tab.page().data, &cluster, &mut self.findings);
+        self.keys.check(run, &view.data, &cluster, &mut self.findings);
         status::check_nodes(run, &view, &cluster, &mut self.findings);
         self.has_hidden_node |= run.shown_servers().len() < run.world().spec().servers().count();
         super::pins::check(&self.tab, &cluster, &mut self.findings);
@@ -87,9 +89,13 @@ impl Journey {
             return;
         }
         self.writes = writes::observe(run, &cluster, &mut self.ever_lost);
-        self.has_shown_summary |= view.card.is_some();
+        // A screen reader hears the summary only when its narration is over.
+        let narration = self.tab.session.side_card();
+        let is_narrated = |it: &StoryCard| narration == Some(NarrationItem::Card(it.story));
+        let figures = view::summary(&self.tab.session).filter(is_narrated);
+        self.has_shown_summary |= figures.is_some();
         status::check(run, &view, &cluster, &mut self.findings);
-        counts::check(run, &view, &self.writes, &mut self.findings);
+        counts::check(run, &view, figures, &self.writes, &mut self.findings);
     }
 }
 

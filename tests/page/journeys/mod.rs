@@ -21,6 +21,7 @@ mod status;
 mod step;
 mod writes;
 
+use crate::view;
 use controls::Control::*;
 use journey::{Journey, shorten};
 use slotlab::protocol::internal::failures::FaultKind;
@@ -65,7 +66,7 @@ fn what_if_works_after_the_tour() {
 fn writes_lost_on_the_minority_side_are_counted_alike_everywhere() {
     let steps = [KeepWriting(true), PartitionWithClient(1), Set("score"), Summary];
     let journey = check(&steps);
-    assert!(journey.tab.view().card.is_some());
+    assert!(view::summary(&journey.tab.session).is_some());
     for is_typed in [true, false] {
         assert!(
             journey
@@ -80,7 +81,7 @@ fn writes_lost_on_the_minority_side_are_counted_alike_everywhere() {
 #[test]
 fn a_client_on_the_majority_side_is_told_of_no_lost_writes() {
     let journey = check(&[KeepWriting(true), Partition(1), Summary]);
-    assert!(journey.tab.view().card.is_some());
+    assert!(view::summary(&journey.tab.session).is_some());
     assert!(journey.writes.iter().all(|write| write.fates != [WriteResult::Lost]));
 }
 
@@ -88,7 +89,7 @@ fn a_client_on_the_majority_side_is_told_of_no_lost_writes() {
 fn a_master_that_returns_just_after_fail_is_told_as_replaced() {
     let before = [Push("c"), Wait(1800), PartitionWithClient(1), Push("b")];
     let journey = check(&[&before[..], &[Next, Next, Heal, Wait(3200), Summary]].concat());
-    let summary = journey.tab.view().card.expect("a summary");
+    let summary = view::summary(&journey.tab.session).expect("a summary");
     assert_eq!(summary.title, "7004 was promoted to replace 7001");
 }
 
@@ -127,7 +128,7 @@ fn client_libraries_and_replays_are_counted_alike_everywhere() {
                 Wait(8000),
                 Replay("node-timeout:2000"),
             ]);
-            assert!(journey.tab.extra().replay.is_some_and(|it| it.runs[1].is_staged));
+            assert!(journey.tab.view().replay.is_some_and(|it| it.runs[1].is_staged));
         }
     }
     check(&[Set("c"), KillProcess(2), Summary, Client("go-redis"), Wait(3000), Undo, Redo]);
@@ -149,10 +150,10 @@ fn deleted_and_expired_keys_are_not_drawn_as_lost() {
     let fill = [Lab("three-masters"), Use(AddKeys("{b}:1..5")), Wait(500)];
     let remove = [Use(Delete("{b}:1")), Use(Expire(550)), Wait(1000), LoseDisk(1), Wait(3000)];
     let mut tab = check(&[&fill[..], &remove].concat()).tab;
-    let totals = tab.page().data.totals;
+    let totals = tab.view().data.totals;
     assert_eq!((totals.lost, totals.total()), (4, 4));
     Rewind(3200).take(&mut tab, 0);
-    assert_eq!(tab.page().data.totals.served, 4);
+    assert_eq!(tab.view().data.totals.served, 4);
 }
 
 #[test]
@@ -169,7 +170,7 @@ fn only_the_keys_of_the_latest_migration_are_drawn_as_moved() {
         (Rewind(5000), 3),
     ] {
         steps.extend([step, Wait(2000)]);
-        let ring = check(&steps).tab.page().data.ring.expect("a ring");
+        let ring = check(&steps).tab.view().data.ring.expect("a ring");
         assert_eq!(ring.columns.iter().map(|it| it.moved).sum::<u64>(), moved, "{step:?}");
     }
 }

@@ -8,7 +8,7 @@ use slotlab::words::Reply;
 
 pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
     let servers = tab.session.run.as_ref().expect("it runs").shown_servers();
-    for key in tab.page().pins.into_iter().flat_map(|it| it.keys) {
+    for key in tab.view().pins.into_iter().flat_map(|it| it.keys) {
         let name = &key.name;
         let commands =
             [format!("KEYS {name}"), "READONLY".into(), "ASKING".into(), format!("GET {name}")];

@@ -2,12 +2,12 @@
 
 use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
+use crate::view::View;
 use slotlab::protocol::view::disc::Disc;
 use slotlab::protocol::view::marks::DisruptionKind;
 use slotlab::session::run::Run;
 use slotlab::shapes::Fact;
 use slotlab::sim::{ContainerState, Entry, Verdict, Who};
-use slotlab::view::View;
 
 pub(super) fn check(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
     header(view, cluster, findings);

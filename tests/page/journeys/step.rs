@@ -2,6 +2,8 @@
 
 use super::controls::{Control, Node, server};
 use crate::tab::Tab;
+use crate::view;
+use slotlab::protocol::internal::card::CardKind;
 use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use slotlab::protocol::msg::partition::{CutDirection, PartitionEffect, PartitionMsg};
 use slotlab::protocol::msg::what_if::WhatIfMsg;
@@ -93,6 +95,7 @@ impl Step {
         }
         match self {
             Step::Replay(_) => tab.finish_replay(),
+            Step::Tour => press_tour_button(tab),
             Step::Use(control) => {
                 control.take(tab);
                 play(tab, FRAME_MS);
@@ -114,7 +117,7 @@ impl Step {
         match self {
             Step::Lab(name) => vec![Msg::OpenLab(name.into())],
             Step::Version(name) => vec![Msg::Server(name.into())],
-            Step::Tour => Vec::from_iter(tour_button(tab)),
+            Step::Tour => Vec::new(),
             Step::KeepWriting(is_on) => vec![Msg::Application(is_on)],
             Step::Client(name) => {
                 vec![ApplicationMsg::Start(name.into()).into(), ApplicationMsg::Show(false).into()]
@@ -165,8 +168,10 @@ impl Step {
     }
 }
 
-fn tour_button(tab: &Tab) -> Option<Msg> {
-    tab.view().steps?.steps.into_iter().find_map(|step| Some(step.button?.msg))
+fn press_tour_button(tab: &mut Tab) {
+    let card = view::tour(&tab.session).filter(|it| it.kind == CardKind::TourStep);
+    let main = card.and_then(|it| it.actions.into_iter().find(|it| it.style.is_main()));
+    main.and_then(|it| it.button.message).into_iter().for_each(|it| tab.dispatch(it));
 }
 
 fn failover(node: ContainerIx, option: &str) -> Msg {

@@ -4,13 +4,13 @@ use super::{all, begin, does, screen, stage, watch};
 use crate::browser::Browser;
 use crate::classroom::student;
 use crate::side;
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::class::grade::Grading;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, Lesson, Task, read};
-use slotlab::view;
 use slotlab::view::class::PieceView;
 
 pub(super) const LESSONS: [&str; 3] = ["errors-after-failover", "frozen-master", "incr-twice"];
@@ -116,7 +116,7 @@ fn six_steps_lead_from_the_first_screen_to_the_cause_and_the_fix() {
     let question = "my application still gets errors after the failover finished";
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
     browser.send(&mut session, Msg::Class(ClassMsg::Search(question.into())));
-    let id = view::of(&session).map.expect("it is open").found[0].id.clone();
+    let id = view::found(&session).remove(0);
     browser.send(&mut session, Msg::Class(ClassMsg::Enter(id)));
     browser.send(&mut session, Msg::Class(ClassMsg::Lock));
     watch(&mut browser, &mut session, "the failure");

@@ -4,6 +4,7 @@ use super::{all, stage};
 use crate::browser::{Browser, lessons};
 use crate::classroom::{does, student};
 use crate::side;
+use crate::view;
 use serde_json::json;
 use slotlab::api::ArticleConnection;
 use slotlab::say::Lang;
@@ -15,7 +16,6 @@ use slotlab::session::effect::BrowserState;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, Lesson, bundle, hand_in};
-use slotlab::view;
 
 const LINK: &str = "#exercise=hashing";
 const TWO_KEYS: &[&str] = &["$ set {foo}:a 1", "$ set {foo}:b 1"];

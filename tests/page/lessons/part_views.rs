@@ -5,12 +5,12 @@ mod positions;
 
 use super::begin;
 use crate::classroom::student;
+use crate::view;
 use slotlab::protocol::page::StageKind;
 use slotlab::say::Lang;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::read;
-use slotlab::view;
 
 /// An exercise whose second part has this `view` block.
 fn exercise(block: &str) -> String {

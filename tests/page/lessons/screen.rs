@@ -3,12 +3,12 @@
 use super::{begin, screen, stage};
 use crate::browser::Browser;
 use crate::classroom::{does, student};
+use crate::view;
 use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{ExpressionType, Predicate, TABLE};
-use slotlab::view;
 use slotlab::view::class::TaskView;
 
 pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
@@ -105,15 +105,15 @@ fn a_failure_in_the_setup_is_not_narrated() {
     for step in [ClassMsg::Lock, ClassMsg::End] {
         browser.send(&mut session, Msg::Class(step));
     }
-    assert!(view::of(&session).telling.is_some());
+    assert!(view::of(&session).timeline.marks.iter().any(|it| it.text.contains("Suspected")));
     browser.send(&mut session, Msg::Class(ClassMsg::Next));
-    assert_eq!(view::of(&session).telling, None);
+    assert_eq!(view::chapter(&session), None);
 }
 
 #[test]
 fn undeclared_controls_have_no_button_and_no_shortcut() {
     let page = view::of(&exercise(Lang::En, "- A => masters == 4").1);
-    assert_eq!(page.stage.tools, []);
+    assert!(!page.screen.has_bar());
     assert_eq!(["l", "[", "2", "Home"].map(|key| page.keymap.get(key)), [None, None, None, None]);
     assert_eq!(page.keymap.get(" "), Some(Msg::TogglePlay));
     assert_eq!(view::of(&begin(Lang::En, "two-masters").1).keymap.get(" "), None);

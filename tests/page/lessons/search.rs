@@ -1,11 +1,11 @@
 //! The lesson search. Each paragraph of `search.txt` is a lesson, followed by the queries that must put it first.
 
 use crate::browser::Browser;
+use crate::view;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::page::Dialog;
-use slotlab::view;
 
 /// A function from a query to the lessons that it finds.
 fn search(lang: Lang) -> impl FnMut(&str) -> Vec<String> {
@@ -15,7 +15,7 @@ fn search(lang: Lang) -> impl FnMut(&str) -> Vec<String> {
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
     move |query| {
         browser.send(&mut session, Msg::Class(ClassMsg::Search(query.into())));
-        view::of(&session).map.expect("it is open").found.iter().map(|it| it.id.clone()).collect()
+        view::found(&session)
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::Frame;
 use crate::course::Tab;
+use crate::view;
 use serde_json::{Value, json};
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
@@ -10,7 +11,6 @@ use slotlab::protocol::page::Dialog;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::teach::{Handout, Homework, LessonLine, Submission, Task};
-use slotlab::view;
 
 const LIMIT: usize = 4095;
 /// Four points: two goals and two questions.
@@ -191,7 +191,7 @@ fn a_single_exercise_is_packaged_without_solutions_and_resumes_released_data() {
     let mut tab = teacher();
     tab.send(Msg::Desk(ClassroomMsg::Take("#exercise=exercise-hash-tags".into())));
     tab.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Single)));
-    let link = slotlab::internal::page::view(&tab.session).scorm.withheld_link.expect("a link");
+    let link = view::of(&tab.session).scorm.withheld_link.expect("a link");
     let released = include_str!("../../released/c3ae1202/scorm-suspend-data.txt");
     for (state, score) in [("", Value::Null), (released, json!(50))] {
         let mut frame = Frame::launch(&link, LIMIT, state, "");

@@ -1,7 +1,9 @@
 //! Tests that the narration of an outage uses the diagnosis, and offers only remedies that were tried on a copy.
 
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::internal::page;
+use slotlab::protocol::internal::card::CardKind;
 use slotlab::protocol::page::Topic;
 use slotlab::session::Msg;
 use slotlab::sim::Action;
@@ -17,7 +19,7 @@ fn without_majority(seconds: u64) -> Tab {
 
 fn summary(tab: &mut Tab, story: usize) -> StoryCard {
     tab.send(Msg::Card(story));
-    tab.view().card.expect("a summary")
+    view::summary(&tab.session).expect("a summary")
 }
 
 #[test]
@@ -28,11 +30,9 @@ fn a_restart_that_would_leave_the_cluster_down_is_not_offered() {
     assert_has(&card.stuck, "Still down since");
     assert_has(&card.plain, "data is too old");
     assert_eq!(card.help, None);
-    let run = tab.session.run.as_ref().expect("it runs");
-    let members = slotlab::view::member::Members::of(run);
-    let replica = members.get(tab.node("7005")).expect("a node");
-    let actions = slotlab::view::actions::of(tab.session.page.lang, run, &members, replica);
-    assert_eq!(actions.more[1].label, "CLUSTER FAILOVER TAKEOVER");
+    tab.send(Msg::Menu(tab.node("7005")));
+    let buttons = view::menu_buttons(&tab.session);
+    assert!(buttons.iter().any(|it| it.label == "Without a vote" && it.message.is_some()));
 }
 
 #[test]
@@ -41,15 +41,14 @@ fn force_without_a_majority_is_a_request_that_times_out() {
     tab.say("redis-cli -p 7005 cluster failover force");
     tab.skip(10_000);
     assert_has(&summary(&mut tab, 1).plain, "changed no role");
-    let names: Vec<_> = tab.view().chapters.boxes.into_iter().map(|it| it.name).collect();
-    assert_eq!(names[2..], ["Requested", "Votes"]);
+    assert!(tab.view().timeline.marks.iter().any(|it| it.text.contains("Requested")));
     tab.send(Msg::Act(Action::Start(tab.node("7001"))));
     tab.skip(30_000);
     let run = tab.session.run.as_ref().expect("it runs");
     let chapters = &run.stories().all().nth(1).expect("a story").chapters;
     let election = chapters.iter().rposition(|it| it.kind == slotlab::story::ChapterKind::Asks);
     tab.send(Msg::Chapter(1, election.expect("an election")));
-    assert_has(&tab.view().telling.expect("a chapter").says.to_text(), "Its master 7002 is FAIL");
+    assert_has(&view::full_text(&tab.session), "Its master 7002 is FAIL");
 }
 
 #[test]
@@ -76,11 +75,7 @@ fn an_ordinary_failover_needs_no_text_of_the_diagnosis() {
     tab.kill("7001");
     for _ in 0..40 {
         tab.skip(300);
-        let view = tab.view();
-        assert_eq!(
-            (view.advice, view.telling.map(|it| it.stuck).unwrap_or_default()),
-            (None, String::new())
-        );
+        assert_ne!(view::card(&tab.session).kind, CardKind::Diagnosis);
     }
 }
 
@@ -88,11 +83,11 @@ fn an_ordinary_failover_needs_no_text_of_the_diagnosis() {
 fn what_if_leads_to_the_diagnosis_when_waiting_does_not_help() {
     let mut tab = without_majority(15);
     tab.send(Msg::Topic(Topic::WhatIf));
-    let view = tab.page().what_if.expect("it is open");
+    let view = tab.view().what_if.expect("it is open");
     assert_has(&view.status, "takes a majority");
     let [button] = &view.buttons[..] else { panic!("{:?}", view.buttons) };
     tab.send(button.msg.clone().expect("it is enabled"));
-    assert!(tab.page().diagnosis.is_some_and(|it| it.card.is_some()));
+    assert!(tab.view().diagnosis.is_some_and(|it| it.card.is_some()));
 }
 
 #[test]

@@ -26,7 +26,7 @@ fn both_actions_are_marked_saved_and_undone() {
     tab.skip(10_000);
     tab.send(Msg::Act(traffic(Some("user:46"), true)));
     tab.skip(2000);
-    let labels: Vec<_> = tab.page().action_marks.into_iter().map(|it| it.label).collect();
+    let labels: Vec<_> = tab.view().action_marks.into_iter().map(|it| it.label).collect();
     assert_eq!(labels, ["300 keys added", "Hot key"]);
     let requests = |tab: &Tab| request_counts(tab.world()).map(|it| it.total());
     let mut tab = tab.reopened();

@@ -2,11 +2,13 @@
 
 use super::{FAILS, finish, follow, report, row, send};
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::compose::Files;
 use slotlab::export;
 use slotlab::internal::fault::{FAULTS, FaultKind};
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
-use slotlab::protocol::view::actions::NodeButton;
 use slotlab::say::Lang;
 use slotlab::script::{ScriptRequest, live};
 use slotlab::session::Msg;
@@ -20,11 +22,11 @@ fn explanation(tab: &mut Tab, group: &str, target: &str) -> String {
     row(&finish(tab), group, target).explanation.clone().expect("it is selected")
 }
 
-fn menu_entry(tab: &mut Tab, node: &str, label: &str) -> NodeButton {
+fn menu_entry(tab: &mut Tab, node: &str, label: &str) -> Button {
     tab.send(Msg::Pick(tab.node(node)));
-    let actions = tab.view().menu.expect("its menu").deeds;
+    let actions = view::menu_buttons(&tab.session);
     tab.send(Msg::CloseMenu);
-    actions.first.into_iter().chain(actions.more).find(|it| it.label == label).expect(label)
+    actions.into_iter().find(|it| it.label == label).expect(label)
 }
 
 /// For each container, whether it runs and whether it has lost its network.
@@ -126,10 +128,10 @@ fn the_command_beside_a_fault_has_the_effect_of_its_button() {
                 tab.send(Msg::OpenLab(lab.into()));
                 let entry = menu_entry(&mut tab, node, label);
                 if is_typed {
-                    tab.send(Msg::Input(entry.command));
+                    tab.send(Msg::Input(entry.commands.concat()));
                     tab.send(Msg::Submit);
                 } else {
-                    tab.send(entry.msg.expect("it is enabled"));
+                    tab.dispatch(entry.message.expect("it is enabled"));
                 }
                 tab.skip(3000);
                 containers(&tab)
@@ -142,7 +144,7 @@ fn the_command_beside_a_fault_has_the_effect_of_its_button() {
 #[test]
 fn a_crash_names_the_nodes_that_lose_their_network() {
     let entry = menu_entry(&mut Tab::new(), "7001", "Crash (restart policy applies)");
-    assert_has(&entry.says, "7002, 7003");
+    assert_has(&entry.description, "7002, 7003");
 }
 
 #[test]
@@ -150,7 +152,10 @@ fn directives_are_the_actions_of_the_menu() {
     let mut tab = Tab::new();
     for (directive, label) in [("kill 7001", "Kill"), ("kill-container 7001", "Kill the container")]
     {
-        let Some(Msg::Act(action)) = menu_entry(&mut tab, "7001", label).msg else { panic!() };
+        let Some(Message::Basic(Msg::Act(action))) = menu_entry(&mut tab, "7001", label).message
+        else {
+            panic!()
+        };
         assert_eq!(live(tab.world(), directive), Ok(ScriptRequest::Act(vec![action])));
     }
 }

@@ -336,7 +336,7 @@ fn the_ring_has_its_keys_unless_they_could_answer_a_question() {
         ("```view\nview: data\nfollow: user:1\nhide: result\n```\n", 0),
     ] {
         let mut tab = open("tutorial-6", &format!("{begin}{rest}"));
-        assert_eq!(tab.page().data.ring.expect("a ring").dots.len(), dots, "{rest}");
+        assert_eq!(tab.view().data.ring.expect("a ring").dots.len(), dots, "{rest}");
         assert_eq!(everything(&mut tab).contains("95 keys"), 0 < dots, "{rest}");
     }
 }
@@ -447,7 +447,7 @@ fn on_a_low_phone_the_client_keeps_its_name_and_a_drawn_node_replies() {
     run_line(&mut tab, "submit cut copies=0 connected=2");
     assert_has(&drawn(&tab), "클라이언트");
     assert_hidden(&mut tab, &["Standalone"]);
-    let form = tab.page().lesson_input.expect("a form");
+    let form = tab.view().lesson_input.expect("a form");
     let reply = form.exchanges[0].replies[0].0.as_str();
     assert!(["7002: OK", "7005: OK"].contains(&reply), "{reply}");
 }

@@ -3,13 +3,13 @@
 use super::pictures::{LAPTOP, PHONE};
 use crate::lessons::{begin, does};
 use crate::side;
+use crate::view;
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::{Shape, Target};
 use slotlab::say::Lang;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Lesson, Task};
-use slotlab::view;
 use std::collections::BTreeMap;
 
 /// In pixels.
