@@ -38,7 +38,7 @@
 //!
 //! ```
 //! use slotlab::sim::{Action, Entry};
-//! use slotlab::words::Millis;
+//! use slotlab::primitives::Millis;
 //!
 //! let mut world = slotlab::Cluster::builder().build()?.into_world();
 //! let mut log: Vec<Entry> = Vec::new();
@@ -55,7 +55,7 @@
 //! |---|---|
 //! | [`sim`] | The simulated cluster ([`World`](sim::World)), actions on it, and its event log |
 //! | [`words`] | Value types: time, seeds, hash slots, commands and replies |
-//! | [`shapes`] | Plain data: a server's [`Config`](shapes::Config), cluster specifications, topology |
+//! | [`shapes`] | Plain data: a server's [`Config`](model::Config), cluster specifications, topology |
 //! | [`node`] | The state of one server, as returned by [`World::node`](sim::World::node) |
 //! | [`client`] | Models of client libraries, with their timeouts, retries and topology refresh |
 //! | [`compose`] | Building a cluster specification from `docker-compose.yml` and `redis.conf` |
@@ -68,13 +68,13 @@
 
 pub use facade::{Cluster, ClusterBuilder, Error, ErrorKind, Plan, Shard};
 #[doc(inline)]
-pub use slotlab_engine::words::{Reply, Slot};
+pub use slotlab_engine::primitives::{Reply, Slot};
 
 // The simulation is a separate crate that does not depend on this one. Its modules are re-exported under their own
 // names.
 #[doc(hidden)]
-pub use slotlab_engine::{cli, export, manager, paste, say, shell, story, timeline};
-pub use slotlab_engine::{client, compose, node, script, shapes, sim, words};
+pub use slotlab_engine::{cli, export, i18n, manager, paste, shell, story, timeline};
+pub use slotlab_engine::{client, compose, model, node, primitives, script, sim};
 
 // The protocol between page and engine is a separate crate too. Its messages and views are also re-exported where they
 // are handled and built.
@@ -110,3 +110,6 @@ pub use self::protocol as seam;
 #[cfg(doctest)]
 #[doc = include_str!("../docs/install.md")]
 struct InstallGuide;
+
+#[doc(hidden)]
+pub use self::{i18n as say, model as shapes, primitives as words};

@@ -4,9 +4,9 @@
 //! names without the words that all of them start and end with: `three-hosts-host-1a-1` becomes `host-1a`. Such a name
 //! starts with a letter, because a bare number would look like a port.
 
-use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, Program};
-use crate::words::order::Arrange;
+use crate::model::Spec;
+use crate::model::spec::{ContainerIx, Program};
+use crate::primitives::order::Arrange;
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 

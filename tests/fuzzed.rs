@@ -4,10 +4,10 @@
 #[expect(unreachable_pub, reason = "it is public where the fuzzers have it")]
 mod targets;
 
-use slotlab::shapes::spec::{ContainerIx, Program};
-use slotlab::shapes::{Config, Spec};
+use slotlab::model::spec::{ContainerIx, Program};
+use slotlab::model::{Config, Spec};
+use slotlab::primitives::{Millis, Reply, Seed, Time};
 use slotlab::sim::World;
-use slotlab::words::{Millis, Reply, Seed, Time};
 use std::net::Ipv4Addr;
 use std::path::Path;
 use std::sync::mpsc::channel;

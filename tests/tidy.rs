@@ -21,9 +21,9 @@ use std::path::{Path, PathBuf};
 /// The layers, bottom to top. A module uses its own and lower ones only, so that everything can be
 /// understood, tested and reused without what is above it.
 const LAYERS: &[&[&str]] = &[
-    &["words"],
-    &["shapes"],
-    &["say"],
+    &["primitives"],
+    &["model"],
+    &["i18n"],
     &["node"],
     &["cli"],
     &["manager"],
@@ -137,12 +137,12 @@ fn every_module_at_the_top_is_in_a_layer() {
 fn the_engine_has_no_language() {
     let mut offences = each_path(&LAYERED, |file, path| {
         let is_engine = file.layer().is_some_and(|layer| ENGINE.contains(&layer));
-        let speaks = path.split('/').next() == Some("say");
+        let speaks = path.split('/').next() == Some("i18n");
         (is_engine && speaks).then(|| "note a Fact; its sentence is made above".to_owned())
     });
     // Packages of one layer: they have only what they take from `common` by name.
     offences.extend(each_line(&["crates/keyspace/src", "crates/server"], |_, line| {
-        (line.contains("slotlab_common") && has_word(line, "say")).then(|| line.trim().to_owned())
+        (line.contains("slotlab_common") && has_word(line, "i18n")).then(|| line.trim().to_owned())
     }));
     report("an engine layer makes sentences", &offences);
 }
@@ -262,7 +262,7 @@ fn nothing_is_left_for_later() {
 fn korean_lives_in_the_locale_files() {
     let offences = each_line(&[&PURE[..], &PAGE].concat(), |file, line| {
         let hangul = line.chars().any(|letter| ('\u{ac00}'..='\u{d7a3}').contains(&letter));
-        (hangul && file.layer() != Some("say")).then(|| line.trim().to_owned())
+        (hangul && file.layer() != Some("i18n")).then(|| line.trim().to_owned())
     });
     report("a sentence is in code; put it into www/locales", &offences);
 }

@@ -5,10 +5,10 @@ mod what_if;
 mod writes;
 
 use crate::{memory_mib, seconds};
-use slotlab::shapes::Config;
+use slotlab::model::Config;
+use slotlab::primitives::{Millis, Rng, Seed, Slot, Time};
 use slotlab::sim::{Action, World};
 use slotlab::timeline::Timeline;
-use slotlab::words::{Millis, Rng, Seed, Slot, Time};
 use std::hint::black_box;
 
 /// A benchmark's name, and the function that runs it and formats its result.

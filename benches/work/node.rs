@@ -11,5 +11,5 @@ extern "C" {
 /// Installs the panic hook and the built-in locale texts. Call it first in `main`.
 pub(crate) fn begin() {
     std::panic::set_hook(Box::new(|panic| print(&panic.to_string())));
-    slotlab::say::fetch_with(slotlab::say::built_in);
+    slotlab::i18n::fetch_with(slotlab::i18n::built_in);
 }

@@ -5,11 +5,11 @@ use super::{START, best, config, settled};
 use slotlab::compose::{self, Files};
 use slotlab::internal::design::{Design, FailureKind, FailureSpec, FailureTest, Target};
 use slotlab::internal::key_set::KeySet;
-use slotlab::shapes::Spec;
-use slotlab::shapes::writer::Writer;
+use slotlab::model::Spec;
+use slotlab::model::writer::Writer;
+use slotlab::primitives::{Millis, Seed};
 use slotlab::sim::{Action, Place, World};
 use slotlab::what_if::{Analysis, Cluster, Host, Rehearsal, Report, Script, start_cluster};
-use slotlab::words::{Millis, Seed};
 use std::hint::black_box;
 
 const NODE_TIMEOUT: u64 = 5000;

@@ -2,9 +2,9 @@
 
 use super::{best, settled};
 use bytes::Bytes;
-use slotlab::shapes::ContainerIx;
+use slotlab::model::ContainerIx;
+use slotlab::primitives::Millis;
 use slotlab::sim::{Action, Application, Place};
-use slotlab::words::Millis;
 
 const MASTER: ContainerIx = ContainerIx(0);
 /// The number of writes after which an application stops.

@@ -2,9 +2,9 @@
 
 use super::source::{LoadError, LoadRequest, MAX_REQUEST_BYTES};
 use crate::app::Session;
+use crate::primitives::from_json;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Theme;
-use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 
 #[derive(Deserialize)]

@@ -13,10 +13,10 @@ use crate::app::session::embed_source::EmbedSource;
 use crate::app::tools::builder::address::packed_output;
 use crate::app::warnings::SkipReason;
 use crate::compose::{Files, Severity};
-use crate::say::{self, Lang, text, word};
+use crate::i18n::{self, Lang, text, word};
+use crate::model::files::{Upload, UploadError, clean, decode_text};
+use crate::model::history::MAX_FILES;
 use crate::script;
-use crate::shapes::files::{Upload, UploadError, clean, decode_text};
-use crate::shapes::history::MAX_FILES;
 use crate::teach::{Handout, Homework, parse_exercise};
 use crate::timeline::{Recording, RecordingError};
 use base64::Engine;
@@ -187,7 +187,7 @@ fn project(lang: Lang, name: &str, files: Files) -> Result<EmbedSource, LoadErro
 }
 
 fn unreadable(lang: Lang, file: &str, error: &UploadError) -> LoadError {
-    let reason = say::upload_error(lang, error);
+    let reason = i18n::upload_error(lang, error);
     failed(lang, file, text(lang, "source-unreadable", &[("reason", reason.into())]))
 }
 

@@ -4,8 +4,8 @@ use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::cluster_status;
 use crate::app::simulation::run::view::server_state::{Member, Members};
-use crate::shapes::message::Flags;
-use crate::words::Slot;
+use crate::model::message::Flags;
+use crate::primitives::Slot;
 use serde::Serialize;
 
 /// The state of the cluster.

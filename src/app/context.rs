@@ -5,8 +5,8 @@ use crate::app::effects::Effects;
 use crate::app::simulation::playback::state::Playback;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::login_options;
+use crate::model::spec::ContainerIx;
 use crate::protocol::page::Page;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Place};
 
 /// Borrows of the open run, playback, the page's layout, the notice and the effect queue.

@@ -3,8 +3,8 @@
 //! A `file:` address works on one computer only and reveals its folder names. So when `slotlab.html` is opened from
 //! disk, the prefix is a sentence that says what to open and paste.
 
+use crate::i18n::{Lang, text, word};
 use crate::protocol::page::Page;
-use crate::say::{Lang, text, word};
 use crate::timeline::link::MAX_CHAT_LINK;
 use std::net::Ipv4Addr;
 

@@ -30,14 +30,14 @@ use crate::app::controls::handler::OpenMenu;
 use crate::app::effects::Effects;
 use crate::app::labs::undo::history::saved::Histories;
 use crate::compose::Files;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Seed;
 use crate::protocol::article::Article;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::Tabs;
 use crate::protocol::msg::why::Question;
 use crate::protocol::page::Page;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{EntryId, Refusal};
-use crate::words::Seed;
 use classroom::Classroom;
 use classroom::draft::ExerciseDraft;
 use controls::{

@@ -1,6 +1,6 @@
 //! Formats numbers for display.
 
-use crate::say::Arg;
+use crate::i18n::Arg;
 
 /// The arguments of a message with `$count` for its plural form and `$number` to show.
 pub(crate) fn count_args(count: u32) -> [(&'static str, Arg); 2] {

@@ -1,6 +1,6 @@
 //! Warnings that stay until they are dismissed, unlike a `Notice`, which is cleared when another run or part opens.
 
-use crate::shapes::files::UploadError;
+use crate::model::files::UploadError;
 
 /// The state of the warnings about skipped uploads and unsaved exercises.
 #[derive(Debug, Default)]

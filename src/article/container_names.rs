@@ -5,7 +5,7 @@
 
 use super::Command;
 use super::project::{Project, is_empty_lab};
-use crate::shapes::Spec;
+use crate::model::Spec;
 
 const DEFAULT_PROJECT: &str = "slotlab";
 

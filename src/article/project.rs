@@ -8,9 +8,9 @@ use super::header::BlockOptions;
 use crate::app::labs::opening::is_compose;
 use crate::compose::Files;
 use crate::internal::shell::Pattern;
+use crate::model::history::MAX_FILES;
+use crate::primitives::quote::for_shell;
 use crate::protocol::msg::lab::EMPTY_LAB;
-use crate::shapes::history::MAX_FILES;
-use crate::words::quote::for_shell;
 
 /// The maximum number of clusters in an article. `embed/blocks.js` has the same limit.
 const MAX_CLUSTERS: usize = 50;

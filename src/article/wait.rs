@@ -12,9 +12,9 @@ use super::Command;
 use super::compare::{CommandInfo, is_omission, is_prose, log_text, without_remark};
 use crate::app::session::block_command::is_redis;
 use crate::internal::shell::{Pattern, is_comment, split_prompt};
+use crate::primitives::Millis;
 use crate::script::DIRECTIVES;
 use crate::teach::{LessonLine, loose_line};
-use crate::words::Millis;
 use comment::Meaning;
 
 /// A command with one of these words starts something that takes time.

@@ -11,9 +11,9 @@ use crate::app::simulation::playback::view::time_format;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::{Kind, Phase};
-use crate::say::{Arg, Lang, text, word};
+use crate::i18n::{Arg, Lang, text, word};
+use crate::primitives::{Slot, Time};
 use crate::story::{ChapterKind, Story, StoryOutcome};
-use crate::words::{Slot, Time};
 
 /// Builds the row.
 pub fn draw(session: &Session) -> Chapters {

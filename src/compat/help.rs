@@ -6,10 +6,10 @@ use crate::app::Session;
 use crate::app::controls::key_form;
 use crate::app::controls::partition_draft::PartitionMsg;
 use crate::app::lessons::view::glossary::Demonstration;
+use crate::i18n::word;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::page::{Dialog, InspectorTab, Panel};
-use crate::say::word;
 
 /// The command that creates a cluster from the servers of the `by-hand` lab.
 const CREATE: &str = "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 \

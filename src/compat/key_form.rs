@@ -5,11 +5,11 @@ use crate::app::controls::key_form::{KeySpread, KeysForm};
 use crate::app::controls::view::keys;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::message::Flags;
+use crate::primitives::Slot;
 use crate::protocol::view::inspector::{Inspector, TabView};
 use crate::protocol::view::keys::{FormView, KeysListing};
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::message::Flags;
-use crate::words::Slot;
 use std::collections::BTreeMap;
 
 /// A server's Keys tab, or `None` while the server is not running.

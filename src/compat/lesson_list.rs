@@ -6,11 +6,11 @@ use crate::app::Session;
 use crate::app::learning::page::view::search::{self, asks_for_course};
 use crate::app::lessons::view::course::{button, numbered, progress, time_left};
 use crate::app::lessons::view::lesson_panel::{chapter, chapter_id};
+use crate::i18n::{Arg, text, word};
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::course::{CourseOutline, OutlineChapter};
 use crate::protocol::view::rich::Rich;
-use crate::say::{Arg, text, word};
 use crate::teach::course::CourseStep;
 use crate::teach::{CHAPTERS, ParsedLesson};
 

@@ -11,7 +11,7 @@ use crate::app::Session;
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::narration::view::narrator::with_teller;
 use crate::app::simulation::narration::view::{chapter_text, operation, outage};
-use crate::say::{Arg, text};
+use crate::i18n::{Arg, text};
 
 /// Builds the narration, if a chapter is on the screen.
 pub fn draw(session: &Session) -> Option<Narration> {

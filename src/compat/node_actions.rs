@@ -9,11 +9,11 @@ use crate::app::controls::view::node_actions::{self, NodeActionBuilder, Row};
 use crate::app::simulation::narration::view::outage;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::i18n::Lang;
 use crate::internal::fault::FaultKind;
+use crate::model::message::Flags;
 use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
-use crate::say::Lang;
-use crate::shapes::message::Flags;
 
 /// The next step in setting up a cluster or adding a server, if there is one.
 pub fn advice(session: &Session, members: &Members) -> Option<Advice> {

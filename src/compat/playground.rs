@@ -4,11 +4,11 @@ use super::whole_view::View;
 use crate::app::Session;
 use crate::app::view::build::build;
 use crate::app::view::playground::{bar, next_message};
+use crate::i18n::word;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::{Dialog, NarrationPace, Topic};
 use crate::protocol::view::playground::{PlaygroundView, ToolGroup};
 use crate::protocol::view::steps::{StepButton, StepStatus, StepsView};
-use crate::say::word;
 
 /// Builds the playground view. Returns `None` while a lesson occupies the text column.
 pub(super) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {

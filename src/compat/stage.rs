@@ -8,8 +8,8 @@ use crate::app::picture::stage::view::scene::Scene;
 use crate::app::picture::stage::view::{node_labels, ring, slot_labels};
 use crate::app::simulation::run::view::slot_owners;
 use crate::app::view::animation::{self, PictureFrames, PictureOptions};
+use crate::primitives::Slot;
 use crate::protocol::internal::data::{DataView, KeyScale};
-use crate::words::Slot;
 
 /// Draws the stage, and returns the areas that later labels have to avoid.
 pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {

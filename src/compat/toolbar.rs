@@ -7,10 +7,10 @@ use crate::app::picture::stage::view::label_layout::Area;
 use crate::app::picture::stage::view::scene::Scene;
 use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::server_state::Members;
+use crate::i18n::{Lang, word};
 use crate::protocol::internal::bar::Section;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::tool::{Tool, ToolIcon};
-use crate::say::{Lang, word};
 
 /// The state that the buttons depend on.
 struct State {

@@ -80,7 +80,7 @@ pub mod grades {
     };
 
     use crate::app::classroom::{results::ClassMarks, view::results};
-    use crate::{say::Lang, teach::Lesson};
+    use crate::{i18n::Lang, teach::Lesson};
 
     /// A row for each hand-in.
     pub fn rows(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> Vec<GradeRow> {

@@ -2,14 +2,14 @@
 
 use super::{Design, DesignError, Role, Setting, application_wait, container};
 use crate::client::{ApplicationSpec, ClientConfig};
+use crate::i18n::Lang;
 use crate::internal::action::mount_files;
 use crate::internal::key_set::KeySet;
 use crate::internal::key_workload::{Access, AddKeys, AddProgress};
 use crate::internal::traffic::add_progress;
-use crate::say::Lang;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Millis;
 use crate::sim::{Action, Place, World};
-use crate::words::Millis;
 
 /// The interval between progress checks. A master starts streaming to a new replica once that has acknowledged, which
 /// happens within this time.

@@ -1,7 +1,7 @@
 //! The errors of parsing, building and checking a learner's cluster design.
 
 use super::Setting;
-use crate::say::{Arg, Lang, text};
+use crate::i18n::{Arg, Lang, text};
 use std::fmt;
 
 /// An error in a design.

@@ -4,7 +4,7 @@
 //! without a master.
 
 use super::{Design, DesignError, DesignNode, MAX_HOSTS, MAX_NODES, PORTS, Role, Setting};
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 use std::fmt;
 use std::str::FromStr;
 

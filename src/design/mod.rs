@@ -15,9 +15,9 @@ pub use spec::DesignSpec;
 
 use crate::internal::diagnosis::master_of;
 use crate::manager::allocate::slot_ranges;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
 use crate::sim::World;
-use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 

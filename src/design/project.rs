@@ -4,8 +4,8 @@
 
 use super::{Design, DesignNode, Role, Setting};
 use crate::compose::Files;
-use crate::say::{Lang, word};
-use crate::shapes::Profile;
+use crate::i18n::{Lang, word};
+use crate::model::Profile;
 
 /// The hosts' network. Docker takes its first address for the gateway.
 const SUBNET: &str = "10.20.0.0/24";

@@ -2,8 +2,8 @@
 
 use super::{Design, DesignError, Setting, container};
 use crate::compose;
+use crate::i18n::Lang;
 use crate::internal::key_set::KeySet;
-use crate::say::Lang;
 use crate::sim::World;
 
 /// The limits of a design, and where the editor starts.

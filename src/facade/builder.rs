@@ -3,9 +3,9 @@
 use super::cluster::{Cluster, FIRST_PORT};
 use super::error::{Error, ErrorKind};
 use super::plan::check_size;
-use crate::shapes::{Profile, Spec};
+use crate::model::{Profile, Spec};
+use crate::primitives::{Millis, Seed};
 use crate::sim::{Action, Entry, Place, What, World};
-use crate::words::{Millis, Seed};
 use std::net::Ipv4Addr;
 use std::time::Duration;
 

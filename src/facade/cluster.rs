@@ -1,12 +1,12 @@
 //! A running cluster: its state, faults and time.
 
 use super::error::{Error, ErrorKind};
+use crate::model::ContainerIx;
+use crate::model::action::{ClientId, Group};
 use crate::node::Node;
-use crate::shapes::ContainerIx;
-use crate::shapes::action::{ClientId, Group};
+use crate::primitives::{Millis, Slot, Time};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ContainerState, Entry, World};
-use crate::words::{Millis, Slot, Time};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;

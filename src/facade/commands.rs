@@ -3,10 +3,10 @@
 use super::cluster::Cluster;
 use super::error::{Error, ErrorKind};
 use crate::cli::format::as_received;
-use crate::shapes::action::{ClientId, Place};
-use crate::shapes::spec::Port;
+use crate::model::action::{ClientId, Place};
+use crate::model::spec::Port;
+use crate::primitives::{Argv, Millis, Reply, quote};
 use crate::sim::DialState;
-use crate::words::{Argv, Millis, Reply, quote};
 use std::time::Duration;
 
 const REPLY_TIMEOUT_S: u64 = 60;

@@ -5,7 +5,7 @@ use super::error::Error;
 use crate::manager::affinity::{Placement, optimise};
 use crate::manager::allocate::{group_by_host, interleave, slot_ranges};
 use crate::manager::assign::assign;
-use crate::words::{NodeId, Rng, Seed, Slot};
+use crate::primitives::{NodeId, Rng, Seed, Slot};
 use std::num::NonZeroU16;
 use std::ops::RangeInclusive;
 

@@ -2,12 +2,12 @@
 //! run.
 
 use super::{Host, Placement};
+use crate::i18n::{Arg, Lang, text};
+use crate::model::Spec;
+use crate::model::spec::{ContainerIx, Server};
 use crate::paste::list;
-use crate::say::{Arg, Lang, text};
+use crate::primitives::order::Arrange;
 use crate::server_names;
-use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, Server};
-use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 
 /// One `--host` or `--zone`.

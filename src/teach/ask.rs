@@ -15,8 +15,8 @@ use self::predicate::{ExpressionType, Predicate};
 use super::seen::CheckContext;
 use super::topology::NameKind;
 use crate::internal::sim::lacks_writes;
+use crate::primitives::Slot;
 use crate::teach::evaluated::Evaluated;
-use crate::words::Slot;
 use std::cmp::Ordering;
 
 /// The placeholder result of an undefined calculation, such as a division by zero.

@@ -294,7 +294,7 @@ impl Parser {
 #[cfg(test)]
 mod tests {
     use super::Expression;
-    use crate::say::Lang;
+    use crate::i18n::Lang;
 
     fn wrong(text: &str) -> String {
         Expression::read(text, 7).expect_err("it is wrong").to_string()

@@ -4,7 +4,7 @@
 use super::score::Score;
 use super::{CheckContext, ParsedLesson, ParsedPart};
 use crate::design::DesignSpec;
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Condition<'a> {

@@ -6,7 +6,7 @@ use crate::internal::key_set::{
     KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, MAX_LESSON_KEYS,
 };
 use crate::internal::key_workload::Traffic;
-use crate::words::quote;
+use crate::primitives::quote;
 
 pub(crate) type Words = Vec<Vec<u8>>;
 

@@ -4,9 +4,9 @@ use super::error::LessonError;
 use super::tokens::span;
 use crate::design::{Design, DesignError, DesignSpec, MAX_HOSTS, MAX_NODES, Setting};
 use crate::internal::key_set::KeySet;
+use crate::primitives::Millis;
 use crate::sim::World;
 use crate::what_if::failure_test::{FailureKind, FailureSpec, Target};
-use crate::words::Millis;
 
 const FIELDS: [&str; 5] = ["hosts", "nodes", "start", "edit", "keys"];
 /// The suffix of a `design` line that is skipped if the world has servers.

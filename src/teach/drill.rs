@@ -6,7 +6,7 @@
 pub use slotlab_protocol::msg::drill::Topic;
 
 use super::{Lesson, ParsedLesson};
-use crate::say::{Arg, Lang, text, word};
+use crate::i18n::{Arg, Lang, text, word};
 use std::sync::OnceLock;
 
 /// A practice question.

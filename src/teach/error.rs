@@ -2,7 +2,7 @@
 //! sentence.
 
 use crate::client::ClientError;
-use crate::say::{Arg, Lang, text};
+use crate::i18n::{Arg, Lang, text};
 use std::fmt;
 
 /// An error in a lesson file: its line, its reason, and what was probably meant.

@@ -7,11 +7,11 @@
 
 pub use slotlab_protocol::msg::class::HAND_IN;
 
-use crate::shapes::Spec;
+use crate::model::Spec;
+use crate::primitives::Seed;
 use crate::sim::Action;
 use crate::timeline::link::{pack_version, unpack_version};
 use crate::timeline::{self, Recording};
-use crate::words::Seed;
 use serde::{Deserialize, Serialize};
 
 /// The version of a hand-in for one exercise.

@@ -7,9 +7,9 @@ use super::data_line::key_set;
 use super::evaluated::Evaluated;
 use super::seen::{CheckContext, number, text};
 use crate::internal::traffic::{add_progress, traffic};
-use crate::shapes::spec::ContainerIx;
-use crate::words::Slot;
-use crate::words::slot::hash_tag;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
+use crate::primitives::slot::hash_tag;
 use std::collections::BTreeMap;
 
 pub(super) const ROWS: &[Predicate] = &[

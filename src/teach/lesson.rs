@@ -31,7 +31,7 @@ pub struct ParsedLesson {
     pub(crate) keywords: Vec<String>,
     /// The built-in lab that it starts in, unless it has a `run`.
     pub(crate) lab: String,
-    pub(crate) server: Option<crate::shapes::Profile>,
+    pub(crate) server: Option<crate::model::Profile>,
     /// Whether it begins when the containers start, before the cluster has formed.
     pub(crate) from_boot: bool,
     pub(crate) seed: Option<u64>,
@@ -83,7 +83,7 @@ impl ParsedLesson {
     }
 
     /// The files of its built-in lab.
-    pub(crate) fn lab_files(&self, lang: crate::say::Lang) -> Option<crate::compose::Files> {
+    pub(crate) fn lab_files(&self, lang: crate::i18n::Lang) -> Option<crate::compose::Files> {
         if self.starts_empty() {
             return Some(crate::compose::Files::default());
         }

@@ -4,9 +4,9 @@ use super::blocks::{COURSE, bundled_files, is_course};
 use super::course::LessonRef;
 use super::scan::find_links;
 use super::{Course, ParsedLesson, drill, editions};
-use crate::say::Lang;
-use crate::shapes::files::Upload;
-use crate::words::order::Arrange;
+use crate::i18n::Lang;
+use crate::model::files::Upload;
+use crate::primitives::order::Arrange;
 
 /// The parsed contents of `www/lessons/` for one language.
 #[derive(Debug, Default)]

@@ -5,7 +5,7 @@
 
 use super::hand_in::{MAX_PART_US, Work};
 use crate::internal::action::{ActionCategory, SimAction};
-use crate::shapes::Spec;
+use crate::model::Spec;
 use crate::sim::Action;
 use serde::{Deserialize, Serialize};
 

@@ -2,7 +2,7 @@
 //! stored as `LessonLine::Do`.
 
 use super::error::LessonError;
-use crate::words::{Slot, quote};
+use crate::primitives::{Slot, quote};
 
 /// A change of the layout. Nodes are given by name.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -3,8 +3,8 @@
 use super::evaluated::Evaluated;
 use super::replies::is_command;
 use super::seen::{CheckContext, slot_arg, text};
+use crate::primitives::{Reply, Time};
 use crate::sim::history::{ClientKind, Operation, Outcome};
-use crate::words::{Reply, Time};
 
 impl<'a> CheckContext<'a> {
     /// Whether a step of an operation happened in this part. The part's setup may end at its very first moment.

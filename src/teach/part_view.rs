@@ -6,9 +6,9 @@
 use super::blocks::{BlockKind, LessonBlock};
 use super::{LessonError, ParsedPart, Task};
 use crate::internal::key_set::KeySet;
+use crate::primitives::Slot;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::page::StageKind;
-use crate::words::Slot;
 
 pub(crate) const MAX_PINS: usize = 3;
 

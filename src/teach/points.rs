@@ -3,7 +3,7 @@
 //! An assignment of version 3 gives a point for each goal and question. Elsewhere only solved tasks count.
 
 use super::{ParsedLesson, ParsedPart, Task};
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -5,10 +5,10 @@ use super::evaluated::Evaluated;
 use super::seen::{CheckContext, text};
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
-use crate::shapes::ContainerIx;
+use crate::model::ContainerIx;
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Millis, Reply};
 use crate::sim::{Action, Entry, What, Who, World};
-use crate::words::resp::Protocol;
-use crate::words::{Millis, Reply};
 
 const TIMEOUT: Millis = Millis(2000);
 

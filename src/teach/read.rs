@@ -15,7 +15,7 @@ use super::whitespace::{trimmed, with_plain_spaces};
 use super::{CHAPTERS, Exercise, ParsedLesson, ParsedPart, Piece, Task};
 use super::{design_blocks, input, labs, question};
 use crate::compose::labs::LABS;
-use crate::shapes::Profile;
+use crate::model::Profile;
 use crate::timeline::{Recording, RecordingError};
 
 /// The names of the fenced blocks.

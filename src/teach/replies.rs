@@ -2,8 +2,8 @@
 
 use super::evaluated::Evaluated;
 use super::seen::{CheckContext, number, slot_arg, text};
+use crate::primitives::Reply;
 use crate::sim::history::{Attempt, Operation};
-use crate::words::Reply;
 use std::collections::BTreeMap;
 
 /// The read-only commands that return a string key's value. A script can return anything.

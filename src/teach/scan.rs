@@ -155,7 +155,7 @@ fn base64_parts(text: &str) -> Vec<String> {
         let body: String =
             body.take_while(|line| !line.is_empty() && !line.starts_with("--")).collect();
         let bytes = BASE64_STANDARD.decode(body).unwrap_or_default();
-        parts.extend(crate::shapes::files::decode_text(&bytes));
+        parts.extend(crate::model::files::decode_text(&bytes));
     }
     parts
 }

@@ -3,18 +3,18 @@
 
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
+use crate::model::Fact;
+use crate::model::fact::ManualMode;
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::keyspace::Value as Stored;
 use crate::node::slot_migration::JobState;
-use crate::shapes::Fact;
-use crate::shapes::fact::ManualMode;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::slot::hash_tag;
+use crate::primitives::{Slot, SlotSet, Time};
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 use crate::sim::{Action, Entry, What, Who, World};
 use crate::teach::evaluated::Evaluated;
 use crate::what_if::{Scope, survival};
-use crate::words::slot::hash_tag;
-use crate::words::{Slot, SlotSet, Time};
 
 /// The context for evaluating a check: the world at one moment, and the run's history since the lesson's part began.
 #[derive(Clone, Copy)]
@@ -302,7 +302,7 @@ impl<'a> CheckContext<'a> {
     fn about(
         &self,
         args: &[Evaluated],
-        is: impl Fn(&Fact) -> Option<crate::words::NodeId>,
+        is: impl Fn(&Fact) -> Option<crate::primitives::NodeId>,
     ) -> Evaluated {
         let ix = self.find(text(args, 0));
         let mut peers = self.facts().filter_map(|(_, fact)| is(fact));

@@ -4,8 +4,8 @@
 use super::evaluated::Evaluated;
 use super::seen::{CheckContext, number, text};
 use crate::hosts::{Host, is_placed_by_network};
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::shapes::spec::ContainerIx;
 use crate::what_if::survival::hosts_of;
 
 /// The kind of thing that a name in a check refers to.

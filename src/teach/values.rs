@@ -12,7 +12,7 @@ use super::error::LessonError;
 use super::evaluated::Evaluated;
 use super::student_name::canonical_name;
 use super::tokens::{ExpressionToken, tokens};
-use crate::words::{Rng, Seed};
+use crate::primitives::{Rng, Seed};
 
 /// The student and the variant whose values are shown where there is no student.
 pub(crate) const SAMPLE: (&str, &str) = ("0", "practice");

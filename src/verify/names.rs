@@ -3,11 +3,11 @@
 
 use super::report::Problem;
 use super::run::ExerciseRun;
+use crate::primitives::Slot;
 use crate::teach::{
     Evaluated, Exercise, Expression, ExpressionType, LessonLine, NameKind, ParsedLesson, Piece,
     Task, fill,
 };
-use crate::words::Slot;
 
 /// If a rule names an unknown node, adds a node once so that its name becomes known. A rule that forbids adding a node
 /// may name the node that would be added.

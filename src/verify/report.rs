@@ -1,6 +1,6 @@
 //! The result of testing an exercise file: the errors that were found, with their line numbers and localized messages.
 
-use crate::say::{Arg, Lang, text};
+use crate::i18n::{Arg, Lang, text};
 use crate::teach::{LessonError, NameKind, ParsedLesson};
 use std::collections::BTreeMap;
 use std::mem::discriminant;

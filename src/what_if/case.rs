@@ -4,10 +4,10 @@
 use super::{Cluster, Error, gaps};
 use crate::hosts::{Host, network_owner};
 use crate::internal::fault::FaultKind;
-use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, Restart};
+use crate::model::Spec;
+use crate::model::spec::{ContainerIx, Restart};
+use crate::primitives::Millis;
 use crate::sim::{Action, Group, Rule, Verdict, World};
-use crate::words::Millis;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -6,8 +6,8 @@
 use super::service::{broken_migrations, lacks_replicas};
 use super::{Case, Cluster, Fault};
 use crate::internal::diagnosis::{self, Survey, running_node};
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::service::SlotAnswer;
 use serde::{Deserialize, Serialize};

@@ -4,12 +4,12 @@ use super::application;
 use super::cluster::{Cluster, Member};
 use super::secrets::logins;
 use crate::internal::sim::{EntryExt, EntryKind};
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::writer::Writer;
-use crate::shapes::{Config, Fact};
+use crate::model::spec::ContainerIx;
+use crate::model::writer::Writer;
+use crate::model::{Config, Fact};
+use crate::primitives::{Argv, Millis, Slot};
 use crate::sim::history::{ClientKind, Operation, Outcome, Survival};
 use crate::sim::{Action, Entry, Log, Place, World};
-use crate::words::{Argv, Millis, Slot};
 
 /// A connection's interval is whole milliseconds. From this length on, rounding changes the rate by 1% at most.
 const MIN_INTERVAL: Millis = Millis(50);

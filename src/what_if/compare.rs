@@ -12,11 +12,11 @@ use super::settings::{
 use super::trial::{self, Outcome};
 use super::{Case, Cluster, Error, Fault, Scope, Tally};
 use crate::client::{ClientConfig, Preset};
-use crate::shapes::Profile;
+use crate::model::Profile;
 
+use crate::primitives::Millis;
+use crate::primitives::order::Arrange;
 use crate::timeline::Recording;
-use crate::words::Millis;
-use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! Splits `redis.conf` text into directives and words, and finds and masks the passwords in them.
 
-use crate::shapes::Profile;
-use crate::words::quote;
+use crate::model::Profile;
+use crate::primitives::quote;
 
 /// The text that is shown in place of a password.
 pub(super) const MASK: &str = "***";

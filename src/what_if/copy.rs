@@ -2,13 +2,13 @@
 //! undo.
 
 use crate::hosts::Host;
+use crate::model::Spec;
+use crate::model::config::Mutability;
+use crate::model::spec::{ContainerIx, Program};
 use crate::node::Node;
-use crate::shapes::Spec;
-use crate::shapes::config::Mutability;
-use crate::shapes::spec::{ContainerIx, Program};
+use crate::primitives::NodeId;
+use crate::primitives::order::Gather;
 use crate::sim::{ContainerState, World};
-use crate::words::NodeId;
-use crate::words::order::Gather;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -152,7 +152,7 @@ impl RuntimeSettings {
 
     /// Makes a directive last across restarts, as an assumed one does.
     pub(super) fn persist(&mut self, name: &str) {
-        let name = crate::shapes::config::directive(name).map_or(name, |it| it.name);
+        let name = crate::model::config::directive(name).map_or(name, |it| it.name);
         self.0.retain(|it| it.1 != name);
     }
 

@@ -1,9 +1,9 @@
 //! Marker keys that represent the data in a cluster before a run, and the check for whether any of them is lost.
 
 use super::node_state::running_node;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Slot, SlotSet};
 use crate::sim::World;
-use crate::words::{Slot, SlotSet};
 
 /// The key with this hash tag. It is named like those of the writers, so that the same ACL rules apply.
 pub(super) fn key(tag: &str) -> String {

@@ -5,8 +5,8 @@ use super::cluster::Member;
 use super::node_state::NodeState;
 use super::{Case, Cluster};
 use crate::hosts::network_owner;
-use crate::shapes::spec::ContainerIx;
-use crate::words::order::{Arrange, Gather};
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::{Arrange, Gather};
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 

@@ -1,6 +1,6 @@
 //! The errors that prevent an analysis from running, and their localized messages.
 
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

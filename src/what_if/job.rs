@@ -11,7 +11,7 @@ use super::simulation::Simulation;
 use super::trial::{self, Outcome};
 use super::{Case, Cluster, Error, Script};
 use crate::client::ClientConfig;
-use crate::words::Millis;
+use crate::primitives::Millis;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::time::Duration;

@@ -2,15 +2,15 @@
 //!
 //! Each server's initial `nodes.conf` has its listed role and slots. What such a file cannot hold is in [`paste::gaps`].
 
+use crate::i18n::{Lang, text};
+use crate::model::Spec;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
+use crate::model::topology::NodeLine;
 use crate::paste;
-use crate::say::{Lang, text};
-use crate::shapes::Spec;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::topology::NodeLine;
+use crate::primitives::order::Gather;
+use crate::primitives::{Millis, NodeId};
 use crate::sim::World;
-use crate::words::order::Gather;
-use crate::words::{Millis, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Whether a project was made from a pasted listing.

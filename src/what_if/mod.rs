@@ -13,10 +13,10 @@
 //! analysis's [`Job`]s over threads yourself.
 //!
 //! ```
-//! use slotlab::shapes::Config;
+//! use slotlab::model::Config;
 //! use slotlab::sim::World;
 //! use slotlab::what_if::{Analysis, Cluster, Host, Report, Verdict};
-//! use slotlab::words::{Millis, Seed, Time};
+//! use slotlab::primitives::{Millis, Seed, Time};
 //!
 //! let config = Config { cluster_enabled: true, ..Config::default() };
 //! let mut world = World::ready(Time::from_unix_s(1_700_000_000), 3, 3, &config, Seed(1));
@@ -35,7 +35,7 @@
 //! # Ok::<(), slotlab::what_if::Error>(())
 //! ```
 //!
-//! Methods that produce text take a language: `slotlab::say::Lang::En` for English or `Lang::Ko`
+//! Methods that produce text take a language: `slotlab::i18n::Lang::En` for English or `Lang::Ko`
 //! for Korean. `docs/reference/what-if.md` in the repository describes the method and the output.
 
 mod advice;

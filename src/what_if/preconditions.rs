@@ -5,10 +5,10 @@ use super::cluster::Member;
 use super::node_state::{NodeState, unreachable_peer};
 use super::{Cluster, Error, application, clients, data, listing};
 use crate::client::Library;
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
+use crate::primitives::{Millis, Slot};
 use crate::sim::World;
 use crate::sim::history::{ClientKind, Operation, Outcome};
-use crate::words::{Millis, Slot};
 
 /// For how long the write rate is measured.
 const MEASURED: Millis = Millis::from_s(2);

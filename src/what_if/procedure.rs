@@ -7,14 +7,14 @@
 //! 3. Make any later script from [`Script::files_after`].
 
 use crate::compose::{self, Caller, Files, HOST_FOLDER};
+use crate::i18n::{Lang, text, word};
 use crate::internal::action::mount_files;
-use crate::say::{Lang, text, word};
-use crate::shapes::{Config, Spec};
+use crate::model::{Config, Spec};
+use crate::primitives::order::Gather;
+use crate::primitives::{Millis, Seed, Time};
 use crate::shell::{check_syntax, program};
 use crate::sim::terminal::procedure::{self, MAX_CALLS, Procedure, ProcedureEnd};
 use crate::sim::{Action, World};
-use crate::words::order::Gather;
-use crate::words::{Millis, Seed, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -86,7 +86,7 @@ impl Script {
     /// If it is empty, too large, or not a shell script that can be parsed.
     #[inline(never)]
     pub fn new(text: &str, files: &Files) -> Result<Script, ScriptError> {
-        let text = crate::shapes::files::split_encoding(text).1;
+        let text = crate::model::files::split_encoding(text).1;
         let had_crlf = text.contains("\r\n") || text.contains('\r') && !text.contains('\n');
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };

@@ -14,10 +14,10 @@ use super::conf_text::{
 };
 use super::{Cluster, Script};
 use crate::compose::Remark;
-use crate::shapes::config::AclUser;
-use crate::shapes::spec::Program;
-use crate::shapes::{Config, Spec};
-use crate::words::order::Gather;
+use crate::model::config::AclUser;
+use crate::model::spec::Program;
+use crate::model::{Config, Spec};
+use crate::primitives::order::Gather;
 use scan::{Candidate, candidates, is_hash, is_secret_name, may_be_secret};
 use std::collections::BTreeMap;
 

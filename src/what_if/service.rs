@@ -2,10 +2,10 @@
 
 use super::node_state::NodeState;
 pub(super) use crate::internal::diagnosis::{broken_migrations, is_served};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Slot, Time};
 use crate::sim::World;
 use crate::sim::service::{Service, SlotSpan};
-use crate::words::{Millis, Slot, Time};
 
 /// Writes that a master delays for longer count as downtime, since clients time out.
 const MAX_DELAY: Millis = Millis(1000);

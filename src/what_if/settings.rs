@@ -14,9 +14,9 @@ use super::{Cluster, Error};
 use client::is_client_setting;
 
 use crate::internal::duration;
-use crate::shapes::profile::UnknownProfile;
-use crate::shapes::spec::Latency;
-use crate::words::Millis;
+use crate::model::profile::UnknownProfile;
+use crate::model::spec::Latency;
+use crate::primitives::Millis;
 use std::ops::{Range, RangeInclusive};
 
 pub(crate) const NODE_TIMEOUT: &str = "cluster-node-timeout";
@@ -238,9 +238,9 @@ pub fn parse_seeds(text: &str) -> Result<Range<u64>, Error> {
 #[cfg(test)]
 mod tests {
     use super::{Cluster, Error, parse_directives, parse_micros, parse_seeds};
-    use crate::shapes::Config;
+    use crate::model::Config;
+    use crate::primitives::{Millis, Seed, Time};
     use crate::sim::World;
-    use crate::words::{Millis, Seed, Time};
 
     fn assume(text: &str) -> Result<Cluster, Error> {
         let config = Config { cluster_enabled: true, ..Config::default() };

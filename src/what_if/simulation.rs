@@ -3,12 +3,12 @@
 use super::preconditions::{check_client, check_endpoints, check_layout, check_writes};
 use super::service::DowntimeMeter;
 use super::{Cluster, Error, Host, clients, data};
+use crate::model::Spec;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Rng, Seed, Slot, Time};
 use crate::script::fingerprint;
-use crate::shapes::Spec;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Done, Log, World};
 use crate::timeline::Recording;
-use crate::words::{Millis, Rng, Seed, Slot, Time};
 
 /// How often a condition is checked while time passes.
 pub(super) const TICK: Millis = Millis(100);

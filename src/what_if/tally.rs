@@ -3,7 +3,7 @@
 
 use super::application::{ClientCause, ClientOutcome};
 use super::trial::Outcome;
-use crate::words::Millis;
+use crate::primitives::Millis;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 
 use super::settings::{parse_micros, parse_number};
 use super::{Error, Tally};
-use crate::words::Millis;
+use crate::primitives::Millis;
 
 /// Limits for each run of an analysis. By default there are none.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

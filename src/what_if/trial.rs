@@ -12,11 +12,11 @@ use super::secrets::Secrets;
 use super::service::DowntimeMeter;
 use super::simulation::{Simulation, TICK};
 use super::{Cluster, data};
-use crate::shapes::Config;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Config;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Slot, Time};
 use crate::sim::{Action, Place, World};
 use crate::timeline::Recording;
-use crate::words::{Millis, Slot, Time};
 use serde::{Deserialize, Serialize};
 
 /// How long the clients write before the fault.

@@ -1,8 +1,8 @@
 //! Tests interrupting the handover of an atomic slot migration, which is too brief for a recorded scene to interrupt.
 
-use slotlab::shapes::{Config, ContainerIx, Profile};
+use slotlab::model::{Config, ContainerIx, Profile};
+use slotlab::primitives::{Millis, Seed, Time};
 use slotlab::sim::{Action, World};
-use slotlab::words::{Millis, Seed, Time};
 
 const SOURCE: ContainerIx = ContainerIx(0);
 const TARGET: ContainerIx = ContainerIx(1);

@@ -3,7 +3,7 @@
 use slotlab::cli::args;
 use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, StepOutcome};
 use slotlab::manager::Process;
-use slotlab::words::{Argv, Reply, Time};
+use slotlab::primitives::{Argv, Reply, Time};
 
 /// A scripted event that redis-cli receives.
 enum Event {

@@ -6,11 +6,11 @@ mod durations;
 mod measured;
 
 use slotlab::client::{ClientState, Preset};
+use slotlab::model::{Config, ContainerIx, Profile};
+use slotlab::primitives::{Millis, Reply, Seed, Time};
 use slotlab::script::{ScriptRequest, live};
-use slotlab::shapes::{Config, ContainerIx, Profile};
 use slotlab::sim::World;
 use slotlab::sim::history::{ClientKind, Operation};
-use slotlab::words::{Millis, Reply, Seed, Time};
 
 /// 7002, the master of the key `c` (slot 7365), and its replica 7005.
 const MASTER: ContainerIx = ContainerIx(1);

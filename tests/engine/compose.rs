@@ -2,11 +2,11 @@
 //! records the current results.
 
 use slotlab::compose::{self, Code, Files, Reading, Remark, labs};
+use slotlab::i18n::Lang;
 use slotlab::internal::diagnostic::LoadedProject;
-use slotlab::say::Lang;
-use slotlab::shapes::spec::{Container, Program};
+use slotlab::model::spec::{Container, Program};
+use slotlab::primitives::{Millis, Seed};
 use slotlab::sim::{Entry, Life, What, World};
-use slotlab::words::{Millis, Seed};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
@@ -106,7 +106,7 @@ fn add_folder(files: &mut Files, path: &Path, under: &str) {
             let bytes = fs::read(entry.path()).expect("a file");
             files.insert(
                 &name,
-                slotlab::shapes::files::decode_project_file(&name, &bytes).expect("text"),
+                slotlab::model::files::decode_project_file(&name, &bytes).expect("text"),
             );
         } else if name != "expected.txt" {
             files.insert_bytes(&name, &fs::read(entry.path()).expect("a file"));
@@ -218,7 +218,7 @@ fn files_that_bring_each_other_in_without_end_are_read_to_a_limit() {
 
 #[test]
 fn mutilated_files_are_read_without_a_panic() {
-    let mut rng = slotlab::words::Rng::new(slotlab::words::Seed(7), 0);
+    let mut rng = slotlab::primitives::Rng::new(slotlab::primitives::Seed(7), 0);
     for round in 0..400 {
         let lab = labs::LABS[round % labs::LABS.len()];
         let mut files = Files::new();
@@ -234,7 +234,7 @@ fn mutilated_files_are_read_without_a_panic() {
     }
 }
 
-fn mutilate(bytes: &mut Vec<u8>, rng: &mut slotlab::words::Rng) {
+fn mutilate(bytes: &mut Vec<u8>, rng: &mut slotlab::primitives::Rng) {
     const PIECES: [&[u8]; 12] = [
         b"\t", b"&a ", b"*a", b"<<: ", b"${X:-", b"}", b": ", b"- ", b"\0", b"\xff", b"\"", b"\n  ",
     ];

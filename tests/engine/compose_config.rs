@@ -8,7 +8,7 @@ mod generate;
 use generate::{Project, project};
 use serde_json::{Map, Value, json};
 use slotlab::compose::{self, Caller, Code, Remark, Severity};
-use slotlab::shapes::spec::{Container, Restart, Spec};
+use slotlab::model::spec::{Container, Restart, Spec};
 use std::process::Command;
 use std::{env, fs};
 

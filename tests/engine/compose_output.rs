@@ -1,7 +1,7 @@
 //! Compares the simulated output of `docker compose` with the lines that the tutorial's author saw.
 
 use slotlab::compose::print::{self, COLUMNS, RowProgress, UpRow};
-use slotlab::words::Time;
+use slotlab::primitives::Time;
 
 /// Korea, in minutes east of UTC.
 const KOREA: i32 = 540;

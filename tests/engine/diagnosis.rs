@@ -1,15 +1,15 @@
 //! Tests the diagnosis of outages: that each cause is found, that the nodes' replies show its evidence, and that
 //! running on confirms whether waiting helps.
 
+use slotlab::i18n::Lang;
 use slotlab::internal::diagnosis::Waiting::{No, Uncertain, Yes};
 use slotlab::internal::diagnosis::{Cause, Diagnosis, Evidence, Statement, Waiting, Wording};
-use slotlab::say::Lang;
+use slotlab::model::NodeLine;
+use slotlab::model::message::Flags;
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::{Millis, Reply, Rng, Seed};
 use slotlab::script::Runner;
-use slotlab::shapes::NodeLine;
-use slotlab::shapes::message::Flags;
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Place, World};
-use slotlab::words::{Millis, Reply, Rng, Seed};
 
 /// Directives, separated by semicolons. `3+3 ...` is a settled cluster in which 7004 replicates 7001, and so on.
 fn play(script: &str) -> Runner {
@@ -152,7 +152,7 @@ fn outages_that_end_by_themselves_are_told_apart() {
 #[test]
 fn a_restart_policy_keeps_a_crash_from_being_final() {
     let mut spec = world_of(&play("3")).spec().clone();
-    spec.containers[0].restart = slotlab::shapes::spec::Restart::Always;
+    spec.containers[0].restart = slotlab::model::spec::Restart::Always;
     for (action, waiting) in
         [(Action::Crash(ContainerIx(0)), Uncertain), (Action::Kill(ContainerIx(0)), No)]
     {
@@ -239,7 +239,7 @@ fn a_restarted_namespace_owner_is_not_blamed_on_a_network_rule() {
 fn masters_that_swap_ports_lose_each_others_address() {
     let mut spec = world_of(&play("3")).spec().clone();
     for (container, port) in spec.containers.iter_mut().zip([7002, 7003, 7001]) {
-        if let slotlab::shapes::spec::Program::Server(server) = &mut container.program {
+        if let slotlab::model::spec::Program::Server(server) = &mut container.program {
             server.config.port = port;
         }
     }

@@ -1,9 +1,9 @@
 //! Tests which keys each `maxmemory-policy` keeps, and that a limit that is never reached changes nothing.
 
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::{Millis, Reply, Seed};
 use slotlab::script::{fingerprint, loopback};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{ClientId, World};
-use slotlab::words::{Millis, Reply, Seed};
 
 const LIMIT: u64 = 2_000_000;
 const HOT: usize = 20;

@@ -5,7 +5,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use slotlab::compose::{Files, labs};
 use slotlab::export;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};

@@ -1,11 +1,11 @@
 //! Tests that state fingerprints stay stable. Links and hand-ins store them, so no optimisation of the engine may
 //! change them.
 
+use slotlab::model::Config;
+use slotlab::model::config::ConfigFile;
+use slotlab::primitives::{Millis, Seed, Time};
 use slotlab::script::fingerprint;
-use slotlab::shapes::Config;
-use slotlab::shapes::config::ConfigFile;
 use slotlab::sim::{Action, Entry, Group, Place, Rule, Verdict, World};
-use slotlab::words::{Millis, Seed, Time};
 use std::collections::BTreeSet;
 
 /// The fingerprint of the next state in which a packet is in flight.

@@ -7,10 +7,10 @@ mod key_census;
 mod operations;
 mod survival;
 
-use slotlab::shapes::{Config, ContainerIx, Profile};
+use slotlab::model::{Config, ContainerIx, Profile};
+use slotlab::primitives::{Millis, Reply, Seed, Time};
 use slotlab::sim::history::Operation;
 use slotlab::sim::{Action, Entry, Group, Place, World};
-use slotlab::words::{Millis, Reply, Seed, Time};
 
 /// The master of `score` (slot 5176), another master, and the first one's replica.
 const MASTER: ContainerIx = ContainerIx(0);

@@ -5,10 +5,10 @@ use crate::support::scripted::Scripted;
 use crate::support::transcript::canonical;
 use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, StepOutcome};
 use slotlab::manager;
-use slotlab::shapes::spec::Program;
-use slotlab::shapes::{Config, Spec};
+use slotlab::model::spec::Program;
+use slotlab::model::{Config, Spec};
+use slotlab::primitives::{Millis, NodeId, Reply, Seed, Time};
 use slotlab::sim::{Action, Entry, Place, What, World};
-use slotlab::words::{Millis, NodeId, Reply, Seed, Time};
 
 fn argv(line: &str) -> Vec<String> {
     line.split_whitespace().map(str::to_owned).collect()

@@ -1,13 +1,13 @@
 //! Tests which server versions can read each other's data. The tables and log lines were measured on the four real
 //! servers.
 
+use slotlab::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
+use slotlab::model::spec::{ContainerIx, Program, Server};
+use slotlab::model::{Config, Fact, Spec};
 use slotlab::node::Node;
 use slotlab::node::io::{Effect, Outbox};
-use slotlab::shapes::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
-use slotlab::shapes::spec::{ContainerIx, Program, Server};
-use slotlab::shapes::{Config, Fact, Spec};
+use slotlab::primitives::{Argv, Millis, Reply, Seed, Time};
 use slotlab::sim::{Action, ContainerState, Entry, World};
-use slotlab::words::{Argv, Millis, Reply, Seed, Time};
 use std::net::Ipv4Addr;
 
 /// The refused RDB version, or 0. Rows are masters and columns replicas, in the order of `Profile::ALL`.

@@ -1,13 +1,13 @@
 //! Nodes that restart at a new address. The outcomes are those of Redis 7.0.15 and Valkey 9.1.0 on loopback addresses.
 
 use slotlab::compose::{self, Files, labs};
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::model::spec::{ContainerIx, Program};
+use slotlab::model::writer::Writer;
+use slotlab::model::{Config, Profile, Spec};
+use slotlab::primitives::{Argv, Millis, Reply, Seed, Slot, Time};
 use slotlab::script::{ScriptRequest, live};
-use slotlab::shapes::spec::{ContainerIx, Program};
-use slotlab::shapes::writer::Writer;
-use slotlab::shapes::{Config, Profile, Spec};
 use slotlab::sim::{Action, Entry, Place, Refusal, What, World, WriteOutcome};
-use slotlab::words::{Argv, Millis, Reply, Seed, Slot, Time};
 
 fn wait(world: &mut World, seconds: u64) -> Vec<Entry> {
     let mut log = Vec::new();

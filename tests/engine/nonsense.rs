@@ -4,11 +4,11 @@
 //! few thousand, and `NONSENSE_SEED=8` tries others. A failing input is printed in full.
 
 use slotlab::compose::{self, Files, labs};
-use slotlab::say::Lang;
-use slotlab::shapes::start::Start;
+use slotlab::i18n::Lang;
+use slotlab::model::start::Start;
+use slotlab::primitives::{Millis, Rng, Seed};
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab::sim::World;
-use slotlab::words::{Millis, Rng, Seed};
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;

@@ -1,9 +1,9 @@
 //! Tests that unsupported features reply "not simulated", and never report success or blame the user.
 
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::{Millis, Reply, Seed};
 use slotlab::script::loopback;
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Entry, Log, OutsideReply, World};
-use slotlab::words::{Millis, Reply, Seed};
 
 #[derive(Default)]
 struct Replies(Vec<Reply>);

@@ -4,12 +4,12 @@
 //! The texts in `tests/pasted` were recorded from redis-server and redis-cli 7.0.15, except `by-hand.txt`.
 
 use slotlab::compose::{self, Files};
+use slotlab::i18n::Lang;
+use slotlab::model::message::Flags;
+use slotlab::model::topology::{NodeLine, Topology};
 use slotlab::paste::{self, PasteNote, Pasted, Summary, lab};
-use slotlab::say::Lang;
-use slotlab::shapes::message::Flags;
-use slotlab::shapes::topology::{NodeLine, Topology};
+use slotlab::primitives::{Millis, Rng, Seed};
 use slotlab::sim::{Action, World};
-use slotlab::words::{Millis, Rng, Seed};
 use std::fs;
 
 fn recorded(name: &str) -> String {
@@ -339,8 +339,8 @@ fn five_megabytes_do_not_take_long() {
 
 #[test]
 fn a_large_ready_cluster_has_its_links_from_the_start_and_all_files_in_its_spec() {
-    let config = slotlab::shapes::Config { cluster_enabled: true, ..Default::default() };
-    let start = slotlab::words::Time::from_unix_s(1_726_896_968);
+    let config = slotlab::model::Config { cluster_enabled: true, ..Default::default() };
+    let start = slotlab::primitives::Time::from_unix_s(1_726_896_968);
     let origin = World::ready(start, 201, 201, &config, Seed(1));
     let mut world = World::new(origin.spec(), origin.seed());
     world.run_until(start + Millis(2500), &mut ());

@@ -2,9 +2,9 @@
 //! guessed.
 
 use slotlab::compose::{self, Files, labs};
+use slotlab::i18n::Lang;
+use slotlab::model::{Profile, Spec};
 use slotlab::paste::{Listing, Summary};
-use slotlab::say::Lang;
-use slotlab::shapes::{Profile, Spec};
 use slotlab::what_if::Placement::{self, EntryNode, Known, OneProject, OwnAddress};
 use slotlab::what_if::{Host, check_listing, start_cluster};
 use std::fs;
@@ -140,7 +140,7 @@ fn a_copy_that_changes_by_itself_differs_from_its_listing() {
         let files =
             files(&case(name)).with("redis.conf", format!("cluster-enabled yes\n{setting}\n"));
         let mut world = start_cluster(&compose::read(&files).spec.expect("a spec"), None);
-        world.run_until(world.now() + slotlab::words::Millis::from_s(20), &mut ());
+        world.run_until(world.now() + slotlab::primitives::Millis::from_s(20), &mut ());
         let said = check_listing(&world).err().map(|it| it.to_string()).unwrap_or_default();
         assert!(said.contains(expected), "{name}: {said}");
     }

@@ -2,13 +2,13 @@
 
 use serde_json::Value;
 use slotlab::compose;
+use slotlab::i18n::Lang;
+use slotlab::model::files::decode_text;
+use slotlab::model::message::Flags;
+use slotlab::model::topology::NodeLine;
 use slotlab::paste::{self, lab};
-use slotlab::say::Lang;
-use slotlab::shapes::files::decode_text;
-use slotlab::shapes::message::Flags;
-use slotlab::shapes::topology::NodeLine;
+use slotlab::primitives::{Millis, Rng, Seed};
 use slotlab::sim::World;
-use slotlab::words::{Millis, Rng, Seed};
 use std::fs;
 
 /// The cluster of a text, a virtual minute after it was opened.

@@ -2,11 +2,11 @@
 
 use crate::pasted_facts::{case, differences, files, healthy, notes, spec};
 use slotlab::internal::variables::{ListedLink, ListedServer, Variables};
+use slotlab::model::message::Flags;
 use slotlab::paste::{Listing, internal};
-use slotlab::shapes::message::Flags;
+use slotlab::primitives::{Millis, Seed};
 use slotlab::sim::World;
 use slotlab::what_if::{Cluster, Host, Report, start_cluster};
-use slotlab::words::{Millis, Seed};
 
 const TIMEOUT: &str = "cluster-node-timeout";
 

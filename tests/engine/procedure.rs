@@ -2,11 +2,11 @@
 
 use slotlab::cli::io::OutputStream;
 use slotlab::compose::{self, Files};
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::primitives::{Millis, Seed};
 use slotlab::script::{fingerprint, loopback};
 use slotlab::sim::{Entry, What, World};
 use slotlab::what_if::{Script, ScriptError, start_cluster};
-use slotlab::words::{Millis, Seed};
 
 const PROJECT: &str = "services:
   a:

@@ -1,11 +1,11 @@
 //! Scripts on a copy of a cluster, and the examples in `examples/procedures`.
 
 use slotlab::compose::{self, Caller, Files, labs};
-use slotlab::shapes::spec::ContainerIx;
-use slotlab::shapes::{Config, Spec};
+use slotlab::model::spec::ContainerIx;
+use slotlab::model::{Config, Spec};
+use slotlab::primitives::{Millis, Seed, Time};
 use slotlab::sim::World;
 use slotlab::what_if::{Cluster, Host, Script, ScriptError, start_cluster};
-use slotlab::words::{Millis, Seed, Time};
 use std::fs;
 
 fn example(name: &str) -> String {

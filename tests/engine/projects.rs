@@ -6,11 +6,11 @@
 //! Each was verified with real servers and a real shell.
 
 use slotlab::compose::{self, Caller, Files, Reading};
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::model::message::Flags;
+use slotlab::primitives::{Millis, Seed};
 use slotlab::session::shell::command::{ConsoleCommand, of_words};
-use slotlab::shapes::message::Flags;
 use slotlab::sim::{Action, ClientId, Entry, Log, Place, What, Who, World};
-use slotlab::words::{Millis, Seed};
 use std::fs;
 use std::path::Path;
 

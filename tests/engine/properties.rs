@@ -11,7 +11,7 @@ mod truth;
 mod workload;
 
 use crate::support::seeds;
-use slotlab::shapes::Profile;
+use slotlab::model::Profile;
 use workload::Disruption;
 
 #[test]

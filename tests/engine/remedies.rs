@@ -1,15 +1,15 @@
 //! Remedies are judged by what clients can read and write after applying them.
 
 use slotlab::compose::{self, labs};
+use slotlab::i18n::Lang;
 use slotlab::internal::key_census::KeyCensus;
 use slotlab::internal::remedy::{Recovery, Remedies, Remedy, Shell, Source, Step};
 use slotlab::internal::sim::reseed;
-use slotlab::say::Lang;
-use slotlab::shapes::spec::ContainerIx as Ix;
-use slotlab::shapes::{Config, Profile};
+use slotlab::model::spec::ContainerIx as Ix;
+use slotlab::model::{Config, Profile};
+use slotlab::primitives::{Millis, Reply, Rng, Seed, Slot, Time};
 use slotlab::sim::{Action, ContainerState, Group, Place, World};
 use slotlab::what_if::start_cluster;
-use slotlab::words::{Millis, Reply, Rng, Seed, Slot, Time};
 
 const PASSWORD: &str = "s3cret";
 const KEYS: u32 = 30;

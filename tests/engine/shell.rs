@@ -2,7 +2,7 @@
 
 mod limits;
 
-use slotlab::shapes::start::Start;
+use slotlab::model::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::fs;
 

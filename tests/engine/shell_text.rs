@@ -2,7 +2,7 @@
 //!
 //! `RECORD=1 cargo test --test engine shell_text` records `testdata/shell/text.txt` anew with this machine's programs.
 
-use slotlab::shapes::start::Start;
+use slotlab::model::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall};
 use std::fs;
 use std::process::{Command, Stdio};

@@ -2,7 +2,7 @@
 
 use slotlab::client::snippet::{describe, evidence, option_help, snippets};
 use slotlab::client::{ClientConfig, Preset};
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use std::collections::BTreeSet;
 
 fn code(config: &str, seed: &str) -> Vec<String> {

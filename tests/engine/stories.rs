@@ -1,12 +1,12 @@
 //! Tests the narration of failures (`Stories`): built as a run advances, or cut back to an earlier time, it must be the
 //! same.
 
-use slotlab::shapes::{Config, ContainerIx};
+use slotlab::model::{Config, ContainerIx};
+use slotlab::primitives::{Millis, Rng, Seed, Time};
 use slotlab::sim::service::SlotAnswer;
 use slotlab::sim::{Action, Application, Group, Place, World};
 use slotlab::story::{ChapterKind, Outage, Reason, Stories, Story, StoryOutcome};
 use slotlab::timeline::Timeline;
-use slotlab::words::{Millis, Rng, Seed, Time};
 use std::collections::BTreeSet;
 
 const START: Time = Time::from_unix_s(1_726_896_960);

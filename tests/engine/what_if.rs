@@ -2,13 +2,13 @@
 
 use crate::support::layout::{FIRST_PORT, Layout, Node, container};
 use serde_json::{Value, json};
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::primitives::{Millis, Rng, Seed};
 use slotlab::script::fingerprint;
 use slotlab::session::replay::Replay;
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;
 use slotlab::what_if::{Analysis, Cluster, Comparison, Error, Report, Runner, Verdict};
-use slotlab::words::{Millis, Rng, Seed};
 
 pub(crate) const SPREAD: &str = "m0 r1 | m1 r2 | m2 r0";
 

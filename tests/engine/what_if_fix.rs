@@ -5,11 +5,11 @@ use crate::support::layout::{Layout, container};
 use crate::what_if::{SPREAD, random_layout};
 use serde_json::{Value, json};
 use slotlab::compose::{self, Files};
+use slotlab::i18n::Lang;
 use slotlab::paste::{self, lab};
-use slotlab::say::Lang;
+use slotlab::primitives::{Millis, Rng, Seed};
 use slotlab::sim::{Action, World};
 use slotlab::what_if::{Analysis, Cluster, Host, Report, Script, ScriptError, start_cluster};
-use slotlab::words::{Millis, Rng, Seed};
 
 const SWAP: &str = "m0 r0 | m1 r2 | m2 r1";
 const SURPLUS: &str = "m0 r0 | m1 r2 | m2 r1 | r1";

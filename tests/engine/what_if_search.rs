@@ -3,7 +3,7 @@
 use crate::support::layout::Layout;
 use crate::what_if::{SPREAD, assert_replays};
 use serde_json::Value;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::what_if::{Analysis, Runner, Search};
 
 const ALL_FAULTS: &str = "kill,restart,pause,partition,failover";

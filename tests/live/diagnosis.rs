@@ -10,10 +10,10 @@ use crate::server::say;
 use crate::support::{programs, side};
 use serde_json::Value;
 use slotlab::compose;
+use slotlab::i18n::Lang;
 use slotlab::internal::outage::{Findings, Outage};
 use slotlab::internal::report::Layout;
 use slotlab::paste::Listing;
-use slotlab::say::Lang;
 use slotlab::what_if::start_cluster;
 
 /// Nodes 0 to 2 are the masters, and 3 to 5 their replicas.

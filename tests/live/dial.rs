@@ -1,6 +1,6 @@
 //! Connects to a real server and encodes requests. The encoding is independent of the engine, which is under test.
 
-use slotlab::words::Argv;
+use slotlab::primitives::Argv;
 use std::net::TcpStream;
 use std::thread::sleep;
 use std::time::Duration;

@@ -6,7 +6,7 @@
 //! between `[` and `]` are optional.
 
 use bytes::Bytes;
-use slotlab::words::{Argv, Rng};
+use slotlab::primitives::{Argv, Rng};
 
 const PATTERNS: &[&str] = &[
     "GET K",

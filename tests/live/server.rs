@@ -4,7 +4,7 @@ use crate::support::drive::{Cluster, Transcript, drive_until};
 use crate::support::engine::{ServerSpec, recorded_config};
 use crate::support::ports;
 use slotlab::cli::CliEnv;
-use slotlab::words::NodeId;
+use slotlab::primitives::NodeId;
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;

@@ -10,7 +10,7 @@ use crate::server::say;
 use crate::support::layout::Layout;
 use crate::support::{programs, side};
 use serde_json::Value;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::what_if::{Analysis, Cluster, Host, Report, start_cluster};
 use slotlab::{compose, paste};
 use std::fs;

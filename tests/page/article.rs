@@ -9,8 +9,9 @@ use crate::browser::lessons;
 use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
+use slotlab::i18n::Lang;
 use slotlab::node::commands;
-use slotlab::say::Lang;
+use slotlab::primitives::Millis;
 use slotlab::script::{DIRECTIVES, Directive};
 use slotlab::session::article::Article;
 use slotlab::session::article::Control;
@@ -22,7 +23,6 @@ use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Application, Group, Place};
 use slotlab::teach::HandIn;
 use slotlab::view::article::{Snippet, SnippetPreparation};
-use slotlab::words::Millis;
 use std::collections::BTreeMap;
 
 /// A session as embedded in an article, with `pairs` as the query parameters after `?embed`.

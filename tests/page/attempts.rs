@@ -6,7 +6,7 @@ use crate::gradable::Random;
 use crate::skipped::THREE_KEYS;
 use crate::storage::{Tab, events};
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};
 use std::collections::BTreeSet;

@@ -1,13 +1,13 @@
 //! The topic "Build a cluster", and `--cluster create` step by step.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::i18n::Lang;
+use slotlab::model::files::Upload;
+use slotlab::primitives::{Rng, Seed};
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg, LayoutField};
 use slotlab::protocol::page::{StageKind, Topic};
 use slotlab::protocol::view::builder::{BuildView, CreateStepView, LayoutForm};
-use slotlab::say::Lang;
 use slotlab::session::Msg;
-use slotlab::shapes::files::Upload;
-use slotlab::words::{Rng, Seed};
 
 const TUTORIAL: &str = include_str!("../testdata/create/tutorial.txt");
 const AFFINITY: usize = 3;
@@ -46,7 +46,7 @@ fn drawn_roles(tab: &mut Tab) -> Vec<String> {
 fn real_roles(tab: &Tab) -> (Vec<String>, Vec<String>) {
     let mut nodes = tab.world().nodes().next().expect("a node runs").1.cluster().topology().nodes;
     nodes.sort_by_key(|node| node.address.port);
-    let role = |node: &slotlab::shapes::topology::NodeLine| match nodes
+    let role = |node: &slotlab::model::topology::NodeLine| match nodes
         .iter()
         .find(|it| Some(it.id) == node.master)
     {

@@ -2,6 +2,7 @@
 //! reached.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::i18n::Lang;
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
@@ -10,7 +11,6 @@ use slotlab::protocol::internal::failures::FailuresMessage;
 use slotlab::protocol::internal::keys::{KeysMessage, TrafficMode};
 use slotlab::protocol::internal::nodes::{Comparison, NodesMessage, Role};
 use slotlab::protocol::internal::pins::PinsMessage;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::sim::Action;
 

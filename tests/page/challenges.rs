@@ -8,7 +8,7 @@ mod counts;
 use crate::lessons::answers::{answers, exercises};
 use crate::lessons::{built_in, is_challenge};
 use crate::side;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::teach::{Exercise, Lesson, LessonLine, loose_line};
 use slotlab::verify::ExerciseRun;
 

@@ -2,6 +2,8 @@
 
 use crate::browser::{Browser, lessons};
 use crate::tab::{Tab, assert_has};
+use slotlab::i18n::Lang;
+use slotlab::model::files::Upload;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::internal::classes::{
@@ -13,11 +15,9 @@ use slotlab::protocol::msg::class::ClassMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg};
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::PartPhase;
 use slotlab::session::page::Dialog;
-use slotlab::shapes::files::Upload;
 use slotlab::teach::{Handout, Homework, Piece, exercise};
 
 const CLASSES: [&str; 2] = ["class-slots", "class-failover"];

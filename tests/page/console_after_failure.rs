@@ -2,16 +2,16 @@
 
 use crate::view;
 use slotlab::compose::Files;
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::Time;
 use slotlab::session::console::PromptKey;
 use slotlab::session::effect::BrowserState;
 use slotlab::session::lab::{FileChange, Workbench};
 use slotlab::session::page::{Page, Panel};
 use slotlab::session::paste::PasteMsg;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 use slotlab::view::rail;
-use slotlab::words::Time;
 
 /// A master without a replica has failed, and one slot was lost.
 const PRODUCTION: &str = "\

@@ -2,19 +2,19 @@
 
 use crate::view::{self, View};
 use slotlab::compose::labs;
+use slotlab::model::spec::ContainerIx;
 use slotlab::protocol::internal::button::Button;
 use slotlab::session::keys::{KeySpread, KeysMsg};
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{InspectorTab, Page};
 use slotlab::session::steps::StepsProgress;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, ContainerState, What, WriteOutcome};
 use slotlab::view::actions::{self, NodeActions, NodeButton};
 use slotlab::view::inspector::TabView;
 use slotlab::view::member::Members;
 
-use slotlab::words::Slot;
+use slotlab::primitives::Slot;
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {

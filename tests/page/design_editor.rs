@@ -198,7 +198,7 @@ fn file(lab: &str, task: &str) -> String {
 
 fn assigned(lab: &str, task: &str) -> Tab {
     let (browser, session) =
-        crate::classroom::student(&file(lab, task), "Ada", slotlab::say::Lang::En);
+        crate::classroom::student(&file(lab, task), "Ada", slotlab::i18n::Lang::En);
     Tab { browser, session }
 }
 

@@ -1,6 +1,7 @@
 //! Designs are built by actions and judged by failures on copies.
 
 use slotlab::compose::{self, Files};
+use slotlab::i18n::Lang;
 use slotlab::internal::design::{
     Design, DesignError, DesignSpec, FailureKind, FailureResult, FailureSpec, FailureTest, Reason,
     Role, Setting, Target,
@@ -8,13 +9,12 @@ use slotlab::internal::design::{
 use slotlab::internal::diagnosis::{Cause, Diagnosis};
 use slotlab::internal::key_census::KeyCensus;
 use slotlab::internal::key_set::KeySet;
-use slotlab::say::Lang;
-use slotlab::shapes::action::Group;
-use slotlab::shapes::{Config, Spec};
+use slotlab::model::action::Group;
+use slotlab::model::{Config, Spec};
+use slotlab::primitives::{Millis, Seed, Time};
 use slotlab::sim::history::Outcome;
 use slotlab::sim::{Action, World};
 use slotlab::what_if::{Host, start_cluster};
-use slotlab::words::{Millis, Seed, Time};
 
 const SIX: &str = "7001 7006>7003 | 7002 7004>7001 | 7003 7005>7002";
 const NINE: &str = "7001 7006>7003 7008>7002 | 7002 7004>7001 7009>7003 | 7003 7005>7002 7007>7001";

@@ -1,6 +1,7 @@
 //! The card "Why is it down?": its causes, and remedies that do what it says.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::i18n::Lang;
 use slotlab::internal::page::{self, Backend, Gauges};
 use slotlab::protocol::FrameCadence;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
@@ -12,7 +13,6 @@ use slotlab::protocol::internal::{Message, Request};
 use slotlab::protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::protocol::page::Dialog;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::paste::PasteMsg;
 use slotlab::session::speed::PlaybackSpeed;

@@ -3,15 +3,15 @@
 
 use crate::view;
 use slotlab::compose::Files;
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::Millis;
 use slotlab::session::card::NarrationItem;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Group};
 use slotlab::story::{ChapterKind, StoryOutcome};
-use slotlab::words::Millis;
 
 /// A narration chapter that was shown, and for how many wall clock milliseconds.
 type Scene = (ChapterKind, u64);

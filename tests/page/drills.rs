@@ -2,13 +2,13 @@
 //! and explain it.
 
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::primitives::{Seed, Slot};
 use slotlab::session::drill::DrillMsg;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::drill::{Drill, Topic, exercises};
-use slotlab::words::{Seed, Slot};
 use std::collections::BTreeSet;
 
 fn arg(drill: &Drill, name: &str) -> String {

@@ -3,11 +3,11 @@
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::i18n::Lang;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::why::{ERRORS, Question, has_explanation};
 use slotlab::protocol::page::{ConsoleTab, NarrationPace};
 use slotlab::protocol::view::explanation::Explanation;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::page::Dialog;
 use slotlab::session::partition::PartitionMsg;

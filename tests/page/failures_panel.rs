@@ -2,6 +2,7 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::primitives::Slot;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::button::Button;
@@ -12,7 +13,6 @@ use slotlab::protocol::internal::pins::PinsMessage;
 use slotlab::protocol::msg::partition::{PartitionEffect, PartitionMsg};
 use slotlab::session::Msg;
 use slotlab::session::speed::PlaybackSpeed;
-use slotlab::words::Slot;
 
 /// The default lab, after one press on Failures.
 fn lab() -> Tab {

@@ -3,7 +3,8 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab::compose::Files;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::primitives::{Rng, Seed};
 use slotlab::session::lab::FileChange;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
@@ -13,7 +14,6 @@ use slotlab::teach::{Handout, exercise};
 use slotlab::timeline::link::{pack, pack_version};
 use slotlab::timeline::{Recording, RecordingError};
 use slotlab::view::lab_store::LabListing;
-use slotlab::words::{Rng, Seed};
 
 const RECORDING: &str = include_str!("../released/741d0831/recording-page.json");
 const OWN: &str = include_str!("../released/741d0831/own-exercise.md");

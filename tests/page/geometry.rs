@@ -6,14 +6,15 @@
 pub(crate) mod labels;
 
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::model::Epoch;
+use slotlab::model::message::Flags;
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::{NodeId, Slot, SlotSet};
 use slotlab::session::forecast::FutureRole;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::Epoch;
-use slotlab::shapes::message::Flags;
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::service::{Service, Silence, SlotAnswer, SlotSpan};
 use slotlab::sim::{Action, Group, Rule, Verdict};
 use slotlab::view::client;
@@ -26,7 +27,6 @@ use slotlab::view::scene::Scene;
 use slotlab::view::stage;
 use slotlab::view::stage::Stage;
 use slotlab::view::width::{Typeface, width};
-use slotlab::words::{NodeId, Slot, SlotSet};
 use std::sync::Arc;
 
 /// The window sizes, from the smallest embedded frame to a wall display.

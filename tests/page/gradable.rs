@@ -5,7 +5,7 @@ use crate::browser::{self, Browser};
 use crate::classroom::{does, grade_for, stage, student};
 use crate::skipped::THREE_KEYS;
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::class::grade::{Grade, TaskResult};
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};

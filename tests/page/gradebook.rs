@@ -8,18 +8,18 @@ mod submitters;
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::i18n::Lang;
 use slotlab::internal::page;
+use slotlab::model::files::{Upload, UploadError};
+use slotlab::model::spec::ContainerIx;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::submitters_message::SubmittersMessage;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::say::Lang;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::files::{Upload, UploadError};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 use slotlab::teach::{
     AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Submission, Work, exercise, seed_of,

@@ -3,10 +3,10 @@
 use crate::browser::Browser;
 use crate::classroom::{does, stage, student};
 use crate::view;
+use slotlab::i18n::Lang;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::view::class::PieceView;
-use slotlab::say::Lang;
 use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};

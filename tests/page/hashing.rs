@@ -2,17 +2,17 @@
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::i18n::Lang;
+use slotlab::model::files::{Upload, UploadError};
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::Slot;
 use slotlab::protocol::msg::hashing::HashMsg;
 use slotlab::protocol::page::Topic;
 use slotlab::protocol::view::hashing::{HashView, KeyListView};
-use slotlab::say::Lang;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::files::{Upload, UploadError};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
-use slotlab::words::Slot;
 
 struct Tab(Browser, Session);
 

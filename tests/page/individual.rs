@@ -9,9 +9,10 @@ use crate::classroom::{BACK, does, stage, student};
 use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
+use slotlab::i18n::Lang;
+use slotlab::primitives::Slot;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
-use slotlab::say::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::grade::{Grade, GradeDetails, Grading};
 use slotlab::session::class::{ClassMsg, PartPhase};
@@ -20,7 +21,6 @@ use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::AnswerValue::{Prediction, Typed, Why};
 use slotlab::teach::{ExerciseAttempt, Handout, Homework, RecordedAnswer, exercise};
-use slotlab::words::Slot;
 
 const FILE: &str = include_str!("samples/individual.md");
 

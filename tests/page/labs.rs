@@ -3,10 +3,10 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab::compose::Files;
+use slotlab::model::spec::ContainerIx;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::spot::{LabId, RunRef};
 use slotlab::session::{Msg, Notice, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 
 /// Virtual microseconds since the clock's zero.

@@ -3,6 +3,7 @@
 use crate::card::{card, press};
 use crate::pins;
 use crate::tab::{Tab, assert_has};
+use slotlab::i18n::Lang;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab, Section};
 use slotlab::protocol::internal::failures::FailuresMessage;
@@ -12,7 +13,6 @@ use slotlab::protocol::internal::node_menu::MenuItem;
 use slotlab::protocol::internal::nodes::{NodesMessage, Role};
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
-use slotlab::say::Lang;
 
 pub(crate) const UNSOLVED: &str = "```check\n- Done => value(\"done\") == \"1\"\n```";
 

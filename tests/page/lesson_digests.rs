@@ -1,7 +1,7 @@
 //! A hand-in names its lesson by digest, so rewording a lesson must not change it.
 
 use crate::browser::lessons;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::teach::{bundle, read};
 use std::collections::BTreeMap;
 

@@ -2,9 +2,9 @@
 
 use crate::browser::lessons;
 use crate::tab::{Tab, assert_has};
+use slotlab::i18n::Lang;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::lesson_input::{FieldView, LessonInputMessage, LessonInputView};
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::teach::{Expression, loose_line, read};

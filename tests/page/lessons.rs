@@ -19,7 +19,7 @@ mod verifier;
 use crate::browser::{Browser, lessons};
 use crate::side;
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Exercise, Lesson, LessonLine, Piece, Task, bundle, read};

@@ -2,6 +2,7 @@
 
 use crate::view;
 use slotlab::compose::Files;
+use slotlab::model::spec::ContainerIx;
 use slotlab::session::cut::{PartitionEffect, Scope};
 use slotlab::session::effect::Effect;
 use slotlab::session::handful;
@@ -9,7 +10,6 @@ use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Place};
 use slotlab::view::ground::PacketRouter;
 use slotlab::view::partition::PartitionNote;

@@ -1,21 +1,21 @@
 //! Tests sharing a run as a link: it reproduces the same state, and any link is either read or refused cleanly.
 
 use slotlab::compose::Files;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::model::spec::{ContainerIx, Latency};
+use slotlab::model::{Config, Spec};
+use slotlab::primitives::{Millis, Rng, Seed, Time};
 use slotlab::script::{self, fingerprint};
 use slotlab::session::lab::Workbench;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::open::Opening;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::{ContainerIx, Latency};
-use slotlab::shapes::{Config, Spec};
 use slotlab::sim::{Action, ClientId, Group, PacketId, Place, Refusal, Rule, Verdict, World};
 use slotlab::timeline::check::{MAX_ACTIONS, MAX_DAYS, MAX_SERVERS};
 use slotlab::timeline::link::{MARK, MAX_JSON};
 use slotlab::timeline::setting::{MAX_BYTES, MAX_FILES};
 use slotlab::timeline::{Recording, RecordingError, Setting, Timeline};
-use slotlab::words::{Millis, Rng, Seed, Time};
 use std::net::Ipv4Addr;
 
 const START: Time = Time::from_unix_s(1_726_896_960);
@@ -199,7 +199,7 @@ fn each_limit_is_kept() {
 
     let mut none = Recording { spec: spec(1), ..recording(vec![]) };
     none.spec.containers[0].program =
-        slotlab::shapes::spec::Program::Other { image: "nginx".into() };
+        slotlab::model::spec::Program::Other { image: "nginx".into() };
     check(&none.to_link(), &RecordingError::NoServers);
     let mut odd = recording(vec![]);
     odd.spec.start = Time(u64::MAX);

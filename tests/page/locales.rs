@@ -1,10 +1,10 @@
 //! Tests the locale files: every message exists in both languages and is used, and every fact has one.
 
+use slotlab::i18n::{self, Lang, ids};
 use slotlab::internal::diagnostic::DiagnosticCode;
-use slotlab::say::{self, Lang, ids};
-use slotlab::shapes::Fact;
+use slotlab::model::Fact;
+use slotlab::primitives::NodeId;
 use slotlab::view::terms::{self, TERMS};
-use slotlab::words::NodeId;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -164,7 +164,7 @@ fn every_marked_word_leads_to_a_term() {
 fn a_sentence_names_nodes_as_people_do() {
     let names = |id: NodeId| format!("700{}", id.0[0]);
     let fail = Fact::Fail { peer: NodeId([1; 20]), reports: 2, needed: 2 };
-    let say = |lang| say::fact(lang, "7002", &fail, &names);
+    let say = |lang| i18n::fact(lang, "7002", &fail, &names);
     assert_eq!(say(Lang::En), "7002 marks 7001 FAIL: 2 masters report it, 2 needed");
     assert_eq!(
         say(Lang::Ko),
@@ -175,9 +175,9 @@ fn a_sentence_names_nodes_as_people_do() {
 /// The variant names of a fact enum or of one of its reasons, read from the source so that no list can go out of date.
 fn variants(name: &str) -> Vec<String> {
     let source = [
-        "crates/common/src/shapes/fact.rs",
-        "crates/common/src/shapes/event.rs",
-        "crates/common/src/shapes/config/limits.rs",
+        "crates/common/src/model/fact.rs",
+        "crates/common/src/model/event.rs",
+        "crates/common/src/model/config/limits.rs",
     ]
     .map(|path| fs::read_to_string(path).expect("the facts"))
     .concat();

@@ -4,7 +4,7 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::compose::Files;
 use slotlab::export;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::script::fingerprint;
 use slotlab::session::Msg;
 

@@ -1,10 +1,10 @@
 //! Which links make the page look for an update.
 
 use crate::browser::lessons;
+use slotlab::i18n::Lang;
 use slotlab::internal::page::{Backend, Gauges};
 use slotlab::protocol::internal::{Message, Navigation, Request};
 use slotlab::protocol::page::{NarrationPace, Page};
-use slotlab::say::Lang;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::effect::BrowserState;
 use slotlab::session::{Msg, Session};

@@ -3,6 +3,8 @@
 use crate::card::{card, comparison};
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::primitives::Slot;
+use slotlab::primitives::slot::checksum;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::button::Button;
@@ -11,8 +13,6 @@ use slotlab::protocol::page::NarrationPace;
 use slotlab::session::Msg;
 use slotlab::session::speed::PlaybackSpeed;
 use slotlab::sim::{Action, Place};
-use slotlab::words::Slot;
-use slotlab::words::slot::checksum;
 
 pub(crate) fn names() -> impl Iterator<Item = String> {
     (1..=300).map(|n| format!("user:{n}"))

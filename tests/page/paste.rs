@@ -3,8 +3,8 @@
 use crate::view;
 use slotlab::compose::Files;
 use slotlab::compose::hosts::{self, Placement};
+use slotlab::i18n::Lang;
 use slotlab::protocol::msg::builder::HostMsg;
-use slotlab::say::Lang;
 use slotlab::session::effect::BrowserState;
 use slotlab::session::lab::FileChange;
 use slotlab::session::page::{Dialog, Page};

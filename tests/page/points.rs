@@ -4,18 +4,18 @@
 use crate::browser::lessons;
 use crate::course::Tab;
 use crate::view;
+use slotlab::i18n::Lang;
 use slotlab::internal::lesson::{accept_outside, outside_report};
+use slotlab::model::files::Upload;
 use slotlab::protocol::internal::teacher::Prompt;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::Dialog;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
 use slotlab::session::gradebook::Grader;
-use slotlab::shapes::files::Upload;
 use slotlab::teach::{
     Handout, Homework, Lesson, LessonLine, Task, bundle, exercise, loose_line, read,
 };

@@ -5,7 +5,7 @@ mod classes;
 use crate::browser::{Browser, lessons};
 use crate::side;
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::classroom::ClassroomMsg;
 use slotlab::session::page::Dialog;

@@ -189,7 +189,7 @@ fn marks_that_are_made_within_one_frame_are_shown() {
         &mut session,
         Msg::Desk(slotlab::session::classroom::ClassroomMsg::Take(BACK.into())),
     );
-    let link = Some(hand_in("Ada", slotlab::say::Lang::En, &[], 1).to_text());
+    let link = Some(hand_in("Ada", slotlab::i18n::Lang::En, &[], 1).to_text());
     let (mut engine, _) =
         start(BrowserState { always: browser.always.clone(), link, ..BrowserState::default() });
     let classroom = tell(&mut engine, &Down::Msg(FRAME)).changes.desk.open().flatten();

@@ -5,6 +5,7 @@ use crate::browser::Browser;
 use crate::classroom::{does, stage};
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
+use slotlab::primitives::{Reply, Slot};
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
@@ -15,7 +16,6 @@ use slotlab::session::lab::FileChange;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
 use slotlab::teach::{Handout, Homework, exercise};
-use slotlab::words::{Reply, Slot};
 use std::collections::BTreeMap;
 
 pub(crate) const FOLDER: &str = "tests/released/b53bc98d";

@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use crate::classroom::{BACK, does, grade, hand_in, stage, student};
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::classroom::ClassroomMsg;

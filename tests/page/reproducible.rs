@@ -3,13 +3,13 @@
 use crate::tab::Tab;
 use slotlab::cli::pins;
 use slotlab::compose::{self, Files, Severity};
+use slotlab::i18n::Lang;
+use slotlab::model::Spec;
+use slotlab::primitives::{Millis, Seed, Time};
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
-use slotlab::say::Lang;
-use slotlab::shapes::Spec;
 use slotlab::sim::{Action, Place, World};
 use slotlab::timeline::Recording;
-use slotlab::words::{Millis, Seed, Time};
 use std::collections::BTreeSet;
 
 const COMPOSE: &str = include_str!("../../examples/article/docker-compose.yml");

@@ -3,19 +3,19 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab::compose::{self, labs::LABS};
+use slotlab::i18n::Lang;
+use slotlab::model::{Profile, Spec};
+use slotlab::primitives::Seed;
 use slotlab::protocol::storage::checksum;
-use slotlab::say::Lang;
 use slotlab::script::recording_error;
 use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::{Profile, Spec};
 use slotlab::sim::Action;
 use slotlab::teach::{Handout, Homework, exercise};
 use slotlab::timeline::link::{MARK, pack_version};
 use slotlab::timeline::{Recording, RecordingError, Setting};
 use slotlab::view::qr;
-use slotlab::words::Seed;
 use std::fs;
 
 const FOLDER: &str = "crates/client-tools/src/recording/revisions";

@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use crate::classroom::{does, stage, student};
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};

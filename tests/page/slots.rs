@@ -3,18 +3,18 @@
 use crate::view;
 use slotlab::compose::labs;
 use slotlab::internal::page;
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::Slot;
 use slotlab::protocol::internal::{Message, nodes::NodesMessage};
 use slotlab::session::handful::SlotsMsg;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Entry, What};
 use slotlab::view::console::ConsoleLine;
 use slotlab::view::curve::Point;
 use slotlab::view::home::angle_of;
 use slotlab::view::stage::Stage;
-use slotlab::words::Slot;
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {

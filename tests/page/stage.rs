@@ -2,6 +2,7 @@
 
 use crate::view;
 use slotlab::compose::Files;
+use slotlab::model::spec::ContainerIx;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::cut::{CutDirection, PartitionEffect};
 use slotlab::session::keys;
@@ -9,7 +10,6 @@ use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Place};
 use slotlab::view::curve::Point;
 use slotlab::view::disc::Disc;

@@ -4,6 +4,7 @@ use crate::card::{card, press};
 use crate::lesson_controls::{UNSOLVED, enter};
 use crate::lessons::begin;
 use crate::tab::{Tab, assert_has};
+use slotlab::i18n::Lang;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab, Section};
 use slotlab::protocol::internal::card::{Block, CardKind, CardMessage, CardPlacement};
@@ -13,7 +14,6 @@ use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
 use slotlab::protocol::msg::partition::PartitionMsg;
 use slotlab::protocol::page::Panel;
-use slotlab::say::Lang;
 
 const QUESTION: &str = "```answer\n- Which node is the master of slot 0 now? => master_of(0)\n```";
 

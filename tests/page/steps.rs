@@ -4,11 +4,11 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab::compose::labs::LABS;
+use slotlab::i18n::Lang;
 use slotlab::internal::page::dispatch;
+use slotlab::model::spec::ContainerIx;
 use slotlab::protocol::internal::card::CardAction;
-use slotlab::say::Lang;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Group};
 use slotlab::view::member::Members;
 use slotlab::view::steps::{StepStatus, StepsView};

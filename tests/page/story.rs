@@ -6,10 +6,10 @@ mod outage;
 
 use crate::view;
 use slotlab::internal::page;
+use slotlab::model::spec::ContainerIx;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Group};
 use slotlab::view::story_card::StoryCard;
 

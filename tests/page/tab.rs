@@ -3,13 +3,13 @@
 use crate::browser::Browser;
 use crate::view::{self, View};
 use slotlab::internal::page;
+use slotlab::model::spec::ContainerIx;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, StageKind};
 use slotlab::protocol::view::diagram::{Diagram, Table};
 use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, World};
 
 pub(crate) struct Tab {

@@ -5,11 +5,11 @@
 //! be reviewed line by line. `TRANSCRIPTS=FOLDER` replays other files.
 
 use crate::tab::Tab;
+use slotlab::model::files::Upload;
 use slotlab::protocol::msg::console::PromptKey;
 use slotlab::session::Msg;
 use slotlab::session::lab::FileChange;
 use slotlab::session::page::ConsoleTab;
-use slotlab::shapes::files::Upload;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 

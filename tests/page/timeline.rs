@@ -12,7 +12,7 @@ use slotlab::sim::Action;
 use slotlab::story::ChapterKind;
 use slotlab::view::timeline::marks::DisruptionKind;
 
-use slotlab::words::{Millis, Time};
+use slotlab::primitives::{Millis, Time};
 
 /// The tutorial's cluster at 20 s; 7001 is killed then.
 fn failure() -> Session {

@@ -8,9 +8,9 @@ mod session;
 use slotlab::internal::key_set::KeySet;
 use slotlab::internal::key_workload::{Access, AddKeys, AddProgress, SetTraffic, Traffic};
 use slotlab::internal::traffic::{add_progress, is_adding_keys};
-use slotlab::shapes::{Config, ContainerIx};
+use slotlab::model::{Config, ContainerIx};
+use slotlab::primitives::{Millis, Reply, Seed, Time};
 use slotlab::sim::{Action, Entry, Place, World};
-use slotlab::words::{Millis, Reply, Seed, Time};
 
 fn access() -> Access {
     Access { seeds: (0..3).map(ContainerIx).collect(), credentials: Vec::new(), is_cluster: true }

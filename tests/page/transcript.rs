@@ -1,7 +1,7 @@
 //! Tests exporting a run as a readable text transcript, such as one pasted into a bug report.
 
 use slotlab::compose::Files;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::replay::Replay;

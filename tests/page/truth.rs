@@ -3,15 +3,15 @@
 
 use crate::view;
 use slotlab::compose::Files;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::model::ContainerIx;
+use slotlab::primitives::{Rng, Seed};
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::ContainerIx;
 use slotlab::sim::{Action, Group, Rule, Verdict};
 use slotlab::story::tell::Teller;
-use slotlab::words::{Rng, Seed};
 use std::collections::BTreeSet;
 
 /// The tutorial's six servers, `seconds` after `docker compose up`.

@@ -1,13 +1,13 @@
 //! Tests that every action can be undone and redone.
 
 use crate::view;
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::Time;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
 use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, ContainerState};
-use slotlab::words::Time;
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {

@@ -3,6 +3,7 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::compose::Files;
+use slotlab::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 use slotlab::protocol::article::Article;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
@@ -13,7 +14,6 @@ use slotlab::session::effect::BrowserState;
 use slotlab::session::lab::FileChange;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 
 fn running(tab: &Tab) -> Vec<Profile> {
     tab.world().spec().profiles()
@@ -271,7 +271,7 @@ fn a_syntax_error_in_lab_json_is_not_blamed_on_yaml() {
     let files = project(["redis:8.8"; 2]).with("lab.json", "{\n\"server\": \"valkey\",\n}");
     let diagnostics = slotlab::compose::read(&files).remarks;
     let says: Vec<String> =
-        diagnostics.iter().map(|it| it.localize(slotlab::say::Lang::En).says).collect();
+        diagnostics.iter().map(|it| it.localize(slotlab::i18n::Lang::En).says).collect();
     assert_has(&says.join("\n"), "Syntax error: trailing comma at line 3");
 }
 

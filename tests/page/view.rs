@@ -2,6 +2,7 @@
 
 pub(crate) use slotlab::internal::page::{View, moment, view as of};
 
+use slotlab::i18n::word;
 use slotlab::internal::page::card_with_details;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::button::Button;
@@ -9,7 +10,6 @@ use slotlab::protocol::internal::card::{Block, Card, CardKind};
 use slotlab::protocol::internal::learn::{LearnLink, LearnView, LinkState};
 use slotlab::protocol::internal::node_menu::MenuItem;
 use slotlab::protocol::view::story_card::StoryCard;
-use slotlab::say::word;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::{Msg, Session};
 

@@ -2,8 +2,8 @@
 
 use slotlab_engine::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, StepOutcome};
 use slotlab_engine::manager::Process;
-use slotlab_engine::shapes::Profile;
-use slotlab_engine::words::Time;
+use slotlab_engine::model::Profile;
+use slotlab_engine::primitives::Time;
 
 /// A backend that carries out redis-cli's network and timer requests.
 pub(crate) trait Cluster {

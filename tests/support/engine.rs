@@ -2,11 +2,11 @@
 
 use super::drive::Cluster;
 use slotlab_engine::cli::{CliAnswer, LinkId, Request};
-use slotlab_engine::shapes::spec::{ContainerIx, Program};
-use slotlab_engine::shapes::{Config, Spec};
+use slotlab_engine::model::spec::{ContainerIx, Program};
+use slotlab_engine::model::{Config, Spec};
+use slotlab_engine::primitives::{Argv, Millis, NodeId, Reply, Seed, Time};
 use slotlab_engine::sim::client::DialState;
 use slotlab_engine::sim::{Action, ClientId, ContainerState, World};
-use slotlab_engine::words::{Argv, Millis, NodeId, Reply, Seed, Time};
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 

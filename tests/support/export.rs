@@ -2,10 +2,10 @@
 
 use slotlab::compose::{self, labs};
 use slotlab::export;
-use slotlab::say::Lang;
-use slotlab::shapes::spec::ContainerIx;
+use slotlab::i18n::Lang;
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::{Millis, Seed};
 use slotlab::sim::{Action, Entry, Group, Place, World};
-use slotlab::words::{Millis, Seed};
 
 /// The exported files of a run of a built-in lab with several kinds of actions.
 pub(crate) fn run() -> Vec<(String, String)> {

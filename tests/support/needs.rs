@@ -7,7 +7,7 @@
 use super::harness::{self, print_status};
 use super::programs::{self, BENCHMARK, CLI, Program, SERVER, output};
 use slotlab::client::Preset;
-use slotlab::shapes::Profile;
+use slotlab::model::Profile;
 use std::env::{self, consts::OS};
 use std::net::TcpListener;
 use std::process::Command;

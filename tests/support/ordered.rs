@@ -6,8 +6,8 @@
 use super::drive::Cluster;
 use super::engine::Engine;
 use slotlab_engine::cli::{CliAnswer, Request};
-use slotlab_engine::shapes::Topology;
-use slotlab_engine::words::{NodeId, Reply, Time};
+use slotlab_engine::model::Topology;
+use slotlab_engine::primitives::{NodeId, Reply, Time};
 use std::collections::BTreeMap;
 
 /// The orders in which real servers listed nodes and keys.

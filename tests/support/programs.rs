@@ -4,7 +4,7 @@
 //! looked for beside it, then on the PATH.
 
 use slotlab::client::Preset;
-use slotlab::shapes::Profile;
+use slotlab::model::Profile;
 use std::env::{self, consts::EXE_SUFFIX};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};

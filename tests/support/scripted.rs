@@ -6,9 +6,9 @@
 
 use super::drive::Cluster;
 use slotlab_engine::cli::{CliAnswer, Request};
-use slotlab_engine::shapes::message::{Epoch, Flags};
-use slotlab_engine::shapes::topology::{Address, NodeLine, Topology};
-use slotlab_engine::words::{Argv, NodeId, Reply, Slot, SlotSet, Time};
+use slotlab_engine::model::message::{Epoch, Flags};
+use slotlab_engine::model::topology::{Address, NodeLine, Topology};
+use slotlab_engine::primitives::{Argv, NodeId, Reply, Slot, SlotSet, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What kind of server listens at an address.

@@ -5,7 +5,7 @@ use super::{files, has_word, product, report};
 
 /// The files that define, decode or validate the stored form.
 const BOUNDARY: [&str; 4] = [
-    "crates/common/src/shapes/",
+    "crates/common/src/model/",
     "crates/client-tools/src/client/spec.rs",
     "crates/client-tools/src/action/",
     "crates/client-tools/src/recording/check.rs",

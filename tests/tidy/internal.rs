@@ -63,5 +63,5 @@ fn a_path_through_internal_leads_to_the_defining_layer() {
     assert_eq!(exports.layers("internal/a/A"), ["sim"]);
     assert_eq!(exports.layers("internal/b/B"), ["app"]);
     assert_eq!(exports.layers("internal/b/C"), ["node"]);
-    assert_eq!(exports.layers("words/Slot"), ["words"]);
+    assert_eq!(exports.layers("primitives/Slot"), ["primitives"]);
 }

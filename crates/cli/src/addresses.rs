@@ -7,11 +7,11 @@
 
 use crate::publish::{loopback_ports, ports_to};
 use bytes::Bytes;
-use slotlab::shapes::Spec;
-use slotlab::shapes::spec::{Container, ContainerIx, Program};
-use slotlab::shapes::topology::NodeLine;
+use slotlab::model::Spec;
+use slotlab::model::spec::{Container, ContainerIx, Program};
+use slotlab::model::topology::NodeLine;
+use slotlab::primitives::{NodeId, Reply, Slot};
 use slotlab::sim::World;
-use slotlab::words::{NodeId, Reply, Slot};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::net::{IpAddr, SocketAddr, SocketAddrV4, TcpListener};

@@ -5,13 +5,13 @@
 //! the file that names them.
 
 use crate::text_file;
+use slotlab::i18n::Lang;
+use slotlab::model::spec::Server;
+use slotlab::model::{Config, Spec};
 use slotlab::paste::internal::has_settings;
-use slotlab::say::Lang;
-use slotlab::shapes::spec::Server;
-use slotlab::shapes::{Config, Spec};
+use slotlab::primitives::{glob, quote};
 use slotlab::sim::World;
 use slotlab::what_if::{Cluster, Error, Host, configure};
-use slotlab::words::{glob, quote};
 use std::path::{Path, PathBuf};
 
 const MAX_FILE_BYTES: u64 = 2 << 20;

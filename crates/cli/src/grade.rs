@@ -12,11 +12,11 @@ pub(crate) use feedback::FeedbackArgs;
 pub(crate) use roster::RosterArgs;
 
 use crate::progress;
+use slotlab::i18n::Lang;
 use slotlab::internal::roster::{replace_grades, upload_advice};
 use slotlab::internal::{lesson, submitters};
-use slotlab::say::Lang;
+use slotlab::model::files::Upload;
 use slotlab::session::gradebook::Grader;
-use slotlab::shapes::files::Upload;
 use slotlab::view::gradebook;
 use std::ffi::OsString;
 

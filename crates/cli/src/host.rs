@@ -6,8 +6,8 @@
 use crate::project;
 use crate::source::LabArgs;
 use slotlab::compose::{Caller, Files, mentioned};
+use slotlab::primitives::quote::for_shell;
 use slotlab::sim::{Action, Place, World};
-use slotlab::words::quote::for_shell;
 
 /// Variables that describe the real machine, not the project.
 const MACHINE_VARIABLES: [&str; 8] =

@@ -34,7 +34,7 @@ mod what_if;
 mod world;
 
 use args::{Rejection, Subcommand};
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {

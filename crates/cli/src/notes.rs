@@ -2,8 +2,8 @@
 //! printed its result.
 
 use slotlab::compose::Severity;
+use slotlab::i18n::Lang;
 use slotlab::internal::diagnostic::Diagnostic;
-use slotlab::say::Lang;
 use std::sync::{Arc, Mutex, PoisonError};
 
 #[derive(Debug)]

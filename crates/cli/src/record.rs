@@ -3,10 +3,11 @@
 
 use slotlab::compose::labs::{self, ReadyLab};
 use slotlab::export;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::model::Spec;
+use slotlab::primitives::{Seed, Time};
 use slotlab::script::{fingerprint, line, recording_error, told as stories_told};
 use slotlab::session::replay::Replay;
-use slotlab::shapes::Spec;
 use slotlab::sim::service::Samples;
 use slotlab::sim::{Action, Done, Entry, Log, Refusal, World};
 use slotlab::story::Stories;
@@ -15,7 +16,6 @@ use slotlab::timeline::link::{LONGEST_LINK, MARK, MAX_JSON};
 use slotlab::timeline::{Recording, RecordingError};
 use slotlab::view::console::transcript;
 use slotlab::view::share::length_warning;
-use slotlab::words::{Seed, Time};
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;

@@ -3,11 +3,11 @@
 use crate::notes::Notes;
 use crate::text_file;
 use slotlab::compose::{Caller, Files, Severity, server_choice};
-use slotlab::say::Lang;
-use slotlab::shapes::spec::ContainerIx;
+use slotlab::i18n::Lang;
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::{Millis, Seed, Slot};
 use slotlab::sim::{Action, ContainerState, Done, Log, Refusal, World};
 use slotlab::what_if::Script;
-use slotlab::words::{Millis, Seed, Slot};
 use std::path::{Path, PathBuf};
 
 const MAX_FILE_BYTES: u64 = 1 << 20;

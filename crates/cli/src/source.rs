@@ -5,7 +5,7 @@ mod input_path;
 use crate::flags::{Flags, number, option, path, repeated, switch};
 use clap::{Arg, ValueHint};
 use input_path::Input;
-use slotlab::shapes::Profile;
+use slotlab::model::Profile;
 use slotlab::timeline::check::MAX_SERVERS;
 
 const DEFAULT_PORT: u16 = 7001;

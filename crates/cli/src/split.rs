@@ -5,8 +5,8 @@
 //! follows, so that the node can reply with its own error.
 
 use bytes::{Bytes, BytesMut};
-use slotlab::words::Argv;
-use slotlab::words::request::{Limits, Requests};
+use slotlab::primitives::Argv;
+use slotlab::primitives::request::{Limits, Requests};
 
 /// The command's name, which is matched case-insensitively.
 const NAME: &[u8] = b"slotlab";

@@ -6,11 +6,11 @@
 
 use crate::notes::Notes;
 use slotlab::compose::{self, Files, Severity};
+use slotlab::i18n::Lang;
+use slotlab::model::files::decode_text;
+use slotlab::model::{Profile, Spec};
 use slotlab::paste::internal::outage_assumptions;
 use slotlab::paste::{self, Listing, Summary};
-use slotlab::say::Lang;
-use slotlab::shapes::files::decode_text;
-use slotlab::shapes::{Profile, Spec};
 use std::fs;
 use std::io::{self, Read};
 

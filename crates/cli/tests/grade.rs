@@ -4,8 +4,8 @@ mod kept_grades;
 mod moodle;
 mod real_moodle;
 
-use slotlab::shapes::files::zip;
-use slotlab::shapes::spec::ContainerIx;
+use slotlab::model::files::zip;
+use slotlab::model::spec::ContainerIx;
 use slotlab::sim::Action;
 use slotlab::teach::{HandIn, Handout, Homework, Submission, Work, exercise, seed_of};
 use std::fs;

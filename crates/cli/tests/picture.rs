@@ -3,10 +3,10 @@
 use crate::support::needs::Missing;
 use resvg::tiny_skia::Pixmap;
 use resvg::usvg::fontdb::Database;
+use slotlab::model::spec::ContainerIx;
 use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 use std::process::{Command, Output};
 

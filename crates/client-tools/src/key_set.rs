@@ -7,7 +7,7 @@ pub use lines::{is_redis_cli_text, key_in, list_lines};
 
 pub use crate::internal::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
 
-use crate::words::{Slot, quote};
+use crate::primitives::{Slot, quote};
 use pattern::Pattern;
 use std::collections::BTreeSet;
 use std::fmt;

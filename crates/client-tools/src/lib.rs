@@ -4,7 +4,7 @@
 //! The engine re-exports all of it. It is a separate package so that none of it can access a node's internals, and so
 //! that a change to the node does not recompile it.
 
-use slotlab_common::{say, shapes, words};
+use slotlab_common::{i18n, model, primitives};
 
 // The programs that talk to a server.
 #[doc(hidden)]

@@ -13,8 +13,8 @@ pub use server_name::ServerName;
 
 use crate::cli::pins::CreatePins;
 pub use crate::cli::pins::OTHER_NODES;
-use crate::shapes::Spec;
-use crate::words::NodeId;
+use crate::model::Spec;
+use crate::primitives::NodeId;
 use serde::{Deserialize, Serialize};
 use std::net::Ipv4Addr;
 use std::sync::Arc;

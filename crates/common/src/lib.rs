@@ -1,12 +1,15 @@
-//! The types that the page and the engine share: typed quantities (`words`), plain data (`shapes`) and localized
-//! messages (`say`).
+//! The types that the page and the engine share: typed quantities (`primitives`), plain data (`model`) and localized
+//! messages (`i18n`).
 //!
 //! Both programs depend on this crate, so a change here recompiles everything. It contains no behaviour of nodes,
 //! simulations or lessons.
 
-pub mod say;
-pub mod shapes;
-pub mod words;
+pub mod i18n;
+pub mod model;
+pub mod primitives;
 
 #[doc(hidden)]
 pub mod internal;
+
+#[doc(hidden)]
+pub use self::{i18n as say, model as shapes, primitives as words};

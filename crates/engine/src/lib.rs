@@ -12,8 +12,8 @@
 
 // Shared types and messages.
 #[doc(hidden)]
-pub use slotlab_common::say;
-pub use slotlab_common::{shapes, words};
+pub use slotlab_common::i18n;
+pub use slotlab_common::{model, primitives};
 
 // Client programs, and the readers that turn text into a spec.
 mod compat;
@@ -48,3 +48,6 @@ pub mod story;
 
 #[doc(hidden)]
 pub mod internal;
+
+#[doc(hidden)]
+pub use self::{i18n as say, model as shapes, primitives as words};

@@ -6,8 +6,8 @@ use super::numbers::format_p;
 use super::recorded;
 use super::statistics;
 use serde_json::Value;
-use slotlab::shapes::message::MessageKind;
-use slotlab::shapes::spec::{Latency, Wait};
+use slotlab::model::message::MessageKind;
+use slotlab::model::spec::{Latency, Wait};
 use slotlab::sim::Action;
 use std::fmt::Write;
 

@@ -1,13 +1,13 @@
 //! A simulated cluster for experiments, built as the recorded ones were: with `CLUSTER` commands instead of redis-cli.
 
 use super::recorded::Member;
+use slotlab::model::message::MessageKind;
+use slotlab::model::spec::{ContainerIx, Latency, Wait};
+use slotlab::model::{Config, Fact, Spec};
 use slotlab::node::Node;
 use slotlab::node::log::Line;
-use slotlab::shapes::message::MessageKind;
-use slotlab::shapes::spec::{ContainerIx, Latency, Wait};
-use slotlab::shapes::{Config, Fact, Spec};
+use slotlab::primitives::{Millis, NodeId, Reply, Rng, Seed, Time};
 use slotlab::sim::{Action, Entry, Log, PacketEvent, Place, What, Who, World};
-use slotlab::words::{Millis, NodeId, Reply, Rng, Seed, Time};
 use std::collections::BTreeMap;
 
 /// A packet of the bus that was sent.
@@ -112,7 +112,7 @@ impl Lab {
     ) -> Lab {
         let at: Vec<_> = members.iter().map(|m| (m.ip, m.port)).collect();
         let mut spec = Spec::loopback(Time::from_unix_s(1_726_896_968), config, &at);
-        spec.disk_sync = if config.profile() == slotlab::shapes::Profile::Valkey91 {
+        spec.disk_sync = if config.profile() == slotlab::model::Profile::Valkey91 {
             VALKEY_DISK_SYNC
         } else {
             DISK_SYNC

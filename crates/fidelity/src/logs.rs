@@ -6,7 +6,7 @@ use super::experiments;
 use super::recorded::{self, Logs};
 use serde_json::Value;
 use slotlab::node::log::Level;
-use slotlab::words::Time;
+use slotlab::primitives::Time;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How often each experiment is played.

@@ -10,10 +10,10 @@ use super::numbers::{Sample, format_p};
 use super::recorded;
 use super::statistics;
 use serde_json::Value;
-use slotlab::shapes::message::MessageKind;
-use slotlab::shapes::spec::Wait;
+use slotlab::model::message::MessageKind;
+use slotlab::model::spec::Wait;
+use slotlab::primitives::Time;
 use slotlab::sim::{Action, Group};
-use slotlab::words::Time;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 

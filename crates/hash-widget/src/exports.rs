@@ -2,8 +2,8 @@
 
 #![expect(unsafe_code, reason = "the script calls by name; no other symbol has one of these")]
 
-use slotlab_common::words::Slot;
-use slotlab_common::words::slot::{checksum, hash_tag};
+use slotlab_common::primitives::Slot;
+use slotlab_common::primitives::slot::{checksum, hash_tag};
 use slotlab_tools::manager::allocate::slot_ranges;
 use std::cell::RefCell;
 

@@ -3,7 +3,7 @@
 #![expect(unsafe_code, reason = "the script calls by name; no other symbol has one of these")]
 
 use crate::exports::KEY;
-use slotlab_common::words::Slot;
+use slotlab_common::primitives::Slot;
 use slotlab_tools::internal::key_set::{KeySet, keys_per_slot};
 use std::cell::RefCell;
 

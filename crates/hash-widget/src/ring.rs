@@ -3,7 +3,7 @@
 #![expect(unsafe_code, reason = "the script calls by name; no other symbol has one of these")]
 
 use crate::key_set::SLOTS;
-use slotlab_common::words::Slot;
+use slotlab_common::primitives::Slot;
 use slotlab_protocol::internal::key_layout::{
     KeyArea, MAX_DOTS, MIN_SEGMENT, column_angle, crowded_slots,
 };

@@ -1,7 +1,7 @@
 //! Helpers for parsing and building command arguments, which this crate calls words.
 
 use super::{CommandError, number};
-use crate::words::{Argv, Millis, Time};
+use crate::primitives::{Argv, Millis, Time};
 use bytes::Bytes;
 
 /// Whether an argument equals `name`, ignoring ASCII case.

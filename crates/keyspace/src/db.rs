@@ -8,9 +8,9 @@
 
 use super::wait::KeyWait;
 use super::{CommandError, Keyspace, Typed, Value};
-use crate::shapes::config::Events;
-use crate::shapes::profile::{Profile, Rules};
-use crate::words::{Argv, Rng, Time};
+use crate::model::config::Events;
+use crate::model::profile::{Profile, Rules};
+use crate::primitives::{Argv, Rng, Time};
 use bytes::Bytes;
 
 /// How a lookup treats an expired key.

@@ -10,10 +10,10 @@
 
 use super::Value;
 use crate::key_tracking::{KeyChange, SlotSummary};
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
+use crate::primitives::write_id::{WriteId, WriteSet};
 use crate::slot_table::SlotTable;
-use crate::words::Slot;
-use crate::words::order::Arrange;
-use crate::words::write_id::{WriteId, WriteSet};
 use bytes::Bytes;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};

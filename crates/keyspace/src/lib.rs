@@ -30,7 +30,7 @@ pub mod value;
 pub mod wait;
 mod zset;
 
-use slotlab_common::{shapes, words};
+use slotlab_common::{model, primitives};
 
 pub use db::Db;
 pub use digest::Digest;
@@ -44,7 +44,7 @@ pub use hll::NoHll;
 pub use hll::{Hll, HllParseError, REGISTERS, estimate};
 pub use key_places::KeyPlaces;
 pub use keyspace::{KeyEntry, Keyspace};
+pub use primitives::glob::matches;
 pub use stream::{Stream, StreamId};
 pub use value::{Hash, List, Set, StringForm, Text, Typed, Value};
-pub use words::glob::matches;
 pub use zset::{Score, Zset};

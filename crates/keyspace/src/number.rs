@@ -2,7 +2,7 @@
 //!
 //! In Redis: `string2ll`, `getDoubleFromObject`, `addReplyDouble`, `ld2string` (util.c, object.c).
 
-pub use crate::shapes::config::strict_integer as integer;
+pub use crate::model::config::strict_integer as integer;
 
 /// A float as ZADD reads it: C's syntax, infinities too, no spaces, not NaN.
 pub fn float(text: &[u8]) -> Option<f64> {

@@ -116,7 +116,7 @@ impl Value {
     }
     /// The encoding in the version that `rules` describes, which may store small lists and sets as listpacks. A set
     /// that has shrunk counts as small.
-    pub(crate) fn encoding_in(&self, rules: &crate::shapes::profile::Rules) -> &'static str {
+    pub(crate) fn encoding_in(&self, rules: &crate::model::profile::Rules) -> &'static str {
         const SET_ENTRIES: usize = 128;
         const LIST_BYTES: usize = 8192;
         let is_small = match self {

@@ -4,8 +4,8 @@
 //! data, so the frames of an article and the reader's own labs do not affect each other. The messages between the
 //! article and the frame are handled in `api`.
 
+use crate::i18n::Lang;
 use crate::page::{Page, Theme};
-use crate::say::Lang;
 use serde::{Deserialize, Serialize};
 
 /// The options of an embed.
@@ -123,7 +123,7 @@ pub const VERSION: u32 = 1;
 #[cfg(test)]
 mod tests {
     use super::Article;
-    use crate::say::Lang;
+    use crate::i18n::Lang;
 
     fn read(query: &str) -> Option<Article> {
         let pair = |pair: &str| {

@@ -4,9 +4,9 @@
 //! (`ui::browser`). Without a browser, effects can safely be ignored. Any result comes back as a message.
 
 use crate::article::Article;
-use crate::say::Lang;
+use crate::i18n::Lang;
+use crate::primitives::token::{self, Token};
 use crate::storage::StorageWrite;
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -27,7 +27,7 @@ pub mod workbook;
 pub use compat::message::Down;
 pub use compat::view::{Changes, ExtraChanges, ExtraView, Response, Up};
 pub use packed::Packed;
-pub use slotlab_common::{say, shapes, words};
+pub use slotlab_common::{i18n, model, primitives};
 #[doc(hidden)]
 pub use unload::Farewell;
 #[doc(hidden)]
@@ -71,3 +71,6 @@ wire_format::impl_wire_format!(Hello);
 
 #[doc(hidden)]
 pub use self::effect as wish;
+
+#[doc(hidden)]
+pub use self::{i18n as say, model as shapes, primitives as words};

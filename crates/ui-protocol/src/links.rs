@@ -1,9 +1,9 @@
 //! Recognises the links that the page can open, and the options that stand beside them in a fragment.
 
 use super::view::challenges::CHALLENGE;
+use crate::model::history::MARK;
 use crate::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
 use crate::msg::feedback::FEEDBACK;
-use crate::shapes::history::MARK;
 
 /// The prefixes that mark each kind of link.
 pub const LINK_MARKS: [&str; 6] = [MARK, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK, CHALLENGE];

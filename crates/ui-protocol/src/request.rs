@@ -2,7 +2,7 @@
 //!
 //! Parsing never panics. `slotlab::api` carries out the requests and answers them.
 
-use crate::words::from_json;
+use crate::primitives::from_json;
 use serde::Deserialize;
 
 /// The maximum size of a request, in bytes.

@@ -5,7 +5,7 @@
 
 mod number_formats;
 
-use crate::shapes::files::{Upload, UploadBatch, UploadError};
+use crate::model::files::{Upload, UploadBatch, UploadError};
 use number_formats::NumberFormats;
 use roxmltree::{Document, Node, ParsingOptions};
 

@@ -35,7 +35,7 @@ pub fn mount() {
         .and_then(|window| window.document())
         .and_then(|document| document.get_element_by_id("app"))
         .expect("index.html has an element with the id app");
-    slotlab_protocol::say::fetch_with(connection::text);
+    slotlab_protocol::i18n::fetch_with(connection::text);
     yew::Renderer::<app::App>::with_root(root).render();
     gloo_timers::callback::Timeout::new(0, || _ = warm_up::render_recorded_update()).forget();
 }

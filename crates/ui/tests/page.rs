@@ -3,8 +3,8 @@
 use futures::executor::block_on;
 use slotlab::backstage::{Backstage, Gauges};
 use slotlab::compose::Files;
+use slotlab::i18n::Lang;
 use slotlab::protocol::Hello;
-use slotlab::say::Lang;
 use slotlab::session::effect::BrowserState;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;

@@ -1,16 +1,16 @@
 //! Tests sharing a run and opening a shared one, through the view and its HTML, without a browser.
 
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
+use slotlab::model::{Config, Spec};
+use slotlab::primitives::{Millis, Rng, Seed, Time};
 use slotlab::session::effect::BrowserState;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::{Config, Spec};
 use slotlab::sim::{Action, World};
 use slotlab::timeline::{Recording, Timeline};
 use slotlab::view::keymap;
 use slotlab::view::{self, View};
-use slotlab::words::{Millis, Rng, Seed, Time};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// A session with a known page URL, after `seconds` of the tutorial.

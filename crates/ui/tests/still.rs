@@ -1,6 +1,6 @@
 //! Tests exporting a recorded run as a picture without a browser.
 
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::effect::BrowserState;
 use slotlab::session::page::{Page, Theme};
 use slotlab::session::{Msg, Session};

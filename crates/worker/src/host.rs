@@ -5,9 +5,9 @@
 
 #![expect(unsafe_code, reason = "the script reads and writes the program's memory")]
 
+use slotlab::i18n;
 use slotlab::internal::page::Gauges;
-use slotlab::say;
-use slotlab::shapes::files::set_cp949_decoder;
+use slotlab::model::files::set_cp949_decoder;
 
 /// The imports, which `glue.js` implements.
 mod script {
@@ -50,7 +50,7 @@ pub(crate) fn connect() {
         write_buffer(panic.to_string().as_bytes());
         script::panicked();
     }));
-    say::fetch_with(|name| {
+    i18n::fetch_with(|name| {
         write_buffer(name.as_bytes());
         script::text();
         String::from_utf8(read_buffer()).expect("a TextEncoder writes UTF-8")

@@ -2,12 +2,12 @@
 
 use super::run_bounded;
 use slotlab::compose::{self, Files};
-use slotlab::say::Lang;
-use slotlab::shapes::Spec;
-use slotlab::shapes::start::Start;
+use slotlab::i18n::Lang;
+use slotlab::model::Spec;
+use slotlab::model::start::Start;
+use slotlab::primitives::{Millis, Seed};
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab::sim::{Action, Place, World};
-use slotlab::words::{Millis, Seed};
 use slotlab::{export, paste};
 
 pub(super) const COMPOSE: &str = "docker-compose.yml";
@@ -84,7 +84,7 @@ pub(super) fn pasted(input: &[u8]) {
 
 pub(super) fn zip(input: &[u8]) {
     _ = export::unzip(input).map(Files::without_common_folder);
-    _ = slotlab::shapes::files::decode_text(input);
+    _ = slotlab::model::files::decode_text(input);
 }
 
 fn read(mut files: Files, name: &str, input: &[u8]) -> Option<Spec> {

@@ -1,14 +1,14 @@
 //! Fuzz targets for a single server: bytes on its client port, `RESTORE` payloads and `nodes.conf`.
 
 use super::{Inputs, seeds};
+use slotlab::model::Config;
+use slotlab::model::spec::Server;
+use slotlab::model::stream::ClientData;
 use slotlab::node::Node;
 use slotlab::node::io::{ConnId, Effect, Input, Outbox, Port};
 use slotlab::node::persistence::Disk;
-use slotlab::shapes::Config;
-use slotlab::shapes::spec::Server;
-use slotlab::shapes::stream::ClientData;
-use slotlab::words::request::{Limits, Requests};
-use slotlab::words::{Argv, Millis, Reply, Seed, Time};
+use slotlab::primitives::request::{Limits, Requests};
+use slotlab::primitives::{Argv, Millis, Reply, Seed, Time};
 use std::path::Path;
 
 const CLIENT: ConnId = ConnId(1);

@@ -3,13 +3,13 @@
 
 use super::run_bounded;
 use slotlab::api::{ApiRequest, ArticleConnection};
+use slotlab::primitives::Millis;
 use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::World;
 use slotlab::teach::{self, HandIn, hand_in::HAND_IN};
 use slotlab::timeline::{Recording, link::pack};
-use slotlab::words::Millis;
 use std::cell::Cell;
 
 /// How many messages one session handles before it is replaced. Starting one costs as much as hundreds of messages.

@@ -9,7 +9,7 @@ use crate::article::block::{BlockKind, push_block};
 use crate::article::project::Project;
 use crate::article::wait::{Timing, sleep_us};
 use crate::article::{Command, ReadError, container_names, files, pins};
-use crate::words::Millis;
+use crate::primitives::Millis;
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of notes per command. Notes are not collapsed as output is, and the first few explain the rest.

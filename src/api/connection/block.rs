@@ -17,7 +17,7 @@ use crate::app::simulation::run::Run;
 use crate::article::Command;
 use crate::article::compare::{Comparison, is_inspection, is_v1_heading};
 use crate::article::wait::{Timing, sleep_us, without_comment};
-use crate::words::Time;
+use crate::primitives::Time;
 use execution::{Execution, wait_until};
 use pause::{Pause, PauseSearch};
 use serde::{Deserialize, Serialize};

@@ -5,10 +5,10 @@ use crate::app::simulation::run::{Run, action_impact};
 use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
 use crate::internal::action::SimAction;
 use crate::internal::sim::EntryExt;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::sim::history::ClientKind;
 use crate::sim::{Action, Entry, Group, Place};
-use crate::words::Time;
 
 /// Describes the timestamped actions in `acts`. A shell line counts as one action, whatever else it does at that
 /// moment.

@@ -9,7 +9,7 @@ use crate::app::labs::storage::lab_records::SavedLab;
 use crate::app::labs::storage::records::Records;
 use crate::app::labs::storage::{ReadError, SavedRecord, Storage};
 use crate::app::lessons::{StudentAttempt, saved_progress::SavedProgress};
-use crate::words::from_json;
+use crate::primitives::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

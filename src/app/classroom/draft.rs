@@ -12,10 +12,10 @@ use crate::app::effects::{Effect, Effects};
 use crate::app::lessons::{Begin, with_check_context};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::replay::played;
+use crate::primitives::Time;
 use crate::sim::World;
 use crate::teach::{CheckContext, Expression, LessonError, parse_exercise};
 use crate::timeline::Recording;
-use crate::words::Time;
 use serde::{Deserialize, Serialize};
 use std::cell::OnceCell;
 

@@ -9,7 +9,7 @@ use super::gradebook::scoring::{CountedEntry, Scoring};
 use super::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
 use crate::app::lessons::Lessons;
 use crate::app::simulation::ids::LabId;
-use crate::say::Lang;
+use crate::i18n::Lang;
 use crate::teach::feedback_link::{ExerciseResult, FeedbackError, ReturnedWork, StudentFeedback};
 use review::WorkReview;
 use serde::{Deserialize, Serialize};

@@ -16,6 +16,7 @@ use crate::app::Session;
 use crate::app::labs::store::LabStore;
 use crate::app::lessons::{Begin, PartPhase, StudentAttempt, with_check_context};
 use crate::app::simulation::run::Run;
+use crate::primitives::Time;
 use crate::protocol::page::Page;
 use crate::script::fingerprint;
 use crate::teach::hand_in::HandInError;
@@ -27,7 +28,6 @@ use crate::teach::{
 };
 use crate::timeline::{Recording, Setting};
 use crate::what_if::failure_test::FailureTest;
-use crate::words::Time;
 
 /// The state of one hand-in's replay.
 #[derive(Debug)]
@@ -377,7 +377,7 @@ fn setting(exercise: &ParsedLesson, student: &str) -> Box<Setting> {
     let mut setting = match exercise.run.as_ref().and_then(|run| run.setting.clone()) {
         Some(setting) => setting,
         None if exercise.server.is_some() || exercise.starts_empty() => Box::new(Setting {
-            files: exercise.lab_files(crate::say::Lang::En).unwrap_or_default(),
+            files: exercise.lab_files(crate::i18n::Lang::En).unwrap_or_default(),
             ..Setting::default()
         }),
         None => Box::new(Setting { ready: exercise.lab.clone(), ..Setting::default() }),

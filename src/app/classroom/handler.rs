@@ -9,9 +9,9 @@ use crate::app::labs::storage::Storage;
 use crate::app::labs::storage::records::Records;
 use crate::app::labs::store::LabStore;
 use crate::app::lessons::Lessons;
+use crate::model::files::Upload;
 use crate::protocol::internal::teacher::TeacherTab;
 use crate::protocol::page::Dialog;
-use crate::shapes::files::Upload;
 use crate::teach::{OWN, parse_exercise};
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 

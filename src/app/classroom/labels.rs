@@ -1,7 +1,7 @@
 //! Formats the titles of exercises and lists of students, for the page and for exported files.
 
 use super::gradebook::{Grader, ScoreTable};
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
 use std::collections::BTreeMap;
 
 /// The title of the exercise that hand-ins with this digest are for.

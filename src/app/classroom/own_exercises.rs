@@ -6,9 +6,9 @@
 use super::ExerciseEditorMsg;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Effect;
+use crate::i18n::{Lang, text};
 use crate::protocol::internal::teacher::TeacherTab;
 use crate::protocol::storage::checksum;
-use crate::say::{Lang, text};
 use crate::teach::course::own_file_stem;
 use crate::teach::{ParsedLesson, parse_exercise};
 

@@ -2,7 +2,7 @@
 
 use super::gradebook::{Grader, OwnerQuestion, Owners, ScoreTable};
 use super::labels::names;
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
 
 /// The message that blocks an export, if a score in these columns depends on an unanswered ownership question.
 pub(crate) fn unmatched_obstacle(

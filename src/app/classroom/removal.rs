@@ -4,8 +4,8 @@ use super::gradebook::{Gradebook, GradebookEntry, Grader, InputReport};
 use super::teacher_storage::RemovedWork;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Effect;
+use crate::primitives::order::Gather;
 use crate::teach::{ExerciseAttempt, parse_exercise};
-use crate::words::order::Gather;
 use std::collections::BTreeSet;
 
 impl ClassroomHandler<'_> {

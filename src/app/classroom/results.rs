@@ -3,10 +3,10 @@
 //! A match is only a hint of copying, not a verdict: it is shown with its reason, and the teacher decides.
 
 use super::grading::Grade;
+use crate::primitives::order::Gather;
 use crate::protocol::storage::checksum;
 use crate::teach::HandIn;
 use crate::teach::hand_in::HandInError;
-use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// One hand-in with its grading result.

@@ -4,8 +4,8 @@ use super::handler::ClassroomHandler;
 use super::roster_upload::{FeedbackTarget, choose, upload_csv_with, worksheet_with_hand_ins};
 use crate::app::effects::Effect;
 use crate::app::links;
+use crate::model::files::Upload;
 use crate::protocol::msg::roster::RosterMsg;
-use crate::shapes::files::Upload;
 
 impl ClassroomHandler<'_> {
     #[inline(never)]

@@ -16,9 +16,9 @@ use crate::app::classroom::feedback::feedback_for;
 use crate::app::classroom::gradebook::{
     ExportedScore, Grader, RosterFile, ScoreTable, StudentScores, exercise_key,
 };
+use crate::i18n::{Lang, text, word};
+use crate::model::files::Upload;
 use crate::protocol::msg::roster::{ColumnRole, RosterChoice, ScoreSource};
-use crate::say::{Lang, text, word};
-use crate::shapes::files::Upload;
 use source::{ExportSource, chosen, default_source, sources};
 use wording::target_error;
 

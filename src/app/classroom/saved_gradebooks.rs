@@ -5,8 +5,8 @@ use super::gradebook::{Gradebook, InputReport};
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Effect;
 use crate::app::labs::storage::RecordKind;
+use crate::primitives::order::Arrange;
 use crate::protocol::internal::submitters_message::SubmittersMessage;
-use crate::words::order::Arrange;
 
 fn record_id(book: &Gradebook) -> String {
     format!("{:x}", book.id)

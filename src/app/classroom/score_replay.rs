@@ -2,9 +2,9 @@
 
 use super::grading::Grading;
 use crate::app::lessons::StudentAttempt;
+use crate::primitives::order::Gather;
 use crate::teach::hand_in::HandInError;
 use crate::teach::{AnswerLog, ExerciseAttempt, HandIn, ParsedLesson};
-use crate::words::order::Gather;
 
 /// The replay that verifies the score of a shared solution.
 #[derive(Debug)]

@@ -7,8 +7,8 @@ use super::draft::ExerciseDraft;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::{BrowserState, Effect};
 use crate::app::labs::storage::{RecordKind, SavedRecord};
+use crate::primitives::from_json;
 use crate::teach::{OWN, ParsedLesson};
-use crate::words::from_json;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 

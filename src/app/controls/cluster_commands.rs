@@ -4,12 +4,12 @@ use super::key_form;
 use crate::app::context::Context;
 use crate::app::simulation::console::shell::{self, LineEffect};
 use crate::app::simulation::run::host_access::{login_options, shell_to};
-use crate::say::{Lang, text};
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::{Lang, text};
+use crate::model::spec::ContainerIx;
+use crate::primitives::quote::{for_shell, quoted};
+use crate::primitives::{Millis, Slot, SlotSet};
 use crate::sim::{Action, ClientId, Place, World};
 use crate::what_if::credentials;
-use crate::words::quote::{for_shell, quoted};
-use crate::words::{Millis, Slot, SlotSet};
 use std::net::SocketAddrV4;
 
 /// The number of keys in one MIGRATE, the same as `redis-cli` uses.

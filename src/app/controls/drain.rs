@@ -5,7 +5,7 @@ use crate::app::context::Context;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::address;
 use crate::app::simulation::run::operations::sample::open_transfers;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::{ClientId, World};
 
 /// The commands that remove a node, in order. None if it does not run, is in no cluster or is its only master.

@@ -9,11 +9,11 @@ use crate::app::controls::slot_selection::{SlotSelection, default_selection};
 use crate::app::effects::Effect;
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::playback::state::Interaction;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
+use crate::primitives::order::Gather;
 use crate::protocol::msg::Msg;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Group, Rule};
-use crate::words::Slot;
-use crate::words::order::Gather;
 use slotlab_protocol::msg::partition::PartitionMsg;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
 

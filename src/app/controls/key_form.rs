@@ -95,7 +95,7 @@ pub use self::MAX as MOST;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::words::Slot;
+    use crate::primitives::Slot;
     use std::collections::BTreeSet;
 
     fn slots(spread: KeySpread) -> usize {

@@ -2,8 +2,8 @@
 
 use super::cluster_commands::comment;
 use crate::app::simulation::run::Run;
-use crate::say::Lang;
-use crate::shapes::spec::{ContainerIx, Port};
+use crate::i18n::Lang;
+use crate::model::spec::{ContainerIx, Port};
 use crate::sim::{Group, Place, Rule, Verdict, World};
 use std::net::{IpAddr, Ipv4Addr};
 

@@ -6,10 +6,10 @@
 use super::cluster_commands::{self, in_shell, is_running, wait_until};
 use crate::app::context::Context;
 use crate::app::simulation::run::operations::sample::{Transfer, open_transfers};
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::{Slot, SlotSet};
 use crate::sim::World;
-use crate::words::{Slot, SlotSet};
 
 /// Marks the slots as IMPORTING and MIGRATING, where they are not yet.
 pub(crate) fn open(cx: &mut Context<'_>, Transfer { from, to, slots }: &Transfer) -> Option<()> {

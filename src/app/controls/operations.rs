@@ -14,10 +14,10 @@ use crate::app::effects::Effect;
 use crate::app::simulation::application::setup;
 use crate::app::simulation::client_side::{self, applications};
 use crate::app::simulation::console::terminal::Foreground;
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::InspectorTab;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place};
 
 impl ControlsHandler<'_> {

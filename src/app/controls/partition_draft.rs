@@ -8,8 +8,8 @@ pub use slotlab_protocol::msg::partition::PartitionMsg;
 use super::slot_selection;
 use crate::app::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
 use crate::app::simulation::run::Run;
+use crate::model::spec::ContainerIx;
 use crate::protocol::msg::Msg;
-use crate::shapes::spec::ContainerIx;
 use std::collections::BTreeSet;
 
 /// A partition that is being drawn and has not been applied yet.

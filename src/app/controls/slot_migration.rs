@@ -15,10 +15,10 @@ use super::slot_selection;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::address;
 use crate::app::simulation::run::operations::sample::Transfer;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, NodeId, Slot, Time};
 use crate::sim::{ClientId, World};
 use crate::timeline::BranchId;
-use crate::words::{Millis, NodeId, Slot, Time};
 use std::collections::VecDeque;
 
 /// The maximum number of slots whose commands are typed one by one.

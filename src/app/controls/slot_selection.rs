@@ -6,9 +6,9 @@
 pub use slotlab_protocol::msg::slot_selection::SlotsMsg;
 
 use crate::app::simulation::run::Run;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
 use crate::sim::ContainerState;
-use crate::words::Slot;
 
 /// The number of slots selected from a longer range: few enough to migrate in seconds, and enough to be visible on the
 /// ring.

@@ -10,11 +10,11 @@ pub use crate::app::simulation::run::seed::SEED;
 
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
+use crate::i18n::Lang;
 use crate::internal::diagnostic::LoadedProject;
-use crate::say::Lang;
+use crate::model::Spec;
+use crate::model::spec::ContainerIx;
 use crate::server_names;
-use crate::shapes::Spec;
-use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// The files of a lab, the one that is open in the editor, and the project parsed from them.

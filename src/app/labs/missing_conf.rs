@@ -5,8 +5,8 @@ use super::editor::Workbench;
 use super::incoming_files::missing;
 use crate::compose::{Code, Files, Reading};
 use crate::internal::diagnostic::{Diagnostic, LoadedProject};
-use crate::shapes::Spec;
-use crate::shapes::spec::{Container, Program};
+use crate::model::Spec;
+use crate::model::spec::{Container, Program};
 
 /// Diagnostics that result from servers starting with their defaults. They are hidden until the missing files exist.
 const CONSEQUENCES: [Code; 7] = [

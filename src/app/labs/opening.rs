@@ -7,8 +7,8 @@ use crate::app::simulation::run::replay::Replay;
 use crate::compose::Files;
 use crate::paste;
 use crate::paste::PasteSource;
+use crate::primitives::from_json;
 use crate::timeline::{Recording, RecordingError, Setting};
-use crate::words::from_json;
 
 /// A recording that is being opened.
 #[derive(Debug)]
@@ -58,7 +58,7 @@ impl Opening {
 
 /// Whether a text is a Compose file, judged by an unindented `services:` line.
 pub fn is_compose(text: &str) -> bool {
-    crate::shapes::files::split_encoding(text)
+    crate::model::files::split_encoding(text)
         .1
         .lines()
         .any(|line| line.trim_end() == "services:" || line.starts_with("services: "))

@@ -3,9 +3,9 @@
 
 pub use slotlab_protocol::msg::paste::PasteMsg;
 
+use crate::i18n::Lang;
 use crate::paste::lab::PastedProject;
 use crate::paste::{self, Listing, PasteNote, Summary};
-use crate::say::Lang;
 use std::rc::Rc;
 
 /// The result of parsing the text in the dialog.

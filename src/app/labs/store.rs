@@ -16,8 +16,8 @@ use crate::app::labs::undo::history::UndoHistory;
 use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::simulation::run::Run;
 use crate::compose::Files;
-use crate::shapes::spec::ContainerIx;
-use crate::words::order::Arrange;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
 use std::collections::BTreeMap;
 
 /// A run that the user has left, kept in memory together with its editor state.

@@ -5,7 +5,7 @@
 
 use crate::app::labs::storage::lab_format::Lab;
 use crate::app::simulation::ids::LabId;
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 use std::collections::BTreeMap;
 
 const MAX_LABS: usize = 10;

@@ -1,9 +1,9 @@
 //! Collects chosen or dropped files into one project, and reports those that had to be skipped.
 
 use crate::app::warnings::SkipReason;
-use crate::shapes::files::{Files, Upload, clean};
-use crate::shapes::history::MAX_FILES;
-use crate::words::order::Arrange;
+use crate::model::files::{Files, Upload, clean};
+use crate::model::history::MAX_FILES;
+use crate::primitives::order::Arrange;
 
 /// The uploads that fit into one project, and the paths of the others.
 pub(crate) fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, SkipReason)>) {

@@ -5,8 +5,8 @@
 
 use super::{ActiveLesson, LessonVisit, PartPhase};
 use crate::app::simulation::ids::RunRef;
+use crate::model::spec::ContainerIx;
 use crate::protocol::page::{StageKind, Topic};
-use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

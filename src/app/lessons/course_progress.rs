@@ -6,10 +6,10 @@ use super::handler::LessonHandler;
 use super::saved_progress::{ProgressKey, SavedLesson, chapter_key};
 use super::{LessonProgress, Lessons, PartPhase, Progress};
 use crate::app::simulation::ids::LabId;
+use crate::primitives::order::Arrange;
 use crate::protocol::msg::course::CourseMsg;
 use crate::teach::course::{CourseStep, step_name};
 use crate::teach::{ParsedLesson, ParsedPart, Piece, Task};
-use crate::words::order::Arrange;
 
 /// The step or screen to open, as requested by a button or a URL.
 #[derive(Clone, PartialEq, Debug)]

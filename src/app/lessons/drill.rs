@@ -2,8 +2,8 @@
 
 pub use slotlab_protocol::msg::drill::DrillMsg;
 
+use crate::primitives::Seed;
 use crate::teach::drill::{Drill, Topic};
-use crate::words::Seed;
 
 /// The current question of a drill, and the score so far.
 #[derive(Clone, PartialEq, Debug)]

@@ -7,11 +7,11 @@ use crate::app::effects::{BrowserState, Effect, Effects};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::internal::traffic::is_adding_keys;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Gather;
+use crate::primitives::{Slot, Time};
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::story::{Fault, Story, StoryOutcome};
-use crate::words::order::Gather;
-use crate::words::{Slot, Time};
 use std::collections::BTreeSet;
 
 /// The storage key that marks the first tour as closed. `www/first.js` reads it too.

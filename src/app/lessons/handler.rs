@@ -8,12 +8,12 @@ use crate::app::labs::storage::records::Records;
 use crate::app::lessons::query::LessonState;
 use crate::app::lessons::{Begin, LessonVisit, Lessons, PartPhase, Presented, with_check_context};
 use crate::app::simulation::run::Run;
-use crate::say::Lang;
+use crate::i18n::Lang;
+use crate::primitives::Millis;
 use crate::teach::library::{LessonLibrary, course_files};
 use crate::teach::question::names::ServerNames;
 use crate::teach::{AnswerLog, Cached, ExpectedAnswer, ParsedLesson, Task, bundled_files};
 use crate::timeline::BranchId;
-use crate::words::Millis;
 
 /// Mutable access to the lesson state. Its methods for progress and attempts are in the modules of those names.
 pub(crate) struct LessonHandler<'a> {

@@ -8,11 +8,11 @@ use crate::app::labs::editor::Workbench;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::compose::Code;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Slot, Time};
 use crate::sim::service::{Service, SlotAnswer};
 use crate::sim::{Action, What};
 use crate::story::{ChapterKind, Fault, Hindrance, Story, StoryOutcome};
-use crate::words::{Slot, Time};
 
 /// One step of a lab's tour: something for the user to do or observe.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -46,8 +46,9 @@ use crate::app::effects::BrowserState;
 use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::branch_switch::RunMark;
-use crate::say::Lang;
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::Lang;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::{
     AnswerLog, Cached, CheckContext, Course, ExpectedAnswer, Handout, Lesson, LessonError, OWN,
@@ -55,7 +56,6 @@ use crate::teach::{
 };
 use crate::timeline::BranchId;
 use crate::what_if::survival;
-use crate::words::Time;
 use presentation::saved::SavedPresentation;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

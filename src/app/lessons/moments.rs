@@ -3,10 +3,10 @@
 use super::PredictionRun;
 use super::query::LessonState;
 use crate::app::simulation::run::Run;
+use crate::primitives::Time;
+use crate::primitives::order::Arrange;
 use crate::sim::{Action, What, Who};
 use crate::story::{ChapterKind, Story};
-use crate::words::Time;
-use crate::words::order::Arrange;
 use std::rc::Rc;
 
 /// The maximum number of moments shown. A longer run shows only its last ones.

@@ -5,7 +5,7 @@ use super::When;
 use super::handler::LessonHandler;
 use super::query::LessonState;
 use crate::app::simulation::run::Run;
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 use crate::sim::What;
 use crate::teach::{Evaluated, Expression, Piece, fill};
 use std::collections::BTreeMap;

@@ -8,8 +8,8 @@ pub(crate) mod press;
 pub(crate) mod saved;
 
 use super::Lessons;
+use crate::primitives::Time;
 use crate::protocol::internal::presentation::{Countdown, TimerAction};
-use crate::words::Time;
 use deck::{Deck, Slide, SlideKind};
 use saved::{Ballot, Cursor, Round, SavedPresentation};
 use std::collections::BTreeMap;

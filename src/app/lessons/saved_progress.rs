@@ -7,9 +7,9 @@ pub(crate) mod results;
 
 use super::{LessonProgress, Lessons, Progress};
 use crate::app::labs::storage::{ReadError, RecordKind, SavedRecord, data};
+use crate::primitives::from_json;
 use crate::teach::course::{CourseStep, index_of};
 use crate::teach::editions;
-use crate::words::from_json;
 use results::SavedResults;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

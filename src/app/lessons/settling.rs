@@ -6,8 +6,8 @@ use super::gradable;
 use super::handler::LessonHandler;
 use super::query::LessonState;
 use crate::app::simulation::run::Run;
+use crate::primitives::{Millis, Time};
 use crate::teach::points::PartPoints;
-use crate::words::{Millis, Time};
 
 /// The longest wait after the last action. It is well above a failover with Redis's default node timeout.
 const SETTLING_TIME: Millis = Millis::from_s(60);

@@ -9,10 +9,10 @@ use crate::app::simulation::console::terminal::Foreground;
 use crate::app::simulation::run::Run;
 use crate::compose::{HOME, stored_path};
 use crate::internal::action::mount_files;
+use crate::model::files::clean;
+use crate::model::spec::ContainerIx;
 use crate::node::commands;
 use crate::protocol::msg::Msg;
-use crate::shapes::files::clean;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place, What};
 
 pub(crate) fn is_redis(name: &str) -> bool {

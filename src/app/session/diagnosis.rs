@@ -10,6 +10,7 @@ use crate::app::labs::opening::{Opening, RecordingOrigin};
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::run::Run;
 use crate::internal::diagnosis::{Cause, Waiting};
+use crate::primitives::Millis;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::card::CARD_ID;
@@ -18,7 +19,6 @@ use crate::protocol::page::Topic;
 use crate::protocol::view::navigation::SideTab;
 use crate::sim::Action;
 use crate::what_if::size::is_large_outage;
-use crate::words::Millis;
 
 fn is_allowed(session: &Session, run: &Run) -> bool {
     let timeline = run.timeline();

@@ -3,12 +3,12 @@
 use crate::app::Session;
 use crate::app::controls::failures::active;
 use crate::app::effects::Effect;
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::failures::FailuresMessage;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::partition::PartitionMsg;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Group};
 
 /// The element that takes the focus when the pressed button disappears.

@@ -20,11 +20,11 @@ use crate::app::tools::builder::Builder;
 use crate::app::tools::what_if::WhatIf;
 use crate::app::tools::what_if::source::finish_creation;
 use crate::compose::Files;
+use crate::i18n::word;
+use crate::primitives::Millis;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::page::{Dialog, Topic};
-use crate::say::word;
-use crate::words::Millis;
 
 /// Builds a `Context` from the session's fields. It is a macro because a method would borrow the whole session.
 macro_rules! context {

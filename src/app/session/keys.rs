@@ -5,13 +5,13 @@ use crate::app::controls::keys::address::KeysRequest;
 use crate::app::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::app::effects::Effect;
 use crate::internal::key_workload::AddProgress;
+use crate::primitives::Millis;
 use crate::protocol::article::Article;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::card::CARD_ID;
 use crate::protocol::internal::keys::{KeysMessage, TrafficMode};
 use crate::protocol::internal::pins::SELECTED_KEY_ID;
-use crate::words::Millis;
 
 /// The number of keys that are written in one frame while an embed waits for them.
 const KEYS_PER_FRAME: u32 = 1_000;

@@ -4,9 +4,9 @@ use super::{history, teacher};
 use crate::app::Session;
 use crate::app::effects::HistoryUpdate;
 use crate::app::learning::flow::{course_steps, screen};
+use crate::primitives::Slot;
 use crate::protocol::internal::Navigation;
 use crate::sim::EntryId;
-use crate::words::Slot;
 
 pub(super) fn update(session: &mut Session, msg: Navigation) {
     let state = &mut session.navigation;

@@ -16,17 +16,17 @@ use crate::app::effects::Effect;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::is_reachable;
 use crate::app::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Slot};
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::card::CARD_ID;
 use crate::protocol::internal::nodes::{NodesMessage, Role};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::slot_selection::SlotsMsg;
 use crate::protocol::msg::speed::PlaybackSpeed;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, World};
 use crate::teach::part_view::Control;
-use crate::words::{Millis, Slot};
 
 /// How long the last command of an interrupted program may still be on its way.
 const IN_FLIGHT: Millis = Millis(10);

@@ -27,13 +27,13 @@ use crate::compose::lab::LAB_FILE;
 use crate::compose::labs::{LABS, ReadyLab};
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, hosts, labs, print};
+use crate::i18n::Lang;
 use crate::internal::action::SimAction;
+use crate::model::{Config, Spec};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::protocol::page::{ConsoleTab, Panel, StageKind, Topic};
-use crate::say::Lang;
 use crate::script::fingerprint;
-use crate::shapes::{Config, Spec};
 use crate::sim::{Action, Place};
 
 use crate::timeline::{Recording, Setting};

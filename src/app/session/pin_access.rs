@@ -5,9 +5,9 @@ use crate::app::Session;
 use crate::app::controls::pins::cut_off;
 use crate::app::controls::pins::request::{Origin, Request, Verb, mapped_master};
 use crate::app::simulation::client_side;
+use crate::primitives::Slot;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::teach::part_view::{Control, Pace};
-use crate::words::Slot;
 
 impl Session {
     pub(crate) fn can_pin(&self) -> bool {

@@ -8,14 +8,14 @@ use crate::app::effects::Effect;
 use crate::app::simulation::client_side;
 use crate::app::simulation::requests::text::argument;
 use crate::app::{Notice, Session};
+use crate::i18n::word;
+use crate::primitives::Slot;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::pins::{PinsMessage, SELECTED_KEY_ID};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::slot_selection::SlotsMsg;
 use crate::protocol::page::StageKind;
-use crate::say::word;
 use crate::teach::part_view::parse_pins;
-use crate::words::Slot;
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, msg: PinsMessage) {

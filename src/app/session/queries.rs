@@ -30,13 +30,13 @@ use crate::app::simulation::partition::Cut;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::Incident;
 use crate::client::ClientConfig;
+use crate::model::Profile;
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::bar::{ControlTab, Sections};
 use crate::protocol::internal::screen::ScreenOptions;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{NarrationPace, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
-use crate::shapes::Profile;
-use crate::shapes::spec::ContainerIx;
 use crate::teach::{CheckContext, LessonLine, ParsedLesson, Submission, Task};
 use crate::timeline::Recording;
 use crate::timeline::link::LONGEST_LINK;
@@ -226,7 +226,7 @@ impl Session {
     /// with `docker run`, which are in no file.
     pub(crate) fn can_switch_server(&self) -> bool {
         let lab = self.shelf.get(self.shelf.open().lab);
-        let has_servers = |spec: &crate::shapes::Spec| spec.servers().next().is_some();
+        let has_servers = |spec: &crate::model::Spec| spec.servers().next().is_some();
         let is_described = self.bench.reading().spec.as_ref().is_some_and(has_servers)
             || self.bench.is_blank()
                 && self.run.as_ref().is_some_and(|run| has_servers(run.built()));

@@ -13,18 +13,18 @@ use crate::app::simulation::replay::comparison::Comparison;
 use crate::app::{Notice, Session};
 use crate::client::ClientConfig;
 use crate::compose::server_choice;
+use crate::i18n::word;
 use crate::internal::action::SimAction;
 use crate::internal::sim::EntryExt;
+use crate::primitives::Time;
 use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::protocol::msg::requests::RequestsMsg;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{StageKind, Topic};
-use crate::say::word;
 use crate::sim::Entry;
 use crate::story::Fault;
-use crate::words::Time;
 
 #[inline(never)]
 pub(super) fn on_application(session: &mut Session, msg: ApplicationMsg) {

@@ -18,9 +18,9 @@ use crate::app::lessons::bookmark::Bookmark;
 use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
+use crate::i18n::text;
 use crate::protocol::msg::storage::StorageMsg;
 use crate::protocol::storage::StorageWrite;
-use crate::say::text;
 
 impl Session {
     /// Copies the open lab's files, run and undo history into the in-memory lab store.

@@ -2,6 +2,7 @@
 
 use crate::app::Session;
 use crate::app::lessons::PartPhase;
+use crate::i18n::{Lang, text};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::{ControlTab, PanelPlacement, Section, Tabs};
 use crate::protocol::internal::screen::ScreenOptions;
@@ -9,7 +10,6 @@ use crate::protocol::msg::Msg;
 use crate::protocol::msg::class::{AssignmentMsg, ClassMsg};
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::page::{Dialog, Topic};
-use crate::say::{Lang, text};
 use crate::teach::part_view::{Control, PartView, sections_of};
 
 pub(super) fn options(session: &Session) -> ScreenOptions {

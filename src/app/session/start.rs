@@ -40,6 +40,8 @@ use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, labs};
+use crate::i18n::text;
+use crate::primitives::{Seed, Time, from_json};
 use crate::protocol::article::Article;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::CreateStepsMsg;
@@ -47,9 +49,7 @@ use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{NarrationPace, Page, StageKind, Topic};
-use crate::say::text;
 use crate::teach::LessonLine;
-use crate::words::{Seed, Time, from_json};
 use std::collections::BTreeMap;
 
 impl Session {

@@ -6,9 +6,9 @@ use crate::app::context::Context;
 use crate::app::simulation::application::setup;
 use crate::app::simulation::console::terminal::Foreground;
 use crate::app::simulation::run::Run;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::sim::{Action, ClientId, Place};
-use crate::words::Time;
 
 /// The client applications that are currently writing.
 pub(crate) fn applications(run: &Run) -> Vec<ClientId> {

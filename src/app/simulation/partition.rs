@@ -7,7 +7,7 @@
 pub use slotlab_protocol::msg::partition::Harm;
 pub use slotlab_protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
 
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::{Group, Place, Rule};
 
 /// A network partition, shown as a line on the stage.

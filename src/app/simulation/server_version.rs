@@ -2,10 +2,10 @@
 
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Caller, Files};
+use crate::i18n::{Lang, text};
+use crate::model::Profile;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::partition::Choice;
-use crate::say::{Lang, text};
-use crate::shapes::Profile;
 
 /// The display name of a version, such as `Redis 8.8`.
 pub(crate) fn label(profile: Profile) -> String {

@@ -2,8 +2,8 @@
 
 use crate::app::Session;
 use crate::app::warnings::SkipReason;
-use crate::say::{Lang, text, upload_error, word};
-use crate::shapes::history::MAX_FILES;
+use crate::i18n::{Lang, text, upload_error, word};
+use crate::model::history::MAX_FILES;
 
 /// The maximum number of files named for each reason. The others are only counted.
 const MAX_NAMES: usize = 5;

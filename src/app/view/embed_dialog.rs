@@ -7,6 +7,7 @@ use super::embed_snippets::Embedded;
 use crate::app::Session;
 use crate::app::labs::sharing::embed_options::{AUTO_HEIGHT, EmbedMsg, Embedding, LoadWhen};
 use crate::app::links;
+use crate::i18n::{Lang, word};
 use crate::protocol::article::{Article, Control};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
@@ -15,7 +16,6 @@ use crate::protocol::msg::Msg;
 use crate::protocol::page::{Dialog, Theme, Topic};
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::stage::Stage;
-use crate::say::{Lang, word};
 
 /// The dialog, if it is open.
 pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {

@@ -11,13 +11,13 @@ use crate::app::labs::editor::SEED;
 use crate::app::labs::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen};
 use crate::app::labs::sharing::view::poster;
 use crate::compose::labs;
+use crate::i18n::word;
 use crate::protocol::article::{Article, Control};
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::links::with_short_query;
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::reel::STAGE;
 use crate::protocol::view::stage::Stage;
-use crate::say::word;
 
 /// The kind of content that a platform accepts.
 #[derive(Clone, Copy, Debug)]

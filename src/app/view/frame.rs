@@ -13,16 +13,16 @@ use crate::app::picture::stage::view::packets::filter::PacketFilter;
 use crate::app::simulation::playback::view::{buttons, magnifier};
 use crate::app::simulation::run::operations::sample::running_manager;
 use crate::app::simulation::run::{GHOST_US, IMPORTANT_GHOST_US, Run};
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::message::MessageKind;
+use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::packets::{Flight, Glyph, Packets};
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::stage::Stage;
 use crate::protocol::view::timeline::TimelineView;
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::message::MessageKind;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
-use crate::words::{Millis, Time};
 
 /// Builds the data for the current frame.
 pub(crate) fn draw(

@@ -14,21 +14,21 @@ use crate::app::simulation::server_version;
 use crate::app::tools::what_if;
 use crate::compose::Code;
 use crate::compose::server_choice::{self, ServerChoice};
+use crate::i18n::{Lang, text, word};
 use crate::internal::limits::{
     MAX_EVICTION_SAMPLES, exceeds_eviction_samples, has_skipped_data_removal,
 };
+use crate::model::profile::AtomicMigration;
+use crate::model::spec::ContainerIx;
+use crate::model::{Fact, Profile};
+use crate::primitives::Slot;
+use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::partition::{PartitionEffect, Scope};
 use crate::protocol::view::hints::Hints;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
-use crate::say::{Lang, text, word};
-use crate::shapes::profile::AtomicMigration;
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::{Fact, Profile};
 use crate::sim::What;
-use crate::words::Slot;
-use crate::words::{Millis, Time};
 
 /// The maximum number of nodes that are listed by name.
 const MAX_NAMED: usize = 6;

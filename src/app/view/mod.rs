@@ -41,9 +41,9 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::{application, replay};
 use crate::app::tools::what_if;
 use crate::app::{Notice, Session};
+use crate::i18n::word;
 use crate::protocol::internal::ViewChanges;
 use crate::protocol::{Packed, view};
-use crate::say::word;
 
 macro_rules! define_view {
     ($($name:ident: $part:ty),*; $($separate:ident: $other:ty),*) => {

@@ -4,7 +4,7 @@ pub use slotlab_protocol::view::outline::Outline;
 
 use crate::app::Session;
 use crate::compose::Severity;
-use crate::shapes::Spec;
+use crate::model::Spec;
 
 pub(crate) fn draw(session: &Session) -> Outline {
     let page = &session.page;

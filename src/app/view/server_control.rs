@@ -3,9 +3,9 @@
 use crate::app::Session;
 use crate::app::simulation::server_version::choices;
 use crate::app::tools::builder::steps::CreateSteps;
+use crate::i18n::word;
 use crate::protocol::page::Topic;
 use crate::protocol::view::partition::Choice;
-use crate::say::word;
 
 pub(crate) fn draw(session: &Session) -> Vec<Choice> {
     let is_building = session.navigation.topic == Topic::Build;

@@ -19,10 +19,10 @@ use crate::app::simulation::narration::view::outage;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::story_steps::view_at;
-use crate::say::{Arg, Lang, text, word};
+use crate::i18n::{Arg, Lang, text, word};
+use crate::primitives::{Slot, Time};
 use crate::story::tell::Teller;
 use crate::story::{Fault, Measure, Number, Story, StoryOutcome};
-use crate::words::{Slot, Time};
 
 /// Builds the summary card, if one is open.
 pub fn draw(session: &Session) -> Option<StoryCard> {

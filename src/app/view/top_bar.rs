@@ -5,8 +5,8 @@ pub use slotlab_protocol::view::top::Top;
 use crate::app::Session;
 use crate::app::simulation::run::view::cluster_status;
 use crate::app::simulation::run::view::cluster_status::PillState;
+use crate::i18n::word;
 use crate::protocol::page::{ConsoleTab, Topic};
-use crate::say::word;
 
 /// The top bar of a session.
 pub fn draw(session: &Session) -> Top {

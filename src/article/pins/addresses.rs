@@ -4,8 +4,8 @@
 use super::listing::ListedNode;
 use super::step::{Step, address};
 use crate::internal::pins::{AddressPins, ServerName, default_pool};
-use crate::shapes::Spec;
-use crate::words::order::Gather;
+use crate::model::Spec;
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 

@@ -1,9 +1,9 @@
 //! Reads the node ids in an article's commands and output, and completes those that the author has shortened.
 
 use super::step::Step;
+use crate::primitives::order::Gather;
+use crate::primitives::{NodeId, Rng, Seed};
 use crate::sim::World;
-use crate::words::order::Gather;
-use crate::words::{NodeId, Rng, Seed};
 use std::collections::BTreeSet;
 
 const ID_DIGITS: usize = 40;

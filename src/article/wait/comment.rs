@@ -2,7 +2,7 @@
 //! command.
 
 use super::token::{self, Token};
-use crate::words::Millis;
+use crate::primitives::Millis;
 
 /// A longer line is data rather than a comment.
 const MAX_COMMENT_BYTES: usize = 1000;

@@ -1,7 +1,7 @@
 //! Parses the file of the built-in course, or a teacher's class file, into a `Course`.
 
 use super::{Course, CourseChapter, CourseExercise, CourseStep, Screen, index_of};
-use crate::shapes::files::Upload;
+use crate::model::files::Upload;
 use crate::teach::assignment::MAX_EXERCISES;
 use crate::teach::drill::{PracticeFile, Topic};
 use crate::teach::suggestion::nearest;

@@ -6,10 +6,10 @@
 use super::names::{NameIndex, ServerNames};
 use super::words::{Meaning, Unclear, has, single, split};
 use super::{ExpectedAnswer, NONE, TypedQuestion, free_text, normalized, quantities};
+use crate::primitives::order::Arrange;
 use crate::teach::ask::Expression;
 use crate::teach::evaluated::Evaluated;
 use crate::teach::topology::NameKind;
-use crate::words::order::Arrange;
 use std::cell::OnceCell;
 
 /// The kind of value that a question expects.

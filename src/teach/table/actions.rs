@@ -4,14 +4,14 @@
 use crate::internal::action::SimAction;
 use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
-use crate::shapes::Fact;
-use crate::shapes::fact::ReplicaWhy;
+use crate::model::Fact;
+use crate::model::fact::ReplicaWhy;
+use crate::primitives::Time;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{ClockChange, Entry, Life, Who};
 use crate::teach::ask::predicate::ExpressionType::Number;
 use crate::teach::ask::predicate::{Predicate, of_history, present_only, word};
 use crate::teach::seen::{CheckContext, number};
-use crate::words::Time;
 
 pub(super) const ROWS: &[Predicate] = &[
     word(

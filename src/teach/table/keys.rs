@@ -2,7 +2,8 @@
 
 use crate::internal::key_census::{KeyState, find_key};
 use crate::internal::sim::key_moves;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Gather;
 use crate::sim::service::Service;
 use crate::teach::ask::NO_VALUE;
 use crate::teach::ask::predicate::ExpressionType::{Number, Text};
@@ -12,7 +13,6 @@ use crate::teach::replies::is_command;
 use crate::teach::seen::{CheckContext, number};
 use crate::teach::topology::NameKind;
 use crate::what_if::survival::census_of;
-use crate::words::order::Gather;
 use std::collections::BTreeSet;
 
 pub(super) const ROWS: &[Predicate] = &[

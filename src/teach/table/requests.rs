@@ -1,13 +1,13 @@
 //! Check functions about the requests of all clients: writes, errors, and reads that returned an overwritten value.
 
+use crate::primitives::order::Gather;
+use crate::primitives::{Reply, Time};
 use crate::sim::history::{Attempt, Operation, Outcome};
 use crate::teach::ask::predicate::ExpressionType::{Number, Place, Span, Text};
 use crate::teach::ask::predicate::{Predicate, of_history, present_only, word};
 use crate::teach::evaluated::Evaluated;
 use crate::teach::replies::is_command;
 use crate::teach::seen::{CheckContext, number, slot_arg};
-use crate::words::order::Gather;
-use crate::words::{Reply, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 

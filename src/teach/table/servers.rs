@@ -2,7 +2,7 @@
 //! recover.
 
 use crate::internal::diagnosis::{Diagnosis, Waiting};
-use crate::shapes::Fact;
+use crate::model::Fact;
 use crate::sim::Who;
 use crate::teach::ask::NO_VALUE;
 use crate::teach::ask::predicate::ExpressionType::{Number, Text, Truth};

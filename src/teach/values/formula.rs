@@ -2,10 +2,10 @@
 //! the cluster exists.
 
 use super::{DrawnValues, MAX_VALUE_BYTES, ValueStatement, functions};
+use crate::primitives::Rng;
 use crate::teach::error::LessonError;
 use crate::teach::evaluated::Evaluated::{self, Number, Span, Text, Truth};
 use crate::teach::tokens::ExpressionToken;
-use crate::words::Rng;
 use std::mem::discriminant;
 
 /// The binary operators, from the lowest precedence to the highest.

@@ -2,9 +2,9 @@
 
 use super::{MAX_VALUE_BYTES, too_long};
 use crate::manager::allocate::slot_ranges;
+use crate::primitives::{Rng, Slot};
 use crate::teach::error::LessonError;
 use crate::teach::evaluated::Evaluated::{self, Number, Text, Truth};
-use crate::words::{Rng, Slot};
 
 /// Each function's name and parameters.
 const FUNCTIONS: [(&str, &str); 10] = [

@@ -1,9 +1,9 @@
 //! Lists the client options that may shorten an outage, and picks the best combination by simulation.
 
 use crate::client::{ClientConfig, ClientOption, OptionKind, OptionValue};
+use crate::primitives::Millis;
 use crate::what_if::simulation::Simulation;
 use crate::what_if::{Case, Cluster, Tally, Thresholds, trial};
-use crate::words::Millis;
 
 const TIMEOUT: Millis = Millis::from_s(1);
 const REFRESH_PERIOD: Millis = Millis::from_s(5);

@@ -6,7 +6,7 @@ pub(super) mod candidates;
 use super::job::{Job, Output, Product, Work};
 use super::{Case, Cluster, Tally};
 use crate::client::ClientConfig;
-use crate::words::Millis;
+use crate::primitives::Millis;
 use candidates::{needs_advice, problems};
 use std::ops::Range;
 use std::sync::Arc;

@@ -1,9 +1,9 @@
 //! The result of testing one failure, with the actions that reproduce its run.
 
+use crate::i18n::{Arg, Lang, text};
 use crate::internal::diagnosis::Diagnosis;
-use crate::say::{Arg, Lang, text};
+use crate::primitives::{Millis, Time};
 use crate::sim::Action;
-use crate::words::{Millis, Time};
 
 /// Why a failure was survived, or not.
 #[derive(Clone, PartialEq, Eq, Debug)]

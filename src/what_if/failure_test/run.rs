@@ -4,14 +4,14 @@ use super::result::{FailureResult, Reason};
 use super::spec::{FailureCase, FailureKind, FailureSpec};
 use crate::internal::diagnosis::Diagnosis;
 use crate::internal::key_census::KeyCensus;
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::writer::Writer;
+use crate::model::spec::ContainerIx;
+use crate::model::writer::Writer;
+use crate::primitives::{Millis, Rng, Seed, Slot, Time};
 use crate::sim::{ClientId, Place, World};
 use crate::what_if::cause::Cause;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::trial::{Limits, Trial};
 use crate::what_if::{Case, Cluster, Fault, Scope, clients};
-use crate::words::{Millis, Rng, Seed, Slot, Time};
 use std::collections::BTreeMap;
 
 /// The time from the death of a master to that of its successor.

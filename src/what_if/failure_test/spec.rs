@@ -2,11 +2,11 @@
 
 use crate::design::Design;
 use crate::design::project::host_name;
-use crate::say::{Lang, text};
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::{Lang, text};
+use crate::model::spec::ContainerIx;
+use crate::primitives::Millis;
+use crate::primitives::order::Arrange;
 use crate::what_if::{Case, Cluster, Fault, Scope};
-use crate::words::Millis;
-use crate::words::order::Arrange;
 
 /// The failures that a design must survive. After each, every slot and key must be served again.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

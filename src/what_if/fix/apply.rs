@@ -2,11 +2,11 @@
 
 use super::new_node::Launch;
 use super::plan::Plan;
+use crate::primitives::Millis;
 use crate::sim::{Action, World};
 use crate::what_if::procedure::MAX_DURATION;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::{Cluster, Script, ScriptError};
-use crate::words::Millis;
 
 /// A world in which a script runs.
 pub(crate) trait Driver {

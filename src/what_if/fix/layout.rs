@@ -11,10 +11,10 @@
 use super::new_node::{can_add_host, can_add_to, new_host};
 use super::step::{Setting, Shards, Step};
 use crate::hosts::{Host, zone_name};
-use crate::shapes::Config;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Config;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::{Arrange, Gather};
 use crate::what_if::{Case, Cluster, Scope};
-use crate::words::order::{Arrange, Gather};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 

@@ -24,8 +24,8 @@ use super::secrets::Secrets;
 use super::simulation::Simulation;
 use super::{Cluster, Error, Script, ScriptError};
 use crate::hosts::Host;
-use crate::say::{Lang, word};
-use crate::shapes::spec::{ContainerIx, Program};
+use crate::i18n::{Lang, word};
+use crate::model::spec::{ContainerIx, Program};
 use plan::Plan;
 use serde::{Deserialize, Serialize};
 

@@ -2,9 +2,9 @@
 
 use super::step::Step;
 use crate::hosts::{Host, Placement, free_name, namespace, network_owner};
-use crate::shapes::Spec;
-use crate::shapes::spec::{Container, ContainerIx, Namespace};
-use crate::shapes::topology::NodeLine;
+use crate::model::Spec;
+use crate::model::spec::{Container, ContainerIx, Namespace};
+use crate::model::topology::NodeLine;
 use crate::what_if::{Cluster, listing};
 use serde::{Deserialize, Serialize};
 use std::net::{IpAddr, Ipv4Addr};

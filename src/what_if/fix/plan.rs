@@ -5,13 +5,13 @@ use super::new_node::{Launch, NewNode};
 use super::script::{AddressVariable, ScriptBuilder};
 use super::step::{Shards, Step};
 use crate::compose::Files;
-use crate::shapes::Config;
-use crate::shapes::config::AclUser;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Config;
+use crate::model::config::AclUser;
+use crate::model::spec::ContainerIx;
+use crate::primitives::quote::for_shell;
 use crate::sim::{Place, World};
 use crate::what_if::secrets::logins;
 use crate::what_if::{Cluster, Script, ScriptError};
-use crate::words::quote::for_shell;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -3,7 +3,7 @@
 use super::new_node::uses_docker;
 use crate::hosts::{Host, group, network_owner};
 use crate::internal::variables::Variables;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::World;
 use crate::what_if::{Cluster, Error, listing};
 

@@ -3,9 +3,9 @@
 
 use super::layout;
 use super::step::{Setting, Shards, Step};
-use crate::shapes::Config;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Config;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::sim::World;
 use crate::what_if::Cluster;
 use crate::what_if::cause::Cause;

@@ -6,10 +6,10 @@
 use super::functions as bash;
 use super::new_node::{Launch, NewNode, home, uses_docker};
 use super::step::{Setting, Shards, Step};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::quote::for_shell;
 use crate::sim::{Place, World};
 use crate::what_if::{Cluster, listing};
-use crate::words::quote::for_shell;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr};

@@ -2,7 +2,7 @@
 //! effect.
 
 use crate::hosts::Host;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::World;
 use crate::what_if::Cluster;
 use serde::{Deserialize, Serialize};

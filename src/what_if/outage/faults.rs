@@ -4,8 +4,8 @@
 use super::listed::{View, initial_view, listed};
 use crate::internal::diagnosis::{Cause, Diagnosis, Evidence, Finding, Statement, Waiting};
 use crate::internal::variables::{ListedFault, ListingGap as Gap};
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::sim::World;
 
 /// The gaps (reasons to withhold a verdict) that are a normal consequence of any outage.

@@ -2,9 +2,9 @@
 
 use super::Outage;
 use crate::compose::Severity;
+use crate::i18n::{Lang, text};
 use crate::internal::diagnosis::Waiting;
 use crate::internal::diagnostic::Diagnostic;
-use crate::say::{Lang, text};
 use crate::what_if::Error;
 use crate::what_if::remedy::Remedies;
 use serde::Serialize;

@@ -3,10 +3,10 @@
 
 use crate::internal::diagnosis::{Cause, Evidence, Finding, Statement};
 use crate::internal::variables::{ListedLink, ListedServer};
-use crate::shapes::Spec;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::topology::Topology;
+use crate::model::Spec;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
+use crate::model::topology::Topology;
 use crate::sim::World;
 use crate::what_if::listing;
 

@@ -17,10 +17,10 @@ use super::settings::client::is_client_setting;
 use super::settings::{LATENCY, SERVER, WAIT, WRITE_RATE, configure};
 use super::simulation::wait_for;
 use crate::internal::diagnosis::{Cause, Diagnosis, Waiting};
-use crate::shapes::Spec;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Spec;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Slot};
 use crate::sim::World;
-use crate::words::{Millis, Slot};
 use next_step::NextStep;
 
 /// The time for a copy to start up: a master serves 2 s after its start, and counts a replica a second after its sync.

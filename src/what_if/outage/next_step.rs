@@ -3,16 +3,16 @@
 
 use super::faults::is_only_in_text;
 use super::listed::{initial_view, listed};
+use crate::i18n::{text, word};
 use crate::internal::diagnosis::{Cause, Diagnosis, Wording};
 use crate::internal::variables::{ListedFault, ListingGap as Gap};
+use crate::model::Spec;
+use crate::model::message::Flags;
+use crate::model::spec::{ContainerIx, Server};
+use crate::model::topology::NodeLine;
 use crate::paste::internal::has_whole_layout;
-use crate::say::{text, word};
-use crate::shapes::Spec;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::{ContainerIx, Server};
-use crate::shapes::topology::NodeLine;
+use crate::primitives::quote::for_shell;
 use crate::what_if::listing;
-use crate::words::quote::for_shell;
 
 /// The body of the shell loop that collects output from every node. A frozen server accepts the connection and never
 /// replies, so it needs `timeout`.

@@ -3,14 +3,14 @@
 use super::faults::is_only_in_text;
 use super::findings::{Entry, Quote};
 use super::{Outage, listed};
+use crate::i18n::{Lang, text, word};
 use crate::internal::diagnosis::{Cause, Evidence, Finding, Wording};
+use crate::model::spec::ContainerIx;
 use crate::paste::internal::outage_assumptions;
-use crate::say::{Lang, text, word};
+use crate::primitives::Slot;
 use crate::server_names;
-use crate::shapes::spec::ContainerIx;
 use crate::what_if::listing;
 use crate::what_if::remedy::{Shell, Source};
-use crate::words::Slot;
 use std::net::Ipv4Addr;
 
 impl Outage {

@@ -2,9 +2,9 @@
 
 use super::findings::Entry;
 use super::{Findings, Outage};
+use crate::i18n::{Lang, text, word};
 use crate::internal::variables::ListingGap;
 use crate::paste::internal::{gap_note, provider};
-use crate::say::{Lang, text, word};
 use crate::what_if::output::columns::Layout;
 use crate::what_if::output::wrap::{COMMAND_INDENT, wrap};
 use crate::what_if::remedy::{Remedies, Source};

@@ -2,7 +2,7 @@
 
 use super::client::{self, ClientJson};
 use super::{Spread, optional};
-use crate::say::{Arg, Lang, text, word};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::what_if::cause::Cause;
 use crate::what_if::trial::Outcome;
 use crate::what_if::{Case, Cluster, Fault, Scope, Tally, Verdict};

@@ -3,14 +3,14 @@
 
 use super::{Spread, count_range, exact_seconds, optional, seconds, time_range};
 use crate::client::{ClientConfig, OptionKind, OptionValue};
+use crate::i18n::{Lang, text, word};
 use crate::internal::client::{
     Measurement, changed_options, notes, requested_name, unmeasured_note,
 };
-use crate::say::{Lang, text, word};
+use crate::primitives::Millis;
 use crate::what_if::advice::Advice;
 use crate::what_if::application::{ClientCause, MAP_AGE, RECOVERY_LIMIT, interval};
 use crate::what_if::{Cluster, Tally};
-use crate::words::Millis;
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -3,7 +3,7 @@
 use super::table::{Row, Table, causes_text, joined};
 use super::wrap::{COMMAND_INDENT, wrap};
 use super::{client, list, lost_writes, slots_down};
-use crate::say::{Lang, word};
+use crate::i18n::{Lang, word};
 use crate::table_text::{aligned, width};
 
 /// The maximum number of targets that a short table names for a failing row.

@@ -5,12 +5,12 @@ use super::{
     AssumptionsJson, assumptions_json, assumptions_text, case_title, client, downtime,
     exact_seconds, json, lost_writes, optional, slots_down,
 };
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
+use crate::primitives::Millis;
 use crate::table_text::{aligned, csv_of};
 use crate::what_if::application::{ClientCause, ClientOutcome};
 use crate::what_if::compare::Row;
 use crate::what_if::{Analysis, CLIENT, Comparison, LATENCY, NODE_TIMEOUT, Tally, Verdict};
-use crate::words::Millis;
 use serde::Serialize;
 use std::ops::Range;
 
@@ -32,7 +32,7 @@ pub(crate) fn value(lang: Lang, comparison: &Comparison, row: &Row) -> String {
         (NODE_TIMEOUT, Ok(millis)) => exact_seconds(lang, Millis(millis)),
         (crate::what_if::SERVER, _) => row
             .value
-            .parse::<crate::shapes::Profile>()
+            .parse::<crate::model::Profile>()
             .map_or_else(|_| row.value.clone(), |it| it.to_string()),
         (CLIENT, _) => row.client().map_or_else(|| row.value.clone(), client::label),
         (LATENCY, _) => format!("{} ms", row.value),

@@ -1,12 +1,12 @@
 //! Builds the first lines of a result: availability, data loss, exceeded limits, and what was guessed about the input.
 
 use super::{exact_seconds, list, seconds};
+use crate::i18n::{Lang, text, word};
 use crate::paste::internal::{has_settings, provider, verdict_assumptions};
 use crate::paste::skipped_lines;
-use crate::say::{Lang, text, word};
+use crate::primitives::Millis;
+use crate::primitives::order::Arrange;
 use crate::what_if::{Cluster, Placement, Tally, Thresholds};
-use crate::words::Millis;
-use crate::words::order::Arrange;
 
 /// The maximum number of guessed hosts that a sentence names.
 const MAX_HOSTS: usize = 4;

@@ -19,10 +19,10 @@ use super::cause::Cause;
 use super::settings::millis;
 use super::{Case, Cluster, Fault, Scope, Tally};
 
-use crate::say::{Lang, text, word};
-use crate::shapes::Profile;
-use crate::words::order::Arrange;
-use crate::words::{Millis, Slot};
+use crate::i18n::{Lang, text, word};
+use crate::model::Profile;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Millis, Slot};
 use serde::Serialize;
 use std::time::Duration;
 

@@ -2,14 +2,14 @@
 
 use super::compare::{headline, label, needless_failovers, value};
 use super::{case_title, client, downtime, lost_writes, seconds};
+use crate::i18n::{Lang, text, word};
+use crate::primitives::Millis;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::diagram::Shape;
-use crate::say::{Lang, text, word};
 use crate::what_if::Comparison;
 use crate::what_if::compare::Row;
 use crate::what_if::settings::millis;
 use crate::what_if::trial::Outcome;
-use crate::words::Millis;
 use std::collections::BTreeMap;
 
 pub(crate) const RADIUS: f64 = 3.5;

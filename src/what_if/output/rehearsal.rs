@@ -9,7 +9,8 @@ use super::{
     AssumptionsJson, assumptions_json, assumptions_text, case_title, client, exact_seconds, json,
     optional, seconds,
 };
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
+use crate::primitives::order::Arrange;
 use crate::table_text::csv_of;
 use crate::timeline::Recording;
 use crate::what_if::cause::Cause;
@@ -17,7 +18,6 @@ use crate::what_if::rehearsal::changes::Line;
 use crate::what_if::rehearsal::replacement::containers;
 use crate::what_if::rehearsal::run::{MAX_WAIT, Moment};
 use crate::what_if::{Analysis, Fault, Rehearsal, Tally, Verdict};
-use crate::words::order::Arrange;
 use notes::{conclusion, numbers, observations, with_lines};
 use serde::Serialize;
 use std::cmp::Reverse;

@@ -1,13 +1,13 @@
 //! Formats the result of a fault search as a list of timed steps, as plain text and as JSON.
 
 use super::{AssumptionsJson, assumptions_json, client, exact_seconds, json, seconds, settings};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::internal::client::Measurement;
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Millis;
 use crate::what_if::search::run::{Finding, Hit};
 use crate::what_if::search::schedule::{Event, SearchFault};
 use crate::what_if::{Analysis, Cluster, Goal, Search};
-use crate::words::Millis;
 use serde::Serialize;
 use std::ops::Range;
 

@@ -2,11 +2,11 @@
 
 use super::case::{causes, explanation, reason, roles, tally_verdict};
 use super::{case_title, downtime, list, scope, target_name};
-use crate::say::{Lang, word};
+use crate::i18n::{Lang, word};
+use crate::primitives::order::Arrange;
 use crate::what_if::application::ClientCause;
 use crate::what_if::cause::Cause;
 use crate::what_if::{Case, Cluster, Placement, Scope, Tally, Thresholds, Verdict};
-use crate::words::order::Arrange;
 use std::cmp::Reverse;
 
 /// The maximum number of targets that a passing row names.

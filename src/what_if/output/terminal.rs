@@ -6,7 +6,7 @@ use super::headline::Headline;
 use super::table::{self, Row, Table};
 use super::wrap::wrap;
 use super::{assumptions_text, fix, rehearsal, report, settings};
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 use crate::what_if::size::{MAX_AUTOMATIC, is_large_cluster};
 use crate::what_if::{Analysis, Cluster, FixState, Rehearsal, Report, Tally, Verdict};
 

@@ -8,16 +8,16 @@ use super::coverage::{
 };
 use super::rewrite;
 use super::snapshot::{NodeSnapshot, Settings, changed_directives};
+use crate::i18n::{Lang, text, word};
 use crate::internal::procedure::{ScriptView, Unmodelled};
 use crate::internal::variables::ListedServer;
-use crate::say::{Lang, text, word};
-use crate::shapes::Config;
-use crate::shapes::spec::{ContainerIx, Server};
+use crate::model::Config;
+use crate::model::spec::{ContainerIx, Server};
+use crate::primitives::Time;
 use crate::sim::World;
 use crate::what_if::preconditions::check_endpoints;
 use crate::what_if::settings::is_per_node;
 use crate::what_if::{Cluster, Error, Script};
-use crate::words::Time;
 use std::sync::Arc;
 
 /// A pseudo directive name that represents the ACL users.

@@ -6,14 +6,14 @@
 
 use super::snapshot::NodeSnapshot;
 use crate::internal::procedure::ScriptView;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::sim::World;
 use crate::sim::history::{ClientKind, Operation};
 use crate::what_if::Script;
 use crate::what_if::node_state::NodeState;
 use crate::what_if::simulation::TICK;
 use crate::what_if::trial::Trial;
-use crate::words::Time;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 

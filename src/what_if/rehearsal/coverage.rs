@@ -1,11 +1,11 @@
 //! Lists the changes whose effect a rehearsal can judge. A script that makes any other change cannot pass.
 
-use crate::shapes::Config;
-use crate::shapes::config::{AclUser, AppendFsync};
+use crate::model::Config;
+use crate::model::config::{AclUser, AppendFsync};
+use crate::primitives::glob::matches;
+use crate::primitives::{Millis, Reply, Time};
 use crate::sim::World;
 use crate::sim::history::{ClientKind, Operation};
-use crate::words::glob::matches;
-use crate::words::{Millis, Reply, Time};
 use std::collections::BTreeSet;
 
 /// Patterns of the directives whose effect on service and data is simulated.

@@ -1,13 +1,13 @@
 //! Checks for damage that a script leaves behind but that clients do not notice yet, such as a replica that could not
 //! sync again.
 
-use crate::shapes::Config;
-use crate::shapes::spec::{ContainerIx, Port};
+use crate::model::Config;
+use crate::model::spec::{ContainerIx, Port};
+use crate::primitives::Millis;
 use crate::sim::{Action, Group, Rule, Verdict, World};
 use crate::what_if::Cluster;
 use crate::what_if::node_state::NodeState;
 use crate::what_if::simulation::wait_for;
-use crate::words::Millis;
 
 /// How long connections are reset for. A replica sends an acknowledgement each second, so one of them hits the reset.
 const RESET_TIME: Millis = Millis(1200);

@@ -15,7 +15,7 @@ use super::job::{Analysis, Job, Output, Product, Work, total_time};
 use super::secrets::Secrets;
 use super::trial::Outcome;
 use super::{Case, Cluster, Error, Script, ScriptError, Tally, Thresholds, Verdict, equivalence};
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
 use crate::timeline::Recording;
 use run::{Moment, Undisturbed};
 use std::collections::BTreeMap;

@@ -1,14 +1,14 @@
 //! Suggests a replacement for a script line that uses `ssh`, `systemctl`, `service`, `kubectl` or `docker cp`, which
 //! are not simulated.
 
+use crate::i18n::{Lang, text, word};
 use crate::internal::variables::ListedServer;
-use crate::say::{Lang, text, word};
-use crate::shapes::spec::{Container, ContainerIx};
+use crate::model::spec::{Container, ContainerIx};
+use crate::primitives::order::Arrange;
+use crate::primitives::quote::for_shell;
 use crate::shell::{literal_command, program};
 use crate::sim::World;
 use crate::what_if::{Cluster, listing};
-use crate::words::order::Arrange;
-use crate::words::quote::for_shell;
 
 /// The maximum number of containers that a hint names.
 const MAX_CONTAINERS: usize = 9;

@@ -7,14 +7,14 @@ use super::audit::USERS;
 use super::coverage::has_logins;
 use super::final_state::{startup_error, sync_timeout};
 use super::snapshot::{Settings, changed_directives};
-use crate::shapes::config::AclUser;
-use crate::shapes::spec::ContainerIx;
+use crate::model::config::AclUser;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Millis;
 use crate::sim::{Action, World};
 use crate::what_if::node_state::NodeState;
 use crate::what_if::service::unserved;
 use crate::what_if::simulation::{Simulation, wait_for};
 use crate::what_if::{Cluster, clients, data, gaps};
-use crate::words::Millis;
 use serde::{Deserialize, Serialize};
 use std::mem::discriminant;
 

@@ -4,8 +4,8 @@
 use super::snapshot::{Settings, changed_directives};
 use crate::compose::Files;
 use crate::internal::shell::writable_configs;
-use crate::shapes::config::ConfigFile;
-use crate::shapes::spec::{ContainerIx, Program};
+use crate::model::config::ConfigFile;
+use crate::model::spec::{ContainerIx, Program};
 use crate::sim::World;
 use crate::what_if::{Cluster, Script};
 

@@ -7,16 +7,16 @@ use super::coverage::first_read_of_data;
 use super::final_state::{has_split_passwords, replica_that_cannot_reconnect, startup_error};
 use super::replacement;
 use super::restart::Restarts;
+use crate::i18n::{Lang, text};
 use crate::internal::procedure::ScriptView;
-use crate::say::{Lang, text};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Slot, SlotSet, Time};
 use crate::sim::World;
 use crate::timeline::Recording;
 use crate::what_if::secrets::Secrets;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::trial::{Limits, Outcome, Trial, WATCHED_AFTER};
 use crate::what_if::{Case, Cluster, Error, Script, ScriptError, clients, data};
-use crate::words::{Millis, Slot, SlotSet, Time};
 use serde::{Deserialize, Serialize};
 
 /// The number of steps is limited because each keeps a snapshot.

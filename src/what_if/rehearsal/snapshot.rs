@@ -2,16 +2,16 @@
 //! change none of it.
 
 use crate::internal::procedure::acl_users;
+use crate::model::config::AclUser;
+use crate::model::spec::ContainerIx;
+use crate::model::{Config, Epoch};
 use crate::node::Node;
 use crate::node::clients::PauseKind;
 use crate::node::persistence::InMemory;
-use crate::shapes::config::AclUser;
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::{Config, Epoch};
+use crate::primitives::Time;
 use crate::sim::{ContainerState, World};
 use crate::what_if::node_state::NodeState;
 use crate::what_if::simulation::TICK;
-use crate::words::Time;
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Debug)]

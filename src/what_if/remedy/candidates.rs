@@ -5,9 +5,9 @@
 use super::step::{Setting, Step};
 use crate::internal::diagnosis::{Cause, Diagnosis, master_of, replicas_of, running_node};
 use crate::internal::variables::ListedServer;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
 use crate::sim::{ContainerState, World};
-use crate::words::order::Arrange;
 use std::cmp::Reverse;
 
 /// The nodes that the findings name, grouped by the repair that they need.

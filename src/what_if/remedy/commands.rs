@@ -4,9 +4,9 @@
 
 use super::plan::{Line, Target, Word};
 use super::{Names, Remedy};
-use crate::say::{Lang, text};
-use crate::shapes::spec::ContainerIx;
-use crate::words::quote::for_shell;
+use crate::i18n::{Lang, text};
+use crate::model::spec::ContainerIx;
+use crate::primitives::quote::for_shell;
 use std::net::{IpAddr, Ipv4Addr};
 
 /// A command for more nodes than this is written as a loop.

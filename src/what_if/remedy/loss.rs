@@ -7,12 +7,12 @@ use crate::internal::diagnosis::{is_served, replicas_of};
 use crate::internal::key_census::{KeyCensus, KeyCounts};
 use crate::internal::sim::insert_probe;
 use crate::internal::variables::{ListedLink, ListedServer};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Slot, SlotSet};
 use crate::sim::service::SlotSpan;
 use crate::sim::{Service, World};
 use crate::what_if::data::{has_key, keys_in};
-use crate::words::order::Arrange;
-use crate::words::{Slot, SlotSet};
 
 /// How a shard's keys were lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -5,9 +5,9 @@ use super::run::Run;
 use super::step::{Setting, Step};
 use crate::internal::diagnosis::{Cause, Diagnosis, Waiting, master_of};
 use crate::internal::key_census::KeyCounts;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Slot};
 use crate::sim::{Service, World};
-use crate::words::{Millis, Slot};
 
 /// Whether service returns.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

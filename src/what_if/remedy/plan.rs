@@ -7,12 +7,12 @@ use super::candidates::{has_no_address, running, select};
 use super::step::Step;
 use crate::hosts::network_owner;
 use crate::internal::diagnosis::{flagged_peers, master_of};
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, NodeId, Slot, SlotSet};
 use crate::sim::service::SlotAnswer;
 use crate::sim::{Action, Place, World};
 use crate::what_if::clients::{cli_options, command, credentials};
-use crate::words::{Millis, NodeId, Slot, SlotSet};
 use std::collections::BTreeMap;
 use std::net::SocketAddrV4;
 

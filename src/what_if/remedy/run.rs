@@ -3,10 +3,10 @@
 use super::plan::Plan;
 use crate::internal::diagnosis::{Diagnosis, Waiting};
 use crate::internal::sim::reseed;
+use crate::primitives::{Millis, Seed, Time};
 use crate::sim::World;
 use crate::what_if::simulation::TICK;
 use crate::what_if::trial::{Limits, Trial};
-use crate::words::{Millis, Seed, Time};
 
 /// The shortest time that a copy runs after the last action.
 const DURATION: Millis = Millis::from_s(60);

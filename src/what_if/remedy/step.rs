@@ -1,6 +1,6 @@
 //! Defines the steps of a remedy, which are the operator actions named in its title, and ranks their risk.
 
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 
 /// A directive, with the value that a remedy gives it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -5,11 +5,11 @@ use super::loss::LossCause;
 use super::outcome::{Outcome, Recovery};
 use super::step::{Setting, Step};
 use super::{Names, Remedies, Remedy, Source};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::internal::diagnosis::{Cause, Wording};
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Slot};
 use crate::what_if::output::seconds;
-use crate::words::{Millis, Slot};
 use serde_json::{Value, json};
 
 /// An attribute of a message.

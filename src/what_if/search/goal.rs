@@ -1,6 +1,6 @@
 //! The goals that a fault search can look for, and the parsing of their names.
 
-use crate::say::Lang;
+use crate::i18n::Lang;
 use crate::teach::Expression;
 use crate::what_if::Error;
 use serde::{Deserialize, Serialize};

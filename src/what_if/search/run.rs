@@ -2,7 +2,8 @@
 
 use super::goal::Goal;
 use super::schedule::{self, Schedule, SearchFault, Step};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Rng, Time};
 use crate::sim::service::Samples;
 use crate::sim::{Action, ClientId, ContainerState, World};
 use crate::teach::{CheckContext, Expression};
@@ -12,7 +13,6 @@ use crate::what_if::secrets::Secrets;
 use crate::what_if::service::unserved;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::{Cluster, Error, application, data, survival};
-use crate::words::{Millis, Rng, Time};
 use serde::{Deserialize, Serialize};
 
 /// How many schedules are played on the copy of one seed.

@@ -2,12 +2,12 @@
 //! nothing about the goal.
 
 use crate::internal::fault::FaultKind;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Millis, Rng};
 use crate::sim::{Action, Place, World};
 use crate::what_if::case::isolation;
 use crate::what_if::{Cluster, Error, application, clients};
-use crate::words::order::Arrange;
-use crate::words::{Millis, Rng};
 use serde::{Deserialize, Serialize};
 
 const MAX_FAULTS: u64 = 4;

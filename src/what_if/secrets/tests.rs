@@ -1,11 +1,11 @@
 //! Passwords in scripts, project files and configurations.
 
 use super::{Secrets, hash, logins, replace_in_directives};
-use crate::shapes::Config;
-use crate::shapes::spec::Program;
+use crate::model::Config;
+use crate::model::spec::Program;
+use crate::primitives::{Millis, Seed, Time};
 use crate::sim::World;
 use crate::what_if::Cluster;
-use crate::words::{Millis, Seed, Time};
 
 fn config(lines: &[&str]) -> Config {
     let mut config = Config { cluster_enabled: true, ..Config::default() };

@@ -1,7 +1,7 @@
 //! The client library of an analysis and its options, as settings that can be assumed and varied.
 
 use crate::client::{ClientConfig, ClientError, ClientOption, Library, Preset};
-use crate::say::{Lang, word};
+use crate::i18n::{Lang, word};
 use crate::what_if::{Cluster, Error};
 
 /// The name of the setting that chooses a client library and its version.

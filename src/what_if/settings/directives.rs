@@ -5,11 +5,11 @@
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{self, Files};
 use crate::internal::variables::{Json, ListedServer, Variables};
-use crate::shapes::spec::Program;
-use crate::shapes::{Config, Profile, Spec};
+use crate::model::spec::Program;
+use crate::model::{Config, Profile, Spec};
+use crate::primitives::glob::matches;
 use crate::what_if::Error;
 use crate::what_if::conf_text::{USER, mask_name, mask_value, user_lines, words};
-use crate::words::glob::matches;
 
 /// Patterns of the directives that give one server its addresses, role and files.
 const PER_NODE: &str = "port bind bind-source-addr cluster-port cluster-announce-* \

@@ -3,7 +3,7 @@
 
 use super::directives::{is_listed, key};
 use crate::compose::gaps::REQUIRED_COMMANDS;
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
 use crate::what_if::conf_text::words;
 use crate::what_if::{Cluster, Error, listing};
 use std::net::IpAddr;

@@ -2,10 +2,10 @@
 
 use super::{Lab, MASTER, REPLICA, libraries};
 use slotlab::client::WaitReason;
-use slotlab::shapes::{ContainerIx, Profile};
+use slotlab::model::{ContainerIx, Profile};
+use slotlab::primitives::{Reply, Slot};
 use slotlab::sim::Action;
 use slotlab::sim::history::{Operation, Outcome, Response};
-use slotlab::words::{Reply, Slot};
 
 /// Configurations that follow any failover, and the most milliseconds that they add to it.
 const TUNED: [(&str, u64); 6] = [

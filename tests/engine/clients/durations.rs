@@ -1,10 +1,10 @@
 //! Client options, directives, limits and lessons share one syntax for durations.
 
 use slotlab::client::{ClientConfig, OptionKind};
+use slotlab::primitives::Millis;
 use slotlab::script::parse_application;
 use slotlab::teach::{LessonLine, loose_line};
 use slotlab::what_if::Thresholds;
-use slotlab::words::Millis;
 
 fn read_everywhere(text: &str) -> [Option<Millis>; 4] {
     let mut client = ClientConfig::default();

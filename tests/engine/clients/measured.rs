@@ -4,9 +4,9 @@ use super::{Lab, MASTER};
 use crate::support::recordings;
 use slotlab::client::ClientConfig;
 use slotlab::internal::client::Measurement;
-use slotlab::shapes::Profile;
+use slotlab::model::Profile;
+use slotlab::primitives::{Reply, Time};
 use slotlab::sim::history::Operation;
-use slotlab::words::{Reply, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 

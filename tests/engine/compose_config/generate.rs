@@ -2,7 +2,7 @@
 //! places.
 
 use slotlab::compose::Files;
-use slotlab::words::{Rng, Seed};
+use slotlab::primitives::{Rng, Seed};
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 

@@ -2,12 +2,12 @@
 
 use super::{Lab, MASTER};
 use slotlab::cli::io::{CliAnswer, CliStep, Request, StepOutcome};
+use slotlab::model::Fact;
+use slotlab::model::writer::Writer;
 use slotlab::node::io::{Input, Outbox};
-use slotlab::shapes::Fact;
-use slotlab::shapes::writer::Writer;
+use slotlab::primitives::{Millis, Reply, Time};
 use slotlab::sim::workload::{RunningApplication, RunningWriter};
 use slotlab::sim::{Action, Application, Entry, Write, WriteOutcome};
-use slotlab::words::{Millis, Reply, Time};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 const ADDRESS: SocketAddrV4 = SocketAddrV4::new(Ipv4Addr::LOCALHOST, 7001);

@@ -2,12 +2,12 @@
 
 use super::{Lab, MASTER, OTHER};
 use slotlab::client::{ApplicationSpec, ClientConfig};
+use slotlab::i18n::Lang;
 use slotlab::internal::sim::{EntryExt, EntryKind};
-use slotlab::say::Lang;
+use slotlab::model::writer::Writer;
+use slotlab::primitives::Millis;
 use slotlab::script::sentence;
-use slotlab::shapes::writer::Writer;
 use slotlab::sim::{Action, Life, Place, What};
-use slotlab::words::Millis;
 
 #[test]
 fn an_action_that_is_stored_as_a_job_is_logged_in_words_and_keeps_its_encoding() {

@@ -2,9 +2,9 @@
 
 use super::{Lab, MASTER, OTHER, REPLICA};
 use slotlab::internal::key_census::{KeyCensus, KeyState, NodeKeys, find_key};
-use slotlab::shapes::{Config, ContainerIx, Profile};
+use slotlab::model::{Config, ContainerIx, Profile};
+use slotlab::primitives::{Millis, Reply, Rng, Seed, Slot, Time};
 use slotlab::sim::{Action, World};
-use slotlab::words::{Millis, Reply, Rng, Seed, Slot, Time};
 
 const FIRST: Slot = Slot::new(0).unwrap();
 const LAST: Slot = Slot::new(16383).unwrap();

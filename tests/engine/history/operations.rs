@@ -1,11 +1,11 @@
 //! Tests the history of client operations: their attempts and outcomes, and its size limit.
 
 use super::{Lab, MASTER, OTHER, REPLICA, text};
-use slotlab::shapes::ContainerIx;
+use slotlab::model::ContainerIx;
+use slotlab::primitives::{Millis, Reply};
 use slotlab::sim::history::{ClientKind, Outcome, Response, Survival};
 use slotlab::sim::{Action, Application, ClientId, Group, Place, What, WriteOutcome};
 use slotlab::timeline::Timeline;
-use slotlab::words::{Millis, Reply};
 
 #[test]
 fn a_followed_redirection_is_an_attempt_and_an_unfollowed_one_a_rejection() {

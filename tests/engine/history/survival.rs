@@ -1,10 +1,10 @@
 //! Tests which acknowledged writes the history reports as lost, and when.
 
 use super::{Lab, MASTER, OTHER, REPLICA};
-use slotlab::shapes::{ContainerIx, Profile};
+use slotlab::model::{ContainerIx, Profile};
+use slotlab::primitives::{Millis, Reply, Rng, Seed};
 use slotlab::sim::history::Survival;
 use slotlab::sim::{Action, Application, Place, What, WriteOutcome};
-use slotlab::words::{Millis, Reply, Rng, Seed};
 use std::collections::BTreeMap;
 
 const NONE: [&str; 0] = [];

@@ -2,12 +2,12 @@
 
 use crate::properties::rules::{Rules, converged};
 use crate::properties::truth;
+use slotlab::model::spec::Latency;
+use slotlab::model::{Config, ContainerIx, Profile};
+use slotlab::primitives::{Millis, Rng, Seed, Time};
 use slotlab::script::line;
-use slotlab::shapes::spec::Latency;
-use slotlab::shapes::{Config, ContainerIx, Profile};
 use slotlab::sim::service::Samples;
 use slotlab::sim::{Action, ContainerState, Entry, Group, Place, Rule, Verdict, World};
-use slotlab::words::{Millis, Rng, Seed, Time};
 
 const START: Time = Time::from_unix_s(1_726_896_960);
 /// How long a cluster has to converge once all faults are healed.

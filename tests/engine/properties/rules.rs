@@ -1,10 +1,10 @@
 //! The invariants that must hold after every event of every random run.
 
-use slotlab::shapes::message::{Epoch, Flags};
-use slotlab::shapes::topology::NodeLine;
-use slotlab::shapes::{ContainerIx, Fact};
+use slotlab::model::message::{Epoch, Flags};
+use slotlab::model::topology::NodeLine;
+use slotlab::model::{ContainerIx, Fact};
+use slotlab::primitives::NodeId;
 use slotlab::sim::{Entry, Life, What, Who, World};
-use slotlab::words::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The history of a run that the invariant checks need.

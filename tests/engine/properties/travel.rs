@@ -1,10 +1,10 @@
 //! Checks that seeking in a timeline gives exactly the state that a straight run reaches.
 
+use slotlab::model::{Config, ContainerIx};
+use slotlab::primitives::{Millis, Rng, Seed, Time};
 use slotlab::script::fingerprint;
-use slotlab::shapes::{Config, ContainerIx};
 use slotlab::sim::{Action, ContainerState, Place, World};
 use slotlab::timeline::Timeline;
-use slotlab::words::{Millis, Rng, Seed, Time};
 
 const START: Time = Time::from_unix_s(1_726_896_960);
 

@@ -1,8 +1,8 @@
 //! Checks that the availability that the world reports matches what a client on the host actually gets.
 
+use slotlab::primitives::{Millis, Reply, Slot};
 use slotlab::sim::service::{Samples, Service, SlotAnswer};
 use slotlab::sim::{self, Action, ClientId, Entry, Log, World};
-use slotlab::words::{Millis, Reply, Slot};
 
 /// How long the client waits for a reply. Packets of an external client have no latency.
 const WAIT_TIMEOUT: Millis = Millis(100);
@@ -50,7 +50,7 @@ pub(crate) fn check(world: &World, samples: &Samples) -> Result<(), String> {
 /// The owner's reply to a write; `None` if the availability changed meanwhile.
 fn ask(
     world: &mut World,
-    owner: slotlab::shapes::ContainerIx,
+    owner: slotlab::model::ContainerIx,
     key: &str,
     before: &Service,
 ) -> Option<Option<Reply>> {

@@ -9,9 +9,9 @@
 //! either.
 
 use crate::properties::rules::{Rules, converged};
-use slotlab::shapes::{Config, ContainerIx, Profile};
+use slotlab::model::{Config, ContainerIx, Profile};
+use slotlab::primitives::{Millis, Rng, Seed, Slot, Time};
 use slotlab::sim::{Action, ContainerState, Entry, Load, Place, Report, What, Who, World};
-use slotlab::words::{Millis, Rng, Seed, Slot, Time};
 use std::collections::BTreeSet;
 
 const START: Time = Time::from_unix_s(1_726_896_960);

@@ -2,7 +2,7 @@
 
 use slotlab::compose::{self, Files};
 use slotlab::internal::diagnostic::LoadedProject;
-use slotlab::shapes::start::Start;
+use slotlab::model::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab::what_if::start_cluster;
 

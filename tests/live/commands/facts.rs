@@ -2,7 +2,7 @@
 
 use super::real::Real;
 use super::value::Value;
-use slotlab::words::Argv;
+use slotlab::primitives::Argv;
 use std::collections::BTreeMap;
 
 /// The lines about each command.

@@ -17,10 +17,10 @@ use crate::random_commands;
 use crate::support::needs::{Need, skipped};
 use crate::support::programs;
 use real::Real;
-use slotlab::shapes::config::Config;
-use slotlab::shapes::spec::{ContainerIx, Spec};
+use slotlab::model::config::Config;
+use slotlab::model::spec::{ContainerIx, Spec};
+use slotlab::primitives::{Argv, Millis, Rng, Seed, Time};
 use slotlab::sim::{ClientId, World};
-use slotlab::words::{Argv, Millis, Rng, Seed, Time};
 use std::net::Ipv4Addr;
 use value::Value;
 

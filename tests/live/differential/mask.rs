@@ -6,7 +6,7 @@
 use super::fields;
 use super::order::{self, name_of};
 use super::value::Value;
-use slotlab::words::Argv;
+use slotlab::primitives::Argv;
 
 /// How two answers to a command are compared.
 enum Rule {

@@ -5,7 +5,7 @@
 //! unsorted.
 
 use super::value::Value;
-use slotlab::words::Argv;
+use slotlab::primitives::Argv;
 
 /// The part of a reply that is unordered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

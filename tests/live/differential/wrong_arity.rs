@@ -2,7 +2,7 @@
 
 use crate::random_commands;
 use slotlab::node::commands::{COMMANDS, Command};
-use slotlab::words::{Argv, Rng};
+use slotlab::primitives::{Argv, Rng};
 
 /// A random command with the wrong number of arguments.
 pub(crate) fn wrong_arity(rng: &mut Rng) -> Argv {

@@ -15,9 +15,9 @@ use crate::support::{programs, side};
 use caller::Caller;
 use slotlab::client::snippet::snippets;
 use slotlab::client::{ApplicationSpec, ClientConfig, Preset, WorkloadKind};
-use slotlab::shapes::{Config, ContainerIx};
+use slotlab::model::{Config, ContainerIx};
+use slotlab::primitives::{Millis, Seed, Time};
 use slotlab::sim::{Action, Entry, Place, World};
-use slotlab::words::{Millis, Seed, Time};
 use std::time::{Duration, Instant};
 
 /// In slot 7365, which the second master has.

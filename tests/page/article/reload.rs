@@ -3,9 +3,9 @@
 use super::article;
 use crate::browser::lessons;
 use serde_json::{Value, json};
+use slotlab::i18n::Lang;
 use slotlab::internal::page::{Backend, Gauges};
 use slotlab::protocol::internal::{EmbedWork, Request};
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 

@@ -2,15 +2,15 @@
 
 use super::{SHORT, Tab, course, library, steps};
 use crate::view;
+use slotlab::i18n::Lang;
+use slotlab::model::files::Upload;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::Dialog;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::gradebook::Grader;
-use slotlab::shapes::files::Upload;
 use slotlab::teach::{Course, Handout, Homework, LessonLine, Piece, Task};
 
 /// Assigns the course, does `work` in each step as a student, and returns the link and each step's exercise.

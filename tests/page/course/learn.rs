@@ -3,11 +3,11 @@
 use super::{Tab, steps};
 use crate::tab::assert_has;
 use crate::view;
+use slotlab::i18n::Lang;
 use slotlab::internal::page;
 use slotlab::protocol::internal::learn::{LearnLink, LinkState};
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 

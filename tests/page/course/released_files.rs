@@ -6,11 +6,11 @@ use crate::browser::Browser;
 use crate::released::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
 use slotlab::internal::page;
+use slotlab::model::files::Upload;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::shapes::files::Upload;
 use slotlab::teach::{Handout, exercise};
 
 /// The gradebook without the column that tells namesakes apart, which the releases lacked.

@@ -5,11 +5,12 @@ use crate::browser::Browser;
 use crate::classroom::{BACK, does, hand_in, student};
 use crate::view;
 use serde_json::json;
+use slotlab::i18n::Lang;
+use slotlab::primitives::Slot;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::view::feedback::{FeedbackReport, FeedbackView};
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
@@ -17,7 +18,6 @@ use slotlab::session::page::Dialog;
 use slotlab::teach::AnswerValue::{Typed, Why};
 use slotlab::teach::{ExerciseAttempt, Handout, Homework, RecordedAnswer};
 use slotlab::timeline::link::{pack, unpack};
-use slotlab::words::Slot;
 
 const INDIVIDUAL: &str = include_str!("../samples/individual.md");
 

@@ -4,6 +4,7 @@
 use super::downloads::{roster_message, uploaded};
 use super::{Teacher, file, hand, set};
 use crate::browser::Browser;
+use slotlab::model::files::Upload;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::submitters_message::SubmittersMessage;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
@@ -12,7 +13,6 @@ use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::session::Msg;
 use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::session::page::Dialog;
-use slotlab::shapes::files::Upload;
 use slotlab::teach::HandIn;
 
 const CLASS: [&str; 4] = [

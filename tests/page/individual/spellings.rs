@@ -3,11 +3,11 @@
 use super::{Student, status};
 use crate::browser::Browser;
 use crate::classroom::stage;
+use slotlab::i18n::Lang;
 use slotlab::internal::lesson::{grader, parse_exercise};
-use slotlab::say::Lang;
+use slotlab::model::files::Upload;
 use slotlab::session::class::grade::Grading;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::shapes::files::Upload;
 use slotlab::teach::AnswerValue::Typed;
 use slotlab::teach::{AnswerLog, ExerciseAttempt, HandIn, Handout, RecordedAnswer, exercise};
 use slotlab::view::gradebook::wrong_answers_csv;

@@ -1,8 +1,8 @@
 //! The steps that use the controls Keys, Nodes and Failures, or remove keys.
 
 use crate::tab::Tab;
+use slotlab::model::spec::ContainerIx;
 use slotlab::session::Msg;
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::failures::{FailuresMessage, FaultKind};

@@ -3,11 +3,11 @@
 use super::findings::{Findings, number_before};
 use super::writes::{Write, count};
 use crate::view::View;
+use slotlab::primitives::Slot;
 use slotlab::protocol::view::story_card::StoryCard;
 use slotlab::protocol::view::writes::WriteResult;
 use slotlab::session::run::Run;
 use slotlab::sim::{Action, What};
-use slotlab::words::Slot;
 
 /// The timeline merges the marks of writes that are closer than this, and shows the worst.
 const MARK_WIDTH_PX: f64 = 6.0;

@@ -3,8 +3,8 @@
 
 use super::controls::Control::*;
 use super::step::Step::{self, *};
-use slotlab::shapes::Profile;
-use slotlab::words::{Rng, Seed};
+use slotlab::model::Profile;
+use slotlab::primitives::{Rng, Seed};
 use slotlab_protocol::internal::failures::FaultKind;
 use slotlab_protocol::internal::keys::TrafficMode;
 

@@ -3,10 +3,10 @@
 //! Only a node that cannot reply is read directly, and so are files. Nothing here may use the key census.
 
 use super::probe::{Cluster, slot_of};
+use slotlab::model::spec::ContainerIx;
 use slotlab::node::Node;
-use slotlab::shapes::spec::ContainerIx;
+use slotlab::primitives::{Millis, Reply};
 use slotlab::sim::{Action, Place, World};
-use slotlab::words::{Millis, Reply};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddrV4;
 

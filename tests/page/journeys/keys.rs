@@ -6,9 +6,9 @@ use super::key_probe::{FoundKeys, text};
 use super::probe::{Cluster, slot_of};
 use super::step::Step;
 use slotlab::internal::key_census::{KeyCensus, KeyState};
+use slotlab::primitives::{Slot, Time};
 use slotlab::session::run::Run;
 use slotlab::sim::World;
-use slotlab::words::{Slot, Time};
 use slotlab_protocol::internal::data::{DataRing, DataView, KeyMark, KeyScale, KeyTotals};
 use std::collections::{BTreeMap, BTreeSet};
 

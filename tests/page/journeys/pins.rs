@@ -4,7 +4,7 @@ use super::findings::Findings;
 use super::key_probe::text;
 use super::probe::Cluster;
 use crate::tab::Tab;
-use slotlab::words::Reply;
+use slotlab::primitives::Reply;
 
 pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
     let servers = tab.session.run.as_ref().expect("it runs").shown_servers();

@@ -2,11 +2,11 @@
 //!
 //! Nothing here may use `World::service` or a node's fields: the page is computed from those.
 
-use slotlab::shapes::action::{Rule, Verdict};
-use slotlab::shapes::spec::{ContainerIx, Latency};
+use slotlab::model::action::{Rule, Verdict};
+use slotlab::model::spec::{ContainerIx, Latency};
+use slotlab::primitives::{Reply, Slot};
 use slotlab::sim::entry::{Log, OutsideReply};
 use slotlab::sim::{Action, ContainerState, Entry, Place, World};
-use slotlab::words::{Reply, Slot};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::net::SocketAddrV4;

@@ -3,6 +3,8 @@
 use super::controls::{Control, Node, server};
 use crate::tab::Tab;
 use crate::view;
+use slotlab::model::action::ClockChange;
+use slotlab::model::spec::ContainerIx;
 use slotlab::protocol::internal::card::CardKind;
 use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use slotlab::protocol::msg::partition::{CutDirection, PartitionEffect, PartitionMsg};
@@ -10,8 +12,6 @@ use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::session::Msg;
 use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab::shapes::action::ClockChange;
-use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 
 const FRAME_MS: u64 = 100;

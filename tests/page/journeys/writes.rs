@@ -4,10 +4,10 @@
 //! after an error reply or without a connection, and unanswered if it was sent and no reply came.
 
 use super::probe::{Cluster, slot_of};
+use slotlab::primitives::{Reply, Time};
 use slotlab::protocol::view::writes::WriteResult;
 use slotlab::session::run::Run;
 use slotlab::sim::{Action, Entry, What, Who, WriteOutcome};
-use slotlab::words::{Reply, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 

@@ -4,7 +4,7 @@
 
 use super::{all, is_challenge};
 use crate::side;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::teach::{Evaluated, Exercise, Expression, Lesson, LessonLine, Task, loose_line};
 use slotlab::verify::ExerciseRun;
 

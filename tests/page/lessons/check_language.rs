@@ -2,7 +2,7 @@
 
 use super::screen::{exercise, progress};
 use crate::classroom::{does, student};
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::teach::{Expression, Handout};
 
 fn assert_all(expected: bool, checks: &[&str]) {

@@ -5,7 +5,7 @@ use crate::browser::Browser;
 use crate::classroom::student;
 use crate::side;
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::class::grade::Grading;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::page::Dialog;

@@ -7,7 +7,7 @@ use crate::side;
 use crate::view;
 use serde_json::json;
 use slotlab::api::ArticleConnection;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::grade::Grading;
 use slotlab::session::class::{ClassMsg, PartPhase};

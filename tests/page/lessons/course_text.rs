@@ -2,8 +2,8 @@
 
 use super::{all, begin, does, screen, stage};
 use crate::side;
+use slotlab::i18n::Lang;
 use slotlab::protocol::view::terms::{TERMS, Term};
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::grade::Grading;
 use slotlab::session::class::{ClassMsg, PartPhase};

@@ -3,7 +3,7 @@
 use super::built_in;
 use super::verifier::{messages, students, wanted};
 use crate::side;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::teach::{Lesson, LessonLine, Task, loose_line};
 use slotlab::verify::{ExerciseRun, verify_exercise};
 

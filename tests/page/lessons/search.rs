@@ -2,7 +2,7 @@
 
 use crate::browser::Browser;
 use crate::view;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::page::Dialog;

@@ -1,9 +1,9 @@
 //! A check does not hold if its result depends on operations that the history has dropped.
 
-use slotlab::shapes::{Config, ContainerIx};
+use slotlab::model::{Config, ContainerIx};
+use slotlab::primitives::{Millis, Seed, Time};
 use slotlab::sim::World;
 use slotlab::teach::{CheckContext, Expression};
-use slotlab::words::{Millis, Seed, Time};
 
 #[test]
 fn only_what_the_remaining_operations_prove_holds() {

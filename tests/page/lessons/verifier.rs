@@ -2,7 +2,7 @@
 
 use super::built_in;
 use crate::side;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::teach::{Lesson, read};
 use slotlab::verify::{ExerciseReport, verify_exercise};
 

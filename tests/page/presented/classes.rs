@@ -2,6 +2,7 @@
 
 use crate::browser::Browser;
 use crate::side;
+use slotlab::i18n::Lang;
 use slotlab::internal::page::{dispatch, view};
 use slotlab::protocol::internal::classes::{ClassesMsg, ClassesView};
 use slotlab::protocol::internal::presentation::{
@@ -10,7 +11,6 @@ use slotlab::protocol::internal::presentation::{
 use slotlab::protocol::internal::{Message, Navigation};
 use slotlab::protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab::protocol::page::NarrationPace;
-use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};

@@ -2,9 +2,9 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::i18n::Lang;
 use slotlab::protocol::msg::partition::{PartitionMsg, Scope};
 use slotlab::protocol::page::StageKind;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::sim::Action;
 use slotlab::story::ChapterKind;

@@ -3,10 +3,10 @@
 use super::{Lab, add, sizes};
 use slotlab::internal::key_workload::{AddKeys, AddState, FailureCause};
 use slotlab::internal::sim::lacks_writes;
-use slotlab::shapes::{Config, ContainerIx};
+use slotlab::model::{Config, ContainerIx};
+use slotlab::primitives::{Millis, Reply};
 use slotlab::sim::Action;
 use slotlab::timeline::Timeline;
-use slotlab::words::{Millis, Reply};
 
 #[test]
 fn keys_arrive_over_half_a_second_and_leave_existing_ones_alone() {

@@ -2,9 +2,9 @@
 
 use super::{Lab, traffic};
 use slotlab::internal::traffic::request_counts;
-use slotlab::shapes::ContainerIx;
+use slotlab::model::ContainerIx;
+use slotlab::primitives::Reply;
 use slotlab::sim::Action;
-use slotlab::words::Reply;
 
 /// The percentages of the six nodes, and then that of the failures.
 #[track_caller]

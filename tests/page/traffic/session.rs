@@ -4,12 +4,12 @@ use super::{Lab, add, sizes, traffic};
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
 use slotlab::export;
+use slotlab::i18n::Lang;
 use slotlab::internal::key_set::KeySet;
 use slotlab::internal::key_workload::{AddKeys, shell_line};
 use slotlab::internal::traffic::{add_progress, request_counts};
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::keys::KeysMessage;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::timeline::Recording;
 

@@ -155,7 +155,7 @@ fn hashed_keys_are_named_and_their_marks_cover_no_node() {
     let mut tab = Tab::at("topic=hash");
     let key_in = |slot: u16| {
         let mut keys = (0..100_000).map(|n| format!("user:{n}"));
-        keys.find(|key| slotlab::words::Slot::of(key.as_bytes()).number().abs_diff(slot) < 8)
+        keys.find(|key| slotlab::primitives::Slot::of(key.as_bytes()).number().abs_diff(slot) < 8)
     };
     for slot in (0..15_600).step_by(400) {
         let keys = [slot, slot + 691].map(|slot| key_in(slot).expect("a key"));

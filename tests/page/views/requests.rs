@@ -2,11 +2,11 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab::client::{ApplicationSpec, ClientConfig, WorkloadKind};
+use slotlab::i18n::Lang;
 use slotlab::protocol::msg::builder::BuildMsg;
 use slotlab::protocol::msg::requests::{RequestFilter, RequestsMsg};
 use slotlab::protocol::page::{Dialog, StageKind};
 use slotlab::protocol::view::diagram::{SearchList, Shape};
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::partition::PartitionMsg;
 use slotlab::sim::{Action, Place};

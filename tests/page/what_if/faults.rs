@@ -5,16 +5,16 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::compose::Files;
 use slotlab::export;
+use slotlab::i18n::Lang;
 use slotlab::internal::fault::{FAULTS, FaultKind};
+use slotlab::primitives::Millis;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
-use slotlab::say::Lang;
 use slotlab::script::{ScriptRequest, live};
 use slotlab::session::Msg;
 use slotlab::sim::Action;
 use slotlab::what_if::{Analysis, Cluster, Error, Report, Search, Verdict};
-use slotlab::words::Millis;
 
 fn explanation(tab: &mut Tab, group: &str, target: &str) -> String {
     let index = row(&finish(tab), group, target).index;

@@ -6,11 +6,11 @@ use super::{
 };
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
+use slotlab::model::Profile;
 use slotlab::protocol::msg::builder::BuildMsg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::view::what_if::WhatIfView;
 use slotlab::session::Msg;
-use slotlab::shapes::Profile;
 use slotlab::sim::Action;
 
 #[track_caller]

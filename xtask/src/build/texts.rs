@@ -11,7 +11,7 @@ use super::files;
 use crate::project;
 
 /// The source folders in which the page's program can use a message id.
-const PAGE_SOURCES: [&str; 3] = ["crates/ui", "crates/ui-protocol/src", "crates/common/src/say"];
+const PAGE_SOURCES: [&str; 3] = ["crates/ui", "crates/ui-protocol/src", "crates/common/src/i18n"];
 
 /// Bundles the lessons and locale files under `www` by language.
 pub(super) fn gather(www: &Path) -> Result<()> {

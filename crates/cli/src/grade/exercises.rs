@@ -2,9 +2,9 @@
 
 use super::inputs::text_of;
 use include_dir::{Dir, include_dir};
+use slotlab::i18n::Lang;
 use slotlab::internal::lesson::{LessonLibrary, ParsedLesson, parse_exercise};
-use slotlab::say::Lang;
-use slotlab::shapes::files::Upload;
+use slotlab::model::files::Upload;
 use slotlab::teach::assignment::AssignmentError;
 use slotlab::teach::{Handout, Homework};
 use std::path::Path;

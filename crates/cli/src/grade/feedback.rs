@@ -2,7 +2,7 @@
 
 use crate::flags::{Flags, option, path, switch};
 use clap::Arg;
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::session::gradebook::Grader;
 use slotlab::view::gradebook::{feedback_csv, wrong_answers_csv, wrong_answers_text};
 use std::path::PathBuf;

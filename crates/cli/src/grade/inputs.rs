@@ -2,8 +2,8 @@
 //! it is reported and the others are still graded.
 
 use slotlab::internal::submitters::names_submitter;
+use slotlab::model::files::{Upload, UploadBatch, UploadError, decode_text, is_noise};
 use slotlab::protocol::workbook;
-use slotlab::shapes::files::{Upload, UploadBatch, UploadError, decode_text, is_noise};
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
 use std::fs::{self, File};

@@ -3,11 +3,11 @@
 use super::inputs;
 use crate::flags::{Flags, number, option, path, repeated, switch};
 use clap::{Arg, ArgGroup, value_parser};
+use slotlab::i18n::Lang;
 use slotlab::internal::roster;
+use slotlab::model::files::Upload;
 use slotlab::protocol::msg::roster::{ColumnRole, RosterChoice};
-use slotlab::say::Lang;
 use slotlab::session::gradebook::Grader;
-use slotlab::shapes::files::Upload;
 use slotlab::view::gradebook::roster_errors;
 use std::path::PathBuf;
 

@@ -4,8 +4,8 @@ use super::cluster::Cluster;
 use super::diff::{self, Mismatch};
 use super::site::Site;
 use super::{Problem, TestOptions};
+use slotlab::i18n::{Lang, word};
 use slotlab::internal::article::{BlockReply, BlockRunner, Command, Project};
-use slotlab::say::{Lang, word};
 use std::path::Path;
 
 /// The result of running an article.

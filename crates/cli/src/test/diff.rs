@@ -1,8 +1,8 @@
 //! Reports how an article's output differs from what a command printed.
 
+use slotlab::i18n::{Lang, text};
 use slotlab::internal::article::compare::Edit;
 use slotlab::internal::article::{BlockReply, Command, Timing, plain_line};
-use slotlab::say::{Lang, text};
 use std::path::Path;
 
 /// Matching lines that a diff shows around a change.

@@ -9,8 +9,8 @@ use crate::source::{self, ClusterSource};
 use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
 use clap::{Arg, ArgAction, Command, ValueHint};
 use slotlab::client::Preset;
+use slotlab::i18n::Lang;
 use slotlab::internal::report::fault_words;
-use slotlab::say::Lang;
 use slotlab::what_if::{Search, parse_directives};
 use std::ffi::OsStr;
 use std::num::NonZeroU8;
@@ -53,7 +53,7 @@ pub(super) enum Tool {
 pub(crate) struct WhatIfOptions {
     pub(super) tool: Tool,
     pub(super) source: ClusterSource,
-    pub(super) server: Option<slotlab::shapes::Profile>,
+    pub(super) server: Option<slotlab::model::Profile>,
     pub(super) seeds: String,
     pub(super) threads: Option<NonZeroU8>,
     /// The settings to assume: directives, latency, and the clients' load and library.

@@ -9,8 +9,8 @@ use crate::source::ClusterSource;
 use crate::state;
 use slotlab::compose::{Caller, Files};
 use slotlab::internal::outage::{Outage, with_settings};
+use slotlab::model::Spec;
 use slotlab::script;
-use slotlab::shapes::Spec;
 use slotlab::sim::{Action, World};
 use slotlab::what_if::{Cluster, Host, Script, check_listing, start_cluster};
 

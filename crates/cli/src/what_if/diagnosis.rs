@@ -4,9 +4,9 @@ use super::args::{FixSearch, Format, Tool, WhatIfOptions};
 use super::printing::{self, Answer};
 use crate::{progress, terminal};
 use serde_json::Value;
+use slotlab::i18n::text;
 use slotlab::internal::outage::{Findings, Outage, project_error};
 use slotlab::internal::remedy::{Remedies, SLICE};
-use slotlab::say::text;
 use slotlab::what_if::Error;
 
 /// The findings, whether they have been printed, and their JSON.

@@ -5,8 +5,8 @@ use super::args::{Format, WhatIfOptions};
 use crate::notes::Note;
 use crate::terminal;
 use slotlab::compose::Severity;
+use slotlab::i18n::text;
 use slotlab::internal::report::{Headline, Layout};
-use slotlab::say::text;
 
 /// The assumed height of a terminal. The default output fits in it, not counting its commands.
 const SCREEN_LINES: usize = 24;

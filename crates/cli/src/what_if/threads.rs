@@ -3,7 +3,7 @@
 use crate::{progress, terminal};
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use rayon::{ThreadPool, ThreadPoolBuilder};
-use slotlab::say::Lang;
+use slotlab::i18n::Lang;
 use slotlab::what_if::{Analysis, Runner, estimate_text};
 use std::num::NonZeroU8;
 use std::sync::{Mutex, PoisonError};

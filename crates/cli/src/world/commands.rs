@@ -11,9 +11,9 @@ use crate::clock::PacedClock;
 use crate::record::{self, PAGE};
 use crate::world::Simulation;
 use slotlab::internal::client::directive_notes;
+use slotlab::primitives::{Argv, Reply, quote};
 use slotlab::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refused};
 use slotlab::sim::ClientId;
-use slotlab::words::{Argv, Reply, quote};
 
 /// The subcommands that only `slotlab serve` has, each as its name, its arguments and its help text.
 const SERVE_SUBCOMMANDS: [[&str; 3]; 10] = [

@@ -1,9 +1,9 @@
 //! Connections to the control port, which takes `SLOTLAB` commands even while no server runs.
 
 use super::{Reader, Simulation, SocketId, commands};
+use slotlab::primitives::request::{Limits, Requests};
+use slotlab::primitives::{Argv, Reply};
 use slotlab::sim::ClientId;
-use slotlab::words::request::{Limits, Requests};
-use slotlab::words::{Argv, Reply};
 
 const MAX_REQUEST_BYTES: usize = 4 << 20;
 

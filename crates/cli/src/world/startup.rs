@@ -5,9 +5,9 @@ use super::{Collector, Simulation};
 use crate::boot::PortMap;
 use crate::clock::PacedClock;
 use crate::setup::Setup;
-use slotlab::shapes::spec::{Container, Program};
+use slotlab::model::spec::{Container, Program};
+use slotlab::primitives::{Millis, Time};
 use slotlab::sim::{Action, Entry, Log, What, World};
-use slotlab::words::{Millis, Time};
 use std::time::{Duration, Instant};
 
 /// How long the servers may take to listen once their containers exist.

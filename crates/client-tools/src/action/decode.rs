@@ -3,11 +3,11 @@
 use super::encode::{ADD_PROGRAM, CANCEL_PROGRAM, MOUNTS, PIN_PROGRAM, TRAFFIC_PROGRAM};
 use super::{ScriptMode, SimAction};
 use crate::client::ApplicationSpec;
+use crate::model::action::{Action, Place};
+use crate::model::new_address::NewAddress;
+use crate::model::writer::Writer;
 use crate::pins::Pins;
-use crate::shapes::action::{Action, Place};
-use crate::shapes::new_address::NewAddress;
-use crate::shapes::writer::Writer;
-use crate::words::from_json;
+use crate::primitives::from_json;
 use crate::workload::keys::spec::AddKeys;
 
 impl SimAction {

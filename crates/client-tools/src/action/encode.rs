@@ -5,8 +5,8 @@
 
 use super::{ScriptMode, SimAction};
 use crate::key_set::KeySet;
+use crate::model::action::{Action, Place};
 use crate::pins::Pins;
-use crate::shapes::action::{Action, Place};
 use crate::workload::keys::spec::{Access, AddKeys, SetTraffic};
 use serde::Serialize;
 

@@ -2,8 +2,8 @@
 
 use crate::action::SimAction;
 use crate::client::snippet::notes::version_note;
-use crate::say::Lang;
-use crate::shapes::action::Action;
+use crate::i18n::Lang;
+use crate::model::action::Action;
 
 /// A line with the [`version_note`] of each application that a directive's actions start.
 pub fn directive_notes(actions: &[Action]) -> String {

@@ -10,7 +10,7 @@ mod uri;
 pub(crate) use modes::Modes;
 
 use crate::cli::io::OutputStream;
-use crate::words::Millis;
+use crate::primitives::Millis;
 
 /// The text of `redis-cli --help`.
 pub const USAGE: &str = include_str!("usage.txt");

@@ -6,8 +6,8 @@
 use crate::cli::args::Options;
 use crate::cli::io::{CliAnswer, LinkId, Request};
 use crate::cli::tape::{Flow, Tape};
-use crate::words::resp::Protocol;
-use crate::words::{Argv, Reply};
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Argv, Reply};
 
 /// The only connection that a session has.
 pub const LINK: LinkId = LinkId(0);

@@ -8,7 +8,7 @@
 //! ```
 //! A program has no clock of its own. It only receives `now` when it is started or resumed.
 
-use crate::words::{Argv, Millis, Reply};
+use crate::primitives::{Argv, Millis, Reply};
 use bytes::Bytes;
 
 /// One of a program's connections, numbered by the program.

@@ -9,8 +9,8 @@ use super::help::local_help;
 use super::io::{CliAnswer, Request};
 use super::state::{CliPhase, PendingCommand, Redirected, SessionState};
 use super::tape::{Flow, Stop, Tape};
-use crate::words::resp::Protocol;
-use crate::words::{Argv, Millis, Reply, Time};
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Argv, Millis, Reply, Time};
 use std::sync::Arc;
 
 impl PendingCommand {

@@ -6,9 +6,9 @@
 //! shows, and the order in which other commands consider nodes.
 
 use crate::internal::variables::{Json, Variables};
-use crate::shapes::Spec;
-use crate::words::order::Gather;
-use crate::words::{NodeId, Time};
+use crate::model::Spec;
+use crate::primitives::order::Gather;
+use crate::primitives::{NodeId, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -13,8 +13,8 @@ use super::io::{CliAnswer, CliEnv, CliStep, Request};
 use super::issue::{issue, listen};
 use super::state::{CliPhase, PendingCommand, SessionState, Setup};
 use super::tape::{Flow, Stop, Tape};
-use crate::words::quote::split;
-use crate::words::{Argv, Time};
+use crate::primitives::quote::split;
+use crate::primitives::{Argv, Time};
 use std::sync::Arc;
 
 /// A running `redis-cli`. A clone continues independently.
@@ -108,7 +108,7 @@ impl CliSession {
         tape.step(stop)
     }
 
-    pub(crate) fn set_profile(&mut self, profile: crate::shapes::Profile) {
+    pub(crate) fn set_profile(&mut self, profile: crate::model::Profile) {
         self.tape.set_profile(profile);
     }
 }

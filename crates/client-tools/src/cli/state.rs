@@ -2,7 +2,7 @@
 
 use super::args::{Modes, Options, ReplyFormat};
 use super::connection::CliConnection;
-use crate::words::Time;
+use crate::primitives::Time;
 use bytes::Bytes;
 use std::sync::Arc;
 

@@ -5,7 +5,7 @@ use super::option::{ClientOption, OptionKind, OptionValue};
 use super::policy::Policy;
 use super::presets::Preset;
 use super::presets::version::Version;
-use crate::words::Millis;
+use crate::primitives::Millis;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
 

@@ -1,7 +1,7 @@
 //! The options of client libraries, and their values.
 
 use crate::internal::duration;
-use crate::words::Millis;
+use crate::primitives::Millis;
 use std::fmt;
 
 const MAX_DURATION: Millis = Millis::from_s(3600);

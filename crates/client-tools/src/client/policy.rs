@@ -2,7 +2,7 @@
 
 use super::failure::Messages;
 use super::option::{OptionKind, OptionValue};
-use crate::words::{Millis, Rng};
+use crate::primitives::{Millis, Rng};
 
 /// How a client finds nodes, waits and retries.
 #[derive(Clone, Copy, Debug)]

@@ -2,10 +2,10 @@
 
 use super::address::NodeAddress;
 use super::policy::Endpoints;
-use crate::shapes::NodeLine;
-use crate::shapes::message::Flags;
-use crate::words::order::Arrange;
-use crate::words::{Reply, Slot};
+use crate::model::NodeLine;
+use crate::model::message::Flags;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Reply, Slot};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default)]

@@ -4,10 +4,10 @@ use super::config::ClientConfig;
 use super::option::OptionKind;
 use super::presets::Library;
 use crate::key_set::MAX_KEY_BYTES;
-use crate::shapes::action::{Action, Place};
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::workload::Application;
-use crate::words::{Millis, Seed, from_json};
+use crate::model::action::{Action, Place};
+use crate::model::spec::ContainerIx;
+use crate::model::workload::Application;
+use crate::primitives::{Millis, Seed, from_json};
 use serde::{Deserialize, Serialize};
 
 /// The job's first word. Its second is the [`ApplicationSpec`] as JSON.

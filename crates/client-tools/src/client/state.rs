@@ -2,9 +2,9 @@
 
 use super::address::NodeAddress;
 use super::spec::ApplicationSpec;
-use crate::shapes::action::{ClientId, Place};
-use crate::shapes::spec::ContainerIx;
-use crate::words::{Slot, Time};
+use crate::model::action::{ClientId, Place};
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Slot, Time};
 
 /// A running application, as returned by `World::application`.
 #[derive(Clone, PartialEq, Eq, Debug)]

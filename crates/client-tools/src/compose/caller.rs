@@ -5,7 +5,7 @@
 
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::Env;
-use crate::shapes::files::Files;
+use crate::model::files::Files;
 use std::collections::BTreeMap;
 
 /// The environment and command-line options of a `docker compose` invocation.

@@ -3,7 +3,7 @@
 
 use super::diagnostic::{Diagnostic, DiagnosticCode};
 use super::diagnostics::{Code, Diagnostics, FilePlace};
-use crate::shapes::files::{Encoding, Files, split_encoding};
+use crate::model::files::{Encoding, Files, split_encoding};
 
 /// The name of an invisible character in diagnostics, or `None` for any other character.
 fn invisible(letter: char) -> Option<&'static str> {

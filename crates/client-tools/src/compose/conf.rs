@@ -11,11 +11,11 @@ mod users;
 
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::image::ServerVersion;
-use crate::shapes::Config;
-use crate::shapes::config::{Complaint, directive};
-use crate::shapes::profile::{Profile, Section};
-use crate::words::order::Gather;
-use crate::words::quote;
+use crate::model::Config;
+use crate::model::config::{Complaint, directive};
+use crate::model::profile::{Profile, Section};
+use crate::primitives::order::Gather;
+use crate::primitives::quote;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A file that is included.

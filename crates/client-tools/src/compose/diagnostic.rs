@@ -4,7 +4,7 @@
 //! The text of a code is `remark-<name>` in `www/locales/*/remarks.ftl`.
 
 use super::{Caller, Code, FilePlace, Files, Reading, Severity};
-use crate::shapes::Spec;
+use crate::model::Spec;
 
 macro_rules! diagnostic_codes {
     ($( $(#[$doc:meta])* $variant:ident = $severity:ident $name:literal; )*) => {

@@ -2,7 +2,7 @@
 
 use super::diagnostic::Diagnostic;
 use super::diagnostics::Remark;
-use crate::say::{Arg, Lang, text};
+use crate::i18n::{Arg, Lang, text};
 
 /// The localized text of a diagnostic.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -4,7 +4,7 @@
 //! `www/locales/*/remarks.ftl`, where `.meaning` gives the consequence and `.mend` the fix.
 
 use super::diagnostic::{Diagnostic, DiagnosticCode};
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 use serde::Serialize;
 use std::sync::Arc;
 

@@ -9,10 +9,10 @@ use super::env::{Env, shorten};
 use super::host_paths::is_absolute;
 use super::image_contents::{self, ImageContents};
 use super::model::Build;
-use crate::shapes::files::{Files, clean};
-use crate::shapes::start::Start;
+use crate::model::files::{Files, clean};
+use crate::model::start::Start;
+use crate::primitives::from_json;
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
-use crate::words::from_json;
 use std::collections::BTreeSet;
 
 /// The limit on build stages, and on the system calls of one RUN.

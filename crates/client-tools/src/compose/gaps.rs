@@ -6,7 +6,7 @@
 
 use super::FilePlace;
 use crate::internal::variables::{SERVER_GAPS, server_gap};
-use crate::shapes::spec::Container;
+use crate::model::spec::Container;
 
 pub use super::image::is_compatibility_simulated;
 pub use crate::internal::variables::{GapKind, ServerGap, is_hidden};

@@ -5,9 +5,9 @@
 
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::lab::LAB_FILE;
-use crate::shapes::Spec;
-use crate::shapes::files::Files;
-use crate::words::from_json;
+use crate::model::Spec;
+use crate::model::files::Files;
+use crate::primitives::from_json;
 use serde::{Deserialize, Serialize};
 
 pub use crate::internal::variables::Placement;

@@ -4,7 +4,7 @@ use super::diagnostics::{Code, Diagnostics};
 use super::image_contents::split;
 use super::model::fields::PlacedText;
 use super::server_choice::ServerChoice;
-use crate::shapes::Profile;
+use crate::model::Profile;
 
 /// The release whose directives a server accepts. The server's behaviour always follows its profile.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]

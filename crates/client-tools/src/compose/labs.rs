@@ -4,8 +4,8 @@
 //! the files' comments: a source line such as `#= create` is replaced by a message from
 //! `notes.ftl`.
 
-use crate::say::{Lang, nearest_first, word};
-use crate::shapes::files::Files;
+use crate::i18n::{Lang, nearest_first, word};
+use crate::model::files::Files;
 
 /// A built-in Compose project.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

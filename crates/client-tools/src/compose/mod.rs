@@ -34,7 +34,7 @@ mod split;
 pub(crate) mod writable;
 mod yaml;
 
-pub use crate::shapes::files::Files;
+pub use crate::model::files::Files;
 pub use caller::Caller;
 pub use diagnostics::{Code, FilePlace, Remark, Severity};
 #[doc(hidden)]
@@ -44,11 +44,11 @@ pub use lab::LabFile;
 pub use mentions::mentioned;
 pub use shell::pipelines;
 
-use crate::shapes::Spec;
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::start::Start;
-use crate::words::from_json;
-use crate::words::order::Gather;
+use crate::model::Spec;
+use crate::model::spec::ContainerIx;
+use crate::model::start::Start;
+use crate::primitives::from_json;
+use crate::primitives::order::Gather;
 use build::BuildInputs;
 use diagnostic::{Diagnostic, LoadedProject};
 use diagnostics::Diagnostics;

@@ -6,8 +6,8 @@
 use crate::compose::Reading;
 use crate::compose::diagnostics::Code;
 use crate::compose::host_paths::HOME;
-use crate::shapes::Spec;
-use crate::words::Time;
+use crate::model::Spec;
+use crate::primitives::Time;
 use std::fmt::Write;
 use time::{OffsetDateTime, UtcOffset};
 

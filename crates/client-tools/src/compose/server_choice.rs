@@ -7,9 +7,9 @@
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::lab::LAB_FILE;
 use super::{Caller, Files};
-use crate::shapes::profile::UnknownProfile;
-use crate::shapes::{Profile, Spec};
-use crate::words::from_json;
+use crate::model::profile::UnknownProfile;
+use crate::model::{Profile, Spec};
+use crate::primitives::from_json;
 use serde_json::{Map, Value};
 
 const FIELD: &str = "server";

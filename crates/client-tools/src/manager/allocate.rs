@@ -5,7 +5,7 @@
 //!
 //! In Redis: the first half of `clusterManagerCommandCreate`.
 
-use crate::words::Slot;
+use crate::primitives::Slot;
 
 /// Groups node indices by host, with hosts in order of first appearance.
 ///

@@ -5,7 +5,7 @@
 
 use super::node::ManagedNode;
 use crate::cli::io::LinkId;
-use crate::words::{Slot, SlotSet};
+use crate::primitives::{Slot, SlotSet};
 
 /// The reachable nodes of a cluster.
 #[derive(Clone, PartialEq, Debug)]

@@ -48,7 +48,7 @@ pub use process::Process;
 use crate::cli::args::{EarlyExit, Options, parse};
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
 use crate::cli::tape::{Stop, Tape};
-use crate::words::Time;
+use crate::primitives::Time;
 use shell::{Job, ManagerIo};
 use std::sync::Arc;
 

@@ -3,9 +3,9 @@
 //! In Redis: `clusterManagerNode`, `clusterManagerNodeInfo`, `clusterManagerNodeSlotsString`.
 
 use crate::cli::io::LinkId;
-use crate::shapes::message::Flags;
-use crate::shapes::topology::{NodeLine, SlotDirection};
-use crate::words::{NodeId, Slot, SlotSet};
+use crate::model::message::Flags;
+use crate::model::topology::{NodeLine, SlotDirection};
+use crate::primitives::{NodeId, Slot, SlotSet};
 use std::fmt::Write as _;
 use std::sync::Arc;
 

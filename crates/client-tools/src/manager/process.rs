@@ -6,8 +6,8 @@ use crate::cli::pins::CreatePins;
 use crate::cli::session::CliSession;
 use crate::manager;
 use crate::manager::ManagerProcess;
-use crate::shapes::Profile;
-use crate::words::Time;
+use crate::model::Profile;
+use crate::primitives::Time;
 
 /// A `redis-cli` process. A clone continues independently.
 #[derive(Clone, Debug)]

@@ -11,8 +11,8 @@ use super::reshard_plan::plan;
 use super::shell::ManagerIo;
 use crate::cli::args::atof;
 use crate::cli::tape::Flow;
-use crate::words::Slot;
-use crate::words::order::Arrange;
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use std::sync::Arc;
 
 /// `--cluster rebalance`.

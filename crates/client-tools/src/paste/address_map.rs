@@ -6,9 +6,9 @@
 
 use super::Pasted;
 use super::note::{PasteNote, list, shortened};
-use crate::shapes::topology::NodeLine;
-use crate::words::NodeId;
-use crate::words::order::{Arrange, Gather};
+use crate::model::topology::NodeLine;
+use crate::primitives::NodeId;
+use crate::primitives::order::{Arrange, Gather};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 

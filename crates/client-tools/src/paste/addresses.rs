@@ -3,10 +3,10 @@
 use super::Pasted;
 use super::address_map::{is_local, listed_host};
 use super::listing::Listing;
-use crate::shapes::message::Flags;
-use crate::shapes::topology::NodeLine;
-use crate::words::NodeId;
-use crate::words::order::Gather;
+use crate::model::message::Flags;
+use crate::model::topology::NodeLine;
+use crate::primitives::NodeId;
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 

@@ -1,10 +1,10 @@
 //! Parses configuration directives in pasted text: replies to `CONFIG GET`, lines of `redis.conf` and command lines.
 
 use super::origin::Origin;
-use crate::shapes::config::{ConfigDirective, Shape};
-use crate::shapes::{Config, Profile};
-use crate::words::order::Gather;
-use crate::words::quote;
+use crate::model::config::{ConfigDirective, Shape};
+use crate::model::{Config, Profile};
+use crate::primitives::order::Gather;
+use crate::primitives::quote;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 

@@ -10,8 +10,8 @@ use super::outdated::is_failing;
 use super::pods::Pod;
 use super::replies::Reply;
 use crate::internal::variables::{ListedFault, ListedLink};
-use crate::shapes::message::Flags;
-use crate::words::NodeId;
+use crate::model::message::Flags;
+use crate::primitives::NodeId;
 use std::collections::BTreeMap;
 
 /// These evict only keys that have an expiry.

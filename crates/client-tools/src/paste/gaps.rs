@@ -13,11 +13,11 @@ use super::stored_gaps::{self, gap_note};
 use super::{PasteSource, Pasted, PastedView};
 use crate::compose::hosts::DeclaredHost;
 use crate::internal::variables::{Json, ListingGap as Gap, Variables};
-use crate::shapes::message::Flags;
-use crate::shapes::topology::NodeLine;
-use crate::shapes::{Profile, Spec};
-use crate::words::order::Gather;
-use crate::words::{NodeId, Slot, SlotSet};
+use crate::model::message::Flags;
+use crate::model::topology::NodeLine;
+use crate::model::{Profile, Spec};
+use crate::primitives::order::Gather;
+use crate::primitives::{NodeId, Slot, SlotSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The size limit for a gap's details, which every share link includes.

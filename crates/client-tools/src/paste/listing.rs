@@ -8,10 +8,10 @@ use super::replies::{self, Reply};
 use super::requests::{self, Requests};
 use super::status::{self, Status};
 use super::{Pasted, cleaned, outdated, read_views, shards, values, zones};
-use crate::shapes::Profile;
-use crate::shapes::topology::NodeLine;
-use crate::words::NodeId;
-use crate::words::order::Gather;
+use crate::model::Profile;
+use crate::model::topology::NodeLine;
+use crate::primitives::NodeId;
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A cluster listing with the other output around it: `kubectl get pods -o wide`, `INFO`, `CLUSTER INFO` and `CONFIG GET`.

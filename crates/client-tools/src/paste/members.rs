@@ -4,10 +4,10 @@ use super::address_map::{AddressMap, MachineAddress, is_long_name, is_name};
 use super::note::{PasteNote, list};
 use super::{Pasted, PastedView};
 use crate::internal::variables::ListedServer;
-use crate::shapes::message::Flags;
-use crate::shapes::topology::NodeLine;
-use crate::words::NodeId;
-use crate::words::order::Gather;
+use crate::model::message::Flags;
+use crate::model::topology::NodeLine;
+use crate::primitives::NodeId;
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A node that gets a container.

@@ -59,10 +59,10 @@ pub use summary::Summary;
 #[doc(hidden)]
 pub use words::without_colours;
 
-use crate::shapes::message::{Epoch, Flags};
-use crate::shapes::topology::{Address, NodeLine, Topology};
-use crate::words::order::Gather;
-use crate::words::{NodeId, Slot, SlotSet};
+use crate::model::message::{Epoch, Flags};
+use crate::model::topology::{Address, NodeLine, Topology};
+use crate::primitives::order::Gather;
+use crate::primitives::{NodeId, Slot, SlotSet};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;

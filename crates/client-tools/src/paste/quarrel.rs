@@ -5,10 +5,10 @@
 use super::address_map::names;
 use super::note::{PasteNote, list};
 use super::{Pasted, PastedView};
-use crate::shapes::message::Flags;
-use crate::shapes::topology::NodeLine;
-use crate::words::order::Gather;
-use crate::words::{NodeId, Slot};
+use crate::model::message::Flags;
+use crate::model::topology::NodeLine;
+use crate::primitives::order::Gather;
+use crate::primitives::{NodeId, Slot};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of views that are compared.

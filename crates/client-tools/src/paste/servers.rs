@@ -11,9 +11,9 @@ use super::outdated::is_failing;
 use super::replies::Reply;
 use super::{PLAUSIBLE_UNIX_MS, Pasted};
 use crate::internal::variables::{ListedLink, ListingGap as Gap};
-use crate::shapes::message::Flags;
-use crate::shapes::topology::NodeLine;
-use crate::words::NodeId;
+use crate::model::message::Flags;
+use crate::model::topology::NodeLine;
+use crate::primitives::NodeId;
 
 /// The times in a view and in `INFO` may differ by this much, because they are rounded and read one after the other.
 const CLOCK_TOLERANCE_S: u64 = 3;

@@ -5,9 +5,9 @@ use super::directives::applied;
 use super::gaps::Gaps;
 use super::members::Member;
 use crate::internal::variables::ListingGap as Gap;
-use crate::shapes::{Config, Profile};
-use crate::words::order::Gather;
-use crate::words::quote;
+use crate::model::{Config, Profile};
+use crate::primitives::order::Gather;
+use crate::primitives::quote;
 use std::collections::BTreeSet;
 
 const NO_FAILOVER: &str = "cluster-replica-no-failover";

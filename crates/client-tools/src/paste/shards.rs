@@ -4,9 +4,9 @@ use super::address_map::listed_address;
 use super::note::PasteNote;
 use super::values::{PastedValue, ValueAtLine};
 use super::{MAX_NODES, PasteSource, PastedView, address, ids, minimal_node};
-use crate::shapes::message::Flags;
-use crate::shapes::topology::NodeLine;
-use crate::words::{NodeId, Slot, SlotSet};
+use crate::model::message::Flags;
+use crate::model::topology::NodeLine;
+use crate::primitives::{NodeId, Slot, SlotSet};
 
 /// The field names of the reply. A name that directly follows another is not that one's value.
 const NAMES: [&str; 11] = [

@@ -7,9 +7,9 @@
 
 use super::values::{PastedValue, ValueAtLine};
 use super::{MAX_NODES, PasteSource, PastedView, address, ids, minimal_node};
-use crate::shapes::message::Flags;
-use crate::shapes::topology::NodeLine;
-use crate::words::{NodeId, Slot, SlotSet};
+use crate::model::message::Flags;
+use crate::model::topology::NodeLine;
+use crate::primitives::{NodeId, Slot, SlotSet};
 use sha1::{Digest, Sha1};
 use std::collections::BTreeMap;
 

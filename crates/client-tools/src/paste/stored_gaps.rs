@@ -3,7 +3,7 @@
 
 use super::note::PasteNote;
 use crate::internal::variables::{ListingGap as Gap, Variables};
-use crate::shapes::Spec;
+use crate::model::Spec;
 
 const OUTAGE_ASSUMPTIONS: [Gap; 7] = [
     Gap::AssumedStopped,

@@ -2,11 +2,11 @@
 
 use super::note::list;
 use super::{PasteSource, Pasted, PastedView};
-use crate::say::{Lang, text, word};
-use crate::shapes::message::Flags;
-use crate::shapes::topology::{NodeLine, SlotDirection};
-use crate::words::order::{Arrange, Gather};
-use crate::words::{Slot, SlotSet};
+use crate::i18n::{Lang, text, word};
+use crate::model::message::Flags;
+use crate::model::topology::{NodeLine, SlotDirection};
+use crate::primitives::order::{Arrange, Gather};
+use crate::primitives::{Slot, SlotSet};
 use std::collections::BTreeSet;
 
 /// The key figures of a pasted cluster.

@@ -3,8 +3,8 @@
 use super::server_name::{ServerName, contains};
 use crate::compose::{Caller, Files};
 use crate::internal::diagnostic::LoadedProject;
-use crate::shapes::Spec;
-use crate::shapes::spec::{Namespace, Network, NetworkIx};
+use crate::model::Spec;
+use crate::model::spec::{Namespace, Network, NetworkIx};
 use serde::{Deserialize, Serialize};
 use std::net::Ipv4Addr;
 

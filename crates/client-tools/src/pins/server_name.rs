@@ -1,7 +1,7 @@
 //! Matches the addresses and names in a transcript with servers.
 
-use crate::shapes::Spec;
-use crate::shapes::spec::{Container, ContainerIx, Network, Program};
+use crate::model::Spec;
+use crate::model::spec::{Container, ContainerIx, Network, Program};
 use serde::{Deserialize, Serialize};
 use std::net::Ipv4Addr;
 

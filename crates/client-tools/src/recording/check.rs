@@ -4,11 +4,11 @@
 //! be foreseen, such as a refused action or memory use, appear during playback.
 
 use crate::action::{SimAction, check_encoding};
+use crate::model::action::{Action, ClockChange, Verdict};
+use crate::model::recording_error::RecordingError;
+use crate::model::spec::Latency;
+use crate::primitives::Millis;
 use crate::recording::Recording;
-use crate::shapes::action::{Action, ClockChange, Verdict};
-use crate::shapes::recording_error::RecordingError;
-use crate::shapes::spec::Latency;
-use crate::words::Millis;
 
 /// The maximum number of containers, as in a Compose project: a thousand nodes and their machines.
 pub const MAX_CONTAINERS: usize = 2000;

@@ -10,9 +10,9 @@ pub mod setting;
 
 pub use setting::Setting;
 
-use crate::shapes::Spec;
-use crate::shapes::action::Action;
-use crate::words::Seed;
+use crate::model::Spec;
+use crate::model::action::Action;
+use crate::primitives::Seed;
 use serde::{Deserialize, Serialize};
 
 /// Everything needed to reproduce a moment of a run.

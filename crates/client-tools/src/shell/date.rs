@@ -6,7 +6,7 @@
 use super::run::Shell;
 use super::tape::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
-use crate::words::Time;
+use crate::primitives::Time;
 use std::fmt::Write;
 use time::OffsetDateTime;
 

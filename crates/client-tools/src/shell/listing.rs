@@ -4,7 +4,7 @@ use super::pattern::Glob;
 use super::run::Shell;
 use super::tape::ShellFlow;
 use super::tools::split;
-use crate::words::order::Gather;
+use crate::primitives::order::Gather;
 use std::collections::BTreeSet;
 
 impl Shell<'_> {

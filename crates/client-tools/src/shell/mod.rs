@@ -57,7 +57,7 @@ pub use {
     tape::SideEffects,
 };
 
-use crate::shapes::start::Start;
+use crate::model::start::Start;
 use state::ShellState;
 use std::collections::BTreeMap;
 use std::sync::Arc;

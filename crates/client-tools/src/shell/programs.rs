@@ -85,7 +85,7 @@ pub(super) const DEFAULT_PATH: &str =
 const MAX_PARSED: usize = 8;
 
 /// A simulated server listens within this time.
-const DAEMON_START: crate::words::Millis = crate::words::Millis(50);
+const DAEMON_START: crate::primitives::Millis = crate::primitives::Millis(50);
 
 impl Shell<'_> {
     /// Runs the command in `argv`.

@@ -6,8 +6,8 @@
 use super::parse;
 use super::state::{ShellFiles, ShellState, Variable};
 use super::syntax::{CommandKind, ShellCommand, WordPart};
-use crate::shapes::start::Start;
-use crate::words::order::Gather;
+use crate::model::start::Start;
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -4,8 +4,8 @@
 
 use super::observation::Position;
 use super::syntax::ShellCommand;
-use crate::shapes::start::Start;
-use crate::words::order::Gather;
+use crate::model::start::Start;
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

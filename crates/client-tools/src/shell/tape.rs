@@ -12,7 +12,7 @@ use super::observation::Observation;
 use super::session::ProgramCall;
 use super::state::ShellState;
 use super::syntax::CommandList;
-use crate::words::{Millis, Time};
+use crate::primitives::{Millis, Time};
 use std::sync::Arc;
 
 /// Work of more steps is saved in a checkpoint. Repeating `seq 16384` for each round of a loop would take quadratic time.

@@ -5,7 +5,7 @@ use super::interactive::{NOTE_PREFIX, note};
 use super::limit::Limit;
 use super::run::Shell;
 use super::tape::Syscall;
-use crate::words::glob::matches;
+use crate::primitives::glob::matches;
 use std::sync::Arc;
 
 /// Parts of the names of a server's data files, which the shell does not see.

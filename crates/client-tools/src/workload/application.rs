@@ -9,10 +9,10 @@ use crate::client::machine::{
 };
 use crate::client::presets::built_in;
 use crate::client::{ApplicationSpec, ClientConfig, ClientState, Library, Policy, WorkloadKind};
-use crate::shapes::ContainerIx;
-use crate::shapes::action::{ClientId, Place};
-use crate::shapes::writer::Writer;
-use crate::words::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
+use crate::model::ContainerIx;
+use crate::model::action::{ClientId, Place};
+use crate::model::writer::Writer;
+use crate::primitives::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
 use bytes::Bytes;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddrV4;

@@ -9,9 +9,9 @@ use crate::cli::io::{CliAnswer, CliStep, LinkId, Request, StepOutcome};
 use crate::client::ApplicationSpec;
 use crate::client::machine::{ClientEffect, ClientInput};
 use crate::client::presets::built_in::WRITER_TIMEOUT;
-use crate::shapes::workload::Application;
-use crate::shapes::writer::Writer;
-use crate::words::{Argv, Millis, Time};
+use crate::model::workload::Application;
+use crate::model::writer::Writer;
+use crate::primitives::{Argv, Millis, Time};
 use std::net::SocketAddrV4;
 
 /// The connection or timer that the next answer belongs to.

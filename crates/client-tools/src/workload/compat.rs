@@ -4,7 +4,7 @@
 use super::application::{MAX_KEY_WRITES, READ_LEN};
 use super::ledger::is_value;
 use super::write::{Write, WriteOutcome};
-use crate::words::{Argv, Reply};
+use crate::primitives::{Argv, Reply};
 use std::collections::BTreeMap;
 
 /// Finds lost writes in a client's own replies. `None` stands for a value that was not acknowledged.

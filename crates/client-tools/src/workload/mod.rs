@@ -25,7 +25,7 @@ mod write;
 #[doc(hidden)]
 pub use crate::client::machine::Detours;
 pub use crate::client::machine::RetryStats;
-pub use crate::shapes::workload::{Application, Load};
+pub use crate::model::workload::{Application, Load};
 #[doc(hidden)]
 pub use application::{ApplicationEffect, ApplicationProcess};
 #[doc(hidden)]
@@ -36,7 +36,7 @@ pub use write::{Write, WriteOutcome};
 use crate::cli::io::{CliAnswer, CliStep, Request, StepOutcome};
 use crate::client::machine::{CallResult, ClusterClient};
 use crate::client::presets::built_in;
-use crate::words::{Argv, Reply, Rng, Slot, Time};
+use crate::primitives::{Argv, Reply, Rng, Slot, Time};
 use blocking::Awaited;
 use bytes::Bytes;
 use ledger::WriteLedger;

@@ -3,14 +3,14 @@
 pub mod variables;
 
 pub mod duration {
-    pub use crate::words::duration::*;
+    pub use crate::primitives::duration::*;
 }
 pub mod event {
-    pub use crate::shapes::event::*;
+    pub use crate::model::event::*;
 }
 pub mod fault {
-    pub use crate::shapes::fault::*;
+    pub use crate::model::fault::*;
 }
 pub mod bulk_limits {
-    pub use crate::shapes::bulk_limits::*;
+    pub use crate::model::bulk_limits::*;
 }

@@ -10,7 +10,7 @@ use crate::support::folder::Folder;
 use crate::support::side;
 use serde_json::Value;
 use slotlab_engine::cli::CliEnv;
-use slotlab_engine::words::Time;
+use slotlab_engine::primitives::Time;
 use std::collections::BTreeMap;
 
 /// Every plan, full run and error case of the folder.

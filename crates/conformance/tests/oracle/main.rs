@@ -21,7 +21,7 @@ mod scenes;
 mod support;
 
 use differences::Differences;
-use slotlab_engine::shapes::Profile;
+use slotlab_engine::model::Profile;
 use std::process::ExitCode;
 use std::time::Instant;
 use support::folder::Folder;

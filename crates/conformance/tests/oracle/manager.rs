@@ -13,8 +13,8 @@ use crate::support::side;
 use crate::support::transcript::{compare, unescape, without_dots};
 use serde_json::Value;
 use slotlab_engine::manager::glibc_rand::GlibcRand;
-use slotlab_engine::shapes::Profile;
-use slotlab_engine::words::{Millis, SlotSet, Time};
+use slotlab_engine::model::Profile;
+use slotlab_engine::primitives::{Millis, SlotSet, Time};
 
 /// The offset within its second at which a command starts.
 const INTO_THE_SECOND: Millis = Millis(50);

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 use slotlab_engine::cli::CliEnv;
-use slotlab_engine::words::NodeId;
+use slotlab_engine::primitives::NodeId;
 use std::collections::BTreeMap;
 
 /// A text field; empty if it is not there.

@@ -13,7 +13,7 @@ use crate::support::engine::Engine;
 use crate::support::transcript::{compare, unescape};
 use serde_json::Value;
 use slotlab_engine::cli::CliEnv;
-use slotlab_engine::words::{Millis, NodeId, Slot, Time};
+use slotlab_engine::primitives::{Millis, NodeId, Slot, Time};
 use std::collections::BTreeMap;
 
 /// The recordings begin at about this second.

@@ -2,12 +2,12 @@
 //! cluster mode and one with `DEBUG` enabled.
 
 use serde_json::Value;
-use slotlab_engine::shapes::Profile;
-use slotlab_engine::shapes::config::{Allowed, Config};
-use slotlab_engine::shapes::spec::{ContainerIx, Program, Spec};
+use slotlab_engine::model::Profile;
+use slotlab_engine::model::config::{Allowed, Config};
+use slotlab_engine::model::spec::{ContainerIx, Program, Spec};
+use slotlab_engine::primitives::resp::Protocol;
+use slotlab_engine::primitives::{Argv, Millis, NodeId, Reply, Seed, Time};
 use slotlab_engine::sim::{Action, ClientId, World};
-use slotlab_engine::words::resp::Protocol;
-use slotlab_engine::words::{Argv, Millis, NodeId, Reply, Seed, Time};
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddrV4};
 

@@ -15,7 +15,7 @@ use crate::support::folder::Folder;
 use crate::support::side;
 use player::Player;
 use serde_json::Value;
-use slotlab_engine::shapes::Profile;
+use slotlab_engine::model::Profile;
 use std::collections::BTreeSet;
 
 const SEEDS: u64 = 6;

@@ -1,8 +1,8 @@
 //! The causes of an outage. A master is *lost* if it is stopped, frozen, cut off, or has another node ID.
 
 use crate::internal::variables::ListingGap;
-use crate::shapes::spec::ContainerIx;
-use crate::words::{NodeId, Slot};
+use crate::model::spec::ContainerIx;
+use crate::primitives::{NodeId, Slot};
 use serde::{Deserialize, Serialize};
 
 /// One thing that is wrong with a cluster.

@@ -4,10 +4,10 @@
 use super::links::has_address;
 use super::nodes::{has_never_synced, select};
 use super::{Cause, Survey};
-use crate::shapes::action::Place;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
-use crate::words::Slot;
+use crate::model::action::Place;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
 use serde::{Deserialize, Serialize};
 
 const MAX_STATEMENTS: usize = 3;

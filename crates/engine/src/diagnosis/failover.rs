@@ -7,11 +7,11 @@ use super::nodes::{FAILING, has_never_synced, listed, select};
 use super::replication::{can_sync, has_spare_replica, may_get_replica, needed_replicas};
 use super::{Cause, CheckResults, Survey, Waiting};
 use crate::internal::variables::ListedLink;
-use crate::shapes::message::{Flags, MessageKind};
-use crate::shapes::spec::ContainerIx;
+use crate::model::message::{Flags, MessageKind};
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Slot, Time};
 use crate::sim::{ContainerState, World};
-use crate::words::order::Arrange;
-use crate::words::{Slot, Time};
 
 /// More elections at once may split the votes until the replicas' data is too old.
 const MAX_CERTAIN_ELECTIONS: usize = 2;

@@ -1,12 +1,12 @@
 //! Computes which running nodes can reach each other on the cluster bus, once gossip has spread their addresses.
 
 use super::nodes::{FAILING, holder, running_node};
+use crate::model::action::Place;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::node::io::Port;
-use crate::shapes::action::Place;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::{Host, HostPort};
 use crate::sim::World;
-use crate::words::{Host, HostPort};
 
 /// The bus links between running nodes.
 #[derive(Default)]

@@ -3,10 +3,10 @@
 use super::links::{admits_clients, has_address, passes, wrong_announcement};
 use super::nodes::{FAILING, flagged_peers, listed, select};
 use super::{Cause, CheckResults, Survey, Waiting};
+use crate::model::action::Place;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::node::io::Port;
-use crate::shapes::action::Place;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
 
 impl Survey<'_> {
     /// Each available node, with each peer that it lists as `noaddr`.

@@ -1,12 +1,12 @@
 //! Helper queries for the diagnosis about a single node and its view of the cluster.
 
 use crate::internal::variables::ListedServer;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::NodeId;
 use crate::sim::service::{Silence, SlotAnswer, SlotSpan};
 use crate::sim::{ContainerState, World};
-use crate::words::NodeId;
 
 /// PFAIL or FAIL.
 pub(super) const FAILING: Flags = Flags::PFAIL.with(Flags::FAIL);

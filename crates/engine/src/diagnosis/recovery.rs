@@ -4,10 +4,10 @@ use super::links::admits_clients;
 use super::nodes::{holder, select};
 use super::replication::needed_replicas;
 use super::{Cause, CheckResults, Survey, Waiting};
+use crate::model::spec::ContainerIx;
 use crate::node::clients::PausePurpose;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::Slot;
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::words::Slot;
 
 pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
     let (world, masters) = (survey.world, survey.available_masters());

@@ -3,12 +3,12 @@
 use super::links::passes;
 use super::nodes::select;
 use super::{Cause, CheckResults, Survey, Waiting};
+use crate::model::action::Place;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::commands::accepts_replica;
 use crate::node::io::Port;
-use crate::shapes::action::Place;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
 
 impl Survey<'_> {
     /// Whether a running master refuses writes because of `min-replicas-to-write`.

@@ -2,10 +2,10 @@
 
 use super::nodes::{holder, running_node, select};
 use super::{Cause, CheckResults, Survey, Waiting};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Slot, SlotSet};
 use crate::sim::service::SlotAnswer;
 use crate::sim::{Service, World};
-use crate::words::{Slot, SlotSet};
 
 impl Survey<'_> {
     /// A slot that the lost `master` owns but that an available node is still migrating: neither the migration's source

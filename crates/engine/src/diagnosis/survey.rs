@@ -2,15 +2,15 @@
 
 use super::links::{Links, admits_clients, passes, wrong_announcement};
 use super::nodes::{FAILING, holder, master_of, running_node, select};
+use crate::model::action::Verdict;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::cluster::Peer;
 use crate::node::io::Port;
-use crate::shapes::action::Verdict;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::NodeId;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Service, World};
-use crate::words::NodeId;
 
 /// The true state of a cluster at one moment.
 pub struct Survey<'a> {

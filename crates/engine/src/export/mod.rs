@@ -10,11 +10,11 @@ mod node_ids;
 mod steps;
 mod typed;
 
-pub use crate::shapes::files::{unzip, zip};
+pub use crate::model::files::{unzip, zip};
 pub use log::cell;
 
 use crate::compose::Files;
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 use crate::sim::{Entry, World};
 
 /// The file name of the run's transcript.

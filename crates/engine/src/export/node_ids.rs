@@ -1,9 +1,9 @@
 //! Real servers choose their own node IDs, so `lab.sh` asks for them and replaces the simulated ones in its commands.
 
-use crate::shapes::spec::{ContainerIx, Program};
+use crate::model::spec::{ContainerIx, Program};
+use crate::primitives::NodeId;
+use crate::primitives::quote::for_shell;
 use crate::sim::World;
-use crate::words::NodeId;
-use crate::words::quote::for_shell;
 use std::collections::BTreeMap;
 
 /// The simulated IDs that a script's commands name, with their containers.

@@ -6,17 +6,17 @@
 use super::node_ids::NodeIds;
 use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
+use crate::i18n::{Lang, word};
 use crate::internal::action::SimAction;
 use crate::internal::event::LogEvent;
 use crate::internal::key_workload::{self, AddKeys};
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::internal::traffic::is_adding_keys;
-use crate::say::{Lang, word};
+use crate::model::new_address::NewAddress;
+use crate::model::spec::{ContainerIx, Program};
+use crate::primitives::quote::for_shell;
 use crate::script::sentence;
-use crate::shapes::new_address::NewAddress;
-use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::{Entry, EntryId, Group, Place, Rule, Verdict, World};
-use crate::words::quote::for_shell;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 

@@ -7,8 +7,8 @@ use super::io::ConnId;
 use crate::data::internal::KeyspaceExt;
 use crate::data::internal::key_tracking::KeyChange;
 use crate::data::row::CommandFlags;
-use crate::words::write_id::WriteId;
-use crate::words::{Argv, SlotSet};
+use crate::primitives::write_id::WriteId;
+use crate::primitives::{Argv, SlotSet};
 use bytes::Bytes;
 
 #[derive(Clone, Debug)]

@@ -15,7 +15,7 @@ use crate::data::db::Expired;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::Outbox;
-use crate::words::Time;
+use crate::primitives::Time;
 
 pub use crate::data::{Keyspace, StreamId, Value};
 #[doc(hidden)]
@@ -49,7 +49,7 @@ impl Node {
             db.published = self.config.notify_keyspace_events;
             db.has(&key);
             // Each DEL is propagated on its own, never in a MULTI.
-            let effects = db.finish(&crate::words::Argv::from("DEL"));
+            let effects = db.finish(&crate::primitives::Argv::from("DEL"));
             self.clients.stats.expired_by_cron += effects.lookups.expired;
             self.clients.stats.count_lookups(effects.lookups);
             self.clients.events.extend(effects.events);

@@ -24,8 +24,8 @@
 //! use slotlab::node::Node;
 //! use slotlab::node::io::{ConnId, Effect, Input, Outbox, Port};
 //! use slotlab::node::persistence::Disk;
-//! use slotlab::shapes::{spec::Server, stream::ClientData};
-//! use slotlab::words::{Argv, Seed, Time};
+//! use slotlab::model::{spec::Server, stream::ClientData};
+//! use slotlab::primitives::{Argv, Seed, Time};
 //!
 //! let now = Time::from_unix_s(1_700_000_000);
 //! let mut out = Outbox::default();
@@ -82,9 +82,9 @@ pub use slotlab_replication as replication;
 
 use crate::data::Keyspace;
 
-use crate::shapes::stream::ClientData;
-use crate::shapes::{Config, Message, Profile};
-use crate::words::{ReplId, Rng, Time};
+use crate::model::stream::ClientData;
+use crate::model::{Config, Message, Profile};
+use crate::primitives::{ReplId, Rng, Time};
 use clients::Clients;
 use cluster::Cluster;
 use commands::{AclLog, Scripts, SlowLog, Users, Waits};

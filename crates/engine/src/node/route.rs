@@ -8,10 +8,10 @@
 //!
 //! In Redis: `getNodeByQuery`, `clusterRedirectClient` (cluster.c 7.0.15). Spec: redirections 2.
 
+use crate::model::Config;
+use crate::model::config::EndpointType;
 use crate::node::cluster::{Cluster, PeerIx};
-use crate::shapes::Config;
-use crate::shapes::config::EndpointType;
-use crate::words::Slot;
+use crate::primitives::Slot;
 use bytes::Bytes;
 use std::fmt;
 

@@ -17,9 +17,9 @@ use super::slot_migration::SlotMigrations;
 use crate::data::Keyspace;
 use crate::internal::event::LogEvent;
 use crate::internal::variables::{ListedLink, ListedServer};
-use crate::shapes::spec::Server;
-use crate::shapes::{Config, Fact};
-use crate::words::{ReplId, Rng, Seed, Time};
+use crate::model::spec::Server;
+use crate::model::{Config, Fact};
+use crate::primitives::{ReplId, Rng, Seed, Time};
 use slotlab_context::internal::OutboxExt;
 use std::collections::VecDeque;
 

@@ -1,12 +1,12 @@
 //! The directive that starts an application.
 
 use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Seed};
 use crate::script::ScriptError;
 use crate::script::load::bounded_count;
 use crate::script::words::{Words, container};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Application, Place, World};
-use crate::words::{Millis, Seed};
 
 struct Arguments {
     spec: ApplicationSpec,

@@ -2,13 +2,13 @@
 
 use crate::compose::labs::{self, LABS};
 use crate::internal::diagnostic::{Diagnostic, LoadedProject};
+use crate::model::Profile;
+use crate::model::{Config, Spec};
+use crate::primitives::{Seed, Time};
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
-use crate::shapes::Profile;
-use crate::shapes::{Config, Spec};
 use crate::sim::{Action, Place, World};
 use crate::timeline::Timeline;
-use crate::words::{Seed, Time};
 use std::net::Ipv4Addr;
 
 /// The start time of a transcript unless its files set one. It matches the second at which the tutorial's transcript

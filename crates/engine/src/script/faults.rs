@@ -1,11 +1,11 @@
 //! Directives that inject process, clock and network faults. Each parses its arguments into actions.
 
+use crate::i18n::{Lang, text};
 use crate::internal::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
+use crate::model::spec::{ContainerIx, Latency};
 use crate::node::io::Port;
-use crate::say::{Lang, text};
 use crate::script::ScriptError;
 use crate::script::words::{Words, container};
-use crate::shapes::spec::{ContainerIx, Latency};
 use crate::sim::{Action, ClockChange, ContainerState, Group, Place, Rule, Verdict, World};
 
 type Actions = Result<Vec<Action>, ScriptError>;

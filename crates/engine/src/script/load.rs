@@ -1,12 +1,12 @@
 //! The `load` and `check` directives: start a write workload, and report which of its writes were lost.
 
-use crate::say::Lang;
+use crate::i18n::Lang;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Seed};
 use crate::script::log_lines::load_report;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Load, Report, What, Who};
-use crate::words::{Millis, Seed};
 
 /// How long to wait for a workload, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);

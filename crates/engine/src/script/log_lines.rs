@@ -1,9 +1,9 @@
 //! Formats log entries, application writes and workload reports as lines of text.
 
 use crate::cli::io::Output;
+use crate::i18n::{self, Arg, Lang};
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
-use crate::say::{self, Arg, Lang};
 use crate::sim::{Entry, Life, Place, Report, What, Who, World, Write, WriteOutcome};
 
 /// Formats a log entry in English, prefixed with the seconds since the start of the simulation.
@@ -32,7 +32,7 @@ pub fn who(world: &World, who: Who) -> String {
 pub fn sentence(world: &World, entry: &Entry) -> String {
     let who = who(world, entry.who);
     match entry.kind() {
-        EntryKind::Fact(fact) => say::fact(Lang::En, &who, fact, &|id| world.name_of(id)),
+        EntryKind::Fact(fact) => i18n::fact(Lang::En, &who, fact, &|id| world.name_of(id)),
         EntryKind::Logged(own) => format!("{who} | {}", own.shown(entry.at)),
         EntryKind::Action(action) => format!("{who}: {}", describe(world, action)),
         EntryKind::Event(event) => match entry.what {
@@ -159,7 +159,7 @@ pub fn write_told(lang: Lang, write: &Write) -> String {
         ("moved", Arg::Count(moved.into())),
         ("asked", Arg::Count(asked.into())),
     ];
-    say::text(lang, id, &args)
+    i18n::text(lang, id, &args)
 }
 
 /// Formats the report of a [`Load`](crate::sim::Load) as a sentence in `lang`.
@@ -176,7 +176,7 @@ pub fn load_report(lang: Lang, report: &Report) -> String {
                 ("waited", number(detours.waited)),
                 ("cut", number(detours.cut)),
             ];
-            say::text(lang, "load-written", &args)
+            i18n::text(lang, "load-written", &args)
         }
         Report::Checked(found) => {
             const SHOWN: usize = 3;
@@ -192,7 +192,7 @@ pub fn load_report(lang: Lang, report: &Report) -> String {
                 ("strange", number(found.strange)),
                 ("unreadable", number(found.unreadable)),
             ];
-            say::text(lang, "load-checked", &args)
+            i18n::text(lang, "load-checked", &args)
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Directives that advance time or navigate the timeline, such as `run`, `until`, `settle`, `seek` and `switch`.
 
+use crate::primitives::Millis;
 use crate::script::log_lines::line;
 use crate::script::words::{Words, span_us};
 use crate::script::{Runner, ScriptError};
 use crate::timeline::BranchId;
-use crate::words::Millis;
 
 /// How long `until` and `settle` wait, in microseconds.
 const TIMEOUT_US: u64 = 120_000_000;

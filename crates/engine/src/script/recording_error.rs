@@ -1,7 +1,7 @@
 //! Formats recording errors and refused actions as localized sentences.
 
-use crate::say::{Arg, Lang, text};
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::{Arg, Lang, text};
+use crate::model::spec::ContainerIx;
 use crate::sim::Refusal;
 use crate::timeline::RecordingError;
 

@@ -1,13 +1,13 @@
 //! Read-only directives that print the log, a node's view of the cluster, or the packets in flight.
 
 use crate::internal::sim::{EntryExt, EntryKind};
+use crate::primitives::Reply;
+use crate::primitives::order::Arrange;
 use crate::script::fingerprint::fingerprint;
 use crate::script::log_lines::line;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
 use crate::sim::{ContainerState, Entry, PacketNote, Place, What, Who, World, why};
-use crate::words::Reply;
-use crate::words::order::Arrange;
 
 impl Runner {
     /// Formats the log entries up to the current time that have not been shown yet. If `words` is not empty, keeps only
@@ -155,7 +155,7 @@ pub(super) fn packets(world: &World, words: &mut Words) -> Result<String, Script
     Ok(world.packets().iter().map(|(note, _)| packet(world, note)).collect())
 }
 
-fn truth_line(world: &World, ix: crate::shapes::ContainerIx) -> String {
+fn truth_line(world: &World, ix: crate::model::ContainerIx) -> String {
     let state = match world.state(ix) {
         ContainerState::Absent => "absent".into(),
         ContainerState::Created => "created".into(),

@@ -1,15 +1,15 @@
 //! The `service` and `story` directives: show which slots clients can use, and summarize each failure.
 
 use crate::diagnosis::{Diagnosis, Waiting, Wording};
-use crate::say::Lang;
+use crate::i18n::Lang;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::service::{Silence, SlotAnswer, SlotSpan};
 use crate::story::tell::{Audience, Teller};
 use crate::story::{Stories, Story, StoryOutcome, present};
-use crate::words::Time;
 
 impl Runner {
     pub(super) fn story(&mut self, words: &mut Words) -> Result<String, ScriptError> {

@@ -1,9 +1,9 @@
 //! Directives that run `redis-cli`.
 
+use crate::primitives::Millis;
 use crate::script::words::{Words, container};
 use crate::script::{Runner, ScriptError};
 use crate::sim::{Action, ClientId, Place, What, Who, World};
-use crate::words::Millis;
 
 /// How long to wait for a job to exit, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);

@@ -1,10 +1,10 @@
 //! Splits a directive into arguments, and parses them as container names, durations and numbers.
 
 use crate::internal::duration;
+use crate::model::spec::ContainerIx;
+use crate::primitives::quote;
 use crate::script::ScriptError;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
-use crate::words::quote;
 use std::collections::VecDeque;
 
 /// About 35 years, so that adding it to a time cannot overflow.

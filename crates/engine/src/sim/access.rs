@@ -1,9 +1,9 @@
 //! Reads the history of operations, and changes a copy of a world without recording an action.
 
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Seed, Time};
 use crate::sim::World;
 use crate::sim::history::History;
-use crate::words::{Seed, Time};
 
 /// Whether writes were dropped or not recorded, so that counts of all clients' writes are lower bounds.
 pub fn lacks_writes(history: &History) -> bool {

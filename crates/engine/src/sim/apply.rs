@@ -10,9 +10,9 @@ use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US};
 use super::runtime::{Mode, RuntimeState};
 use crate::client::WorkloadKind;
 use crate::internal::action::SimAction;
-use crate::shapes::action::{Action, Place, Refusal};
-use crate::shapes::spec::ContainerIx;
-use crate::words::order::Arrange;
+use crate::model::action::{Action, Place, Refusal};
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
 
 impl World {
     /// Applies an action at the current time, and writes it and its immediate effects to `log`.

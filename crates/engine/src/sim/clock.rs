@@ -11,8 +11,8 @@
 //! Each container has its own clock, as with libfaketime. Containers on one real machine share a clock; to simulate
 //! that, change all of them.
 
-use crate::shapes::action::ClockChange;
-use crate::words::Time;
+use crate::model::action::ClockChange;
+use crate::primitives::Time;
 
 /// A wall clock, stored as its offset at the time `since` and its drift from then on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

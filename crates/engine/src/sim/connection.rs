@@ -8,8 +8,8 @@
 
 use super::ids::{ClientId, Pid};
 use super::route::NamespaceRef;
+use crate::model::action::Place;
 use crate::node::io::{ConnId, Port};
-use crate::shapes::action::Place;
 use std::net::SocketAddrV4;
 use triomphe::Arc;
 

@@ -3,9 +3,9 @@
 
 use super::World;
 use super::entry::{Entry, Life, What, Who};
-use crate::shapes::action::Place;
-use crate::shapes::spec::ContainerIx;
-use crate::words::Time;
+use crate::model::action::Place;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use std::sync::Arc;
 
 /// Output is kept in chunks, so that a snapshot shares all but the last one.

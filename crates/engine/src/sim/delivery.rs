@@ -11,10 +11,10 @@ use super::entry::{Cause, Log, PacketEvent, PacketKind, Trace};
 use super::ids::{EntryId, PacketId, Pid};
 use super::packet::{Packet, Payload};
 use super::runtime::Mode;
+use crate::model::spec::Wait;
+use crate::model::stream::ClientData;
 use crate::node::io::{ConnId, Input};
-use crate::shapes::spec::Wait;
-use crate::shapes::stream::ClientData;
-use crate::words::Time;
+use crate::primitives::Time;
 use std::net::SocketAddr;
 
 impl World {

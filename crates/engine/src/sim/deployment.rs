@@ -6,12 +6,12 @@ use super::network::{NamespaceState, configured, holders};
 use super::runtime::{Runtime, RuntimeState};
 use super::{CONTAINERS_STREAM, World};
 use crate::compose::gaps::visible_variables;
-use crate::node::persistence::Disk;
-use crate::shapes::Spec;
-use crate::shapes::spec::{
+use crate::model::Spec;
+use crate::model::spec::{
     Container, ContainerIx, Dependency, Namespace, NamespaceIx, NetworkIx, Program, Server,
 };
-use crate::words::Rng;
+use crate::node::persistence::Disk;
+use crate::primitives::Rng;
 use std::sync::Arc;
 
 fn named(spec: &Spec, name: &str) -> Option<ContainerIx> {

@@ -8,11 +8,11 @@
 //! The output is formatted by [`crate::compose::print`]. Pulling images is not simulated.
 
 use crate::compose::print::{self, RowProgress, UpRow};
-use crate::shapes::Spec;
-use crate::shapes::action::Action;
-use crate::shapes::spec::{Container, ContainerIx, Until};
+use crate::model::Spec;
+use crate::model::action::Action;
+use crate::model::spec::{Container, ContainerIx, Until};
+use crate::primitives::Time;
 use crate::sim::entry::{Entry, Life, What, Who};
-use crate::words::Time;
 
 /// The state of one container's task in Compose's progress table.
 #[derive(Clone, PartialEq, Eq, Debug)]

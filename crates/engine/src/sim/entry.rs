@@ -11,13 +11,13 @@ use super::workload::{Report, Write};
 use crate::cli::Output;
 use crate::internal::action::SimAction;
 use crate::internal::event::LogEvent;
+use crate::model::action::{Action, Place};
+use crate::model::spec::ContainerIx;
+use crate::model::{Fact, Message, message};
 use crate::node::io::Port;
 use crate::node::log::Line;
-use crate::shapes::action::{Action, Place};
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::{Fact, Message, message};
-use crate::words::resp::Protocol;
-use crate::words::{NodeId, Reply, Time};
+use crate::primitives::resp::Protocol;
+use crate::primitives::{NodeId, Reply, Time};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

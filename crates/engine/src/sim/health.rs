@@ -3,9 +3,9 @@
 //! `service` computes what a client would get.
 
 use super::World;
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::shapes::spec::ContainerIx;
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 
 impl World {
     /// Whether each of `servers` is running and has `cluster_state:ok`. True for an empty list.

@@ -87,7 +87,7 @@ impl Inbox {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shapes::stream::ClientData;
+    use crate::model::stream::ClientData;
     use crate::sim::packet::Payload;
     use bytes::Bytes;
 

@@ -8,12 +8,12 @@ use super::entry::PacketNote;
 use super::ids::ClientId;
 use super::runtime::{Mode, RuntimeState};
 use crate::cli::io::Request;
+use crate::model::action::{Place, Rule};
+use crate::model::spec::{ContainerIx, Latency};
+use crate::model::{Message, NodeLine, Spec};
 use crate::node::Node;
-use crate::shapes::action::{Place, Rule};
-use crate::shapes::spec::{ContainerIx, Latency};
-use crate::shapes::{Message, NodeLine, Spec};
-use crate::words::order::Arrange;
-use crate::words::{NodeId, Time};
+use crate::primitives::order::Arrange;
+use crate::primitives::{NodeId, Time};
 use std::collections::VecDeque;
 
 /// The state of a container, as returned by [`World::state`].

@@ -6,10 +6,10 @@
 //!
 //! Not simulated: the arbitrary order in which one `docker compose up` starts containers.
 
-use crate::shapes::spec::{ContainerIx, Namespace, NetworkIx, Publish};
+use crate::model::spec::{ContainerIx, Namespace, NetworkIx, Publish};
+use crate::primitives::order::Gather;
 use crate::sim::World;
 use crate::sim::entry::Life;
-use crate::words::order::Gather;
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 use std::sync::Arc;

@@ -69,7 +69,7 @@ mod up;
 mod wheel;
 mod why;
 
-pub use crate::shapes::action::{Action, ClockChange, Group, Place, Refusal, Rule, Verdict};
+pub use crate::model::action::{Action, ClockChange, Group, Place, Refusal, Rule, Verdict};
 pub use client::DialState;
 pub use entry::{
     Cause, Entry, Life, Log, Noted, OutsideReply, PacketEvent, PacketKind, PacketNote, What, Who,
@@ -86,12 +86,12 @@ pub use inspect::{ClientView, ContainerState};
 
 use crate::internal::event::LogEvent;
 use crate::internal::pins::Pins;
+use crate::model::spec::ContainerIx;
+use crate::model::{Fact, Spec};
 use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;
 use crate::node::persistence::Disk;
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::{Fact, Spec};
-use crate::words::{NodeId, Rng, Seed, Time};
+use crate::primitives::{NodeId, Rng, Seed, Time};
 use client::PlacedClients;
 use connection::Connections;
 use entry::Trace;

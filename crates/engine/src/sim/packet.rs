@@ -5,10 +5,10 @@
 
 use super::entry::PacketKind;
 use super::ids::{EntryId, PacketId};
+use crate::model::Message;
+use crate::model::stream::ClientData;
 use crate::node::io::ConnId;
-use crate::shapes::Message;
-use crate::shapes::stream::ClientData;
-use crate::words::Time;
+use crate::primitives::Time;
 use triomphe::Arc;
 
 /// What a packet carries.

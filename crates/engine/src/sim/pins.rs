@@ -6,9 +6,9 @@ use crate::cli::pins::CreatePins;
 use crate::compose::{Caller, Files};
 use crate::internal::diagnostic::LoadedProject;
 use crate::internal::pins::{ArticleHost, IdEvent, Pins};
+use crate::model::spec::{ContainerIx, Server};
 use crate::node::cluster::internal::NodePins;
-use crate::shapes::spec::{ContainerIx, Server};
-use crate::words::NodeId;
+use crate::primitives::NodeId;
 
 impl World {
     pub(in crate::sim) fn article_host(&self) -> Option<&ArticleHost> {

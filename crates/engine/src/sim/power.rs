@@ -14,9 +14,9 @@ use super::entry::{Log, POWER_LOSS_EXIT_CODE, Trace, Who};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use crate::internal::event::LogEvent;
+use crate::model::action::Place;
+use crate::model::spec::ContainerIx;
 use crate::node::io::ConnId;
-use crate::shapes::action::Place;
-use crate::shapes::spec::ContainerIx;
 
 /// A generation that no namespace has, which marks an endpoint as disconnected.
 const DISCONNECTED_GENERATION: u32 = u32::MAX;

@@ -12,11 +12,11 @@ use super::packet::Payload;
 use super::runtime::{BlockedIn, Mode, RuntimeState, ServerProcess};
 use super::socket_buffers::buffered_len;
 use super::transport::Dial;
+use crate::model::Message;
+use crate::model::action::Place;
+use crate::model::spec::{ContainerIx, Program, Server};
 use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
-use crate::shapes::Message;
-use crate::shapes::action::Place;
-use crate::shapes::spec::{ContainerIx, Program, Server};
-use crate::words::{Host, HostPort};
+use crate::primitives::{Host, HostPort};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use triomphe::Arc;
 

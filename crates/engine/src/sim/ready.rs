@@ -2,12 +2,12 @@
 //!
 //! It is for tests and benchmarks that are not about joining, which takes minutes for a thousand nodes.
 
-use crate::shapes::message::{Epoch, Flags};
-use crate::shapes::spec::Program;
-use crate::shapes::topology::{Address, NodeLine, Topology};
-use crate::shapes::{Config, Spec};
+use crate::model::message::{Epoch, Flags};
+use crate::model::spec::Program;
+use crate::model::topology::{Address, NodeLine, Topology};
+use crate::model::{Config, Spec};
+use crate::primitives::{NodeId, Rng, Seed, Slot, SlotSet, Time};
 use crate::sim::World;
-use crate::words::{NodeId, Rng, Seed, Slot, SlotSet, Time};
 use std::net::Ipv4Addr;
 
 /// The RNG stream for the node IDs of a ready cluster.

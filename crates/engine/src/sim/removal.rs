@@ -10,8 +10,8 @@ use super::event_queue::Event;
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use crate::cli::pins::CreatePins;
-use crate::shapes::spec::ContainerIx;
-use crate::words::order::Gather;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Gather;
 use std::sync::Arc;
 
 impl World {

@@ -20,11 +20,11 @@ use super::event_queue::Event;
 use super::ids::Pid;
 use super::packet::Payload;
 use super::runtime::{Mode, RuntimeState};
+use crate::model::Message;
+use crate::model::action::Verdict;
+use crate::model::message::Body;
+use crate::model::stream::ClientData;
 use crate::node::io::{ConnId, Input};
-use crate::shapes::Message;
-use crate::shapes::action::Verdict;
-use crate::shapes::message::Body;
-use crate::shapes::stream::ClientData;
 use std::collections::BTreeMap;
 use triomphe::Arc;
 

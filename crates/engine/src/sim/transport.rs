@@ -15,9 +15,9 @@ use super::network::{
 };
 use super::packet::{Packet, Payload, Unsent};
 use super::route::NetworkRoute;
+use crate::model::Message;
+use crate::model::action::{Place, Verdict};
 use crate::node::io::{ConnId, Port};
-use crate::shapes::Message;
-use crate::shapes::action::{Place, Verdict};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// How long the kernel tries to resolve an address before it gives up (three ARP requests).

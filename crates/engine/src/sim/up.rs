@@ -8,9 +8,9 @@ use super::entry::{Life, Log, Trace};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::runtime::{RuntimeState, ServingState};
-use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, Dependency, Until};
-use crate::words::{Millis, Rng};
+use crate::model::Spec;
+use crate::model::spec::{ContainerIx, Dependency, Until};
+use crate::primitives::{Millis, Rng};
 use std::sync::Arc;
 
 impl World {

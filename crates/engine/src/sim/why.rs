@@ -5,8 +5,8 @@
 
 use super::entry::{Entry, What, Who};
 use super::ids::EntryId;
-use crate::shapes::Fact;
-use crate::words::NodeId;
+use crate::model::Fact;
+use crate::primitives::NodeId;
 
 /// Finds the earlier entry in `log` that explains the entry `of`, if there is one.
 ///
@@ -73,7 +73,7 @@ fn decided<'a>(
 
 /// The latest lifecycle event of `whom`, or the latest added network rule, whichever is more recent.
 fn gone(before: &[Entry], whom: Who) -> Option<&Entry> {
-    use crate::shapes::action::Action;
+    use crate::model::action::Action;
     before.iter().rev().find(|entry| match &entry.what {
         What::Life(_) => entry.who == whom,
         What::Action(Action::Rule(_)) => true,

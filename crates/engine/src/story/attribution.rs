@@ -4,8 +4,8 @@
 
 use super::reader::Stories;
 use super::{Fault, Story};
+use crate::primitives::{Millis, Slot, Time};
 use crate::sim::history::{Change, ChangeKind, ClientKind, History, Operation};
-use crate::words::{Millis, Slot, Time};
 use std::sync::Arc;
 
 /// The number of recent stories that a write can be attributed to.

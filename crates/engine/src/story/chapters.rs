@@ -3,10 +3,10 @@
 use super::reason::Tense;
 use super::tell::{Audience, Teller};
 use super::{Ballot, Chapter, ChapterKind, Fault, Hindrance, Story, StoryOutcome, ToldElection};
-use crate::say::{self, text, word};
-use crate::shapes::fact::Denial;
-use crate::shapes::spec::ContainerIx;
-use crate::words::order::Arrange;
+use crate::i18n::{self, text, word};
+use crate::model::fact::Denial;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
 
 /// The localized texts of a chapter.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -103,7 +103,7 @@ impl Teller<'_> {
     }
 
     pub(super) fn denial(&self, who: &str, why: Denial) -> String {
-        say::why(self.lang, who, &why)
+        i18n::why(self.lang, who, &why)
     }
 }
 

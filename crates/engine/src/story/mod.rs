@@ -34,11 +34,11 @@ pub use numbers::{Measure, Number};
 pub use reader::Stories;
 pub use writes::Writes;
 
-use crate::shapes::fact::Denial;
-use crate::shapes::spec::ContainerIx;
+use crate::model::fact::Denial;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Millis, Slot, Time};
 use crate::sim::EntryId;
-use crate::words::order::Arrange;
-use crate::words::{Millis, Slot, Time};
 
 /// What happened to a server.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -2,7 +2,7 @@
 //! can jump to.
 
 use super::{ChapterKind, Fault, Story, StoryOutcome};
-use crate::words::Time;
+use crate::primitives::Time;
 
 /// What is measured.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -2,8 +2,8 @@
 
 use super::reader::EntryRef;
 use super::{ChapterKind, Outage, Story, StoryOutcome};
+use crate::primitives::Time;
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
-use crate::words::Time;
 
 impl Story {
     /// Updates the story's outages from a new sample of slot availability. `is_temporary` means that service now would

@@ -7,9 +7,9 @@
 use super::reader::config;
 use super::server_states::ServerStates;
 use super::{Fault, Hindrance, Story, StoryOutcome};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::sim::{Service, World};
-use crate::words::Time;
 
 impl Story {
     /// Reassesses an open or stuck story. Returns the new outcome if it differs. A final outcome never changes.

@@ -4,8 +4,8 @@
 use super::tell::{Audience, Teller};
 use super::{Stories, Story};
 use crate::diagnosis::{Cause, Diagnosis};
+use crate::primitives::{Slot, Time};
 use crate::sim::World;
-use crate::words::{Slot, Time};
 
 /// A story's summary, without the reason why its outage continues, which the diagnosis gives.
 pub fn events(teller: &Teller<'_>, story: &Story) -> String {

@@ -8,15 +8,15 @@ use super::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::internal::action::{ActionCategory, SimAction};
 use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
-use crate::shapes::fact::CannotWhy;
-use crate::shapes::fact::ReplicaWhy;
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::{Config, Fact};
+use crate::model::fact::CannotWhy;
+use crate::model::fact::ReplicaWhy;
+use crate::model::spec::ContainerIx;
+use crate::model::{Config, Fact};
+use crate::primitives::{Millis, NodeId, Slot, Time};
 use crate::sim::entry::POWER_LOSS_EXIT_CODE;
 use crate::sim::history::History;
 use crate::sim::{Entry, EntryId, Life, Service, Who, World, WriteOutcome};
 use crate::timeline::Timeline;
-use crate::words::{Millis, NodeId, Slot, Time};
 use std::sync::Arc;
 
 /// The failure stories of a simulation. A clone continues reading independently, and shares unchanged stories.

@@ -3,10 +3,10 @@
 use super::election_order::{ElectionDelay, Reason};
 use super::tell::Teller;
 use super::{Ballot, Story, ToldElection};
-use crate::say::Arg;
-use crate::shapes::fact::Denial;
-use crate::shapes::spec::ContainerIx;
-use crate::words::order::Arrange;
+use crate::i18n::Arg;
+use crate::model::fact::Denial;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
 
 /// The grammatical tense of the explanation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,10 +4,10 @@
 //! The state describes the time up to which the log has been read, not the world's current time.
 
 use super::election_order::{ElectionDelay, Rival};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Millis, NodeId, Time};
 use crate::sim::{EntryId, World};
-use crate::words::order::Arrange;
-use crate::words::{Millis, NodeId, Time};
 use std::collections::BTreeMap;
 
 /// The state of one server according to the log.

@@ -5,11 +5,11 @@
 //! time to which the story was truncated. Layout is left to `view`.
 
 use super::{ChapterKind, Fault, Story, StoryOutcome, count};
-pub use crate::say::StoryPiece;
-use crate::say::{self, Arg, Lang, text};
-use crate::shapes::spec::ContainerIx;
-use crate::words::order::Arrange;
-use crate::words::{Millis, Slot, Time};
+pub use crate::i18n::StoryPiece;
+use crate::i18n::{self, Arg, Lang, text};
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Millis, Slot, Time};
 
 /// Formats stories in one language, with the caller's server names and time origin.
 #[derive(Clone, Copy)]
@@ -141,7 +141,7 @@ impl Teller<'_> {
 
     /// Formats a point in time relative to `zero`, such as `8.012 s`.
     pub fn moment(&self, at: Time) -> String {
-        say::moment(self.lang, self.zero, at)
+        i18n::moment(self.lang, self.zero, at)
     }
 
     pub(super) fn text(&self, id: &str, parts: &[(&str, Arg)]) -> String {

@@ -3,13 +3,13 @@
 use super::reader::{EntryRef, Stories};
 use super::server_states::Suspicion;
 use super::{Chapter, ChapterKind, Fault, Hindrance, Outage, Story, StoryOutcome, Writes};
-use crate::shapes::Config;
-use crate::shapes::fact::ManualMode;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Config;
+use crate::model::fact::ManualMode;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Millis, Slot, Time};
 use crate::sim::Service;
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::words::order::Arrange;
-use crate::words::{Millis, Slot, Time};
 use std::sync::Arc;
 
 /// An application that wrote within this many microseconds before a failure is assumed to keep writing during it.

@@ -4,11 +4,11 @@
 use super::election_order::ElectionDelay;
 use super::reader::{EntryRef, Stories};
 use super::{Ballot, ChapterKind, ToldElection};
-use crate::shapes::Fact;
-use crate::shapes::fact::Denial;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Fact;
+use crate::model::fact::Denial;
+use crate::model::spec::ContainerIx;
+use crate::primitives::NodeId;
 use crate::sim::World;
-use crate::words::NodeId;
 
 impl Stories {
     pub(super) fn vote(&mut self, world: &World, ix: ContainerIx, fact: &Fact, cause: EntryRef) {

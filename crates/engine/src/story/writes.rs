@@ -1,7 +1,7 @@
 //! The writes that a failure affected. Each is stored as a time, so that they can be counted up to any point.
 
-use crate::words::Time;
-use crate::words::order::Arrange;
+use crate::primitives::Time;
+use crate::primitives::order::Arrange;
 
 /// The writes of all clients that a failure affected, from the history of operations.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -5,12 +5,12 @@
 //! seek grows only with the length of the history.
 
 use crate::internal::traffic::is_adding_keys;
+use crate::primitives::Time;
 use crate::sim::history::History;
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, World};
 use crate::timeline::BranchId;
 use crate::timeline::new_entries::{Answered, NewEntries};
-use crate::words::Time;
 use std::sync::Arc;
 
 /// A world, and how many of its branch's actions have been applied to it.

@@ -6,12 +6,12 @@
 //!
 //! Invariant: a branch keeps its number. The caller decides when branches are replayed.
 
+use crate::primitives::Time;
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, EntryId};
 use crate::timeline::branch::{BranchPoint, BranchState};
 use crate::timeline::link::{pack_version, unpack_version};
 use crate::timeline::{BranchId, Timeline};
-use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
 /// The stored form of all branches except the recorded one. Times are microseconds since the start.

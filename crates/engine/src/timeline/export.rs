@@ -1,9 +1,9 @@
 //! Exports a timeline as a [`Recording`], from which it can be replayed.
 
+use crate::primitives::Time;
 use crate::recording::Recording;
 use crate::sim::Action;
 use crate::timeline::Timeline;
-use crate::words::Time;
 
 impl Timeline {
     /// A recording of the current branch up to the cursor, for sharing.

@@ -14,15 +14,15 @@ mod export;
 mod new_entries;
 mod past;
 
+pub use crate::model::history::BranchId;
+pub use crate::model::recording_error::RecordingError;
 pub use crate::recording::{Recording, Setting, check, link, setting};
-pub use crate::shapes::history::BranchId;
-pub use crate::shapes::recording_error::RecordingError;
 pub use branches::Branches;
 pub use new_entries::Answered;
 
+use crate::primitives::{Millis, Time};
 use crate::sim::history::History;
 use crate::sim::{Action, Done, Entry, Refusal, Service, World};
-use crate::words::{Millis, Time};
 use branch::{BranchPoint, BranchState};
 use new_entries::NewEntries;
 use serde::{Deserialize, Serialize};

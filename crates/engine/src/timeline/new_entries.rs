@@ -1,8 +1,8 @@
 //! Collects a world's output for a timeline branch: log entries, and replies to external clients.
 
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Reply, Time};
 use crate::sim::{ClientId, Entry, EntryId, Log, OutsideReply};
-use crate::words::resp::Protocol;
-use crate::words::{Reply, Time};
 
 /// A recorded reply to an external client.
 #[derive(Clone, PartialEq, Debug)]

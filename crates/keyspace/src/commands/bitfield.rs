@@ -4,8 +4,8 @@
 //! and a command is propagated only if it changed a value or extended the string.
 
 use crate::arguments::{int, lower};
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ_FAST, data, key};
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, StringForm, Text, number};
 use bytes::Bytes;
 

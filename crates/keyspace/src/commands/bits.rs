@@ -4,8 +4,8 @@
 
 use super::strings::bytes_of;
 use crate::arguments::{clip_bytes, int, is, lower};
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandRow, DERIVE, Executor, GROW, READ, READ_FAST, data, key, keys_from};
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, StringForm, Text};
 use bytes::Bytes;
 

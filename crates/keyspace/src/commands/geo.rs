@@ -5,8 +5,8 @@
 use super::zsets::zadd;
 use crate::arguments::{float, is, lower, number_word};
 use crate::geohash::{GeoPoint, LATITUDE, LONGITUDE};
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, READ, data, key};
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, Zset};
 use bytes::Bytes;
 

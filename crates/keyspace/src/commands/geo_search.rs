@@ -6,9 +6,9 @@
 use super::geo::{coordinates, distance, metres, parse, place_at};
 use crate::arguments::{int, lower, text};
 use crate::geohash::GeoPoint;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, DERIVE, Executor, GROW, READ, TWO, data, key};
-use crate::words::order::Arrange;
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Zset, number};
 use bytes::Bytes;
 

@@ -6,8 +6,8 @@ use super::picks::{SampleArgs, one};
 use super::sets::scan_reply;
 use super::strings::add_decimals;
 use crate::arguments::{command, int, number_word};
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, Hash, number};
 use bytes::Bytes;
 

@@ -3,10 +3,10 @@
 //! In Redis: hyperloglog.c. `PFCOUNT` on a single key caches its estimate in the string, which counts as a write.
 
 use crate::arguments::{lower, text};
+use crate::primitives::{Argv, Reply};
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, data, key, keys_from,
 };
-use crate::words::{Argv, Reply};
 use crate::{
     CommandError, CommandResult, Db, Hll, HllParseError, KeyPlaces, REGISTERS, StringForm, Text,
     estimate,

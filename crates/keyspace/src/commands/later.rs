@@ -3,9 +3,9 @@
 use super::score_reply;
 use super::strings::options;
 use crate::arguments::{int, is, lower};
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, READ_FAST, WRITE_FAST, data, key};
 use crate::value::Text;
-use crate::words::{Argv, Reply};
 use crate::zset::Zset;
 use crate::{CommandError, CommandResult, Db, KeyPlaces};
 use bytes::Bytes;

@@ -4,12 +4,12 @@
 
 use super::sets::positive;
 use crate::arguments::{clip, command, deadline, int, is, lower};
+use crate::primitives::{Argv, Reply};
 use crate::row::{
     BUT_LAST, CommandFlags, CommandRow, Executor, GROW, GROW_FAST, READ, READ_FAST, TWO, WRITE,
     WRITE_FAST, data, key,
 };
 use crate::wait::KeyWait;
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, List};
 use bytes::Bytes;
 

@@ -22,7 +22,7 @@ pub mod zset_range;
 pub mod zsets;
 
 use super::{Score, number};
-use crate::words::Reply;
+use crate::primitives::Reply;
 use bytes::Bytes;
 
 /// Formats a score as a reply.

@@ -6,8 +6,8 @@
 
 use super::score_reply;
 use crate::arguments::{int, is};
+use crate::primitives::{Argv, Reply, Rng};
 use crate::row::{CommandRow, Executor, READ, data, key};
-use crate::words::{Argv, Reply, Rng};
 use crate::{CommandError, CommandResult, Db, Zset};
 use bytes::Bytes;
 

@@ -3,8 +3,8 @@
 //! In Redis: `dumpCommand`, `restoreCommand` (cluster.c). Spec: commands 4.
 
 use crate::arguments::{command, int, lower};
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, data, key};
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, dump};
 use bytes::Bytes;
 

@@ -5,9 +5,9 @@
 
 use super::sets::members;
 use crate::arguments::{float, int, lower};
+use crate::primitives::order::Arrange;
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data, key};
-use crate::words::order::Arrange;
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, KeyPlaces, List, Value, Zset};
 use bytes::Bytes;
 
@@ -91,7 +91,7 @@ fn stays_in_slot(db: &Db<'_>, pattern: &[u8], key: &[u8]) -> bool {
     let has_tag = after_brace
         .and_then(|rest| rest.iter().position(|byte| *byte == b'}'))
         .is_some_and(|len| 0 < len);
-    let slot = crate::words::Slot::of;
+    let slot = crate::primitives::Slot::of;
     db.rules.sort_patterns_in_slot && (pattern == b"#" || has_tag && slot(fixed) == slot(key))
 }
 

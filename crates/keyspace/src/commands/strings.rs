@@ -4,11 +4,11 @@
 
 use crate::arguments::{clip_bytes, command, int, is, lower, number_word};
 use crate::number::LongDouble;
+use crate::primitives::{Argv, Reply};
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, READ_FAST, WRITE_FAST, data,
     key, keys_from,
 };
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, KeyPlaces, StringForm, Text, number};
 use bytes::Bytes;
 

@@ -7,9 +7,9 @@
 use super::sets::members;
 use super::zsets::{pair, store};
 use crate::arguments::{float, int, is, lower};
+use crate::primitives::order::{Arrange, Gather};
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data};
-use crate::words::order::{Arrange, Gather};
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Value, Zset};
 use bytes::Bytes;
 use std::collections::BTreeMap;

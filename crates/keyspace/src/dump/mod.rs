@@ -56,7 +56,7 @@ pub fn dump(value: &Value) -> Bytes {
 
 /// The payload of `DUMP` in the version that `rules` describes.
 #[doc(hidden)]
-pub fn dump_in(rules: &crate::shapes::profile::Rules, value: &Value) -> Bytes {
+pub fn dump_in(rules: &crate::model::profile::Rules, value: &Value) -> Bytes {
     let mut out = match value {
         Value::Set(set) if value.encoding_in(rules) == "listpack" => {
             let mut out = vec![kind::SET_LISTPACK];

@@ -5,8 +5,8 @@
 use super::Clients;
 use crate::context::io::ConnId;
 use crate::data::wait::{BlockedOperation, KeyWait};
-use crate::words::order::Arrange;
-use crate::words::{Argv, Time};
+use crate::primitives::order::Arrange;
+use crate::primitives::{Argv, Time};
 use bytes::Bytes;
 
 /// What a blocked client waits for. `until` is the deadline, or `None` without a timeout.

@@ -7,8 +7,8 @@ use crate::context::io::ConnId;
 use crate::context::replica_links::ReplicaLinks;
 use crate::data::arguments::{is, text};
 use crate::data::memory::size_class;
-use crate::words::resp::Protocol;
-use crate::words::{Argv, Time};
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Argv, Time};
 
 /// A client's type, as in `CLIENT LIST TYPE`.
 #[doc(hidden)]

@@ -33,7 +33,7 @@ pub use tracking::{Tracking, TrackingMode};
 pub use transaction::Queued;
 pub use transaction::Transaction;
 
-use slotlab_common::{shapes, words};
+use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_data as data;
 
@@ -41,9 +41,9 @@ use crate::context::io::ConnId;
 use crate::context::replica_links::ReplicaLinks;
 use crate::context::step::StepContext;
 use crate::data::db::{Effects, KeyEvent};
-use crate::shapes::stream::ClientData;
-use crate::words::resp::Protocol;
-use crate::words::{Argv, Reply, Time};
+use crate::model::stream::ClientData;
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 use stats::Stats;
 use std::collections::{BTreeMap, VecDeque};

@@ -14,10 +14,10 @@
 //! which start a block of their own.
 
 use crate::data::memory::size_class;
-use crate::shapes::config::OutputLimit;
-use crate::shapes::stream::ClientData;
-use crate::words::resp::{Protocol, RespChunk};
-use crate::words::{Reply, Time};
+use crate::model::config::OutputLimit;
+use crate::model::stream::ClientData;
+use crate::primitives::resp::{Protocol, RespChunk};
+use crate::primitives::{Reply, Time};
 use std::collections::VecDeque;
 
 /// The size of a new client's fixed buffer, and the minimum size of a block. In Redis: `PROTO_REPLY_CHUNK_BYTES`.
@@ -231,8 +231,8 @@ impl ClientOutput {
 #[cfg(test)]
 mod tests {
     use super::{ReplyBuffer, Time};
-    use crate::words::Reply;
-    use crate::words::resp::Protocol;
+    use crate::primitives::Reply;
+    use crate::primitives::resp::Protocol;
 
     fn check(replies: &[usize], omem: u64) {
         let mut buffer = ReplyBuffer::new(Time::default());

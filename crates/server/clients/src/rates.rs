@@ -2,7 +2,7 @@
 //!
 //! In Redis: `trackInstantaneousMetric` (server.c).
 
-use crate::words::Time;
+use crate::primitives::Time;
 use std::collections::VecDeque;
 
 const INTERVALS: usize = 16;

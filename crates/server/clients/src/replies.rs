@@ -7,10 +7,10 @@
 use super::{ClientContext, ClientLineContext, ClientType, Clients};
 use crate::context::io::{ConnId, Outbox};
 use crate::context::log::Level::Warning;
-use crate::shapes::config::ClientClass;
-use crate::shapes::stream::ClientData;
-use crate::shapes::{Config, Fact};
-use crate::words::{Reply, Time};
+use crate::model::config::ClientClass;
+use crate::model::stream::ClientData;
+use crate::model::{Config, Fact};
+use crate::primitives::{Reply, Time};
 
 /// How a client is to be closed.
 #[doc(hidden)]

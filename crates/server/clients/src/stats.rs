@@ -5,8 +5,8 @@
 //! time, so all durations are 0.
 
 use crate::data::db::Lookups;
+use crate::primitives::{Reply, Time};
 use crate::rates::Rates;
-use crate::words::{Reply, Time};
 use std::collections::BTreeMap;
 
 /// How a command that ran has ended.

@@ -5,7 +5,7 @@
 use super::{ClientContext, Clients};
 use crate::context::io::ConnId;
 use crate::data::matches;
-use crate::words::{Reply, Slot};
+use crate::primitives::{Reply, Slot};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 

@@ -13,9 +13,9 @@
 
 use super::{ClientContext, Clients};
 use crate::context::io::ConnId;
-use crate::words::order::Arrange;
-use crate::words::resp::Protocol;
-use crate::words::{Reply, Rng};
+use crate::primitives::order::Arrange;
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Reply, Rng};
 use bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
 

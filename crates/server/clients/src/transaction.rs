@@ -6,8 +6,8 @@ use super::{ClientContext, Clients};
 use crate::context::io::ConnId;
 use crate::data::KeyPlaces;
 use crate::data::row::CommandFlags;
-use crate::words::resp::Protocol;
-use crate::words::{Argv, Reply};
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Argv, Reply};
 use std::collections::VecDeque;
 
 /// Commands between MULTI and EXEC.

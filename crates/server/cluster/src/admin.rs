@@ -7,9 +7,9 @@ use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster, Consequence};
 use crate::context::io::Outbox;
 use crate::context::log::Level;
-use crate::shapes::fact::ReplicaWhy;
-use crate::shapes::{Epoch, Fact};
-use crate::words::{NodeId, Slot, SlotSet};
+use crate::model::fact::ReplicaWhy;
+use crate::model::{Epoch, Fact};
+use crate::primitives::{NodeId, Slot, SlotSet};
 
 #[doc(hidden)]
 impl Cluster {

@@ -18,11 +18,11 @@ use super::state::ClusterState;
 use super::{BusContext, Cluster, Todo, conf, parse_conf};
 use crate::context::io::{Effect, Outbox};
 use crate::context::log::Level;
-use crate::shapes::message::Flags;
-use crate::shapes::profile::Rules;
-use crate::shapes::topology::{NodeLine, SlotDirection};
-use crate::shapes::{Card, Cards, Config, Epoch, Fact};
-use crate::words::{Host, NodeId, Rng, Slot, SlotSet, Time};
+use crate::model::message::Flags;
+use crate::model::profile::Rules;
+use crate::model::topology::{NodeLine, SlotDirection};
+use crate::model::{Card, Cards, Config, Epoch, Fact};
+use crate::primitives::{Host, NodeId, Rng, Slot, SlotSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -11,7 +11,7 @@
 //! `sdsMakeRoomFor` (sds.c), jemalloc's size classes.
 
 use crate::data::memory::size_class;
-use crate::shapes::Message;
+use crate::model::Message;
 use std::collections::VecDeque;
 use triomphe::Arc;
 

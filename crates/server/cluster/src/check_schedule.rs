@@ -18,8 +18,8 @@ use super::prefetch::prefetch;
 use super::roster::{Peer, Roster};
 use super::row_mask::RowMask;
 use super::stamp::Stamp;
-use crate::shapes::message::Flags;
-use crate::words::Millis;
+use crate::model::message::Flags;
+use crate::primitives::Millis;
 
 /// With fewer nodes than this, the list looks ahead a full half node timeout, which includes every peer.
 const SMALL_CLUSTER_NODES: usize = 32;
@@ -137,8 +137,8 @@ impl PeerCheck {
 mod tests {
     use crate::context::io::{ConnId, Outbox};
     use crate::context::step::StepContext;
-    use crate::shapes::Config;
-    use crate::words::{Millis, NodeId, Rng, Seed, Slot, Time};
+    use crate::model::Config;
+    use crate::primitives::{Millis, NodeId, Rng, Seed, Slot, Time};
     use crate::{Cluster, Consequence, DataSide};
 
     /// A `DataSide` stub without data.

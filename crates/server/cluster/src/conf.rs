@@ -14,9 +14,9 @@ use super::bits_table::BitsTable;
 use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
-use crate::shapes::Epoch;
-use crate::shapes::message::Flags;
-use crate::shapes::topology::{NodeLine, Topology};
+use crate::model::Epoch;
+use crate::model::message::Flags;
+use crate::model::topology::{NodeLine, Topology};
 use std::sync::Arc;
 
 /// The saved state that cannot be derived from the current view.

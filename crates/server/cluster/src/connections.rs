@@ -16,7 +16,7 @@ use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use crate::context::conn_table::ConnTable;
 use crate::context::io::{ConnId, Outbox, Port};
-use crate::words::{Host, HostPort, Time};
+use crate::primitives::{Host, HostPort, Time};
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;

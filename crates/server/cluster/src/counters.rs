@@ -1,8 +1,8 @@
 //! Counts the bus packets sent and received, by type, for `CLUSTER INFO`.
 
 use super::Cluster;
-use crate::shapes::Message;
-use crate::shapes::message::MessageKind;
+use crate::model::Message;
+use crate::model::message::MessageKind;
 
 /// The numbers of bus packets sent and received, by type, as in `CLUSTER INFO`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

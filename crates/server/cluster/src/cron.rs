@@ -10,9 +10,9 @@ use super::row_mask::RowMask;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, Consequence, Peer};
 use crate::context::io::Outbox;
-use crate::shapes::Fact;
-use crate::shapes::message::Flags;
-use crate::words::Millis;
+use crate::model::Fact;
+use crate::model::message::Flags;
+use crate::primitives::Millis;
 
 /// How many nodes are drawn for the random ping.
 const SAMPLE: usize = 5;

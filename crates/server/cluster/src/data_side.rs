@@ -6,7 +6,7 @@
 //! cluster, which is borrowed.
 
 use crate::context::step::StepContext;
-use crate::words::{HostPort, NodeId, Slot, SlotSet, Time};
+use crate::primitives::{HostPort, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
 
 /// The context that a node passes to calls into `Cluster`.

@@ -16,10 +16,10 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use crate::context::io::Outbox;
-use crate::shapes::fact::CannotWhy;
-use crate::shapes::message::Header;
-use crate::shapes::{Epoch, Fact};
-use crate::words::Millis;
+use crate::model::fact::CannotWhy;
+use crate::model::message::Header;
+use crate::model::{Epoch, Fact};
+use crate::primitives::Millis;
 
 /// The unit of the election delay.
 const DELAY_UNIT_MS: u64 = 500;

@@ -7,8 +7,8 @@
 use super::Cluster;
 use super::peer_ix::PeerIx;
 use crate::context::io::Outbox;
-use crate::shapes::message::Header;
-use crate::shapes::{Epoch, Fact};
+use crate::model::message::Header;
+use crate::model::{Epoch, Fact};
 
 impl Cluster {
     /// The greatest epoch that this node knows of.

@@ -6,9 +6,9 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
-use crate::shapes::Fact;
-use crate::shapes::message::Header;
-use crate::words::NodeId;
+use crate::model::Fact;
+use crate::model::message::Header;
+use crate::primitives::NodeId;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::sync::Arc;

@@ -13,9 +13,9 @@ use super::record::PeerRecord;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use crate::context::io::Outbox;
-use crate::shapes::message::{Flags, Gossip};
-use crate::shapes::{Card, Fact};
-use crate::words::{Millis, Time};
+use crate::model::message::{Flags, Gossip};
+use crate::model::{Card, Fact};
+use crate::primitives::{Millis, Time};
 
 /// How far in the future a gossiped pong time may be and still be accepted, since clocks differ slightly.
 const FUTURE_TOLERANCE: Millis = Millis(500);

@@ -13,8 +13,8 @@ use super::roster::Roster;
 use super::{BusContext, Cluster};
 use crate::context::io::Outbox;
 use crate::context::scratch::IncludedPeers;
-use crate::shapes::message::{Flags, Gossip};
-use crate::shapes::{CardNo, Cards};
+use crate::model::message::{Flags, Gossip};
+use crate::model::{CardNo, Cards};
 use std::hint::select_unpredictable;
 
 /// The minimum number of random entries, so that failure reports also spread in a small cluster.

@@ -13,9 +13,9 @@ use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, Consequence};
 use crate::context::io::{ConnId, Outbox};
-use crate::shapes::message::{Flags, Header, MessageKind};
-use crate::shapes::{Card, Fact};
-use crate::words::{Host, HostPort, NodeId};
+use crate::model::message::{Flags, Header, MessageKind};
+use crate::model::{Card, Fact};
+use crate::primitives::{Host, HostPort, NodeId};
 use std::sync::Arc;
 
 impl Cluster {

@@ -5,8 +5,8 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
-use crate::shapes::message::{Header, HeaderCards};
-use crate::words::Host;
+use crate::model::message::{Header, HeaderCards};
+use crate::primitives::Host;
 use std::sync::Arc;
 
 /// A cached header that packets share until one of its fields changes, because building one reads five tables.

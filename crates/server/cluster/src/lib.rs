@@ -75,13 +75,13 @@ pub use report::LinkRow;
 pub use roster::{FailureReport, Peer};
 pub use stamp::Stamp;
 
-use slotlab_common::{shapes, words};
+use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_data as data;
 
-use crate::shapes::Epoch;
-use crate::shapes::profile::Rules;
-use crate::words::{NodeId, Time};
+use crate::model::Epoch;
+use crate::model::profile::Rules;
+use crate::primitives::{NodeId, Time};
 use check_schedule::PeerCheckSchedule;
 use connections::BusConnections;
 use election::Election;

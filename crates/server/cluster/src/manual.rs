@@ -11,10 +11,10 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use crate::context::io::{ConnId, Outbox};
-use crate::shapes::Fact;
-use crate::shapes::fact::ManualMode;
-use crate::shapes::message::{Body, Header, MessageKind};
-use crate::words::{Millis, Time};
+use crate::model::Fact;
+use crate::model::fact::ManualMode;
+use crate::model::message::{Body, Header, MessageKind};
+use crate::primitives::{Millis, Time};
 
 /// The default time after which master and replica abort a manual failover (`CLUSTER_MF_TIMEOUT`).
 const TIMEOUT: Millis = Millis(5000);

@@ -9,10 +9,10 @@ use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::{BusContext, Cluster, Consequence};
 use crate::context::io::Outbox;
-use crate::shapes::fact::ReplicaWhy;
-use crate::shapes::message::Flags;
-use crate::shapes::{Card, Fact};
-use crate::words::{Host, NodeId, Time};
+use crate::model::fact::ReplicaWhy;
+use crate::model::message::Flags;
+use crate::model::{Card, Fact};
+use crate::primitives::{Host, NodeId, Time};
 
 /// How long gossip cannot bring back a node that was forgotten, in seconds.
 const BLACKLIST_TTL_S: u64 = 60;

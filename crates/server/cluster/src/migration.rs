@@ -7,9 +7,9 @@ use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::shapes::Fact;
-use crate::shapes::fact::ReplicaWhy;
-use crate::shapes::message::Flags;
+use crate::model::Fact;
+use crate::model::fact::ReplicaWhy;
+use crate::model::message::Flags;
 
 /// How long a master must be without replicas (`CLUSTER_SLAVE_MIGRATION_DELAY`), in ms.
 const MIGRATION_DELAY: u64 = 5000;

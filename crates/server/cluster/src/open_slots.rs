@@ -4,8 +4,8 @@
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
 use crate::context::io::Outbox;
-use crate::shapes::Fact;
-use crate::words::{Slot, SlotSet};
+use crate::model::Fact;
+use crate::primitives::{Slot, SlotSet};
 use std::collections::BTreeMap;
 
 impl Cluster {

@@ -14,7 +14,7 @@ use super::buffer::{BufferSize, EMPTY, SendBuffer};
 use super::record::BusLink;
 use super::stamp::Stamp;
 use crate::context::io::{ConnId, Outbox};
-use crate::shapes::{Fact, Message};
+use crate::model::{Fact, Message};
 use std::collections::BTreeMap;
 use triomphe::Arc;
 

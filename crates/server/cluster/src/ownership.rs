@@ -9,10 +9,10 @@
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster, Consequence};
 use crate::context::io::Outbox;
-use crate::shapes::fact::{ReplicaWhy, Role};
-use crate::shapes::message::Header;
-use crate::shapes::{Epoch, Fact};
-use crate::words::{NodeId, Slot, SlotSet};
+use crate::model::fact::{ReplicaWhy, Role};
+use crate::model::message::Header;
+use crate::model::{Epoch, Fact};
+use crate::primitives::{NodeId, Slot, SlotSet};
 use std::sync::Arc;
 
 /// The slots that changed owner when a claim was applied.

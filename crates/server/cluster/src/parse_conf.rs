@@ -7,10 +7,10 @@
 
 use crate::context::io::{Effect, Outbox};
 use crate::context::log::{Level::Warning, Line};
-use crate::shapes::message::Flags;
-use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
-use crate::shapes::{Card, Epoch, Fact};
-use crate::words::{Host, NodeId, Slot, SlotSet, quote};
+use crate::model::message::Flags;
+use crate::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
+use crate::model::{Card, Epoch, Fact};
+use crate::primitives::{Host, NodeId, Slot, SlotSet, quote};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

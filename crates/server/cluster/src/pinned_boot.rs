@@ -1,8 +1,8 @@
 //! Lets the engine start a node with pins, which are fixed outcomes for its random choices.
 
 use crate::context::io::Outbox;
-use crate::shapes::Config;
-use crate::words::{Rng, Time};
+use crate::model::Config;
+use crate::primitives::{Rng, Time};
 use crate::{Cluster, FoundConf};
 
 pub use crate::pins::{Identity, NodePins};

@@ -8,7 +8,7 @@ use super::Cluster;
 use super::activity::PeerActivity;
 use super::peer_ix::PeerIx;
 use super::relations::PeerRelations;
-use crate::shapes::Message;
+use crate::model::Message;
 use std::hint::black_box;
 
 /// The size of a cache line, in bytes.

@@ -9,9 +9,9 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, Consequence};
 use crate::context::io::{ConnId, Outbox};
-use crate::shapes::fact::Role;
-use crate::shapes::message::{Body, Flags, Gossip, Header, MessageKind};
-use crate::shapes::{Fact, Message};
+use crate::model::fact::Role;
+use crate::model::message::{Body, Flags, Gossip, Header, MessageKind};
+use crate::model::{Fact, Message};
 
 impl Cluster {
     /// Processes one packet received on `conn`.

@@ -4,7 +4,7 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use crate::context::io::ConnId;
-use crate::shapes::Card;
+use crate::model::Card;
 use std::sync::Arc;
 
 /// One end of a connection with a peer.

@@ -4,7 +4,7 @@
 
 use super::peer_ix::PeerIx;
 use crate::context::io::ConnId;
-use crate::words::SlotSet;
+use crate::primitives::SlotSet;
 use std::sync::Arc;
 
 /// The connection this node opened to a peer.

@@ -6,10 +6,10 @@ use super::record::BusLink;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{Cluster, Counters};
-use crate::shapes::Epoch;
-use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
-use crate::words::order::Arrange;
-use crate::words::{Millis, NodeId, Slot, Time};
+use crate::model::Epoch;
+use crate::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
+use crate::primitives::order::Arrange;
+use crate::primitives::{Millis, NodeId, Slot, Time};
 
 /// One connection of the bus, as `CLUSTER LINKS` lists it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -7,8 +7,8 @@ use super::Cluster;
 use super::record::BusLink;
 use super::stamp::Stamp;
 use crate::context::io::ConnId;
-use crate::shapes::Cards;
-use crate::words::{HostPort, Millis, NodeId, Rng, Time};
+use crate::model::Cards;
+use crate::primitives::{HostPort, Millis, NodeId, Rng, Time};
 use std::net::SocketAddr;
 
 impl Cluster {

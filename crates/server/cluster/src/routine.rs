@@ -12,8 +12,8 @@ use super::peer_ix::PeerIx;
 use super::relations::{Inbound, Outbound};
 use super::{BusContext, Cluster};
 use crate::context::io::ConnId;
-use crate::shapes::Message;
-use crate::shapes::message::{Body, Flags, MessageKind};
+use crate::model::Message;
+use crate::model::message::{Body, Flags, MessageKind};
 use std::hint::{black_box, select_unpredictable};
 use std::sync::Arc;
 

@@ -9,8 +9,8 @@ use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use crate::context::io::{ConnId, Outbox};
-use crate::shapes::Message;
-use crate::shapes::message::{Body, Flags, Header, HeaderCards, MessageKind};
+use crate::model::Message;
+use crate::model::message::{Body, Flags, Header, HeaderCards, MessageKind};
 use bytes::Bytes;
 use triomphe::Arc;
 

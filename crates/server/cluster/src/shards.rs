@@ -5,10 +5,10 @@
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
 use crate::context::log::Level::Notice;
-use crate::shapes::Fact;
-use crate::shapes::fact::{ReplicaWhy, Role};
-use crate::shapes::message::Header;
-use crate::words::NodeId;
+use crate::model::Fact;
+use crate::model::fact::{ReplicaWhy, Role};
+use crate::model::message::Header;
+use crate::primitives::NodeId;
 
 impl Cluster {
     /// A node's shard ID. Until the node announces one, this is a unique placeholder: its node ID reversed.

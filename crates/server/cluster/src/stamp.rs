@@ -1,6 +1,6 @@
 //! `Stamp`, the six-byte millisecond timestamp used in a node's per-peer tables.
 
-use crate::words::Time;
+use crate::primitives::Time;
 use std::cmp::Ordering;
 use std::fmt;
 

@@ -8,10 +8,10 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::shapes::Fact;
-use crate::shapes::fact::DownWhy;
-use crate::shapes::message::Flags;
-use crate::words::{Millis, Slot};
+use crate::model::Fact;
+use crate::model::fact::DownWhy;
+use crate::model::message::Flags;
+use crate::primitives::{Millis, Slot};
 
 /// How long a master waits after startup before its state may become `ok` (`CLUSTER_WRITABLE_DELAY`).
 const WRITABLE_DELAY: Millis = Millis(2000);

@@ -4,9 +4,9 @@ use super::Cluster;
 use super::peer_ix::PeerIx;
 use crate::context::io::Outbox;
 use crate::context::log::Level::{Notice, Warning};
-use crate::shapes::Fact;
-use crate::shapes::fact::ReplicaWhy;
-use crate::words::NodeId;
+use crate::model::Fact;
+use crate::model::fact::ReplicaWhy;
+use crate::primitives::NodeId;
 
 const ID_LEN: usize = 40;
 

@@ -7,10 +7,10 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::shapes::Fact;
-use crate::shapes::fact::Denial;
-use crate::shapes::message::{Body, Header};
-use crate::words::Millis;
+use crate::model::Fact;
+use crate::model::fact::Denial;
+use crate::model::message::{Body, Header};
+use crate::primitives::Millis;
 
 /// The minimum time between two votes for replicas of the same master, in node timeouts.
 const BETWEEN_VOTES: u64 = 2;

@@ -1,7 +1,7 @@
 //! Lets a server report a [`LogEvent`] through its outbox.
 
 use crate::io::Outbox;
-use crate::shapes::Fact;
+use crate::model::Fact;
 pub use slotlab_common::internal::event::LogEvent;
 
 /// The methods of an [`Outbox`] that are no part of the API.

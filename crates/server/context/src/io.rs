@@ -5,11 +5,11 @@
 //! packet that it sent arrived.
 
 use crate::log::{ServerLog, log_fact};
+pub use crate::model::spec::Port;
+use crate::model::stream::ClientData;
+use crate::model::{Cards, Fact, Message};
+use crate::primitives::{HostPort, Millis};
 pub use crate::scratch::Scratch;
-pub use crate::shapes::spec::Port;
-use crate::shapes::stream::ClientData;
-use crate::shapes::{Cards, Fact, Message};
-use crate::words::{HostPort, Millis};
 use std::net::SocketAddr;
 use triomphe::Arc;
 

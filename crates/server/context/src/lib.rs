@@ -15,7 +15,7 @@ pub mod replica_links;
 pub mod scratch;
 pub mod step;
 
-use slotlab_common::{shapes, words};
+use slotlab_common::{model, primitives};
 use slotlab_data as data;
 
 /// The version of Redis that is simulated unless a configuration has another profile.

@@ -4,8 +4,8 @@
 //! All nodes of a world share it, so it stays in the CPU cache whichever node is sending. Invariant: the packet memory
 //! carries no state from one packet to the next, and a snapshot starts without it.
 
-use crate::shapes::Message;
-use crate::shapes::message::{Body, Header, HeaderCards, MessageKind};
+use crate::model::Message;
+use crate::model::message::{Body, Header, HeaderCards, MessageKind};
 use slotlab_common::internal::event::LogEvent;
 use std::fmt;
 use triomphe::{Arc, UniqueArc};

@@ -4,15 +4,15 @@
 //! This crate only reads keys; the resulting [`Migrated`] tells the caller which to delete. Connections to targets are
 //! cached for ten seconds. In Redis: `migrateCommand`, `migrateGetSocket` (cluster.c). Spec: commands 4.
 
-use slotlab_common::{shapes, words};
+use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_data as data;
 
 use crate::context::io::{ConnId, Outbox, Port};
 use crate::context::step::StepContext;
 use crate::data::{Keyspace, dump};
-use crate::shapes::stream::ClientData;
-use crate::words::{Argv, Millis, Reply, Time};
+use crate::model::stream::ClientData;
+use crate::primitives::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;

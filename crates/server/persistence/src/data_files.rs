@@ -2,7 +2,7 @@
 
 use super::Persistence;
 use crate::context::dataset::Saved;
-use crate::shapes::Config;
+use crate::model::Config;
 
 /// A running server's append-only file and snapshot. An append-only file in use is left out, since it equals memory.
 pub fn data_files<'a>(persistence: &'a Persistence, config: &Config) -> [Option<&'a Saved>; 2] {

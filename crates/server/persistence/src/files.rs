@@ -12,8 +12,8 @@ use crate::context::dataset::{
 };
 use crate::context::log::Level::{Notice, Warning};
 use crate::context::log::LogWriter;
-use crate::shapes::profile::RdbFormat;
-use crate::words::Time;
+use crate::model::profile::RdbFormat;
+use crate::primitives::Time;
 
 /// The PID of a server's first child. In the Docker image, the startup script and the server's threads use the lower
 /// ones.

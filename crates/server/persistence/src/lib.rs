@@ -17,7 +17,7 @@ mod files;
 mod load;
 mod stats;
 
-use slotlab_common::{shapes, words};
+use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_data as data;
 
@@ -26,9 +26,9 @@ use crate::context::io::Outbox;
 use crate::context::log::Level::Notice;
 use crate::context::step::StepContext;
 use crate::data::Keyspace;
-use crate::shapes::profile::RdbFormat;
-use crate::shapes::{Config, Profile};
-use crate::words::{Argv, Time};
+use crate::model::profile::RdbFormat;
+use crate::model::{Config, Profile};
+use crate::primitives::{Argv, Time};
 pub use files::AofFiles;
 use files::Children;
 use std::sync::Arc;

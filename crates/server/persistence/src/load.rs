@@ -10,9 +10,9 @@ use crate::context::dataset::{
 use crate::context::io::Outbox;
 use crate::context::log::Level::{Notice, Warning};
 use crate::data::Keyspace;
-use crate::shapes::Fact;
-use crate::shapes::fact::DiskKind;
-use crate::words::{Millis, Time};
+use crate::model::Fact;
+use crate::model::fact::DiskKind;
+use crate::primitives::{Millis, Time};
 
 /// The data loaded at startup.
 #[derive(Default)]

@@ -2,7 +2,7 @@
 
 use super::Persistence;
 use super::files::Child;
-use crate::words::Time;
+use crate::primitives::Time;
 
 /// The persistence counters and timers that `INFO` shows.
 #[derive(Clone, Copy, Debug, Default)]

@@ -10,7 +10,7 @@
 //! `feedReplicationBuffer`, `incrementalTrimReplicationBacklog`.
 
 use crate::data::memory::size_class;
-use crate::words::Argv;
+use crate::primitives::Argv;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

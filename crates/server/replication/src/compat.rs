@@ -5,9 +5,9 @@ use super::Replication;
 use crate::context::dataset::{History, Snapshot};
 use crate::context::io::Outbox;
 use crate::data::Keyspace;
-use crate::shapes::Fact;
-use crate::words::Argv;
-use crate::words::order::Gather;
+use crate::model::Fact;
+use crate::primitives::Argv;
+use crate::primitives::order::Gather;
 use bytes::Bytes;
 use std::collections::BTreeSet;
 

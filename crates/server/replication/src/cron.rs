@@ -8,9 +8,9 @@ use super::link::{ConnectReason, MasterLink};
 use super::{Replication, SyncContext};
 use crate::context::io::{ConnId, Outbox};
 use crate::context::log::Level::{Notice, Warning};
-use crate::shapes::Config;
-use crate::shapes::stream::{ClientData, ReplData};
-use crate::words::Time;
+use crate::model::Config;
+use crate::model::stream::{ClientData, ReplData};
+use crate::primitives::Time;
 
 #[doc(hidden)]
 impl Replication {

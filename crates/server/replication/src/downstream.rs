@@ -12,10 +12,10 @@ use crate::context::log::Level::{Notice, Warning};
 use crate::context::log::LogWriter;
 use crate::context::step::StepContext;
 use crate::data::Keyspace;
-use crate::shapes::Fact;
-use crate::shapes::profile::RdbFormat;
-use crate::shapes::stream::{ClientData, ReplData};
-use crate::words::Time;
+use crate::model::Fact;
+use crate::model::profile::RdbFormat;
+use crate::model::stream::{ClientData, ReplData};
+use crate::primitives::Time;
 
 /// A replica, as its master knows it.
 #[derive(Clone, Debug)]

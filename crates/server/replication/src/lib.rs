@@ -35,7 +35,7 @@ pub use psync::PsyncOutcome;
 pub use stream::GETACK;
 pub use upstream::FromMaster;
 
-use slotlab_common::{shapes, words};
+use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_data as data;
 
@@ -44,7 +44,7 @@ use crate::context::io::ConnId;
 use crate::context::log::Level::Notice;
 use crate::context::replica_links::ReplicaLinks;
 use crate::context::step::StepContext;
-use crate::words::{HostPort, NodeId, ReplId, Rng, Time};
+use crate::primitives::{HostPort, NodeId, ReplId, Rng, Time};
 use backlog::Backlog;
 use downstream::{Fork, Replica};
 use link::{ConnectReason, MasterLink, Transfer, Upstream};

@@ -5,7 +5,7 @@
 
 use crate::context::dataset::Saved;
 use crate::context::io::ConnId;
-use crate::words::{HostPort, ReplId, Time};
+use crate::primitives::{HostPort, ReplId, Time};
 
 /// A replica's master and the state of its link to it.
 #[derive(Clone, Debug)]

@@ -7,8 +7,8 @@ use super::link::ConnectReason;
 use super::{Replication, SyncContext};
 use crate::context::io::Outbox;
 use crate::context::log::Level::{Notice, Warning};
-use crate::shapes::fact::FullWhy;
-use crate::words::ReplId;
+use crate::model::fact::FullWhy;
+use crate::primitives::ReplId;
 
 pub(super) const DISCARDED: &str = "Discarding previously cached master state.";
 pub(super) const CACHED: &str = "Caching the disconnected master state.";

@@ -7,10 +7,10 @@ use super::downstream::{Replica, ReplicaState};
 use super::{Replication, SyncContext};
 use crate::context::io::ConnId;
 use crate::context::log::Level::Notice;
-use crate::shapes::Fact;
-use crate::shapes::fact::FullWhy;
-use crate::shapes::stream::{ClientData, ReplData};
-use crate::words::{Argv, ReplId, Reply, Time};
+use crate::model::Fact;
+use crate::model::fact::FullWhy;
+use crate::model::stream::{ClientData, ReplData};
+use crate::primitives::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
 use std::net::SocketAddr;
 

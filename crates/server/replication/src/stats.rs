@@ -1,7 +1,7 @@
 //! The replication statistics in `INFO`: traffic, attempts to connect to the master, and time spent disconnected.
 
 use super::Replication;
-use crate::words::Time;
+use crate::primitives::Time;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Stats {

@@ -7,8 +7,8 @@ use super::Replication;
 use super::backlog::Backlog;
 use super::downstream::{Replica, ReplicaState};
 use crate::context::io::{ConnId, Effect, Outbox};
-use crate::shapes::stream::{ClientData, ReplData};
-use crate::words::Argv;
+use crate::model::stream::{ClientData, ReplData};
+use crate::primitives::Argv;
 
 /// The command that asks all replicas to acknowledge their offset.
 #[doc(hidden)]

@@ -16,10 +16,10 @@ use crate::context::dataset::{
 };
 use crate::context::io::{ConnId, Outbox};
 use crate::context::log::Level::{Notice, Warning};
-use crate::shapes::profile::RdbFormat;
-use crate::shapes::stream::Dataset;
-use crate::shapes::{Config, Fact};
-use crate::words::{Millis, ReplId, Time};
+use crate::model::profile::RdbFormat;
+use crate::model::stream::Dataset;
+use crate::model::{Config, Fact};
+use crate::primitives::{Millis, ReplId, Time};
 use std::sync::Arc;
 
 /// The least time for a transfer that ends in a refusal. Real replicas retry about ten times a second.

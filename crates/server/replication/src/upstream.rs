@@ -9,9 +9,9 @@ use super::log::log_master_lost;
 use super::{Replication, SyncContext};
 use crate::context::io::{ConnId, Outbox, Port};
 use crate::context::log::Level::{Notice, Warning};
-use crate::shapes::Fact;
-use crate::shapes::stream::{ClientData, Dataset, ReplData};
-use crate::words::{Argv, ReplId, Reply, Time};
+use crate::model::Fact;
+use crate::model::stream::{ClientData, Dataset, ReplData};
+use crate::primitives::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
 
 /// Data from the master that the caller must apply to the keyspace.

@@ -4,9 +4,9 @@
 use super::{Replication, SyncContext};
 use crate::context::io::ConnId;
 use crate::context::log::Level::Notice;
-use crate::shapes::stream::ClientData;
-use crate::words::Reply;
-use crate::words::resp::Protocol;
+use crate::model::stream::ClientData;
+use crate::primitives::Reply;
+use crate::primitives::resp::Protocol;
 
 /// A master's answer to PSYNC when the dataset will come on a second connection.
 pub(super) const RDB_CHANNEL: &str = "RDBCHANNELSYNC";
@@ -38,7 +38,7 @@ impl Replication {
     }
 
     /// When a replica's link came up.
-    pub fn link_up_since(&self) -> Option<crate::words::Time> {
+    pub fn link_up_since(&self) -> Option<crate::primitives::Time> {
         self.up_since.filter(|_| self.link_is_up())
     }
 }

@@ -1,8 +1,8 @@
 //! The messages of lessons and assignments, and the prefixes that identify exercise and hand-in links.
 
-use crate::say::Lang;
-use crate::words::Time;
-use crate::words::token::{self, Token};
+use crate::i18n::Lang;
+use crate::primitives::Time;
+use crate::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// A learner's action in a lesson, or the result of fetching the lessons.

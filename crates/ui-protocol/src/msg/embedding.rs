@@ -1,8 +1,8 @@
 //! The messages of the embed dialog, in which an author configures a lab for an article.
 
 use crate::article::Control;
+use crate::i18n::Lang;
 use crate::page::Theme;
-use crate::say::Lang;
 use serde::{Deserialize, Serialize};
 
 /// When an embedded lab loads its programs.

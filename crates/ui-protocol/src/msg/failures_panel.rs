@@ -2,8 +2,8 @@
 
 pub use slotlab_common::internal::fault::FaultKind;
 
-use crate::shapes::action::{Action, Rule};
-use crate::shapes::spec::ContainerIx;
+use crate::model::action::{Action, Rule};
+use crate::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -53,16 +53,16 @@ pub mod why;
 pub mod zoom;
 
 use crate::effect::Effect;
+use crate::i18n::Lang;
+use crate::model::action::Action;
+use crate::model::files::Upload;
+use crate::model::history::BranchId;
+use crate::model::recording_error::RecordingError;
+use crate::model::spec::ContainerIx;
 use crate::page::{
     ClaimStatus, ConsoleTab, Dialog, InspectorTab, NarrationPace, OpenTerm, Panel, Theme, Topic,
 };
-use crate::say::Lang;
-use crate::shapes::action::Action;
-use crate::shapes::files::Upload;
-use crate::shapes::history::BranchId;
-use crate::shapes::recording_error::RecordingError;
-use crate::shapes::spec::ContainerIx;
-use crate::words::Time;
+use crate::primitives::Time;
 use crate::{pack, unpack};
 use class::ClassMsg;
 use classroom::ClassroomMsg;

@@ -1,7 +1,7 @@
 //! The messages for drawing, changing and healing a network partition, which the user draws as a line between nodes.
 
-use crate::shapes::action::Verdict;
-use crate::shapes::spec::ContainerIx;
+use crate::model::action::Verdict;
+use crate::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// An action on a partition line.

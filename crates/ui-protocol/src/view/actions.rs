@@ -1,7 +1,7 @@
 //! The buttons for actions on a node, and the advice shown when the cluster needs manual repair.
 
 use crate::msg::Msg;
-use crate::words::token::{self, Token};
+use crate::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// A button for an action on a node.

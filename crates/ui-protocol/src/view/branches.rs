@@ -1,8 +1,8 @@
 //! The view data for a run's other branches, on the timeline and beside it. The page calls each branch a run.
 
-use crate::shapes::history::BranchId;
+use crate::model::history::BranchId;
+use crate::primitives::token::{self, Token};
 use crate::view::marks::{DisruptionSpan, TrackMark};
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The branch selector beside the timeline.

@@ -1,8 +1,8 @@
 //! The view data of one part of a lesson: its text, its question or task, and the outcome.
 
 use crate::msg::Msg;
+use crate::primitives::Time;
 use crate::view::rich::Rich;
-use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
 /// A part of a lesson on the screen.

@@ -1,10 +1,10 @@
 //! The keys of the open run as the stage shows them: counts, states, and their drawing on the ring.
 
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::token::{self, Token};
 use crate::view::curve::Point;
 use crate::view::diagram::Shape;
 use crate::view::labels::Area;
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The key data of the stage. It is empty while nothing runs, and has no counts while a lesson hides the keys.

@@ -1,12 +1,12 @@
 //! The panel of the selected node.
 
+use crate::model::spec::ContainerIx;
 use crate::page::InspectorTab;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::token::{self, Token};
 use crate::view::actions::NodeActions;
 use crate::view::disc::Disc;
 use crate::view::keys::KeysListing;
 use crate::view::rich::Rich;
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The panel of a selected server.

@@ -3,9 +3,9 @@
 //! The engine and the hashing program of the first screen both use it, so that no key moves when the engine takes over.
 
 use super::data::KeyScale;
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use crate::view::curve::angle_of;
-use crate::words::Slot;
-use crate::words::order::Arrange;
 
 /// With more keys than this, not counting those of crowded slots, the keys are drawn as bars.
 pub const MAX_DOTS: u32 = 600;

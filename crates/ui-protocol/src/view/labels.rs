@@ -1,8 +1,8 @@
 //! Text labels on the stage, and the geometry of the rectangles that they occupy.
 
+use crate::primitives::token::{self, Token};
 use crate::view::curve::Point;
 use crate::view::width::Typeface;
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// A rectangle, in pixels.

@@ -1,6 +1,6 @@
 //! The view data of a node's menu, with the actions on that node.
 
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::view::actions::NodeActions;
 use serde::{Deserialize, Serialize};
 

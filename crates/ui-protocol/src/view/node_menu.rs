@@ -1,8 +1,8 @@
 //! The menu of a node.
 
 use super::button::Button;
+use crate::model::spec::ContainerIx;
 use crate::msg::message::Message;
-use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! The page-wide view data that determines the overall layout: language, theme, panels and dialog.
 
 use crate::article::Article;
+use crate::i18n::Lang;
 use crate::page::{Dialog, LedgerFilter, Panels, Theme};
-use crate::say::Lang;
 use serde::{Deserialize, Serialize};
 
 /// The page-wide settings and state.

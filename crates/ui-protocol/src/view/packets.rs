@@ -1,10 +1,10 @@
 //! The view data of the packets that are in flight or have just arrived, and of their captions.
 
-use crate::shapes::action::Place;
+use crate::model::action::Place;
+use crate::primitives::token::{self, Token};
 use crate::view::curve::Point;
 use crate::view::labels::Label;
 use crate::view::partition::Choice;
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 use std::mem::take;
 

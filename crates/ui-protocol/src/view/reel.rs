@@ -1,7 +1,7 @@
 //! The frames of a run that are exported as a picture or an animation.
 
+use crate::i18n::Lang;
 use crate::page::Theme;
-use crate::say::Lang;
 use crate::view::packets::Packets;
 use crate::view::stage::Stage;
 use serde::{Deserialize, Serialize};

@@ -7,10 +7,10 @@
 //!
 //! Concatenating the pieces always gives the text of the sentence.
 
-use crate::say;
-use crate::say::{Arg, Lang};
+use crate::i18n;
+use crate::i18n::{Arg, Lang};
+use crate::primitives::token::{self, Token};
 use crate::view::terms::{find, of_protocol};
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// A sentence as a list of text, code and glossary terms.
@@ -46,7 +46,7 @@ pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> Rich {
         Arg::Count(count) => Arg::Count(*count),
     };
     let hidden: Vec<(&str, Arg)> = args.iter().map(|(name, arg)| (*name, hide(arg))).collect();
-    Rich::read(&say::text(lang, id, &hidden))
+    Rich::read(&i18n::text(lang, id, &hidden))
 }
 
 impl Rich {
@@ -110,7 +110,7 @@ impl Rich {
 
     /// Marks the first occurrence of a term's name, including a plural ending.
     fn explained(mut self, lang: Lang, id: &'static str) -> Rich {
-        let name = say::word(lang, &format!("term-{id}"));
+        let name = i18n::word(lang, &format!("term-{id}"));
         let found = self.0.iter().enumerate().find_map(|(nth, piece)| match piece {
             RichPiece::Text(text) => text.find(&name).map(|at| (nth, at)),
             RichPiece::Code(_) | RichPiece::Term { .. } => None,

@@ -1,8 +1,8 @@
 //! The view data of the slot ring: its arcs, their labels, and the marks for keys and migrations.
 
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::token::{self, Token};
 use crate::view::labels::Area;
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// A range of slots, drawn as an arc.

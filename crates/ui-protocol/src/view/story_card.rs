@@ -1,8 +1,8 @@
 //! The view data of the summary card for a failure that is over.
 
-use crate::say::StoryPiece;
+use crate::i18n::StoryPiece;
+use crate::primitives::Time;
 use crate::view::narration::RecoveryButton;
-use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
 /// The card.

@@ -2,9 +2,9 @@
 //!
 //! A term's name and its two sentences are in `terms.ftl` as `term-<id>` and `.says`.
 
+use crate::i18n::{Lang, text, word};
 use crate::msg::Msg;
 use crate::page::OpenTerm;
-use crate::say::{Lang, text, word};
 use serde::{Deserialize, Serialize};
 
 /// The card of a term.

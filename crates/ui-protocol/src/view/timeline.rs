@@ -1,9 +1,9 @@
 //! The view data of the timeline, and the conversion between simulated time and pixels on it.
 
+use crate::primitives::Time;
 use crate::view::branches::{BranchesLabel, OtherBranch};
 use crate::view::marks::{DisruptionSpan, TrackMark};
 use crate::view::writes::WritesRow;
-use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
 /// The timeline's track.

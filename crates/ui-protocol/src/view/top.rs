@@ -1,6 +1,6 @@
 //! The bar at the top.
 
-use crate::words::token::{self, Token};
+use crate::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The top bar.

@@ -1,7 +1,7 @@
 //! The view data of the playback controls.
 
+use crate::i18n::{Lang, word};
 use crate::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
-use crate::say::{Lang, word};
 use serde::{Deserialize, Serialize};
 
 /// The buttons and the speed.

@@ -1,8 +1,8 @@
 //! The view data of the lines that show partitions and other network rules on the stage.
 
+use crate::primitives::token::{self, Token};
 use crate::view::curve::Point;
 use crate::view::labels::Label;
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The drawing of a network rule.

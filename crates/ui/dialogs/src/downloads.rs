@@ -1,7 +1,7 @@
 //! The buttons that download Slotlab itself: as one HTML file to open from disk, or as a zip for a web server.
 
 use crate::transfer::SINGLE_FILE_NAME;
-use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_ui_kit::internal::connection::{offer_sibling, single_file_url};
 use yew::platform::spawn_local;
 use yew::prelude::*;

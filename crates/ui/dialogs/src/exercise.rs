@@ -4,9 +4,9 @@ use crate::assignment::{AssignmentDialog, exercises, hosted_note, send, warnings
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
 use slotlab_ui_kit::internal::{use_context_parts, use_copy_status};
 use web_sys::HtmlInputElement;

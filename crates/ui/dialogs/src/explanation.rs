@@ -3,8 +3,8 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::term::RichText;
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::explanation::Explanation;
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::choice::buttons;

@@ -7,9 +7,9 @@ use crate::input;
 use crate::keyboard::SHORTCUTS;
 use crate::legend::Legend;
 use crate::term::Term;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Dialog;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::terms;
 use yew::prelude::*;
 

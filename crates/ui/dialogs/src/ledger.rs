@@ -3,9 +3,9 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::input;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::LedgerFilter;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::ledger;
 use slotlab_protocol::view::ledger::{ClaimArea, StateFilter};
 use slotlab_ui_kit::internal::connection;

@@ -1,7 +1,7 @@
 //! The legend: everything that the stage draws, by the stage's own classes and shapes, with its name.
 
 use crate::glyph::GlyphView;
-use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::view::packets::Glyph;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The dialog that shows the progress of opening a recording, or the error if it cannot be opened.
 
 use crate::focus::{trap_focus, use_focus};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::share::OpeningView;
 use yew::prelude::*;
 

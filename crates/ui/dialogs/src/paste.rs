@@ -3,9 +3,9 @@
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::paste::PasteMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::paste::Paste;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The controls that download an exercise or an assignment as a SCORM package for Moodle and Canvas.
 
 use crate::transfer;
-use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 

@@ -11,12 +11,12 @@ use super::internal::{use_context_parts, use_dispatch};
 use crate::icon::{Icon, IconView};
 use crate::{choice, input};
 use gestures::{Gestures, item_id, use_gestures};
+use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::design::{
     Board, DesignMessage, Editing, Item, PlaybackView, SettingField, Target,
 };
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, text, word};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -3,8 +3,8 @@
 use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
 use crate::internal::DialogManualLink;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use yew::prelude::*;
 
 /// Properties of [`DialogFrame`].

@@ -1,8 +1,8 @@
 //! Links to the manual, which is published beside the page.
 
 use super::view_parts::use_context_parts;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::teacher::TeacherTab;
-use slotlab_protocol::say::{Lang, word};
 use yew::prelude::*;
 
 /// A page of the manual that the interface links to.

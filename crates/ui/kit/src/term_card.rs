@@ -1,7 +1,7 @@
 //! The popover card with a glossary term's definition. It is placed beside the term and kept inside the window.
 
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::popup_position::{ScreenRect, beside};
 use slotlab_protocol::view::terms::TermCard;
 use wasm_bindgen::closure::Closure;

@@ -1,10 +1,10 @@
 //! The Failures panel: buttons to fail a node, cut the network and restore both, and the lists that they open.
 
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::bar::{Section, Sections};
 use slotlab_protocol::internal::failures::{FailuresPanelView, FaultTarget};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::ActionButton;
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@ use crate::choose::ChooseFiles;
 use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab::FileChange;
-use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::view::files_panel::{FileTab, FilesPanelView};
 use yew::prelude::*;
 

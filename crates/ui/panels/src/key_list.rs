@@ -3,9 +3,9 @@
 use crate::choose::ChooseFiles;
 use crate::icon::{Icon, IconView};
 use crate::input::value;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::hashing::HashMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::hashing::{
     FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
 };

@@ -4,12 +4,12 @@ use super::dropdown::Dropdown;
 use crate::browser;
 use crate::input::value;
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::bar::{Section, Sections};
 use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::keys::{AddKeysView, KeysMessage, KeysPanelView, TrafficView};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::{ActionButton, use_dispatch};
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 pub use crate::compat::more_dialog::{_MoreProps, More, MoreProps};
 
 use crate::icon::Icon;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Theme;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use yew::prelude::*;

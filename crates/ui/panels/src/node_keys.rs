@@ -1,9 +1,9 @@
 //! The Node panel's Keys tab: lists a node's keys and shows the value of the selected one.
 
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::msg::keys::KeysMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 

@@ -7,11 +7,11 @@ pub use charts::comparison;
 pub use move_form::fields as move_fields;
 
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::bar::{Section, Sections};
 use slotlab_protocol::internal::nodes::NodesPanelView;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::icon::Icon;
 use slotlab_ui_kit::internal::ActionButton;
 use yew::prelude::*;

@@ -5,13 +5,13 @@
 use super::dropdown::Dropdown;
 use super::keys_panel::on_enter;
 use crate::input::value;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::pins::{
     CopyNode, CopyRow, PinnedKeyView, PinsMessage, PinsView, SELECTED_KEY_ID,
 };
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::{ActionButton, use_context_parts, use_dispatch};
 use yew::prelude::*;
 

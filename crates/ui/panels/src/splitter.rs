@@ -1,7 +1,7 @@
 //! The handle that resizes the console panel from its upper edge, by dragging or with keys.
 
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@ pub use crate::compat::undo_toast::{_ToastProps, ToastProps, ToastView};
 
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::undo::Undo;
 use yew::prelude::*;
 

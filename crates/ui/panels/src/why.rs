@@ -1,9 +1,9 @@
 //! The button "Why?" beside a line of output or a row of the Node panel.
 
 use crate::term::Glossary;
+use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::why::{Question, has_explanation};
-use slotlab_protocol::say::word;
 use slotlab_protocol::view::console::ConsoleLine;
 use yew::prelude::*;
 

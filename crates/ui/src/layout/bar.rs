@@ -1,10 +1,10 @@
 //! The bar with the tabs Nodes, Keys and Failures.
 
 use crate::browser;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::bar::{BarMessage, ControlTab, Tabs};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::{ControlIcon, next_tab, use_dispatch};
 use yew::prelude::*;
 

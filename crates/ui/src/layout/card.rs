@@ -4,12 +4,12 @@ mod details;
 
 use crate::browser;
 use crate::term::RichText;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::card::{
     ActionStyle, Block, CARD_ID, Card, CardAction, CardKind, CardMessage,
 };
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::internal::{ActionButton, Parts, use_dispatch};
 use slotlab_ui_kit::partition;

@@ -1,12 +1,12 @@
 //! Builds the contents of the header and the More menu for the open lab, lesson or presentation.
 
 use super::{ScreenProps, presentation};
+use slotlab_protocol::i18n::word;
 use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::page::{Dialog, Topic};
-use slotlab_protocol::say::word;
 use slotlab_protocol::view::class::{ClassView, PartMark};
 use slotlab_protocol::view::outline::Outline;
 use slotlab_ui_kit::icon::{Icon, IconView};

@@ -2,12 +2,12 @@
 
 use super::{ScreenProps, card, has_board};
 use crate::browser;
+use slotlab_protocol::i18n::word;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::card::{CardMessage, CardPlacement};
 use slotlab_protocol::internal::lesson_controls::LessonControlsMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lesson::LessonMsg;
-use slotlab_protocol::say::word;
 use slotlab_protocol::view::class::{ClassView, MomentLink, TaskView};
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};

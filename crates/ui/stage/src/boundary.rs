@@ -6,8 +6,8 @@ use slotlab_protocol::internal::data::Boundary;
 use slotlab_protocol::internal::nodes::NodesMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::slot_selection::Grip;
-use slotlab_protocol::words::Slot;
 use slotlab_ui_kit::internal::{non_empty, use_context_parts, use_dispatch};
 use yew::prelude::*;
 

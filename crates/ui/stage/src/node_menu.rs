@@ -3,10 +3,10 @@
 
 use crate::browser;
 use crate::focus::on_left;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::node_menu::{MenuItem, NodeMenuView};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::{
     ActionButton, CommandPreview, CommandPreviewState, ShowCommands, place_popup, use_dispatch,
 };

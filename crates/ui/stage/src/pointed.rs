@@ -3,7 +3,7 @@
 use crate::focus::step_among;
 use crate::term::has_moved;
 use crate::tip::Tip;
-use slotlab_protocol::shapes::spec::ContainerIx;
+use slotlab_protocol::model::spec::ContainerIx;
 use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::stage::Stage;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The snippet picker of the Embed dialog: the user chooses a publishing platform and gets embed code that it accepts.
 
 use crate::still::PictureFormat;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::article::{Snippet, SnippetPreparation};
 use slotlab_ui_kit::internal::use_copy_status;
 use web_sys::HtmlTextAreaElement;

@@ -3,6 +3,7 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::effect::Effect;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::diagnosis::{
@@ -10,7 +11,6 @@ use slotlab_protocol::internal::diagnosis::{
 };
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Dialog;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::{
     ActionButton, ResultMark, result_row, use_context_parts, use_dispatch,
 };

@@ -1,10 +1,10 @@
 //! The summary figures of a failure or an operation. Each time is a link that seeks to that moment.
 
+use slotlab_protocol::i18n::{Lang, StoryPiece, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, StoryPiece, word};
+use slotlab_protocol::primitives::Time;
 use slotlab_protocol::view::narration::RecoveryButton;
 use slotlab_protocol::view::story_card::{FigureRow, StoryCard};
-use slotlab_protocol::words::Time;
 use yew::prelude::*;
 
 /// Renders when it began, the reason, and the table of figures.

@@ -2,11 +2,11 @@
 
 use crate::icon::{Icon, IconView};
 use crate::input::value;
+use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::hashing::HashMsg;
-use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::hashing::{HashView, HashedByte};
-use slotlab_protocol::words::Slot;
 use yew::prelude::*;
 
 const SLOT_BITS: u32 = Slot::COUNT.ilog2();

@@ -1,9 +1,9 @@
 //! The controls around the narration: the client's side of a partition, the narration's pace, and the button that
 //! leaves a "What if" run.
 
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::NarrationPace;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::hints::Hints;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{button, segment};

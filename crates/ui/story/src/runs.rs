@@ -1,8 +1,8 @@
 //! The menu that names the current run and switches to another branch of the history.
 
 use crate::picker::{Picker, PickerItem};
+use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::view::branches::BranchesLabel;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The menu that sets the playback speed.
 
 use crate::picker::{Dropdown, PickerItem, PickerProps};
+use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed, Speed};
-use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::view::transport;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::caption::Caption;
 use yew::prelude::*;
 

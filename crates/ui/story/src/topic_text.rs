@@ -6,8 +6,8 @@ use crate::hashing::HashSteps;
 use crate::hints::side_switch;
 use crate::status::Status;
 use crate::{application, browser};
+use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::word;
 use slotlab_ui_kit::internal::{Parts, use_dispatch};
 use yew::prelude::*;
 

@@ -5,9 +5,9 @@
 use crate::branches::BranchView;
 use crate::input::filter_messages;
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::zoom::Zoom;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::branches::THIS_RUN;
 use slotlab_protocol::view::timeline::TimelineView;
 use std::collections::BTreeMap;

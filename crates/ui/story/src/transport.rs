@@ -1,8 +1,8 @@
 //! The playback buttons and the clock that shows the simulated time.
 
 use crate::icon::{Icon, IconView};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use yew::prelude::*;
 
 /// Properties of [`Transport`].

@@ -1,6 +1,6 @@
 //! The masters' answers to a candidate in an election.
 
-use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::view::narration::{Vote, Voter};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Draws the application's writes as a row of small marks below the timeline's track, with a legend beside it.
 
-use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::view::writes::{WriteFlag, WriteResult, WritesRow};
 use slotlab_ui_kit::internal::{non_empty, use_context_parts};
 use yew::prelude::*;

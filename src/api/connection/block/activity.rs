@@ -10,12 +10,12 @@ use crate::app::simulation::console::view::plain;
 use crate::app::simulation::run::Run;
 use crate::article::compare::CommandInfo;
 use crate::cli::io::OutputStream;
+use crate::i18n::Lang;
 use crate::internal::procedure::script_errors;
-use crate::say::Lang;
+use crate::primitives::{Reply, Time};
 use crate::shell::NOTE_PREFIX;
 use crate::sim::history::{ClientKind, Operation, Response};
 use crate::sim::{Action, ClientId, Entry, What, Who};
-use crate::words::{Reply, Time};
 
 /// Success, and the statuses of programs that `timeout` or a signal has ended.
 const HARMLESS_STATUSES: [i32; 5] = [0, 124, 130, 137, 143];

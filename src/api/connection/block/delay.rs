@@ -6,7 +6,7 @@ use super::execution::{check_wait_limit, wait_until};
 use super::join::has_settled;
 use crate::app::Session;
 use crate::app::session::block_command::skip_narration;
-use crate::words::{Millis, Time};
+use crate::primitives::{Millis, Time};
 
 /// The step while waiting for a join. Whole seconds keep the wait that `--update` writes exact.
 const JOIN_STEP: Millis = Millis::from_s(1);

@@ -20,10 +20,10 @@ use crate::article::compare::{self, CommandInfo};
 use crate::article::plain_line;
 use crate::article::skipped::unpacked_folder;
 use crate::article::wait::{MAX_WAIT_S, is_change, sleep_us, without_comment};
+use crate::i18n;
+use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
-use crate::say;
 use crate::sim::ClientId;
-use crate::words::{Millis, Time};
 use std::ops::Range;
 
 /// The simulation step while a command runs. One more follows each command, so that its writes reach the replicas
@@ -131,7 +131,7 @@ fn skip(command: &BlockCommand, session: &mut Session) -> Vec<String> {
     if let Some(folder) = unpacked_folder(&command.text) {
         type_command(session, format!("mkdir -p {folder}/src"), "shell", false, false);
     }
-    command.skip_reason.iter().map(|id| say::word(session.page.lang, id)).collect()
+    command.skip_reason.iter().map(|id| i18n::word(session.page.lang, id)).collect()
 }
 
 impl Execution {

@@ -2,10 +2,10 @@
 //! can wait for that.
 
 use crate::facade::agrees_with;
+use crate::model::Fact;
 use crate::node::Node;
-use crate::shapes::Fact;
+use crate::primitives::{Slot, Time};
 use crate::sim::{ContainerState, Entry, What, World};
-use crate::words::{Slot, Time};
 
 /// Whether a node has begun to join a cluster or a shard. `log` has the entries from `since` on.
 pub(super) fn has_join_since(world: &World, log: &[Entry], since: Time) -> bool {

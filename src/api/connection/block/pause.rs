@@ -11,7 +11,7 @@ use crate::app::labs::store::LabStore;
 use crate::app::simulation::run::Run;
 use crate::article::compare::CommandInfo;
 use crate::article::wait::Timing;
-use crate::words::{Millis, Time};
+use crate::primitives::{Millis, Time};
 
 const MAX_PAUSE: Millis = Millis::from_s(60);
 /// Up to this pause the command is tried every second, and after it every five seconds.

@@ -6,8 +6,8 @@ use crate::app::classroom::gradebook::scoring::Scoring;
 use crate::app::classroom::gradebook::{CommonMistake, Grader, ScoreTable, StudentScores};
 use crate::app::classroom::labels::titles;
 use crate::app::classroom::owner_prompts::group_obstacle;
+use crate::i18n::{Lang, text, word};
 use crate::protocol::view::feedback::WrongAnswerRow;
-use crate::say::{Lang, text, word};
 use crate::table_text::csv_of;
 
 pub(crate) fn wrong_answer_row(

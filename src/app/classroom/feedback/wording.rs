@@ -2,8 +2,8 @@
 
 use crate::app::classroom::gradebook::MistakeKind;
 use crate::app::lessons::query::LessonState;
+use crate::i18n::{Lang, text};
 use crate::protocol::view::rich::{Rich, RichPiece};
-use crate::say::{Lang, text};
 use crate::teach::{AnswerValue, Expression, ParsedLesson, Piece, Task, fill};
 use std::collections::BTreeMap;
 use std::convert::Infallible;

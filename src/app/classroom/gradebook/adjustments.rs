@@ -5,7 +5,7 @@
 
 use super::receipt::{Identity, Sender};
 use super::{Grader, Owners, ScoreTable, exercise_key};
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

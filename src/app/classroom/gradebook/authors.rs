@@ -5,7 +5,7 @@ use super::directory::Directory;
 use super::roster::matching::{StudentIndex, only};
 use super::senders::Sent;
 use super::{GradebookEntry, student_key};
-use crate::words::order::Gather;
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An entry that the student in this row of the gradebook submitted.

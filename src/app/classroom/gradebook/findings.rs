@@ -4,9 +4,9 @@
 use super::queue::job_key;
 use super::{GradebookEntry, Grader};
 use crate::app::classroom::grading::{Grade, GradeDetails, TaskMistake, TaskResult};
+use crate::primitives::order::Arrange;
 use crate::teach::hand_in::MAX_PART_US;
 use crate::teach::{AnswerValue, ParsedLesson, Task};
-use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};
 
 /// The length at which commands and errors are truncated, because the browser's storage is small.

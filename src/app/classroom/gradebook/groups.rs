@@ -8,7 +8,7 @@ use super::receipt::Identity;
 use super::roster::matching::shared_words;
 use super::senders::Received;
 use super::submission_path::default_group;
-use crate::words::order::Gather;
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The name of the group for each receipt that is a group's, by the receipt's index.

@@ -9,14 +9,14 @@ use super::{
     ClassRoster, GradebookEntry, Grader, InputError, MAX_ENTRIES, Receipt, RosterOptions,
     SavedAssignment, exercise_key,
 };
-use crate::shapes::files::Upload;
+use crate::model::files::Upload;
+use crate::primitives::order::Gather;
 use crate::teach::assignment::{ASSIGNMENT, AssignmentError};
 use crate::teach::hand_in::HandInError;
 use crate::teach::scan::{FoundLink, find_links};
 use crate::teach::{
     EXERCISE, Handout, Homework, LessonError, OWN, ParsedLesson, Submission, parse_exercise,
 };
-use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -9,8 +9,8 @@ use super::groups::find_groups;
 use super::receipt::{Decision, Identity, OwnerChoice, Receipt, Sender, Subject};
 use super::senders::{Received, Sent, find_senders};
 use super::{GradebookEntry, Grader, student_key};
+use crate::primitives::order::{Arrange, Gather};
 use crate::protocol::internal::submitters_message::OwnerAnswer;
-use crate::words::order::{Arrange, Gather};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 

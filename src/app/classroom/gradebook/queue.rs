@@ -4,9 +4,9 @@
 
 use crate::app::classroom::grading::Grading;
 use crate::app::classroom::grading_job::{EVENTS_PER_PIECE, GradingResult};
+use crate::primitives::order::Gather;
 use crate::protocol::storage::checksum;
 use crate::teach::hand_in::HandInError;
-use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The number of hand-ins that this thread can grade in the time that another worker takes to start.

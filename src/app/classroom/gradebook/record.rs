@@ -9,11 +9,11 @@ use crate::app::classroom::grading::Grade;
 use crate::app::classroom::grading_job::GradingResult;
 use crate::app::classroom::results::timed_run;
 use crate::app::labs::storage::{RecordKind, SavedRecord, data};
+use crate::model::files::UploadError;
+use crate::primitives::order::Gather;
 use crate::protocol::storage::checksum;
-use crate::shapes::files::UploadError;
 use crate::teach::hand_in::HandInError;
 use crate::teach::{ExerciseAttempt, ParsedLesson, PartError};
-use crate::words::order::Gather;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -27,8 +27,8 @@ pub(crate) use sheet::{
 pub(crate) use system::RosterSystem;
 pub(crate) use target::{AVERAGE_TITLE, TargetError};
 
+use crate::primitives::order::Gather;
 use crate::protocol::msg::roster::{ColumnRole, ScoreSource};
-use crate::words::order::Gather;
 use columns::RosterColumns;
 use matching::StudentIndex;
 use serde::{Deserialize, Serialize};

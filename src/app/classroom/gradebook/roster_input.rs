@@ -3,9 +3,9 @@
 use super::receipt::Account;
 use super::roster::is_too_large;
 use super::{ClassRoster, Grader, InputOutcome, MAX_ROSTER_BYTES, RosterOptions};
+use crate::model::files::{Upload, UploadError};
+use crate::primitives::order::Gather;
 use crate::protocol::msg::roster::{ColumnRole, RosterChoice};
-use crate::shapes::files::{Upload, UploadError};
-use crate::words::order::Gather;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 

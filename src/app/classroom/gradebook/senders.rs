@@ -8,8 +8,8 @@ use super::directory::Directory;
 use super::receipt::{Account, Identity, Receipt, Sender};
 use super::roster::matching::{is_same_name, only, shared_words};
 use super::{GradebookEntry, student_key};
+use crate::primitives::order::Gather;
 use crate::protocol::storage::checksum;
-use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// More typed names under one unknown Canvas ID show that the files only look like Canvas's: `hw_2026_12_ann.txt`.

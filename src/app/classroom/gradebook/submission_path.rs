@@ -5,7 +5,7 @@
 use super::receipt::{Account, Identity, Receipt};
 use super::roster::clean_cell;
 use super::roster::matching::is_anonymous;
-use crate::shapes::files::Upload;
+use crate::model::files::Upload;
 
 const MOODLE_MARK: &str = "_assignsubmission_";
 

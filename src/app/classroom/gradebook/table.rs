@@ -6,10 +6,10 @@
 use super::roster::composed;
 use super::scoring::{CountedEntry, Scoring};
 use super::{ClassRoster, GradebookEntry, Grader};
+use crate::primitives::order::Gather;
 use crate::teach::ParsedLesson;
 pub(crate) use crate::teach::points::percent;
 use crate::teach::points::{exact_mean, rounded, tasks};
-use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

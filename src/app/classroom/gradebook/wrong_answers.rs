@@ -1,8 +1,8 @@
 //! Counts the students who made each mistake. A student counts once, however often they tried or handed in.
 
 use super::{Grader, MistakeKind, StudentMistake};
+use crate::primitives::order::Arrange;
 use crate::teach::{AnswerValue, ParsedLesson};
-use crate::words::order::Arrange;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A group of equivalent mistakes, with the students who made them.

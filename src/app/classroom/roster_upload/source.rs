@@ -4,8 +4,8 @@
 use crate::app::classroom::gradebook::scoring::Scoring;
 use crate::app::classroom::gradebook::{Grader, ScoreTable, exercise_key};
 use crate::app::classroom::labels::titles;
+use crate::i18n::{Lang, text, word};
 use crate::protocol::msg::roster::ScoreSource;
-use crate::say::{Lang, text, word};
 
 /// A score that can be exported: the mean of some columns of the gradebook.
 #[derive(Clone)]

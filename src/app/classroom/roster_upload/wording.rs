@@ -4,7 +4,7 @@ use super::FeedbackTarget;
 use crate::app::classroom::gradebook::roster::TargetError;
 use crate::app::classroom::gradebook::roster::{ANY_LEVEL, FeedbackWording, RESULT_START};
 use crate::app::classroom::gradebook::{ClassRoster, cell_at, clean_cell};
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 
 /// The message for a `TargetError`. `title` is the title of the exported score.
 pub(super) fn target_error(

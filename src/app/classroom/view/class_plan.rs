@@ -1,9 +1,9 @@
 //! A class's printable plan. Timings and notes come from its file, and questions from its steps.
 
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::classes::{ClassPlan, PlanChapter, PlanList, PlanScreen};
 use crate::protocol::view::rich::Rich;
-use crate::say::{Lang, text, word};
 use crate::teach::course::{CourseExercise, Screen};
 use crate::teach::library::LessonLibrary;
 use crate::teach::{Course, LessonError, ParsedLesson, ParsedPart, Piece, Task, fill};

@@ -5,6 +5,8 @@ use crate::app::Session;
 use crate::app::classroom::ExerciseEditorMsg;
 use crate::app::classroom::classes::{ImportOutcome, file, own_exercises};
 use crate::app::lessons::presentation::saved::Source;
+use crate::i18n::{Lang, text, word};
+use crate::primitives::order::Arrange;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::classes::{
@@ -14,11 +16,9 @@ use crate::protocol::internal::presentation::{PresentationMessage, Subject};
 use crate::protocol::internal::teacher::TeacherTab;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::rich::Rich;
-use crate::say::{Lang, text, word};
 use crate::teach::assignment::MAX_EXERCISES;
 use crate::teach::course::parser::{MAX_CLASS_BYTES, MAX_SCREENS};
 use crate::teach::{Course, LessonError, ParsedLesson};
-use crate::words::order::Arrange;
 
 pub(crate) fn draw(session: &Session) -> Option<ClassesView> {
     let is_open = session.page.dialog == Some(Dialog::Desk)

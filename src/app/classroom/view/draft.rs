@@ -7,10 +7,10 @@ use crate::app::Session;
 use crate::app::classroom::draft::{CheckStatus, DraftCheck, ExerciseDraft};
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
+use crate::i18n::{Arg, Lang, text, word};
+use crate::primitives::Slot;
 use crate::protocol::page::Dialog;
-use crate::say::{Arg, Lang, text, word};
 use crate::teach::{Predicate, TABLE};
-use crate::words::Slot;
 
 /// The authoring dialog, while it is open.
 pub fn draw(session: &Session) -> Option<AuthorView> {

@@ -11,6 +11,8 @@ use crate::app::classroom::grading::TaskResult;
 use crate::app::links;
 use crate::app::links::length_warning;
 use crate::app::view::build::build;
+use crate::i18n::{Lang, moment, text, word};
+use crate::primitives::Time;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::feedback::FeedbackMsg;
 use crate::protocol::page::Dialog;
@@ -18,10 +20,8 @@ use crate::protocol::view::class::Button;
 use crate::protocol::view::feedback::{
     ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView, TaskFeedback,
 };
-use crate::say::{Lang, moment, text, word};
 use crate::teach::feedback_link::{ExerciseResult, FeedbackError};
 use crate::teach::points::{assignment_score, exercise_score, percent, points_text};
-use crate::words::Time;
 
 pub(crate) fn draw(session: &Session) -> FeedbackView {
     let (grader, state) = (&session.desk.grader, &session.desk.feedback);

@@ -5,10 +5,10 @@ use crate::app::classroom::gradebook::outside_work::OutsideWork;
 use crate::app::classroom::gradebook::scoring::{CountedEntry, Scoring};
 use crate::app::classroom::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
 use crate::app::classroom::labels::{names, title};
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::teacher::Prompt;
-use crate::say::{Lang, text, word};
 use crate::teach::points::{Points, points_text};
 
 /// A note on how a hand-in counts, unless its score needs no explanation.

@@ -13,7 +13,7 @@ use crate::app::classroom::grading::{Grade, Guess, TaskMistake};
 use crate::app::classroom::labels::names;
 use crate::app::classroom::results::{ClassMarks, GradedHandIn};
 
-use crate::say::{Arg, Lang, text, word};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::table_text::{aligned, csv_of};
 use crate::teach::hand_in::HandInError;
 use crate::teach::{ParsedLesson, PartError, Task};

@@ -12,14 +12,14 @@ use crate::app::lessons::ClassMsg;
 use crate::app::links;
 use crate::app::links::length_warning;
 use crate::app::view::build::build;
+use crate::i18n::{Lang, text, word};
+use crate::primitives::order::Arrange;
 use crate::protocol::internal::teacher::{ExerciseGroup, TeacherTab, TeacherView};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::author::AuthorView;
 use crate::protocol::view::classroom::HandOutView;
-use crate::say::{Lang, text, word};
 use crate::teach::{Handout, OWN, ParsedLesson, drill, editions, parse_exercise};
-use crate::words::order::Arrange;
 
 /// The teacher's dialog, while it is open.
 pub fn draw(session: &Session) -> Option<ClassroomView> {

@@ -3,8 +3,8 @@
 pub(crate) mod trials;
 pub(crate) mod view;
 
+use crate::primitives::Time;
 use crate::protocol::internal::diagnosis::{DiagnosisMessage, EvidenceId};
-use crate::words::Time;
 use trials::Trials;
 
 #[derive(Debug, Default)]

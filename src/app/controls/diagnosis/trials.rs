@@ -7,8 +7,8 @@ use crate::app::simulation::run::keys::Position;
 use crate::app::simulation::run::{Run, action_impact};
 use crate::internal::action::SimAction;
 use crate::internal::diagnosis::Diagnosis;
+use crate::primitives::Millis;
 use crate::what_if::remedy::{Recovery, Remedies, Remedy, SLICE, Source};
-use crate::words::Millis;
 use std::mem::{Discriminant, discriminant};
 use std::sync::Arc;
 

@@ -3,7 +3,7 @@
 use crate::app::context::Context;
 use crate::app::controls::cluster_commands::wait_until;
 use crate::app::simulation::run::Run;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::{Action, ClockChange, ContainerState, Rule};
 
 #[derive(Debug)]

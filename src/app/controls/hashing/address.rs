@@ -1,8 +1,8 @@
 //! Reads and writes the URL option `keys`: the keys being compared, quoted like the arguments of a `redis-cli` command.
 
 use super::{Hashing, MAX_FIELDS, MAX_KEY_CHARS};
-use crate::say::{Lang, text};
-use crate::words::quote;
+use crate::i18n::{Lang, text};
+use crate::primitives::quote;
 
 impl Hashing {
     /// The option's value; None for a single key.

@@ -2,7 +2,7 @@
 
 use super::key_list::KeyList;
 use crate::manager::balance::{SlotShare, compute_balances, distribute_remainder, transfers};
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 
 /// How many keys move to the new master, and between the existing ones.
 #[derive(Clone, Copy, Debug, Default)]

@@ -1,9 +1,9 @@
 //! A list of keys, read from plain lines or from the output of `KEYS` and `redis-cli --scan`.
 
 use crate::internal::key_set::{KeySet, KeySetError, is_redis_cli_text, key_in, list_lines};
-use crate::words::Slot;
-use crate::words::order::Arrange;
-use crate::words::slot::{checksum, hash_tag};
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
+use crate::primitives::slot::{checksum, hash_tag};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const MAX_KEYS: usize = 100_000;

@@ -11,9 +11,9 @@ use crate::app::context::Context;
 use crate::app::controls::keys::actions::add_keys;
 use crate::app::effects::{BrowserState, Effect};
 use crate::app::warnings::SkipReason;
+use crate::model::files::Upload;
+use crate::primitives::from_json;
 use crate::protocol::msg::hashing::HashMsg;
-use crate::shapes::files::Upload;
-use crate::words::from_json;
 use key_list::KeyList;
 
 const MAX_FIELDS: usize = 5;
@@ -75,7 +75,7 @@ impl Hashing {
     pub(crate) fn update(&mut self, msg: HashMsg, cx: &mut Context<'_>) {
         match msg {
             HashMsg::Show(key) | HashMsg::Key(_, key) if MAX_KEY_CHARS < key.chars().count() => {
-                let error = crate::say::text(
+                let error = crate::i18n::text(
                     cx.page.lang,
                     "hash-key-too-long",
                     &[("chars", MAX_KEY_CHARS.into())],

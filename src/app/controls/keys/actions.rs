@@ -4,20 +4,20 @@ use crate::app::context::Context;
 use crate::app::controls::cluster_commands::comment;
 use crate::app::numbers::{count_args, grouped};
 use crate::app::simulation::run::Run;
+use crate::i18n::{Lang, text};
 use crate::internal::key_set::{KeySet, KeySetError, MAX_BULK_BYTES, MAX_BULK_KEYS, display_name};
 use crate::internal::key_workload::{
     Access, AddKeys, AddProgress, FailureCause, SampledKey, SetTraffic, Traffic, shell_line,
 };
 use crate::internal::traffic::{self as workloads, RequestCounts};
-use crate::say::{Lang, text};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Argv;
+use crate::primitives::order::Arrange;
+use crate::primitives::quote::for_shell;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, Place, World};
 use crate::teach::data_line::key_set_message;
 use crate::what_if::credentials;
-use crate::words::Argv;
-use crate::words::order::Arrange;
-use crate::words::quote::for_shell;
 
 /// The number of seed addresses that a workload is given.
 const SEEDS: usize = 3;

@@ -2,10 +2,10 @@
 
 use super::actions::error_text;
 use crate::app::address::value;
+use crate::i18n::{Lang, text, word};
 use crate::internal::key_set::KeySet;
 use crate::protocol::internal::keys::TrafficMode;
 use crate::protocol::page::Topic;
-use crate::say::{Lang, text, word};
 
 /// The data that a lab starts with.
 #[derive(Debug)]

@@ -12,8 +12,8 @@ use crate::app::simulation::run::Run;
 use crate::internal::key_census::KeyState;
 use crate::internal::key_set::{KeySet, KeySetError, MAX_KEY_BYTES, keys_per_slot};
 use crate::internal::key_workload::Traffic;
+use crate::primitives::Slot;
 use crate::protocol::internal::keys::TrafficMode;
-use crate::words::Slot;
 
 /// The initial text of the field.
 pub(crate) const DEFAULT_PATTERN: &str = "user:1..300";

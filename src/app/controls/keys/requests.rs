@@ -5,14 +5,14 @@ use crate::app::simulation::client_side;
 use crate::app::simulation::console::terminal::Foreground;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::login_options;
+use crate::i18n::{Lang, text, word};
 use crate::internal::key_set::display_name;
+use crate::model::spec::ContainerIx;
 use crate::node::commands::keys_of;
-use crate::say::{Lang, text, word};
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::{Argv, Millis, Slot};
 use crate::sim::history::{Operation, Outcome};
 use crate::sim::{Action, ClientId, Place};
 use crate::teach::data_line::{Request, Words};
-use crate::words::{Argv, Millis, Slot};
 
 /// How long to wait for a reply. A command that takes longer finishes during normal playback.
 pub(crate) const REPLY_TIMEOUT: Millis = Millis(50);

@@ -7,11 +7,11 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::{address, is_reachable};
 use crate::app::simulation::run::operations::sample::{open_transfers, running_manager};
 use crate::manager::balance::{SlotShare, compute_balances};
+use crate::model::spec::ContainerIx;
 use crate::node::cluster::Cluster;
+use crate::primitives::Slot;
 use crate::protocol::internal::nodes::Role;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
-use crate::words::Slot;
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// The imbalance in percent that `rebalance` tolerates.

@@ -3,9 +3,9 @@
 use crate::app::controls::slot_selection::{DEFAULT_SELECTION_SIZE, eligible_targets, owner};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::sample::Transfer;
-use crate::say::{Lang, text, word};
-use crate::shapes::spec::ContainerIx;
-use crate::words::{Slot, SlotSet};
+use crate::i18n::{Lang, text, word};
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Slot, SlotSet};
 
 #[derive(Debug)]
 pub(crate) struct MoveForm {

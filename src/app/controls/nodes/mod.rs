@@ -10,11 +10,11 @@ pub(crate) mod view;
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::protocol::internal::nodes::Column;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::ClientId;
 use crate::timeline::BranchId;
-use crate::words::Time;
 use std::collections::VecDeque;
 
 #[derive(Debug, Default)]

@@ -7,7 +7,7 @@ use crate::app::context::Context;
 use crate::app::controls::cluster_commands::{self, cli, replicate, wait_until};
 use crate::app::controls::drain;
 use crate::app::simulation::run::Run;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::terminal::docker::containers;
 use crate::sim::{Action, ContainerState, Group, World};
 

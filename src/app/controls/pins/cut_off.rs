@@ -4,10 +4,10 @@ use super::Pins;
 use crate::app::simulation::client_side;
 use crate::app::simulation::run::Run;
 use crate::internal::key_set::MAX_KEY_BYTES;
+use crate::model::spec::ContainerIx;
 use crate::node::keyspace::Value;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::Slot;
 use crate::sim::service::SlotAnswer;
-use crate::words::Slot;
 
 /// The maximum number of names tried when looking for a new key in the master's slots.
 const MAX_NAMES: u32 = 10_000;

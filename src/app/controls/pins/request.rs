@@ -5,13 +5,13 @@ use crate::app::controls::cluster_commands::{is_running, wait_until};
 use crate::app::controls::keys::{actions, requests};
 use crate::app::simulation::run::Run;
 use crate::internal::key_set::display_name;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::quote::for_shell;
+use crate::primitives::{Millis, Reply, Slot, Time};
 use crate::sim::history::{ClientKind, Operation};
 use crate::sim::service::SlotAnswer;
 use crate::sim::{Action, ClientId, Place};
 use crate::teach::data_line::Words;
-use crate::words::quote::for_shell;
-use crate::words::{Millis, Reply, Slot, Time};
 
 /// The time in which a healthy replica receives a write. It is simulated after each reply, so that a paused page does
 /// not show the replica as stale.

@@ -3,8 +3,8 @@
 use super::{Pins, Scope};
 use crate::app::effects::{BrowserState, Effects};
 use crate::app::simulation::ids::LabId;
+use crate::primitives::from_json;
 use crate::teach::part_view::MAX_PINS;
-use crate::words::from_json;
 
 const STORAGE_KEY: &str = "pins";
 const MAX_LABS: usize = 20;

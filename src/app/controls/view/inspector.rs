@@ -10,14 +10,14 @@ use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::message::Flags;
+use crate::primitives::SlotSet;
+use crate::primitives::order::Arrange;
 use crate::protocol::page::InspectorTab;
 use crate::protocol::view::disc::Disc;
 use crate::protocol::view::rich;
 use crate::protocol::view::rich::Rich;
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::message::Flags;
-use crate::words::SlotSet;
-use crate::words::order::Arrange;
 
 /// Lists the servers to choose from. Empty unless the panel is open and no server is selected.
 pub fn entries(session: &Session, members: &Members, discs: &[Disc]) -> Vec<ServerChoice> {

@@ -3,13 +3,13 @@
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members};
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::message::Flags;
 use crate::node::Node;
 use crate::node::keyspace::Value;
+use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::keys::{FormView, KeyRow, KeysListing, ValueView};
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::message::Flags;
-use crate::words::Slot;
 
 /// The maximum number of keys, and of elements of a value, that are listed.
 const MAX: usize = 100;

@@ -14,12 +14,12 @@ use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::server_state::Members;
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::disc::Disc;
 use crate::protocol::view::stage::Stage;
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::spec::ContainerIx;
 
 /// Builds the card if a partition exists or is being drawn.
 pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<PartitionNote> {

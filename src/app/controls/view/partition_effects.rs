@@ -11,9 +11,9 @@ use crate::app::simulation::partition::{Cut, PartitionEffect, Scope};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::server_state::{Member, Members, PeerBelief};
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 
 /// A master with slots, with the number of slot-owning masters that it knows and the number that it can reach.

@@ -2,10 +2,10 @@
 //!
 //! They are applied once, as soon as the run exists. Errors are shown on the page, where the author sees them.
 
+use crate::i18n::{Lang, text};
 use crate::internal::duration;
-use crate::say::{Lang, text};
+use crate::primitives::Millis;
 use crate::teach::LessonLine;
-use crate::words::Millis;
 
 /// Limits on what a URL can request: script lines here, and virtual microseconds in `LONGEST_US`.
 const MAX_LINES: usize = 100;

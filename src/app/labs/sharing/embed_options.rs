@@ -7,8 +7,8 @@ pub use slotlab_protocol::msg::embedding::Pick;
 pub use slotlab_protocol::msg::embedding::{EmbedMsg, LoadWhen};
 
 use super::article_script::REPLAY;
+use crate::i18n::Lang;
 use crate::protocol::article::Article;
-use crate::say::Lang;
 use std::cell::OnceCell;
 
 /// The height of an embed that is as high as its content.

@@ -1,7 +1,7 @@
 //! Metadata about a run that was opened from another person's link or file.
 
 use crate::app::simulation::ids::LabId;
-use crate::words::Time;
+use crate::primitives::Time;
 use serde::{Deserialize, Serialize};
 
 /// The origin and state of a run that another person shared.

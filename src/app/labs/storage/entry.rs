@@ -5,8 +5,8 @@
 //! only with its record, or to free space once it has a newer copy. Slotlab 0.1.0 ignores `saved.*`.
 
 use crate::compose::Files;
+use crate::primitives::from_json;
 use crate::protocol::storage::checksum;
-use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

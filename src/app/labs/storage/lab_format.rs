@@ -3,7 +3,7 @@
 use crate::app::lessons::LessonVisit;
 use crate::compose::labs::ReadyLab;
 use crate::compose::{Files, labs};
-use crate::say::{Lang, word};
+use crate::i18n::{Lang, word};
 use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;

@@ -8,7 +8,7 @@ use crate::app::effects::{BrowserState, Effect};
 use crate::app::labs::store::LabStore;
 use crate::app::simulation::ids::RunRef;
 use crate::app::simulation::run::Run;
-use crate::words::from_json;
+use crate::primitives::from_json;
 use serde::{Deserialize, Serialize};
 
 const KEY: &str = "shown";

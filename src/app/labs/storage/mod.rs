@@ -16,9 +16,9 @@ mod single_keys;
 pub(crate) use entry::{ReadError, RecordKind};
 
 use crate::app::simulation::ids::RunRef;
+use crate::primitives::from_json;
+use crate::primitives::order::{Arrange, Gather};
 use crate::protocol::storage::{StorageWrite, checksum};
-use crate::words::from_json;
-use crate::words::order::{Arrange, Gather};
 use entry::{PREFIX, RecordHeader, StoredValue};
 use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Serialize};

@@ -5,7 +5,7 @@
 
 use super::lab_format::Lab;
 use crate::app::effects::{BrowserState, Effect, Effects};
-use crate::words::from_json;
+use crate::primitives::from_json;
 use std::collections::BTreeMap;
 
 const KEY_PREFIX: &str = "part.";

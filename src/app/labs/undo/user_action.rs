@@ -1,6 +1,6 @@
 //! The kinds of user action that the undo history records, with the data needed to describe them.
 
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::Entry;
 use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
@@ -49,8 +49,8 @@ pub enum UserAction {
 
 /// Serializes the log entry of an action, keeping only the fields that its description needs.
 mod acted {
+    use crate::primitives::Time;
     use crate::sim::{Action, Entry, EntryId, What, Who};
-    use crate::words::Time;
     use serde::ser::Error;
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 

@@ -11,10 +11,10 @@ use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::action_impact::changes;
 use crate::app::simulation::run::log_importance::{Weight, weight};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::protocol::msg::Msg;
-use crate::say::{Arg, Lang, text, word};
 use crate::sim::Entry;
 
 /// Undo and redo of a session.

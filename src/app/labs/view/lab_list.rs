@@ -13,9 +13,9 @@ use crate::app::labs::storage::open_lab::MAX_ACTIONS;
 use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::compose::labs::{LABS, ReadyLab};
+use crate::i18n::{Lang, text, word};
+use crate::primitives::Time;
 use crate::protocol::msg::lab::EMPTY_LAB;
-use crate::say::{Lang, text, word};
-use crate::words::Time;
 
 /// Builds the lab menu. The lists are only included while they are shown.
 pub fn draw(session: &Session) -> LabMenu {

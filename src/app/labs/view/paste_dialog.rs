@@ -4,8 +4,8 @@
 pub use slotlab_protocol::view::paste::Paste;
 
 use crate::app::Session;
+use crate::i18n::word;
 use crate::paste::{PasteNote, Summary};
-use crate::say::word;
 
 /// Builds the dialog, if it is open.
 pub fn draw(session: &Session) -> Option<Paste> {

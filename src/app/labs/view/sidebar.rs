@@ -11,9 +11,9 @@ use crate::app::labs::incoming_files::missing_path;
 use crate::app::labs::missing_conf;
 use crate::app::simulation::run::view::next_step;
 use crate::compose::Severity;
+use crate::i18n::{Arg, Lang, text, word};
 use crate::internal::diagnostic::Diagnostic;
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::files::split_encoding;
+use crate::model::files::split_encoding;
 
 /// The maximum number of servers that are listed by name.
 const MAX_NAMES: usize = 8;

@@ -10,7 +10,7 @@ pub(crate) use record::{Revision, current_mistake};
 use crate::app::effects::BrowserState;
 use crate::app::lessons::course_progress::ChallengeScreen;
 use crate::app::simulation::ids::LabId;
-use crate::words::from_json;
+use crate::primitives::from_json;
 use received::Received;
 
 #[derive(Debug, Default)]

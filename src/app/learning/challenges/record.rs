@@ -5,8 +5,8 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::lessons::saved_progress::results::{BestScore, SavedChallenge, SavedMistake};
 use crate::app::lessons::{Lessons, PartPhase, When};
+use crate::i18n::{Arg, Lang, text};
 use crate::protocol::view::rich::Rich;
-use crate::say::{Arg, Lang, text};
 use crate::teach::{ParsedLesson, Task};
 
 /// A summary of the open part's state that changes whenever there may be a new result to save.

@@ -12,9 +12,9 @@ use crate::app::lessons::assignment::{
 };
 use crate::app::lessons::attempt::StudentAttempt;
 use crate::compose::Files;
+use crate::model::files::Upload;
 use crate::protocol::msg::class::AssignmentMsg;
 use crate::protocol::page::Dialog;
-use crate::shapes::files::Upload;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::name;
 use crate::teach::{

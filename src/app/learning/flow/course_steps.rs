@@ -5,9 +5,9 @@ use crate::app::effects::{Effect, HistoryUpdate};
 use crate::app::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::app::lessons::handler::REPLY_US;
 use crate::app::{Notice, Session};
+use crate::i18n::word;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::page::Dialog;
-use crate::say::word;
 use crate::teach::course::{CourseStep, LessonRef, index_of};
 use crate::teach::{LessonLine, ParsedLesson, Task, editions};
 

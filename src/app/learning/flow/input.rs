@@ -4,12 +4,12 @@ use crate::app::Session;
 use crate::app::controls::keys::{actions, requests};
 use crate::app::lessons::handler::PART_START_GAP;
 use crate::app::lessons::input::{LessonInput, OpenForm};
+use crate::i18n::word;
 use crate::internal::traffic::is_adding_keys;
+use crate::primitives::Millis;
 use crate::protocol::internal::lesson_input::LessonInputMessage;
-use crate::say::word;
 use crate::teach::data_line::DataLine;
 use crate::teach::input::{FieldKind, FilledLine};
-use crate::words::Millis;
 
 /// How long to wait for keys to be added. Keys whose master has not replied by then are written, or fail, during
 /// playback.

@@ -9,11 +9,11 @@ use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::replay::played;
 use crate::compose::print;
+use crate::model::{Config, Spec};
+use crate::primitives::Seed;
 use crate::protocol::page::Dialog;
-use crate::shapes::{Config, Spec};
 use crate::teach::{Handout, LessonError, ParsedLesson};
 use crate::timeline::Recording;
-use crate::words::Seed;
 
 /// Opens a lesson in its unfinished part, or else at the start of its next part.
 pub(crate) fn open(session: &mut Session, id: &str) {

@@ -16,11 +16,11 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::sample::running_manager;
 use crate::app::{Session, effects};
 use crate::compose::labs::LABS;
+use crate::primitives::Seed;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{Dialog, StageKind};
 use crate::teach::{AnswerValue, CheckContext, Handout, LessonLine, OWN, ParsedLesson, Task};
 use crate::timeline::Setting;
-use crate::words::Seed;
 use slotlab_protocol::msg::class::ClassMsg;
 
 /// Wall-clock microseconds after the last narrated event, after which the rest of a prediction is skipped.

@@ -9,12 +9,12 @@ use crate::app::controls::nodes::form::{FormError, MoveForm, error_text};
 use crate::app::controls::{drain, open_slots};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::sample::{Transfer, open_transfers};
+use crate::i18n::{text, word};
+use crate::model::spec::ContainerIx;
+use crate::primitives::Millis;
 use crate::protocol::internal::nodes::Role;
-use crate::say::{text, word};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::ClientId;
 use crate::teach::node_line::NodeLine;
-use crate::words::Millis;
 
 const POLL: Millis = Millis(100);
 /// Two simulated minutes.

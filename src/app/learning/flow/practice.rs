@@ -5,11 +5,11 @@ use crate::app::labs::store::LabStore;
 use crate::app::lessons::StudentAttempt;
 use crate::app::lessons::drill::{DrillHandler, DrillMsg};
 use crate::app::lessons::output::matching_lines;
+use crate::i18n::Lang;
+use crate::primitives::{Rng, Seed};
 use crate::protocol::page::{Dialog, Page};
-use crate::say::Lang;
 use crate::teach::drill::{Drill, PracticeFile, Topic, templates};
 use crate::teach::{HandIn, OWN, ParsedLesson, Piece};
-use crate::words::{Rng, Seed};
 
 impl Drill {
     /// Generates a question about a topic. A different seed gives a different question.

@@ -13,9 +13,9 @@ use crate::app::lessons::presentation::saved::{
 };
 use crate::app::lessons::{ClassMsg, LessonVisit, Lessons, PartPhase};
 use crate::app::{Notice, Session};
+use crate::i18n::word;
 use crate::protocol::internal::presentation::{Countdown, PresentationMessage, Subject};
 use crate::protocol::page::Dialog;
-use crate::say::word;
 use crate::teach::{Handout, OWN, ParsedLesson, parse_exercise};
 
 #[inline(never)]

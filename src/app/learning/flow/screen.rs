@@ -8,10 +8,10 @@ use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::run::replay::played;
 use crate::app::{Notice, Session};
 use crate::design::Design;
+use crate::i18n::text;
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::Panels;
-use crate::say::text;
 
 #[inline(never)]
 pub(crate) fn update(session: &mut Session, msg: LessonMsg) {

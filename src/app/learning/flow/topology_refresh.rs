@@ -5,9 +5,9 @@ use crate::app::lessons::handler::PART_START_GAP;
 use crate::app::simulation::application;
 use crate::client::OptionKind;
 use crate::internal::sim::EntryExt;
+use crate::primitives::Millis;
 use crate::sim::{Entry, What};
 use crate::teach::table::actions::injects_fault;
-use crate::words::Millis;
 
 const PERIOD: &str = "5s";
 /// The restarted application has loaded its map after this time.

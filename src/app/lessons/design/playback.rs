@@ -2,11 +2,11 @@
 //! a step.
 
 use crate::internal::diagnosis::{flagged_peers, is_served, master_of};
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Time};
 use crate::sim::{Action, World};
 use crate::what_if::failure_test::FailureResult;
-use crate::words::{Millis, Time};
 
 /// The sampling interval. It is shorter than an election's delay, so that FAIL and the promotion are separate steps.
 const SAMPLE: Millis = Millis(200);

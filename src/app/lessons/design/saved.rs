@@ -4,7 +4,7 @@ use crate::app::labs::storage::lab_format::Lab;
 use crate::app::labs::store::LabStore;
 use crate::app::simulation::ids::LabId;
 use crate::design::Design;
-use crate::say::{Lang, word};
+use crate::i18n::{Lang, word};
 
 /// Finds the lab whose files match a design. Comments are ignored, since they may be in another language.
 pub(crate) fn find<'a>(

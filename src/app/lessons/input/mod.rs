@@ -5,10 +5,10 @@ pub(crate) mod view;
 use crate::app::lessons::{ActiveLesson, Begin, Lessons, PartPhase};
 use crate::app::simulation::run::Run;
 use crate::internal::key_set::keys_per_slot;
+use crate::primitives::Slot;
 use crate::teach::LessonError;
 use crate::teach::input::{Field, FieldKind, FieldValue, InputForm};
 use crate::teach::part_view::{Detail, PartView};
-use crate::words::Slot;
 
 #[derive(Debug, Default)]
 pub(crate) struct LessonInput {

@@ -3,9 +3,9 @@
 use super::saved::{Cursor, Round};
 use crate::app::lessons::query::LessonState;
 use crate::app::lessons::{PartPhase, moments};
+use crate::primitives::Time;
 use crate::teach::part_view::Pace;
 use crate::teach::{ClientLine, EXPORT_LINE, Exercise, LessonLine, ParsedPart, Piece, Task};
-use crate::words::Time;
 use std::ops::Range;
 
 /// What one press of Next does.

@@ -3,8 +3,8 @@
 //! Each tab stores its presentation in its open lab. The most recent one is also stored for the whole browser.
 
 use crate::app::effects::BrowserState;
+use crate::primitives::from_json;
 use crate::protocol::internal::presentation::Countdown;
-use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -5,13 +5,13 @@
 
 use super::LONG_ANSWER;
 use crate::app::lessons::StudentAttempt;
+use crate::primitives::order::Arrange;
 use crate::teach::hand_in::{HAND_IN, HandInError, unpack_json};
 use crate::teach::omitted::AnswerVerdict;
 use crate::teach::points::{AttemptPoints, PartPoints};
 use crate::teach::submission::STATE_VERSION;
 use crate::teach::{AnswerValue, ExerciseAttempt, Submission, Work};
 use crate::timeline::link::pack_version;
-use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 
 use crate::app::Session;
 use crate::app::lessons::StudentAttempt;
-use crate::say::{Arg, Lang, text, word};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::teach::hand_in::MAX_PART_US;
 use crate::teach::limits::{MAX_PART_ACTIONS, MAX_PART_DATA, MAX_PART_EVENTS, MAX_PART_TEXT};
 use crate::teach::{ParsedLesson, PartError};

@@ -4,13 +4,13 @@
 use super::steps;
 use crate::app::Session;
 use crate::app::lessons::{ClassMsg, Lessons};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::class::AssignmentMsg;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::class::Button;
 use crate::protocol::view::course::{CourseLink, CourseView};
-use crate::say::{Arg, Lang, text, word};
 use crate::teach::course::CourseStep;
 
 /// How many chapters the card shows before the course is loaded. A test compares it with the file.

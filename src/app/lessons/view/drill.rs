@@ -4,11 +4,11 @@ pub use slotlab_protocol::view::drill::{DrillChoice, DrillView};
 
 use crate::app::Session;
 use crate::app::lessons::drill::DrillMsg;
+use crate::i18n::{Arg, text, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::rich;
 use crate::protocol::view::rich::Rich;
-use crate::say::{Arg, text, word};
 use crate::teach::drill::Topic;
 
 /// The drill, while it is open.

@@ -10,9 +10,9 @@ use super::{assignment, attempt_warnings};
 use crate::app::Session;
 use crate::app::lessons::{ClassMsg, StudentAttempt};
 use crate::app::links;
+use crate::i18n::{Arg, text, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
-use crate::say::{Arg, text, word};
 use crate::teach::points::points_text;
 use crate::teach::{ParsedPart, Submission, Task};
 

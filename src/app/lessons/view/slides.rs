@@ -8,12 +8,12 @@ use crate::app::lessons::presentation::deck::{Deck, Slide, SlideKind};
 use crate::app::lessons::presentation::saved::{Ballot, Cursor, Round, Source};
 use crate::app::lessons::{PartPhase, When};
 use crate::app::links;
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::presentation::{
     Countdown, PresentationView, SlideContent, SlideLink, TextSlide, TimerAction, TimerView,
     VoteChoice, VoteView, letter,
 };
 use crate::protocol::view::rich::{Rich, RichPiece};
-use crate::say::{Lang, text, word};
 use crate::teach::{Handout, Piece, Task};
 
 /// The longest URL that is shown in full. Students would not type a longer one from a projector.

@@ -4,10 +4,10 @@ use crate::app::Session;
 use crate::app::address::query;
 use crate::app::lessons::ClassMsg;
 use crate::app::lessons::course_progress::{ChallengeScreen, Destination};
+use crate::i18n::{text, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::view::class::Button;
-use crate::say::{text, word};
 use crate::teach::editions;
 
 /// In the course: the step's number in its chapter, from 1, and how many steps that has.

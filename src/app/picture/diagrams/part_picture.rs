@@ -6,7 +6,7 @@ use crate::app::simulation::requests::hops::{role_of, shard_of};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::forecast::FutureRole;
 use crate::app::tools::builder::steps::CreateSteps;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::history::{ClientKind, Operation};
 use crate::sim::{Service, World};
 use crate::teach::part_view::{LessonPicture, PartView};

@@ -5,12 +5,12 @@ use crate::app::picture::diagrams::part_picture::PartPicture;
 use crate::app::simulation::playback::state::Playback;
 use crate::app::simulation::requests::{Clock, Requests};
 use crate::app::simulation::run::Run;
+use crate::primitives::Slot;
 use crate::protocol::internal::bar::{ControlTab, Tabs};
 use crate::protocol::page::{Page, StageKind, Topic};
 use crate::protocol::view::navigation::{PanelLayout, SideTab};
 use crate::sim::EntryId;
 use crate::teach::part_view::{Detail, PartView};
-use crate::words::Slot;
 
 /// The minimum width of the stage together with the narrowest text column, in pixels.
 const MIN_SCENE: f64 = 820.0;
@@ -38,7 +38,7 @@ pub(crate) struct Navigation {
     /// Whether the page was told about the link whose error is on the screen.
     pub(crate) showed_link_error: bool,
     /// The server version that the address asked for.
-    pub(crate) requested_server: Option<crate::shapes::Profile>,
+    pub(crate) requested_server: Option<crate::model::Profile>,
     /// An embed's address, whose topic and view also apply to the file in `src`.
     pub(crate) embed_address: Vec<(String, String)>,
     /// The tab that was opened or chosen last.

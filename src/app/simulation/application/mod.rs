@@ -13,9 +13,9 @@ use crate::app::simulation::client_side;
 use crate::app::simulation::run::Run;
 use crate::client::{ClientConfig, OptionKind, OptionValue};
 use crate::internal::client::{changed_options, requested_name};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Millis;
 use crate::sim::{Action, Place};
-use crate::words::Millis;
 
 /// The storage key of the last replay's client.
 pub(crate) const REPLAY_CLIENT_KEY: &str = "replay-client";

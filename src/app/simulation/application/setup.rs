@@ -2,7 +2,7 @@
 
 use crate::app::simulation::run::Run;
 use crate::client::{ApplicationSpec, ClientConfig, Library};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::what_if::credentials;
 
 /// The number of seed addresses that a library is configured with.

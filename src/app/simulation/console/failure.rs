@@ -5,9 +5,9 @@ use super::shell::command::{self, ConsoleCommand};
 use super::shell::direct::docker_call;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::primitives::quote;
 use crate::sim::history::{ClientKind, Outcome};
 use crate::sim::{Action, Entry, EntryId, What};
-use crate::words::quote;
 
 /// How a command has failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

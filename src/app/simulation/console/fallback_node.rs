@@ -9,8 +9,8 @@
 
 use super::shell::availability;
 use crate::app::simulation::run::Run;
-use crate::shapes::spec::ContainerIx;
-use crate::words::Time;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 
 /// The fallback that was offered last.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

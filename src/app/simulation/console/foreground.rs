@@ -9,7 +9,7 @@ use super::shell::{LineEffect, ShellReply, address};
 use super::terminal::{Foreground, Terminal, announces_container_name, command, fresh_prompt};
 use crate::app::simulation::run::Run;
 use crate::internal::action::{ScriptMode, SimAction};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, EntryId, Place, What};
 
 /// The effect of an action on the console's foreground program.

@@ -23,11 +23,11 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::compose::Files;
 use crate::internal::action::SimAction;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::{ConsoleTab, Panel};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, EntryId, Place, What};
-use crate::words::{Millis, Time};
 
 /// The number of lines that fit above the prompt, including the typed one.
 pub const LINES_ABOVE_PROMPT: usize = 3;

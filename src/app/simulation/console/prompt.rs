@@ -9,8 +9,8 @@ use crate::app::simulation::console::shell::{availability, suggest};
 use crate::app::simulation::console::terminal::Foreground;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::model::spec::ContainerIx;
 use crate::protocol::page::Page;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{ClientId, Place};
 use crate::story::StoryOutcome;
 

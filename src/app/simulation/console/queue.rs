@@ -9,8 +9,8 @@ use super::shell::reply::ShellReply;
 use super::terminal::Foreground;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::primitives::{Millis, Time};
 use crate::sim::{Action, Life, What};
-use crate::words::{Millis, Time};
 use std::collections::VecDeque;
 
 /// The maximum number of queued commands.

@@ -8,8 +8,8 @@ use super::shell::direct::docker_call;
 use super::terminal::Foreground;
 use crate::app::simulation::run::Run;
 use crate::compose;
+use crate::primitives::Millis;
 use crate::sim::Place;
-use crate::words::Millis;
 
 /// How far a queued command may advance the simulation, so that a quick predecessor needs no Play or Next.
 const CATCH_UP: Millis = Millis(2000);
@@ -56,7 +56,10 @@ impl ConsoleHandler<'_> {
                 let (host, port) = address.rsplit_once(':').unwrap_or(("127.0.0.1", &address));
                 self.send_to_shell(
                     front,
-                    format!("redis-cli -c -h {} -p {port}", crate::words::quote::for_shell(host)),
+                    format!(
+                        "redis-cli -c -h {} -p {port}",
+                        crate::primitives::quote::for_shell(host)
+                    ),
                 );
                 self.queue.push_front(Command { text, reader: Reader::Any });
             }

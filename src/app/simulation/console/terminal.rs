@@ -7,8 +7,8 @@
 //! the cursor does not exist at the cursor.
 
 use super::shell::address;
-use crate::shapes::Spec;
-use crate::shapes::spec::{Container, ContainerIx, Program};
+use crate::model::Spec;
+use crate::model::spec::{Container, ContainerIx, Program};
 use crate::sim::{ClientId, EntryId, Place, World};
 use std::collections::BTreeMap;
 

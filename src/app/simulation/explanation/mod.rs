@@ -5,9 +5,9 @@ pub(crate) mod view;
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::primitives::Time;
 use crate::protocol::msg::why::is_create_line;
 use crate::sim::{Action, Entry, What};
-use crate::words::Time;
 
 /// The last line typed at or before `at`, with its log entry.
 pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {

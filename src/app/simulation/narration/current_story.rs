@@ -6,10 +6,10 @@
 
 use crate::app::simulation::playback::state::Playback;
 use crate::app::simulation::run::Run;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::protocol::msg::speed::PlaybackSpeed;
-use crate::shapes::spec::ContainerIx;
 use crate::story::{ChapterKind, Story, StoryOutcome};
-use crate::words::Time;
 
 /// Identifies a story independently of its index in a branch: its node and its start time.
 type StoryId = (ContainerIx, Time);

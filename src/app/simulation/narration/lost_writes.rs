@@ -3,9 +3,9 @@
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::Weight;
 use crate::app::simulation::run::log_index::until;
+use crate::primitives::order::Arrange;
 use crate::sim::history::{ClientKind, Loss, Operation};
 use crate::sim::{Action, What};
-use crate::words::order::Arrange;
 
 /// The writes that were lost since the last fault, and those that a replaced master still has.
 pub(crate) struct LostWrites<'a> {

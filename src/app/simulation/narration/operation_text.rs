@@ -4,7 +4,7 @@ use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::sample::slot_count;
 use crate::app::simulation::run::operations::{Kind, Operation, Phase};
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
 
 /// The title and the text of a chapter.
 #[inline(never)]

@@ -11,7 +11,7 @@
 //! Beats are defined in `run::story_steps`, and `lookahead` finds the next one.
 
 use crate::app::simulation::run::story_steps::{Beat, Pace};
-use crate::words::Time;
+use crate::primitives::Time;
 
 /// The known timing of the next beat.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

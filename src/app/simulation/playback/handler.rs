@@ -16,11 +16,11 @@ use crate::app::simulation::run::story_steps::{Beat, view_of};
 use crate::client::Library;
 use crate::internal::action::{ActionCategory, SimAction};
 use crate::internal::traffic::is_adding_keys;
+use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use crate::protocol::page::NarrationPace;
 use crate::sim::Action;
-use crate::words::{Millis, Time};
 
 /// The furthest that a seek may go beyond the time simulated so far.
 const HORIZON: Millis = Millis::from_s(120);

@@ -9,10 +9,10 @@ use super::auto_speed::Next;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::Operations;
 use crate::app::simulation::run::story_steps::{Beat, beats};
+use crate::primitives::{Millis, Time};
 use crate::sim::{Entry, World};
 use crate::story::{Stories, Story, StoryOutcome};
 use crate::timeline::BranchId;
-use crate::words::{Millis, Time};
 
 /// The largest world that is copied, in units of [`World::weight`]: about 40 servers.
 const MAX_WORLD_WEIGHT: u64 = 2_400;

@@ -6,7 +6,7 @@
 pub use slotlab_protocol::msg::zoom::Zoom;
 
 use crate::app::simulation::run::Run;
-use crate::words::Time;
+use crate::primitives::Time;
 
 /// The timeline's zoom window, as start time and length in virtual microseconds. `None` shows the whole run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -5,8 +5,8 @@ use super::script::Script;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::Incident;
 use crate::client::ClientConfig;
+use crate::primitives::Time;
 use crate::timeline::BranchId;
-use crate::words::Time;
 
 #[derive(Debug)]
 pub(crate) struct ClientBranch {

@@ -2,13 +2,13 @@
 
 use crate::app::simulation::server_version;
 use crate::client::ClientConfig;
+use crate::i18n::{Lang, text};
 use crate::internal::duration;
+use crate::model::{Config, Profile, Spec};
+use crate::primitives::Millis;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::ReplayMsg;
-use crate::say::{Lang, text};
-use crate::shapes::{Config, Profile, Spec};
 use crate::what_if::{NODE_TIMEOUT, configure};
-use crate::words::Millis;
 use std::fmt;
 use std::ops::RangeInclusive;
 

@@ -11,11 +11,11 @@ use crate::app::simulation::run::incident::{
     ApplicationImpact, Downtime, Incident, RECOVERY_LIMIT, STABLE,
 };
 use crate::app::simulation::run::replay::Replay;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::story::Story;
 use crate::timeline::{BranchId, Recording};
 use crate::what_if::{NODE_TIMEOUT, command};
-use crate::words::Time;
 
 /// What an incident cost in one run.
 #[derive(Debug)]

@@ -6,9 +6,9 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::Incident;
 use crate::client::{ApplicationSpec, ClientConfig};
 use crate::internal::action::SimAction;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Slot, Time};
 use crate::sim::{Action, ClientId, Place};
-use crate::words::{Millis, Slot, Time};
 use std::collections::{BTreeMap, VecDeque};
 
 /// An added application starts this long before the fault, and writes each of its keys once.

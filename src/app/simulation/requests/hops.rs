@@ -3,12 +3,12 @@
 
 use crate::app::simulation::run::Run;
 use crate::client::WaitReason;
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Millis, Slot, Time};
 use crate::sim::history::{Attempt, Operation, Outcome, Response};
 use crate::sim::{Service, World};
-use crate::words::order::Arrange;
-use crate::words::{Millis, Slot, Time};
 
 const MAX_HOPS: usize = 6;
 /// How long after a write a replay searches for a replica that received it and is down by now.

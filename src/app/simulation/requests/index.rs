@@ -3,10 +3,10 @@
 //! Each operation is read once, so the cost of a frame does not depend on how many there are.
 
 use crate::app::simulation::run::Run;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Time};
 use crate::sim::history::{ClientKind, History, Operation, Outcome};
 use crate::timeline::BranchId;
-use crate::words::{Millis, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 

@@ -5,9 +5,9 @@
 use super::index::is_typed;
 use super::text;
 use crate::app::simulation::run::Run;
+use crate::i18n::seconds;
+use crate::model::spec::ContainerIx;
 use crate::protocol::msg::requests::RequestFilter;
-use crate::say::seconds;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::history::{Operation, Outcome};
 use bytes::Bytes;

@@ -9,8 +9,8 @@ pub(crate) mod list;
 pub(crate) mod text;
 
 use crate::app::simulation::run::Run;
+use crate::model::spec::ContainerIx;
 use crate::protocol::msg::requests::RequestsMsg;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::history::Operation;
 use crate::timeline::HistoryMark;

@@ -1,8 +1,8 @@
 //! Formats commands, keys, replies and values in the style of redis-cli, on one line.
 
 use crate::node::keyspace::{StreamId, Value};
+use crate::primitives::{Argv, Reply};
 use crate::sim::history::{Attempt, Response};
-use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
 /// Longer byte strings are truncated, because they fit no label or row.

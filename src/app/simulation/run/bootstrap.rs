@@ -7,10 +7,10 @@
 use super::Run;
 use super::forecast::{self, FutureRole};
 use crate::internal::pins::Pins;
-use crate::shapes::Spec;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Spec;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Seed, Time};
 use crate::sim::{Refusal, World};
-use crate::words::{Millis, Seed, Time};
 
 /// How long to wait for the cluster to form.
 const WAIT_TIMEOUT: Millis = Millis::from_s(20);

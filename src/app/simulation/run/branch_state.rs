@@ -9,7 +9,7 @@ use super::placement::ServerPlacement;
 use super::story_steps::{Beat, beats};
 use crate::app::simulation::console::shell::reply::ShellReply;
 use crate::app::simulation::console::terminal::Terminals;
-use crate::shapes::Spec;
+use crate::model::Spec;
 use crate::sim::{ClientId, EntryId, Place};
 use crate::story::Stories;
 use crate::timeline::Timeline;

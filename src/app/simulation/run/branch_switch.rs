@@ -9,9 +9,9 @@
 
 use super::{Run, action_impact};
 use crate::internal::sim::EntryExt;
+use crate::primitives::Time;
 use crate::sim::{Action, Entry, EntryId, What, Who};
 use crate::timeline::{self, BranchId};
-use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
 /// A position in a run, recorded before an action so that the action can be undone.

@@ -3,8 +3,8 @@
 use super::Run;
 use crate::design::{BuildTarget, Design, DesignError};
 use crate::internal::key_set::KeySet;
+use crate::primitives::Millis;
 use crate::sim::{Action, World};
-use crate::words::Millis;
 
 impl Run {
     /// Builds the design starting at the cursor, and leaves the cursor where the cluster has settled.

@@ -2,10 +2,10 @@
 //!
 //! This lets the page draw each node at its final position from the first moment on.
 
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::topology::NodeLine;
+use crate::model::spec::ContainerIx;
+use crate::model::topology::NodeLine;
+use crate::primitives::{Millis, NodeId, Slot, SlotSet, Time};
 use crate::sim::{Action, World};
-use crate::words::{Millis, NodeId, Slot, SlotSet, Time};
 
 /// The role that a node will have once its cluster has formed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,6 +1,6 @@
 //! The addresses and `redis-cli` options with which a user on the host machine reaches a server.
 
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Place, World};
 use crate::what_if::credentials;

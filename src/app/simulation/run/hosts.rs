@@ -8,11 +8,11 @@ use crate::compose::hosts::{self, DeclaredHost};
 use crate::hosts::{
     Host, Placement, free_name, group, is_placed_by_network, move_server, namespace, network_owner,
 };
+use crate::model::Spec;
+use crate::model::spec::ContainerIx;
 use crate::paste::Listing;
 use crate::protocol::msg::builder::HostMsg;
 use crate::script::{ScriptError, ScriptRequest, live};
-use crate::shapes::Spec;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 
 /// Whether the guess for labs without declared `hosts` puts servers with different addresses on one host.

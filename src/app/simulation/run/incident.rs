@@ -3,12 +3,12 @@
 use super::Run;
 use crate::client::ApplicationSpec;
 use crate::internal::action::SimAction;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Time};
 use crate::protocol::view::writes::WriteFlag;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{Action, ClientId, Place};
 use crate::story::{Fault, Story};
-use crate::words::{Millis, Time};
 
 /// How long to wait for a recovery after a fault.
 pub(crate) const RECOVERY_LIMIT: Millis = Millis::from_s(120);

@@ -3,9 +3,9 @@
 use super::Run;
 use super::operations::Kind;
 use crate::internal::key_census::{KeyCensus, KeyDetails, KeyStatus, find_key};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Slot, Time};
 use crate::timeline::BranchId;
-use crate::words::{Slot, Time};
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// Identifies a state of the run: the branch, the time, and the numbers of events and actions so far.

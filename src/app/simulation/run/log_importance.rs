@@ -3,7 +3,7 @@
 use crate::internal::action::{ActionCategory, ScriptMode, SimAction};
 use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
-use crate::shapes::Fact;
+use crate::model::Fact;
 use crate::sim::{Entry, Life, WriteOutcome};
 
 /// The importance of a log entry.

@@ -5,8 +5,8 @@
 //! cannot be interrupted: once the branch is full, time stops and the history is kept.
 
 use super::Run;
+use crate::primitives::Time;
 use crate::sim::{ClientId, Entry, What, Who};
-use crate::words::Time;
 
 /// The number of entries that may follow one action while terminals repeat commands.
 const LONGEST_FLOOD: usize = 20_000;

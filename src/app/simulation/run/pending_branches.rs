@@ -7,11 +7,11 @@
 use super::Run;
 use super::branch_state::{BranchData, ClientPlaces};
 use super::placement::ServerPlacement;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{NodeId, Time};
 use crate::sim::{Action, Refusal};
 use crate::timeline::branches::{Branch, BranchReplay};
 use crate::timeline::{BranchId, BranchView, Branches};
-use crate::words::{NodeId, Time};
 use std::collections::BTreeMap;
 
 /// The number of events of pending branches that are replayed per frame. They take a few milliseconds.

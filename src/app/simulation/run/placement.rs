@@ -7,10 +7,10 @@
 
 use super::forecast;
 use super::forecast::FutureRole;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::{Arrange, Gather};
+use crate::primitives::{Millis, NodeId, SlotSet, Time};
 use crate::sim::World;
-use crate::words::order::{Arrange, Gather};
-use crate::words::{Millis, NodeId, SlotSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -7,11 +7,11 @@ use super::Run;
 use super::host_access::is_reachable;
 use super::log_index::until;
 use super::placement::ServerPlacement;
-use crate::shapes::Fact;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Fact;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, NodeId, Time};
 use crate::sim::{Who, World};
 use crate::timeline::BranchId;
-use crate::words::{Millis, NodeId, Time};
 use std::collections::BTreeMap;
 
 /// An upper bound on the time that the actions of one removal take.

@@ -5,10 +5,10 @@
 
 use super::Run;
 use super::forecast::Forecast;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::sim::{Action, World};
 use crate::timeline::{Recording, RecordingError};
-use crate::words::Time;
 
 /// The number of events in one batch.
 pub(crate) const EVENTS_PER_BATCH: u64 = 500;

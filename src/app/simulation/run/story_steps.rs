@@ -4,9 +4,9 @@
 //! large elections watchable. Beats are sorted by time. `playback::auto_speed` decides when they are shown.
 
 use super::operations::Operations;
+use crate::primitives::Time;
+use crate::primitives::order::Arrange;
 use crate::story::{Chapter, ChapterKind, Fault, Stories, Story};
-use crate::words::Time;
-use crate::words::order::Arrange;
 
 /// How playback proceeds after a beat.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -6,7 +6,7 @@ use super::steps::{CreateSteps, Origin, Source, Step};
 use super::{BuildError, Builder, Screen};
 use crate::app::address::value;
 use crate::app::simulation::run::Run;
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 use crate::timeline::link::{pack, unpack};
 
 /// The values of `create` for the layout in the address and for the open lab. Any other value is packed output.

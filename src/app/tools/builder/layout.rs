@@ -3,8 +3,8 @@
 
 use crate::design::Role;
 use crate::hosts::zone_name;
+use crate::model::Profile;
 use crate::protocol::msg::builder::LayoutField;
-use crate::shapes::Profile;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 

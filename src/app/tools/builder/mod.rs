@@ -19,10 +19,10 @@ use crate::app::effects::{BrowserState, Effect};
 use crate::app::simulation::run::seed::SEED;
 use crate::compose::{self, Files};
 use crate::design::Design;
+use crate::i18n::Lang;
+use crate::primitives::Seed;
 use crate::protocol::internal::design::{Item, Target};
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
-use crate::say::Lang;
-use crate::words::Seed;
 use layout::{ClusterLayout, LayoutError};
 use plan::Plan;
 use std::borrow::Cow;
@@ -176,7 +176,7 @@ impl Builder {
         self.selected = self.design().nodes.iter().position(|it| Item::Node(it.port) == item);
     }
 
-    pub(crate) fn set_server(&mut self, server: crate::shapes::Profile, cx: &mut Context<'_>) {
+    pub(crate) fn set_server(&mut self, server: crate::model::Profile, cx: &mut Context<'_>) {
         let mut layout = self.layout.clone();
         layout.server = server;
         self.set_layout(layout, cx);

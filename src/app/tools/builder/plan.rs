@@ -4,8 +4,8 @@
 use crate::facade::plan::Draft;
 use crate::manager::affinity::{Placement, Swap, optimise_observed};
 use crate::manager::allocate::group_by_host;
-use crate::words::NodeId;
-use crate::words::order::Arrange;
+use crate::primitives::NodeId;
+use crate::primitives::order::Arrange;
 
 /// The number of anti-affinity swaps that can be viewed one by one.
 const MAX_SHOWN_SWAPS: usize = 10;

@@ -15,9 +15,9 @@ use crate::design::project::{
     Creation, compose_file, host_address, host_name, redis_conf, script, service,
 };
 use crate::design::{Design, DesignNode, Role};
-use crate::say::Lang;
-use crate::words::order::Gather;
-use crate::words::{NodeId, Rng, Seed};
+use crate::i18n::Lang;
+use crate::primitives::order::Gather;
+use crate::primitives::{NodeId, Rng, Seed};
 
 /// The second of Unix time in which create makes its plan: that of the tutorial.
 const PLAN_SECOND: u64 = 1_726_896_968;
@@ -92,7 +92,7 @@ fn write_lab(files: &mut Files, lab: &LabFile, layout: &ClusterLayout, design: &
     let declared: Vec<DeclaredHost> = (0..layout.hosts).map(declare).collect();
     files.insert(LAB_FILE, serde_json::to_string(lab).unwrap_or_default());
     files.insert(LAB_FILE, hosts::write(files, &declared).unwrap_or_default());
-    if layout.server != crate::shapes::Profile::default() {
+    if layout.server != crate::model::Profile::default() {
         *files = server_choice::write(files, ServerChoice::Image);
     }
 }

@@ -2,10 +2,10 @@
 
 use crate::app::simulation::console::shell::address;
 use crate::app::simulation::run::seed::SEED;
-use crate::shapes::Spec;
-use crate::shapes::spec::Program;
+use crate::model::Spec;
+use crate::model::spec::Program;
+use crate::primitives::{Millis, Seed, Time};
 use crate::sim::{Action, Entry, Log, Place, What, Who, World};
-use crate::words::{Millis, Seed, Time};
 
 /// The first line that a create prints once it has accepted its nodes.
 const FIRST_LINE: &str = ">>> Performing hash slots allocation";

@@ -5,8 +5,8 @@ use super::simulation::{self, CreateOutput};
 use super::transcript::{Transcript, TranscriptError};
 use crate::app::simulation::run::Run;
 use crate::cli::pins::{CreatePins, unpin_pairs};
-use crate::shapes::Spec;
-use crate::words::{Millis, Seed};
+use crate::model::Spec;
+use crate::primitives::{Millis, Seed};
 
 /// The steps, in order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,8 +4,8 @@
 
 use super::plan::{Plan, PlannedNode};
 use crate::paste::without_colours;
+use crate::primitives::{NodeId, Slot};
 use crate::protocol::msg::why::CREATE_LINES;
-use crate::words::{NodeId, Slot};
 
 pub(crate) const MAX_LINES: usize = 5_000;
 pub(crate) const MAX_NODES: usize = 300;

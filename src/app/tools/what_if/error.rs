@@ -1,6 +1,6 @@
 //! The errors that keep a "What if" tool from producing results, and their messages.
 
-use crate::say::Lang;
+use crate::i18n::Lang;
 use crate::what_if::{Error, ScriptError};
 
 #[derive(Clone, Debug)]

@@ -4,8 +4,8 @@ use super::error::TaskError;
 use crate::app::simulation::run::Run;
 use crate::client::ClientConfig;
 use crate::compose::Files;
+use crate::i18n::Lang;
 use crate::protocol::view::navigation::what_if_option;
-use crate::say::Lang;
 use crate::what_if::SearchFault;
 use crate::what_if::size::is_large_cluster;
 use crate::what_if::{

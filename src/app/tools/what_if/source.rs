@@ -3,10 +3,10 @@
 use crate::app::simulation::run::Run;
 use crate::compose::Files;
 use crate::internal::diagnostic::LoadedProject;
+use crate::primitives::Millis;
 use crate::sim::World;
 use crate::what_if::outage::project_error;
 use crate::what_if::{Cluster, Error, check_listing};
-use crate::words::Millis;
 
 const CREATE_TIMEOUT: Millis = Millis::from_s(120);
 const POLL_INTERVAL: Millis = Millis(500);

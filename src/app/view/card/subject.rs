@@ -13,10 +13,10 @@ use crate::app::simulation::run::removed::REMOVAL_DURATION;
 use crate::app::simulation::run::story_steps::Beat;
 use crate::internal::action::SimAction;
 use crate::internal::sim::EntryExt;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
+use crate::primitives::order::Arrange;
 use crate::story::{ChapterKind, Fault, Story, StoryOutcome};
-use crate::words::Time;
-use crate::words::order::Arrange;
 use std::cmp::Reverse;
 
 /// The number of the latest failures and operations that are ranked.

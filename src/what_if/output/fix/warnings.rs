@@ -2,7 +2,7 @@
 //! prerequisites.
 
 use super::{MAX_NAMED, names};
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 use crate::what_if::fix::state::Fix;
 use crate::what_if::fix::{Launch, NewNode, Setting, Step};
 use crate::what_if::output::case::{cause_label, causes};

@@ -1,13 +1,13 @@
 //! Builds the sentences under a rehearsal's verdict: what happened at which line, what was tried, and the next step.
 
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
+use crate::primitives::order::Arrange;
 use crate::what_if::output::list;
 use crate::what_if::rehearsal::changes::Line;
 use crate::what_if::rehearsal::restart::Harm;
 use crate::what_if::rehearsal::run::Undisturbed;
 use crate::what_if::secrets::Secrets;
 use crate::what_if::{Analysis, Rehearsal};
-use crate::words::order::Arrange;
 
 /// The maximum number of script lines that one sentence names.
 const MAX_LINES: usize = 6;

@@ -1,9 +1,9 @@
 //! The file for upload: its column, its scale, its feedback, and the cells that only pass through.
 
 use super::{CANVAS, ClassroomMsg, MOODLE, Teacher, hand, message, set, uploads};
+use slotlab::model::files::zip;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
 use slotlab::session::Msg;
-use slotlab::shapes::files::zip;
 
 const ENGLISH: &str = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,\
     Last modified (submission),Last modified (grade),Feedback comments";
@@ -193,7 +193,7 @@ fn earlier_feedback_is_replaced_however_moodle_returns_it() {
     let mut teacher = graded("Alpha One");
     teacher.1.page.address = "https://example.org/a&b/".into();
     let old = "Slotlab: You scored 1 out of 10. (0 of 2 exercises fully solved.)";
-    let label = slotlab::say::word(slotlab::say::Lang::Ko, "points-feedback-link");
+    let label = slotlab::i18n::word(slotlab::i18n::Lang::Ko, "points-feedback-link");
     for cell in [
         format!("Late {old} {label}: https://example.org/#feedback=1.OLD See me"),
         format!(

@@ -3,9 +3,9 @@
 use crate::classroom::student;
 use crate::lessons::does;
 use crate::tab::{Tab, assert_has};
+use slotlab::i18n::Lang;
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::Shape;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 use slotlab::teach::loose_line;

@@ -6,12 +6,12 @@
 
 use crate::world::Simulation;
 use crate::world::commands::{CommandReply, error};
+use slotlab::primitives::Reply;
+use slotlab::primitives::quote::for_shell;
 use slotlab::session::shell::command::{ConsoleCommand, DockerTool, is_for_a_shell, of_words};
 use slotlab::session::shell::docker_call;
 use slotlab::session::shell::errand::plan;
 use slotlab::sim::{Action, ClientId, Place};
-use slotlab::words::Reply;
-use slotlab::words::quote::for_shell;
 
 /// Arguments that join commands, if a command follows them.
 const OPERATORS: [&str; 4] = ["|", "&&", "||", ";"];

@@ -2,11 +2,11 @@
 //! copies.
 
 use crate::world::Simulation;
+use slotlab::i18n::Lang;
 use slotlab::internal::diagnosis::{Diagnosis, Waiting};
 use slotlab::internal::key_census::KeyCensus;
 use slotlab::internal::remedy::{Remedies, SLICE, Shell, Source};
 use slotlab::internal::story::has_failure;
-use slotlab::say::Lang;
 use slotlab::script::told;
 use slotlab::sim::terminal::docker::containers;
 use slotlab::sim::{Place, World};

@@ -1,8 +1,8 @@
 //! Parses the `redis-cli` options that [`super::Options`] has no field for, and rejects those that are not simulated.
 
 use super::EarlyExit;
-use crate::words::Millis;
-use crate::words::quote::split;
+use crate::primitives::Millis;
+use crate::primitives::quote::split;
 
 /// Options of redis-cli 7.0.15 that are not simulated.
 const UNSIMULATED_FLAGS: &str = "--askpass --tls --insecure --stat --latency --latency-history \

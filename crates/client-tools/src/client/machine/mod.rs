@@ -26,8 +26,8 @@ use super::policy::{DiscoveryOrder, Policy, Reload};
 use super::slot_map::SlotMap;
 use super::state::{CachedRange, PendingCall, WaitReason};
 use crate::cli::io::LinkId;
-use crate::shapes::spec::ContainerIx;
-use crate::words::{Argv, Millis, Reply, Rng, Slot, Time};
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Argv, Millis, Reply, Rng, Slot, Time};
 use pipeline::{CallEnd, CallMode, FailureCause};
 use std::collections::{BTreeMap, VecDeque};
 

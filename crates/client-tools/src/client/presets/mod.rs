@@ -17,7 +17,7 @@ use super::error::ClientError;
 use super::option::OptionValue::{self, Off, On};
 use super::option::{ClientOption, is_same_name};
 use super::policy::Policy;
-use crate::words::Millis;
+use crate::primitives::Millis;
 use std::fmt;
 use version::Version;
 

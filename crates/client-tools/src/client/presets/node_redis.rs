@@ -8,7 +8,7 @@ use crate::client::policy::{
     BASE, Connections, Delay, Disconnected, Discovery, Offline, Policy, Reaction, Reconnect,
     Reload, RetryLimits, Timeouts,
 };
-use crate::words::Millis;
+use crate::primitives::Millis;
 
 pub(super) const V4: Preset = Preset {
     name: "node-redis:4.7",

@@ -8,7 +8,7 @@ use crate::client::policy::{
     BASE, Connections, Delay, Discovery, DiscoveryOrder, Policy, Reaction, Reload, ReloadTriggers,
     RetryLimits,
 };
-use crate::words::Millis;
+use crate::primitives::Millis;
 
 pub(super) const V5: Preset = Preset {
     name: "redis-py:5.2",

@@ -5,7 +5,7 @@ use crate::client::config::{ClientConfig, changed_options, requested_name};
 use crate::client::option::{ClientOption, OptionKind, OptionValue};
 use crate::client::presets::Library;
 use crate::client::presets::measured::Measurement;
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 
 /// Every note about the version and the options.
 #[inline(never)]

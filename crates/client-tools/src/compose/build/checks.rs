@@ -4,9 +4,9 @@
 use super::namespaces::Namespaces;
 use super::{PlannedContainer, server::BuiltServer};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
-use crate::shapes::config::EndpointType;
-use crate::shapes::spec::{Namespace, Restart};
-use crate::words::Millis;
+use crate::model::config::EndpointType;
+use crate::model::spec::{Namespace, Restart};
+use crate::primitives::Millis;
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 

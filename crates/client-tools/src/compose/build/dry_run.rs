@@ -5,9 +5,9 @@
 //! from a guess are never reported as the user's mistake.
 
 use crate::cli::args::parse;
-use crate::shapes::start::Start;
+use crate::model::start::Start;
+use crate::primitives::{Millis, Time};
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
-use crate::words::{Millis, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

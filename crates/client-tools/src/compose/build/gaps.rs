@@ -12,8 +12,8 @@ use crate::compose::model::Project;
 use crate::compose::model::mounts::MountSource;
 use crate::compose::server_choice::ServerChoice;
 use crate::internal::variables::{Json, Variables};
-use crate::shapes::Profile;
-use crate::shapes::spec::Container;
+use crate::model::Profile;
+use crate::model::spec::Container;
 use std::collections::BTreeMap;
 
 /// The dummy contents of a server's data files during a dry run of its startup script.

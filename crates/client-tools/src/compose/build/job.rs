@@ -9,8 +9,8 @@ use crate::compose::diagnostic::DiagnosticCode;
 use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::env::shorten;
 use crate::compose::model::Project;
-use crate::shapes::spec::{Restart, Until};
-use crate::words::Millis;
+use crate::model::spec::{Restart, Until};
+use crate::primitives::Millis;
 use std::net::IpAddr;
 
 /// The default offset of a node's bus port from its client port.

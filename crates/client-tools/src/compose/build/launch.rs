@@ -10,10 +10,10 @@ use crate::compose::env::shorten;
 use crate::compose::image_contents::ImageContents;
 use crate::compose::model::ComposeService;
 use crate::internal::variables::Variables;
-use crate::shapes::start::Start;
+use crate::model::start::Start;
+use crate::primitives::Millis;
+use crate::primitives::order::Gather;
 use crate::shell::program;
-use crate::words::Millis;
-use crate::words::order::Gather;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -4,8 +4,8 @@ use super::PlannedContainer;
 use crate::compose::diagnostic::Diagnostic;
 use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::host_paths::is_absolute;
-use crate::shapes::files::clean;
-use crate::shapes::spec::Server;
+use crate::model::files::clean;
+use crate::model::spec::Server;
 
 fn has_tls(server: &Server) -> bool {
     server.config.get("tls-port").is_some_and(|port| port != "0")

@@ -26,13 +26,13 @@ use super::env::{Env, shorten};
 use super::lab::LabFile;
 use super::model::fields::PlacedText;
 use super::model::{ComposeService, Project};
-use crate::shapes::Spec;
-use crate::shapes::files::Files;
-use crate::shapes::spec::{
+use crate::model::Spec;
+use crate::model::files::Files;
+use crate::model::spec::{
     Container, ContainerIx, Dependency, Latency, Program, Restart, Server, Until, Wait,
 };
-use crate::shapes::start::Start;
-use crate::words::order::Gather;
+use crate::model::start::Start;
+use crate::primitives::order::Gather;
 use images::{ImageStore, MAX_ENV_BYTES, environment};
 use launch::{ContainerContext, Launch, StartTemplate, command_place};
 use namespaces::Namespaces;

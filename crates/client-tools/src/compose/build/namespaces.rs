@@ -6,7 +6,7 @@ use super::network::Networks;
 use super::order::{StartOrder, shares_network_of};
 use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::model::ComposeService;
-use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
+use crate::model::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
 use std::net::Ipv4Addr;
 
 /// The namespaces of a project.

@@ -6,10 +6,10 @@
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::model::fields::PlacedText;
 use crate::compose::model::{ComposeService, NetworkDef, Project};
-use crate::shapes::Spec;
-use crate::shapes::files::clean;
-use crate::shapes::spec::{Namespace, Network, NetworkIx, Publish};
-use crate::words::order::Gather;
+use crate::model::Spec;
+use crate::model::files::clean;
+use crate::model::spec::{Namespace, Network, NetworkIx, Publish};
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 

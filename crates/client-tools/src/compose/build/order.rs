@@ -2,7 +2,7 @@
 
 use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::model::{ComposeService, Project};
-use crate::words::order::Gather;
+use crate::primitives::order::Gather;
 use std::collections::BTreeMap;
 
 /// The dependencies of each service, as indices in file order. They contain no cycles.

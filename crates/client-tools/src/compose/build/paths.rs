@@ -3,7 +3,7 @@
 use crate::compose::diagnostics::FilePlace;
 use crate::compose::model::mounts::{Mount, MountSource};
 use crate::compose::model::{ComposeService, ConfigDef};
-use crate::shapes::files::{Files, clean};
+use crate::model::files::{Files, clean};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -10,10 +10,10 @@ use crate::compose::image::ServerVersion;
 use crate::compose::lab::LabFile;
 use crate::compose::model::ConfigDef;
 use crate::compose::server_choice::ServerChoice;
-use crate::shapes::Profile;
-use crate::shapes::config::ConfigFile;
-use crate::shapes::files::Files;
-use crate::shapes::spec::Server;
+use crate::model::Profile;
+use crate::model::config::ConfigFile;
+use crate::model::files::Files;
+use crate::model::spec::Server;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

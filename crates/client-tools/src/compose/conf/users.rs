@@ -7,7 +7,7 @@ use super::{IncludeResolver, LoadedConfig, MAX_DIRECTIVE_BYTES};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::env::shorten;
 use crate::compose::image::ServerVersion;
-use crate::shapes::config::{AclError, AclUser};
+use crate::model::config::{AclError, AclUser};
 
 const USERS_AND_ACLFILE_ERROR: &str = "Configuring Redis with users defined in redis.conf and at the same setting an ACL \
     file path is invalid. This setup is very likely to lead to configuration errors and security \

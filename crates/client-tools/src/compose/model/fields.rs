@@ -4,7 +4,7 @@
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::split;
 use crate::compose::yaml::{YamlKind, YamlStyle, YamlValue};
-use crate::words::Millis;
+use crate::primitives::Millis;
 
 /// A string with its source position.
 #[derive(Clone, Debug, PartialEq, Eq)]

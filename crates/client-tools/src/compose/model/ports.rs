@@ -5,7 +5,7 @@ use super::fields::{PlacedText, field, text};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::env::shorten;
 use crate::compose::yaml::{YamlKind, YamlValue};
-use crate::shapes::spec::Publish;
+use crate::model::spec::Publish;
 use std::net::Ipv4Addr;
 
 /// A published port with its source position. A host port of 0 means that Docker assigns one when the container starts.

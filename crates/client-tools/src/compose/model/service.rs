@@ -5,8 +5,8 @@ use super::mounts::{self, Mount};
 use super::ports::{self, PublishedPort};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
-use crate::shapes::spec::Restart;
-use crate::words::Millis;
+use crate::model::spec::Restart;
+use crate::primitives::Millis;
 
 /// A service, as written.
 #[derive(Clone, Debug)]

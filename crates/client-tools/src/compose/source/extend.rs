@@ -3,7 +3,7 @@
 use super::{Loader, Scope, relocate};
 use crate::compose::diagnostics::{Code, FilePlace};
 use crate::compose::yaml::{YamlEntry, YamlValue};
-use crate::words::order::Gather;
+use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -7,7 +7,7 @@ use super::{Loader, MAX_COPIED_VALUES};
 use crate::compose::diagnostics::Code;
 use crate::compose::model;
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlStyle, YamlValue};
-use crate::words::order::Gather;
+use crate::primitives::order::Gather;
 use std::collections::BTreeMap;
 
 /// The way in which two values at the same path are merged.

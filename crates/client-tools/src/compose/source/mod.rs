@@ -20,7 +20,7 @@ use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::Env;
 use super::host_paths::HostPaths;
 use super::yaml::{self, YamlValue};
-use crate::shapes::files::Files;
+use crate::model::files::Files;
 use extend::{Bases, ExtendedService};
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -7,9 +7,9 @@ mod switched;
 
 pub(super) use switched::SwitchedLab;
 
-use crate::shapes::Spec;
-use crate::shapes::recording_error::RecordingError;
-use crate::words::from_json;
+use crate::model::Spec;
+use crate::model::recording_error::RecordingError;
+use crate::primitives::from_json;
 
 macro_rules! revision {
     ($name:literal, $number:literal) => {

@@ -4,9 +4,9 @@
 
 use super::REVISIONS;
 use crate::compose::{Files, labs, server_choice};
-use crate::shapes::Spec;
-use crate::shapes::recording_error::RecordingError;
-use crate::words::from_json;
+use crate::model::Spec;
+use crate::model::recording_error::RecordingError;
+use crate::primitives::from_json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 

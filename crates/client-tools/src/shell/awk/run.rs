@@ -3,11 +3,11 @@
 use super::lex::{is_reserved, unescape};
 use super::syntax::{Control, Expr, Pattern, Rule, Statement};
 use super::value::{Value, WORK_PER_ITEM, split};
+use crate::primitives::order::{Arrange, Gather};
 use crate::shell::budget::check_bytes;
 use crate::shell::parse::is_name;
 use crate::shell::regex::WORK_PER_STEP;
 use crate::shell::text::tool::{Tool, ToolError, ToolResult, WORK_PER_BYTE, require, supported};
-use crate::words::order::{Arrange, Gather};
 use std::collections::BTreeMap;
 
 /// The work of one statement or operator.

@@ -4,12 +4,12 @@
 //! command, a single string, or a pattern.
 
 use super::Shell;
+use crate::primitives::order::Arrange;
 use crate::shell::braces::braces;
 use crate::shell::budget::check_bytes;
 use crate::shell::syntax::{ParameterOp, Word, WordPart};
 use crate::shell::tape::{ShellFlow, ShellStop};
 use crate::shell::{arithmetic, pattern};
-use crate::words::order::Arrange;
 use std::sync::Arc;
 
 /// Variables that bash sets, and this shell does not.

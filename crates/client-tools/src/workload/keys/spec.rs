@@ -4,7 +4,7 @@ use crate::client::spec::MAX_SEEDS;
 use crate::key_set::{
     KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, display_name,
 };
-use crate::shapes::ContainerIx;
+use crate::model::ContainerIx;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::net::{Ipv4Addr, SocketAddrV4};

@@ -4,7 +4,7 @@
 //! user has edited or deleted the key.
 
 use super::spec::Traffic;
-use crate::words::{Argv, Millis};
+use crate::primitives::{Argv, Millis};
 use bytes::Bytes;
 use std::sync::Arc;
 

@@ -4,10 +4,10 @@ use crate::recording::ids;
 use bytes::Bytes;
 use serde_json::Value;
 use slotlab_engine::cli::OutputStream;
-use slotlab_engine::shapes::spec::{ContainerIx, Program, Spec};
-use slotlab_engine::shapes::{Config, Profile};
+use slotlab_engine::model::spec::{ContainerIx, Program, Spec};
+use slotlab_engine::model::{Config, Profile};
+use slotlab_engine::primitives::{Argv, Millis, NodeId, Seed, Time};
 use slotlab_engine::sim::{Action, ClientId, Entry, Log, Place, What, Who, World};
-use slotlab_engine::words::{Argv, Millis, NodeId, Seed, Time};
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 

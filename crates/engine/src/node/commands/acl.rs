@@ -13,11 +13,11 @@ use super::{Call, Command, acl_log};
 use crate::data::arguments::{int, lower, text};
 use crate::data::row::{CommandFlags, help};
 use crate::data::{CommandError, CommandResult, KeyPlaces};
+use crate::model::config::{AclError, AclUser};
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
 use crate::node::io::ConnId;
-use crate::shapes::config::{AclError, AclUser};
-use crate::words::Reply;
+use crate::primitives::Reply;
 
 const USER: CommandFlags = CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
 const ADMIN: CommandFlags = USER.or(CommandFlags::ADMIN);

@@ -11,7 +11,7 @@ use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::ClientLineContext;
 use crate::node::io::ConnId;
-use crate::words::{Argv, Millis, Reply, Time};
+use crate::primitives::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
 use std::collections::{BTreeMap, VecDeque};
 

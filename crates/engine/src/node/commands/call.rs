@@ -11,12 +11,12 @@ use super::{Call, Command, Outcome, help};
 use crate::data::db::{Effects, Expired};
 use crate::data::row::Handler;
 use crate::data::{CommandResult, Db};
+use crate::model::config::AclUser;
 use crate::node::Node;
 use crate::node::clients::{Client, Clients, Ending};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
-use crate::shapes::config::AclUser;
-use crate::words::{Argv, Reply, Time};
+use crate::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 
 /// Hard limit on the length of a string, in bytes, whatever `proto-max-bulk-len` is. The host could not hold longer

@@ -13,16 +13,16 @@ use super::users::Denial;
 use crate::data::CommandError;
 use crate::data::arguments::is;
 use crate::data::row::CommandFlags;
+use crate::model::config::Allowed;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, Queued};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route, route};
-use crate::shapes::config::Allowed;
-use crate::words::request::{Limits, Malformed};
-use crate::words::resp::Protocol;
-use crate::words::{Argv, Reply, Time};
+use crate::primitives::request::{Limits, Malformed};
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 
 /// Flags of commands that may be propagated to replicas.

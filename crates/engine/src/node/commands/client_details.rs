@@ -9,7 +9,7 @@ use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::{Client, ClientDetails};
 use crate::node::io::ConnId;
-use crate::words::Reply;
+use crate::primitives::Reply;
 
 const FLAGS: CommandFlags =
     CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);

@@ -9,8 +9,8 @@ use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::{Client, ClientLineContext, ClientType};
 use crate::node::io::ConnId;
-use crate::words::Reply;
-use crate::words::order::Arrange;
+use crate::primitives::Reply;
+use crate::primitives::order::Arrange;
 use bytes::Bytes;
 
 /// Valkey's filters other than TYPE and ID.

@@ -16,7 +16,7 @@ use crate::data::row::{CommandFlags, group};
 use crate::data::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
-use crate::words::{NodeId, Slot};
+use crate::primitives::{NodeId, Slot};
 
 pub(in crate::node) const ADMIN: CommandFlags =
     CommandFlags::ADMIN.or(CommandFlags::STALE).or(CommandFlags::NO_ASYNC_LOADING);
@@ -66,7 +66,7 @@ const SUBCOMMANDS: &[Command] = &[
 
 pub(super) const REDIS_7_4: &[Command] = &[row("cluster|myshardid", 2, REPORT, |node, call| {
     on(node, call, |node, _| {
-        Ok(crate::words::Reply::bulk(node.cluster.shard(PeerIx::MYSELF).to_string()))
+        Ok(crate::primitives::Reply::bulk(node.cluster.shard(PeerIx::MYSELF).to_string()))
     })
 })];
 

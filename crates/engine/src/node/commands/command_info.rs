@@ -12,9 +12,9 @@ use super::{Call, Command, Outcome, find};
 use crate::data::arguments::{is, lower};
 use crate::data::row::{CommandFlags, help};
 use crate::data::{CommandError, CommandResult, KeyPlaces, matches};
+use crate::model::Profile;
 use crate::node::Node;
-use crate::shapes::Profile;
-use crate::words::Reply;
+use crate::primitives::Reply;
 use bytes::Bytes;
 
 const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);

@@ -8,10 +8,10 @@ use super::{Call, Command, Outcome};
 use crate::data::arguments::{is, text};
 use crate::data::row::{CommandFlags, help};
 use crate::data::{CommandError, KeyPlaces, matches};
+use crate::model::config::{ConfigDirective, ConfigFile};
 use crate::node::Node;
 use crate::node::log::Level;
-use crate::shapes::config::{ConfigDirective, ConfigFile};
-use crate::words::Reply;
+use crate::primitives::Reply;
 use bytes::Bytes;
 
 const ADMIN: CommandFlags = CommandFlags::ADMIN
@@ -145,7 +145,7 @@ fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
 }
 
 /// Returns a copy of the configuration with these changes, or the error for the first invalid one.
-fn changed(node: &Node, words: &[Bytes]) -> Result<crate::shapes::Config, CommandError> {
+fn changed(node: &Node, words: &[Bytes]) -> Result<crate::model::Config, CommandError> {
     let mut asked: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
     for pair in words.chunks_exact(2) {
         let name = text(&pair[0]);

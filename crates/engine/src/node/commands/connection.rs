@@ -8,12 +8,12 @@ use super::{Call, Command, Outcome, client_list, tracking};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::row::{CommandFlags, group, help};
 use crate::data::{CommandError, CommandResult, KeyPlaces};
+use crate::model::config::AclUser;
 use crate::node::Node;
 use crate::node::clients::{Client, PauseKind, PausePurpose};
 use crate::node::io::ConnId;
-use crate::shapes::config::AclUser;
-use crate::words::resp::Protocol;
-use crate::words::{Millis, Reply};
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Millis, Reply};
 use bytes::Bytes;
 
 const ALWAYS: CommandFlags = CommandFlags::NOSCRIPT

@@ -13,7 +13,7 @@ use crate::data::dump::memory_usage as memory_usage_of;
 use crate::data::row::{CommandFlags, READ, group, help, key};
 use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
-use crate::words::Reply;
+use crate::primitives::Reply;
 
 const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
 const ADMIN: CommandFlags = LOADING_STALE.or(CommandFlags::NOSCRIPT).or(CommandFlags::ADMIN);
@@ -145,7 +145,7 @@ fn memory_usage(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 /// The module that a version has built in, as HELLO and MODULE LIST show it.
-pub(super) fn modules(profile: crate::shapes::Profile) -> Reply {
+pub(super) fn modules(profile: crate::model::Profile) -> Reply {
     let describe = |(name, path)| {
         let fields = [
             ("name", Reply::bulk(name)),

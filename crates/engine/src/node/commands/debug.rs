@@ -10,7 +10,7 @@ use crate::internal::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::node::Node;
 use crate::node::io::Effect;
 use crate::node::log::Level;
-use crate::words::{Millis, Reply};
+use crate::primitives::{Millis, Reply};
 use bytes::Bytes;
 
 /// Subcommands that a real server has but that are not simulated.

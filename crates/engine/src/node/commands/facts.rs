@@ -10,8 +10,8 @@
 
 use super::key_specs::{KeySpec, flags};
 use super::{COMMANDS, Command};
-use crate::words::order::Gather;
-use crate::words::{Reply, summary};
+use crate::primitives::order::Gather;
+use crate::primitives::{Reply, summary};
 use std::collections::BTreeMap;
 use std::iter::Peekable;
 
@@ -159,8 +159,8 @@ fn attribute((name, value): (&'static str, &'static str)) -> (&'static str, Repl
 #[cfg(test)]
 mod tests {
     use super::{Facts, every_row, summary};
+    use crate::model::Profile;
     use crate::node::commands::versions;
-    use crate::shapes::Profile;
 
     #[test]
     fn there_are_facts_about_every_row_and_no_others() {

@@ -12,7 +12,7 @@ use crate::data::arguments::{is, text};
 use crate::data::row::{CommandFlags, data, help};
 use crate::data::{CommandError, CommandResult, Db, KeyPlaces, dump};
 use crate::node::Node;
-use crate::words::{Argv, Reply};
+use crate::primitives::{Argv, Reply};
 
 const WRITE: CommandFlags = CommandFlags::NOSCRIPT.or(CommandFlags::WRITE);
 const DENIED: CommandFlags = WRITE.or(CommandFlags::DENYOOM);

@@ -4,8 +4,8 @@
 //! `addReplyHelp`.
 
 use super::Call;
-use crate::shapes::profile::{Profile, Section};
-use crate::words::Reply;
+use crate::model::profile::{Profile, Section};
+use crate::primitives::Reply;
 use bytes::Bytes;
 
 /// The help lines for the container of the called command.

@@ -7,8 +7,8 @@ use super::versions;
 use super::{COMMANDS, Command};
 use crate::data::CommandError;
 use crate::data::arguments::{lower, text};
-use crate::shapes::Profile;
-use crate::words::Argv;
+use crate::model::Profile;
+use crate::primitives::Argv;
 use bytes::Bytes;
 
 const ROWS: usize = {

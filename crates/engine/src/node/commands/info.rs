@@ -7,7 +7,7 @@ use super::{Call, Outcome};
 use crate::data::arguments::lower;
 use crate::node::memory::MemoryReport;
 use crate::node::{Node, VERSION};
-use crate::words::{Reply, Time};
+use crate::primitives::{Reply, Time};
 use bytes::Bytes;
 use std::fmt::Write;
 

@@ -5,12 +5,12 @@
 //! those.
 
 use crate::data::wait::BlockedOperation;
+use crate::model::message::Flags;
+use crate::model::profile::Section;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, PausePurpose};
-use crate::shapes::message::Flags;
-use crate::shapes::profile::Section;
-use crate::words::order::Gather;
-use crate::words::{Millis, Time};
+use crate::primitives::order::Gather;
+use crate::primitives::{Millis, Time};
 use std::collections::BTreeSet;
 
 /// How long a client counts as active after its last request.

@@ -5,7 +5,7 @@
 
 use crate::data::arguments::is;
 use crate::data::number::integer;
-use crate::words::Reply;
+use crate::primitives::Reply;
 use bytes::Bytes;
 
 /// One group of keys of a command.

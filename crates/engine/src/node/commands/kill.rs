@@ -10,7 +10,7 @@ use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::ClientType;
 use crate::node::io::ConnId;
-use crate::words::Reply;
+use crate::primitives::Reply;
 use bytes::Bytes;
 
 /// The filters of `CLIENT KILL`. A connection must match all that are set.

@@ -17,7 +17,7 @@ use crate::node::clients::{Blocked, Clients};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
 use crate::node::migrate::{MigrateRequest, Migrated};
-use crate::words::{Argv, Millis, Reply, Time};
+use crate::primitives::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
 use std::net::{IpAddr, SocketAddr};
 

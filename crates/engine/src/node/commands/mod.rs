@@ -64,7 +64,7 @@ pub use table::Command;
 use crate::data::commands as data;
 use crate::node::clients::Ending;
 use crate::node::io::{ConnId, Outbox};
-use crate::words::{Argv, Reply, Time};
+use crate::primitives::{Argv, Reply, Time};
 
 /// The error for a write to a master that has too few replicas (`min-replicas-to-write`).
 pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";

@@ -16,7 +16,7 @@ use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::{ConnId, Outbox};
-use crate::words::{Argv, Reply, Time, quote};
+use crate::primitives::{Argv, Reply, Time, quote};
 use bytes::Bytes;
 
 pub(super) const COMMANDS: &[Command] = &[node(

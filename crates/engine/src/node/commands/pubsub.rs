@@ -9,7 +9,7 @@ use crate::data::row::{CommandFlags, group, help, key, keys_from};
 use crate::data::{CommandError, KeyPlaces, matches};
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
-use crate::words::Reply;
+use crate::primitives::Reply;
 use bytes::Bytes;
 
 const SUBSCRIBING: CommandFlags = CommandFlags::PUBSUB

@@ -14,7 +14,7 @@ use crate::data::wait::BlockedOperation;
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::io::{ConnId, Outbox};
-use crate::words::{Argv, Reply, Time};
+use crate::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 
 const STREAM_IS_GONE: &str = "UNBLOCKED the stream key no longer exists";

@@ -14,7 +14,7 @@ use crate::data::arguments::{int, is, lower};
 use crate::data::row::{CommandFlags, group, help};
 use crate::data::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
-use crate::words::Reply;
+use crate::primitives::Reply;
 use bytes::Bytes;
 use sha1::{Digest, Sha1};
 use std::collections::BTreeMap;

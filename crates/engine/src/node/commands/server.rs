@@ -13,7 +13,7 @@ use crate::node::clients::Blocked;
 use crate::node::dataset::Snapshot;
 use crate::node::persistence::Persistence;
 use crate::node::replication::PsyncOutcome;
-use crate::words::{Host, HostPort, Millis, Reply};
+use crate::primitives::{Host, HostPort, Millis, Reply};
 
 const ADMIN: CommandFlags = CommandFlags::ADMIN
     .or(CommandFlags::NOSCRIPT)

@@ -10,11 +10,11 @@ use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, text};
 use crate::data::row::{CommandFlags, help};
 use crate::data::{CommandError, KeyPlaces};
+use crate::model::Config;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::Effect;
-use crate::shapes::Config;
-use crate::words::{Reply, Time};
+use crate::primitives::{Reply, Time};
 use bytes::Bytes;
 use std::collections::VecDeque;
 

@@ -13,7 +13,7 @@ use crate::data::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::{Tracking, TrackingMode};
 use crate::node::io::ConnId;
-use crate::words::Reply;
+use crate::primitives::Reply;
 use bytes::Bytes;
 
 const CLIENT: CommandFlags =

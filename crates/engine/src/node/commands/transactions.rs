@@ -13,11 +13,11 @@ use super::users::Denial;
 use super::{Call, Command, Outcome};
 use crate::data::row::{CommandFlags, keys_from};
 use crate::data::{CommandError, KeyPlaces, Keyspace};
+use crate::model::Profile;
 use crate::node::Node;
 use crate::node::clients::{Transaction, Watched};
 use crate::node::io::{ConnId, Outbox};
-use crate::shapes::Profile;
-use crate::words::{Reply, Time};
+use crate::primitives::{Reply, Time};
 use bytes::Bytes;
 
 const QUICK: CommandFlags = CommandFlags::NOSCRIPT

@@ -5,8 +5,8 @@ use super::{Command, client_details, cluster, waits};
 use crate::data::KeyPlaces;
 use crate::data::commands::later;
 use crate::data::row::{CommandFlags, GROW, READ, WRITE, key};
+use crate::model::Profile;
 use crate::node::slot_migration;
-use crate::shapes::Profile;
 
 /// Entries for commands that are not simulated and whose first argument is their key.
 macro_rules! on_one_key {

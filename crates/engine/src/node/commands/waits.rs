@@ -8,11 +8,11 @@ use super::{Call, Command, Outcome};
 use crate::data::arguments::int;
 use crate::data::row::CommandFlags;
 use crate::data::{CommandError, KeyPlaces};
+use crate::model::config::AppendFsync;
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::io::{ConnId, Outbox};
-use crate::shapes::config::AppendFsync;
-use crate::words::{Argv, Millis, Reply, Time};
+use crate::primitives::{Argv, Millis, Reply, Time};
 use std::collections::BTreeMap;
 
 pub(super) const COMMANDS: &[Command] =

@@ -6,8 +6,8 @@
 use super::{EvictionOrder, Settings};
 use crate::data::Keyspace;
 use crate::data::dump::estimate_memory;
-use crate::words::order::Arrange;
-use crate::words::{Rng, Time};
+use crate::primitives::order::Arrange;
+use crate::primitives::{Rng, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 

@@ -4,13 +4,13 @@ use super::job::{JobState, MigrationJob};
 use super::{pull, push};
 use crate::data::arguments::{is, lower, text};
 use crate::data::{CommandError, CommandResult};
+use crate::model::profile::AtomicMigration;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::cluster::{ADMIN, on, row, slot};
 use crate::node::commands::{Call, Command};
 use crate::node::log::Level::Notice;
-use crate::shapes::profile::AtomicMigration;
-use crate::words::{NodeId, Reply, Slot, SlotSet, Time};
+use crate::primitives::{NodeId, Reply, Slot, SlotSet, Time};
 use bytes::Bytes;
 
 pub(in crate::node) const PULL_COMMANDS: &[Command] =

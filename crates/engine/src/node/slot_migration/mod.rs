@@ -24,9 +24,9 @@ use super::Node;
 use super::commands::keys_of;
 use super::io::{ConnId, Input, Outbox};
 
-use crate::shapes::profile::AtomicMigration::{self, Pull, Push};
-use crate::shapes::stream::{ClientData, ReplData};
-use crate::words::{Argv, Millis, Slot, Time};
+use crate::model::profile::AtomicMigration::{self, Pull, Push};
+use crate::model::stream::{ClientData, ReplData};
+use crate::primitives::{Argv, Millis, Slot, Time};
 use bytes::Bytes;
 use job::{send_commands, send_message};
 use std::sync::Arc;

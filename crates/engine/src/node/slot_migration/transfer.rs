@@ -6,7 +6,7 @@ use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::io::{ConnId, Outbox, Port};
 use crate::node::journal::JournalEvent;
-use crate::words::{Argv, Millis, NodeId, SlotSet, Time};
+use crate::primitives::{Argv, Millis, NodeId, SlotSet, Time};
 use bytes::Bytes;
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
 //! Tests slot ownership changes by command, and replica migration to orphaned masters.
 
 use super::TestCluster;
-use crate::shapes::{Epoch, Fact};
-use crate::words::Slot;
+use crate::model::{Epoch, Fact};
+use crate::primitives::Slot;
 
 #[test]
 fn who_finishes_an_import_takes_a_new_epoch_and_all_believe_it() {

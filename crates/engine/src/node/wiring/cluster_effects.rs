@@ -4,13 +4,13 @@
 
 use crate::data::Keyspace;
 use crate::data::internal::KeyspaceExt;
+use crate::model::Fact;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::cluster::{Consequence, DataSide};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{Partners, Replication, SyncContext};
 use crate::node::step::StepContext;
-use crate::shapes::Fact;
-use crate::words::{HostPort, NodeId, Reply, Slot, SlotSet, Time};
+use crate::primitives::{HostPort, NodeId, Reply, Slot, SlotSet, Time};
 
 const ROLE_CHANGED: &str = "UNBLOCKED force unblock from blocking operation, instance state \
     changed (master -> replica?)";
@@ -114,7 +114,9 @@ impl OtherSubsystems<'_> {
             for key in self.keyspace.slot_keys(slot) {
                 self.clients.signal(key);
                 if out.log.profile().rules().replicates_lost_slots {
-                    self.clients.effects.push(crate::words::Argv::new(["DEL".into(), key.clone()]));
+                    self.clients
+                        .effects
+                        .push(crate::primitives::Argv::new(["DEL".into(), key.clone()]));
                 }
             }
             count += self.keyspace.clear_slot(slot);

@@ -3,13 +3,13 @@
 //!
 //! In Redis: `freeClient`, `writeToClient` (networking.c).
 
+use crate::model::Cards;
+use crate::model::profile::Section;
+use crate::model::stream::ClientData;
 use crate::node::Node;
 use crate::node::clients::Client;
 use crate::node::io::{ConnId, Effect, Outbox};
-use crate::shapes::Cards;
-use crate::shapes::profile::Section;
-use crate::shapes::stream::ClientData;
-use crate::words::{NodeId, Reply, Time};
+use crate::primitives::{NodeId, Reply, Time};
 use std::net::SocketAddr;
 
 impl Node {

@@ -2,15 +2,15 @@
 //!
 //! In Redis: `main`, `serverCron` (server.c). Spec: replication 9, bus 9.
 
+use crate::model::Fact;
+use crate::model::fact::Role;
 use crate::node::Node;
 use crate::node::cluster::Cluster;
 use crate::node::io::Outbox;
 use crate::node::log::Level::Notice;
 use crate::node::persistence::{Disk, InMemory, Persistence, READY};
 use crate::node::replication::Replication;
-use crate::shapes::Fact;
-use crate::shapes::fact::Role;
-use crate::words::Time;
+use crate::primitives::Time;
 
 impl Node {
     /// The files that would remain if the process were killed now. Pass them to [`Node::boot`] to

@@ -19,7 +19,7 @@ use crate::node::migrate::{Migrated, Migrations};
 use crate::node::persistence::{DiskContext, InMemory, Persistence};
 use crate::node::replication::{Replication, SyncContext};
 use crate::node::step::StepContext;
-use crate::words::{HostPort, NodeId, Time};
+use crate::primitives::{HostPort, NodeId, Time};
 use cluster_effects::OtherSubsystems;
 
 impl Node {

@@ -3,13 +3,13 @@
 //! In Redis: `replicationCron`, `readSyncBulkPayload`, `startBgsaveForReplication`. Spec: replication 3 and 4.
 
 use crate::data::Keyspace;
+use crate::model::stream::ClientData;
 use crate::node::Node;
 use crate::node::commands::keys_of;
 use crate::node::dataset::Saved;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{FromMaster, LoadMode, Replication};
-use crate::shapes::stream::ClientData;
-use crate::words::Time;
+use crate::primitives::Time;
 use slotlab_context::internal::OutboxExt;
 
 impl Node {

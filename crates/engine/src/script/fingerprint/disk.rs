@@ -1,12 +1,12 @@
 //! A node's files in a fingerprint. Every string here is part of the stored format.
 
 use super::encoder::{Encode, Encoder};
-use crate::node::dataset::Saved;
-use crate::node::persistence::{AofFiles, Disk};
-use crate::shapes::config::{
+use crate::model::config::{
     Allowed, AppendFsync, ClientClass, Config, ConfigFile, EndpointType, Events, OutputLimit,
     OutputLimits,
 };
+use crate::node::dataset::Saved;
+use crate::node::persistence::{AofFiles, Disk};
 
 impl Encode for Disk {
     fn encode(&self, out: &mut Encoder) {

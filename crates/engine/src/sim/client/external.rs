@@ -10,10 +10,10 @@
 //!
 //! The real sockets are in the `serve` crate. External clients never get the replication stream.
 
+use crate::model::action::{Place, Verdict};
+use crate::model::spec::ContainerIx;
+use crate::model::stream::ClientData;
 use crate::node::io::{ConnId, Port};
-use crate::shapes::action::{Place, Verdict};
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::stream::ClientData;
 use crate::sim::World;
 use crate::sim::client::{ClientEvent, ClientKind};
 use crate::sim::connection::End;

@@ -4,10 +4,10 @@ use super::{Entry, Life, Payload, What};
 use crate::cli::Output;
 use crate::internal::action::SimAction;
 use crate::internal::event::LogEvent;
+use crate::model::Fact;
 use crate::node::log::Line;
-use crate::shapes::Fact;
+use crate::primitives::Reply;
 use crate::sim::workload::{Report, Write};
-use crate::words::Reply;
 
 /// What an entry records. Except for the first two, the variants are those of [`What`].
 #[doc(hidden)]

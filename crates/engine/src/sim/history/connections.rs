@@ -6,14 +6,14 @@
 use super::record::AttemptId;
 use super::{ClientKind, Response};
 use crate::data::internal::KeyspaceExt;
+use crate::model::action::Place;
+use crate::model::spec::ContainerIx;
 use crate::node::io::ConnId;
 use crate::node::journal::JournalEvent;
-use crate::shapes::action::Place;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::{Argv, Reply};
 use crate::sim::World;
 use crate::sim::connection::End;
 use crate::sim::ids::{ClientId, Pid};
-use crate::words::{Argv, Reply};
 use std::collections::VecDeque;
 use std::mem::take;
 use triomphe::Arc;

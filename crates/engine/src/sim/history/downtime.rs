@@ -4,11 +4,11 @@
 //! retried or stalled in between. Writes to other shards do not end it.
 
 use super::{Attempt, ClientKind, Operation, Outcome, Response};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{Millis, Time};
 use crate::sim::World;
 use crate::sim::ids::ClientId;
-use crate::words::order::Arrange;
-use crate::words::{Millis, Time};
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 

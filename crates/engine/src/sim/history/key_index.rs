@@ -5,9 +5,9 @@
 use super::record::AttemptId;
 use super::{Attempt, History, OperationId};
 use crate::data::Keyspace;
-use crate::shapes::spec::ContainerIx;
-use crate::words::Slot;
-use crate::words::write_id::WriteId;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
+use crate::primitives::write_id::WriteId;
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use triomphe::Arc;

@@ -5,10 +5,10 @@
 //!
 //! ```
 //! # use slotlab_engine as slotlab;
-//! use slotlab::shapes::{Config, ContainerIx};
+//! use slotlab::model::{Config, ContainerIx};
 //! use slotlab::sim::World;
 //! use slotlab::sim::history::{Outcome, Survival};
-//! use slotlab::words::{Millis, Seed, Time};
+//! use slotlab::primitives::{Millis, Seed, Time};
 //!
 //! let config = Config { cluster_enabled: true, ..Config::default() };
 //! let mut world = World::ready(Time::from_unix_s(1_700_000_000), 3, 3, &config, Seed(1));
@@ -46,7 +46,7 @@ pub(in crate::sim) use survival::SurvivalTracker;
 
 use super::World;
 use super::ids::EntryId;
-use crate::words::Time;
+use crate::primitives::Time;
 use paged::Paged;
 
 /// The estimated size above which the oldest operations are dropped: about 100,000 small writes.

@@ -1,11 +1,11 @@
 //! One operation of a client: its command, its attempts and its outcome.
 
 use crate::data::row::CommandFlags;
+use crate::model::spec::ContainerIx;
 use crate::node::commands::{command_of, keys_of};
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::write_id::WriteId;
+use crate::primitives::{Argv, Reply, Slot, Time};
 use crate::sim::ids::{ClientId, EntryId};
-use crate::words::write_id::WriteId;
-use crate::words::{Argv, Reply, Slot, Time};
 use bytes::Bytes;
 
 /// The number of an operation in its run. A replay gives the same numbers.

@@ -5,16 +5,16 @@ use super::{
     Applied, Attempt, Change, ChangeKind, ClientKind, Operation, OperationId, Outcome, Push,
     Response, SMALL_LIST_DIVISOR,
 };
+use crate::model::Fact;
+use crate::model::spec::ContainerIx;
 use crate::node::journal::TransactionState;
-use crate::shapes::Fact;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::resp::Protocol;
+use crate::primitives::write_id::WriteId;
+use crate::primitives::{Argv, Reply, Slot, Time};
 use crate::sim::World;
 use crate::sim::entry::{Log, Trace, What, Who};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::workload::{Write, WriteOutcome};
-use crate::words::resp::Protocol;
-use crate::words::write_id::WriteId;
-use crate::words::{Argv, Reply, Slot, Time};
 use std::collections::BTreeSet;
 
 const MAX_REPLY_BYTES: usize = 16 << 10;

@@ -1,16 +1,16 @@
 //! Predictions from the current state: which server a connection would reach, and which containers are about to start
 //! or stop.
 
+use crate::model::Config;
+use crate::model::action::Place;
+use crate::model::spec::ContainerIx;
 use crate::node::clients::PausePurpose;
 use crate::node::io::Port;
-use crate::shapes::Config;
-use crate::shapes::action::Place;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::{Host, HostPort};
 use crate::sim::World;
 use crate::sim::connection::End;
 use crate::sim::route::NetworkRoute;
 use crate::sim::runtime::RuntimeState;
-use crate::words::{Host, HostPort};
 use std::net::{IpAddr, SocketAddrV4};
 
 impl World {

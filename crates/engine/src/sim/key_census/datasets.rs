@@ -3,13 +3,13 @@
 
 use super::status::NodeKeys;
 use crate::data::Keyspace;
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::dataset::Saved;
 use crate::node::persistence::internal::data_files;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::Slot;
 use crate::sim::World;
 use crate::sim::service::SlotAnswer;
-use crate::words::Slot;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -5,10 +5,10 @@ use super::status::{KeyCounts, KeyDetails, KeyState, KeyStatus};
 use crate::data::internal::KeyspaceExt;
 use crate::data::internal::key_tracking::SlotSummary;
 use crate::data::{Keyspace, Value};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use crate::sim::World;
-use crate::words::Slot;
-use crate::words::order::Arrange;
 use bytes::Bytes;
 
 /// A dataset's role for a slot. Keys are looked up in this order.

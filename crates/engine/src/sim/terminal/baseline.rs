@@ -7,8 +7,8 @@
 
 use crate::compose::{self, Caller, Files, Reading};
 use crate::internal::diagnostic::{Diagnostic, LoadedProject};
-use crate::shapes::spec::{Container, Program};
-use crate::shapes::{Config, Spec};
+use crate::model::spec::{Container, Program};
+use crate::model::{Config, Spec};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! Docker's ids, derived from names so that every replay shows the same.
 
-use crate::shapes::Spec;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Spec;
+use crate::model::spec::ContainerIx;
 use sha1::{Digest, Sha1};
 
 /// An id of 64 hexadecimal digits.

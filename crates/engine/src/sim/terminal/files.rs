@@ -5,14 +5,14 @@ use super::{Origin, TerminalState};
 use crate::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
 use crate::internal::action::mount_files;
 use crate::internal::shell::skipped_data_removal;
-use crate::shapes::action::{Action, Place};
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::start::Start;
+use crate::model::action::{Action, Place};
+use crate::model::spec::ContainerIx;
+use crate::model::start::Start;
+use crate::primitives::Time;
 use crate::shell::{ShellSession, note};
 use crate::sim::World;
 use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;
-use crate::words::Time;
 use std::sync::Arc;
 
 /// The path of the generated Compose file that represents a command line's options.

@@ -3,8 +3,8 @@
 
 use crate::compose::Reading;
 use crate::compose::gaps::{GapKind, ServerGap, is_compatibility_simulated};
-use crate::shapes::Profile;
-use crate::shapes::spec::{Container, ContainerIx, Program, Server};
+use crate::model::Profile;
+use crate::model::spec::{Container, ContainerIx, Program, Server};
 use crate::sim::World;
 
 /// The directives whose change is not simulated: a simulated disk has no paths, and no client is refused as remote.

@@ -4,9 +4,9 @@
 //! therefore shows 7.0, and stays on it.
 
 use crate::compose::{self, Caller, Files, server_choice};
-use crate::shapes::Profile;
-use crate::shapes::action::Place;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Profile;
+use crate::model::action::Place;
+use crate::model::spec::ContainerIx;
 use crate::shell::ShellSession;
 use crate::sim::World;
 use std::collections::BTreeMap;

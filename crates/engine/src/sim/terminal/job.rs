@@ -7,8 +7,9 @@ use super::procedure::ProcedureEnd;
 use super::{Outcome, Spawn};
 use crate::cli::io::{Output, OutputStream};
 use crate::internal::action::ScriptMode;
-use crate::shapes::action::Place;
-use crate::shapes::start::Start;
+use crate::model::action::Place;
+use crate::model::start::Start;
+use crate::primitives::{Millis, Time};
 use crate::shell::{
     Pause, ScriptRun, ShellSession, Syscall, SyscallResult, not_simulated, program,
 };
@@ -17,7 +18,6 @@ use crate::sim::client::ClientKind;
 use crate::sim::entry::{Cause, Log, Trace, What, Who};
 use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
-use crate::words::{Millis, Time};
 
 /// The minimum duration of a program, so that a loop cannot stall virtual time.
 const MIN_RUN_TIME: Millis = Millis(1);

@@ -25,8 +25,8 @@ pub(crate) mod unmodelled;
 pub(in crate::sim) use job::ScriptJob;
 
 use crate::compose::Caller;
-use crate::shapes::action::Place;
-use crate::shapes::spec::ContainerIx;
+use crate::model::action::Place;
+use crate::model::spec::ContainerIx;
 use crate::shell::{ShellSession, SyscallResult, not_simulated};
 use docker::task::DockerTask;
 use std::collections::{BTreeMap, BTreeSet};
@@ -57,7 +57,7 @@ pub(in crate::sim) struct TerminalState {
     errors: Vec<script_errors::ScriptError>,
     /// The start time of the last line that tried to remove an RDB or AOF file. It is recorded rather than printed,
     /// because a note would change stored runs.
-    skipped_data_removal: Option<crate::words::Time>,
+    skipped_data_removal: Option<crate::primitives::Time>,
 }
 
 /// How a command line read the project from which it created containers.

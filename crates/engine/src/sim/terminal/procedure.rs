@@ -9,11 +9,11 @@ use crate::compose::{Caller, Files};
 use crate::internal::action::{ScriptMode, SimAction};
 use crate::internal::diagnostic::LoadedProject;
 use crate::internal::shell::data_pattern;
-use crate::shapes::action::{Action, Place};
+use crate::model::action::{Action, Place};
+use crate::primitives::{Millis, Reply, Time};
 use crate::shell::{Observation, Position, SyscallResult};
 use crate::sim::World;
 use crate::sim::ids::ClientId;
-use crate::words::{Millis, Reply, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -2,8 +2,8 @@
 //! them, as on Linux.
 
 use super::{Failure, Outcome};
-use crate::shapes::action::{Action, Place};
-use crate::shapes::spec::ContainerIx;
+use crate::model::action::{Action, Place};
+use crate::model::spec::ContainerIx;
 use crate::shell::SyscallResult;
 use crate::sim::World;
 use crate::sim::entry::Log;

@@ -4,9 +4,9 @@
 use super::docker::Context;
 use super::files::absolute;
 use super::{Failure, Outcome, Spawn};
-use crate::shapes::Spec;
-use crate::shapes::action::Place;
-use crate::shapes::profile::Section;
+use crate::model::Spec;
+use crate::model::action::Place;
+use crate::model::profile::Section;
 use crate::shell::{note, program};
 use crate::sim::World;
 use crate::sim::entry::Log;

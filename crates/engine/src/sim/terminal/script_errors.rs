@@ -1,9 +1,9 @@
 //! Records the programs that fail inside typed command lines, because a loop, a pipeline or a later command hides them
 //! from the line's exit status.
 
+use crate::primitives::Time;
 use crate::sim::World;
 use crate::sim::ids::ClientId;
-use crate::words::Time;
 
 /// The number of recent errors that are kept.
 const MAX_ERRORS: usize = 256;

@@ -5,8 +5,8 @@
 use super::options::{NewId, StreamCommand, StreamOptions};
 use super::{id, trimming};
 use crate::arguments::{int, is};
+use crate::primitives::{Argv, Reply};
 use crate::stream::StreamMetadata;
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 

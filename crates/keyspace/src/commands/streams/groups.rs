@@ -4,9 +4,9 @@
 
 use super::{bound, id, no_group_of_key};
 use crate::arguments::{int, is, text};
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, WRITE, data, help, key};
 use crate::stream::ConsumerGroup;
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 

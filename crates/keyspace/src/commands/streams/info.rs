@@ -4,9 +4,9 @@
 
 use super::{entry_reply, id_reply, no_group_of_key};
 use crate::arguments::{int, is, text};
+use crate::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, READ, data, help, key};
 use crate::stream::{Consumer, ConsumerGroup, PendingEntry};
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 

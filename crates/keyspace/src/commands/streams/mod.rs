@@ -16,12 +16,12 @@ mod trimming;
 mod waiting;
 
 use crate::arguments::text;
+use crate::primitives::Reply;
 use crate::row::{
     CommandFlags, CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE, WRITE_FAST, data, group,
     key,
 };
 use crate::stream::{StreamEntry, StreamId};
-use crate::words::Reply;
 use crate::{CommandError, KeyPlaces, Stream};
 
 /// The commands of this family.

@@ -4,8 +4,8 @@
 
 use super::{end, id, id_reply, no_group, start};
 use crate::arguments::{int, is};
+use crate::primitives::{Argv, Reply};
 use crate::stream::{ConsumerGroup, PendingEntry};
-use crate::words::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 

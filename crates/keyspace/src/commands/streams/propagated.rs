@@ -4,8 +4,8 @@
 //! `XCLAIM`. In Redis: `streamPropagateXCLAIM`, `streamPropagateGroupID`, `streamPropagateConsumerCreation`.
 
 use crate::arguments::number_word;
+use crate::primitives::Argv;
 use crate::stream::{ConsumerGroup, PendingEntry};
-use crate::words::Argv;
 use bytes::Bytes;
 
 /// The `XCLAIM` that assigns a pending entry to its consumer.

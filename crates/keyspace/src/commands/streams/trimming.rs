@@ -5,8 +5,8 @@
 
 use super::options::{StreamCommand, StreamOptions};
 use crate::arguments::number_word;
+use crate::primitives::{Argv, Reply};
 use crate::stream::{Keep, Trim};
-use crate::words::{Argv, Reply};
 use crate::{CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 

@@ -5,9 +5,9 @@
 use super::Election;
 use crate::context::io::Outbox;
 use crate::context::log::Level;
+use crate::model::fact::CannotWhy;
+use crate::model::{Epoch, Fact};
 use crate::peer_ix::PeerIx;
-use crate::shapes::fact::CannotWhy;
-use crate::shapes::{Epoch, Fact};
 use crate::stamp::Stamp;
 use crate::{BusContext, Cluster};
 

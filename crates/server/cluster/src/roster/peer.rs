@@ -8,13 +8,13 @@
 
 use super::Roster;
 use crate::bits::PeerBits;
+use crate::model::message::Flags;
+use crate::model::{Card, Epoch};
 use crate::peer_ix::PeerIx;
+use crate::primitives::{Host, HostPort, NodeId, SlotSet};
 use crate::record::{BusLink, PeerRecord};
 use crate::relations::{Inbound, Outbound, PeerRelations};
-use crate::shapes::message::Flags;
-use crate::shapes::{Card, Epoch};
 use crate::stamp::Stamp;
-use crate::words::{Host, HostPort, NodeId, SlotSet};
 use std::sync::Arc;
 
 /// A master's report, received through gossip, that a node is `PFAIL` or `FAIL`.

@@ -6,8 +6,8 @@
 //! Invariant: `offset` never goes back within one history.
 //! In Redis: `replid`, `replid2`, `second_replid_offset`, `master_repl_offset`. Spec: replication 1, 6.
 
-use crate::shapes::fact::FullWhy;
-use crate::words::{ReplId, Rng};
+use crate::model::fact::FullWhy;
+use crate::primitives::{ReplId, Rng};
 
 /// A position in a replication stream: the replication ID, the offset and the previous ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,8 +4,8 @@
 
 use crate::log::Level::{Notice, Warning};
 use crate::log::{LogWriter, ServerLog};
-use crate::shapes::profile::RdbFormat;
-use crate::words::Time;
+use crate::model::profile::RdbFormat;
+use crate::primitives::Time;
 
 /// Logged when a node uses its own replication ID and offset to attempt a partial resynchronization: as a master that
 /// becomes a replica, or as a replica after a restart.

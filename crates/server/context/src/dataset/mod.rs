@@ -22,10 +22,10 @@ pub use log::{log_keys_saved, log_rdb_header, log_rdb_refusal};
 pub use rdb::used_memory;
 
 use crate::data::Keyspace;
-use crate::shapes::Profile;
-use crate::shapes::profile::RdbFormat;
-use crate::shapes::stream::Dataset;
-use crate::words::{Millis, Time};
+use crate::model::Profile;
+use crate::model::profile::RdbFormat;
+use crate::model::stream::Dataset;
+use crate::primitives::{Millis, Time};
 use std::fmt;
 use std::sync::Arc;
 

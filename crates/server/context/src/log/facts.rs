@@ -5,8 +5,8 @@
 
 use super::Level::{Debug, Notice, Verbose, Warning};
 use super::ServerLog;
-use crate::shapes::Fact;
-use crate::shapes::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy};
+use crate::model::Fact;
+use crate::model::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy};
 
 /// Writes the log line for a fact. The match has no wildcard arm, so that every new fact must decide whether it is
 /// logged.

@@ -18,8 +18,8 @@ pub use facts::log_fact;
 #[doc(hidden)]
 pub use facts::tell;
 
-use crate::shapes::{Config, Profile};
-use crate::words::Time;
+use crate::model::{Config, Profile};
+use crate::primitives::Time;
 use std::fmt;
 use time::OffsetDateTime;
 

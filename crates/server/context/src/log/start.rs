@@ -5,7 +5,7 @@
 use super::Level::{Notice, Warning};
 use super::{LogWriter, PID, ServerLog};
 use crate::VERSION;
-use crate::shapes::Config;
+use crate::model::Config;
 
 /// The warning that Redis logs with default kernel settings, as on a Docker host.
 const OVERCOMMIT: &str = "WARNING Memory overcommit must be enabled! Without it, a background save or replication may fail under low memory condition. Being disabled, it can can also cause failures without low memory condition, see https://github.com/jemalloc/jemalloc/issues/1328. To fix this issue add 'vm.overcommit_memory = 1' to /etc/sysctl.conf and then reboot or run the command 'sysctl vm.overcommit_memory=1' for this to take effect.";

@@ -2,8 +2,8 @@
 //! version.
 
 use super::{Level, Line, LogWriter, ServerLog};
-use crate::shapes::Profile;
-use crate::shapes::profile::Section;
+use crate::model::Profile;
+use crate::model::profile::Section;
 use std::fmt;
 
 impl ServerLog {

@@ -3,9 +3,9 @@
 use super::send;
 use crate::icon::{Icon, IconView};
 use crate::input;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::classroom::ClassroomView;
 use slotlab_protocol::view::gradebook::ScoreColumn;
 use slotlab_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};

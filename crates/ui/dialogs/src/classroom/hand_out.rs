@@ -4,13 +4,13 @@
 use super::send;
 use crate::input;
 use crate::scorm_download::ScormDownload;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::presentation::{PresentationMessage, Subject};
 use slotlab_protocol::internal::teacher::ExerciseGroup;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView};
 use slotlab_protocol::view::qr::QrCodeView;
 use slotlab_ui_kit::internal::{CopyStatus, ManualPage, use_context_parts};

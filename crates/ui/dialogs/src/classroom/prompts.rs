@@ -1,10 +1,10 @@
 //! The list of questions for the teacher about hand-ins: which student each belongs to, and whether it counts.
 
 use crate::{browser, input};
+use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::teacher::Prompt;
-use slotlab_protocol::say::{Lang, text, word};
 use yew::prelude::*;
 
 /// The number of prompts listed at first. The list is limited because each prompt may offer the whole roster.

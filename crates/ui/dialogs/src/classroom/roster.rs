@@ -2,10 +2,10 @@
 
 use crate::choose::ChooseFiles;
 use crate::input;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::roster::{RosterChoice, RosterMsg};
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;

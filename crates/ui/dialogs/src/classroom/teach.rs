@@ -4,6 +4,7 @@ use super::{class_plan, file_editor};
 use crate::choose::ChooseFiles;
 use crate::feedback::FeedbackProps;
 use crate::input;
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::classes::{
@@ -11,7 +12,6 @@ use slotlab_protocol::internal::classes::{
 };
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ExerciseEditorMsg;
-use slotlab_protocol::say::Lang;
 use slotlab_ui_kit::internal::{ActionButton, ManualPage, use_context_parts, use_dispatch};
 use web_sys::HtmlTextAreaElement;
 use web_sys::wasm_bindgen::JsCast;

@@ -1,11 +1,11 @@
 //! The course's chapters, above the library.
 
 use crate::icon::{Icon, IconView};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::msg::course::CourseMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::course::{CourseOutline, OutlineChapter};
 use slotlab_protocol::view::map::{LessonCard, LessonStatus};
 use slotlab_ui_kit::course_bars::course_bars;

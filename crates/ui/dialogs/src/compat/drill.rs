@@ -3,8 +3,8 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::learn::practice;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::drill::DrillView;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use crate::help_dialog::HelpDialog;
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::help::HelpButton;
 use yew::prelude::*;
 

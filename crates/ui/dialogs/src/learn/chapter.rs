@@ -1,9 +1,9 @@
 //! A chapter of the Learn page.
 
 use crate::icon::{Icon, IconView};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::learn::{LearnChapter, LearnLink, LinkState};
-use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::ControlIcon;
 use yew::prelude::*;
 

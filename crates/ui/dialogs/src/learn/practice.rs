@@ -2,9 +2,9 @@
 
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::drill::DrillMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::drill::{DrillChoice, DrillView};
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! Draws hosts, nodes and replication links. Positions are percentages, so nothing has to be measured.
 
 use super::gestures::{Gestures, item_id};
+use slotlab_protocol::i18n::{Lang, text};
 use slotlab_protocol::internal::design::{
     Board, BoardHost, BoardNode, Editing, Item, LabelSide, Target,
 };
-use slotlab_protocol::say::{Lang, text};
 use yew::prelude::*;
 
 /// A board that cannot be edited.

@@ -4,9 +4,9 @@ use super::DesignProps;
 use crate::focus::step_among;
 use crate::internal::{ResultMark, use_context_parts, use_dispatch};
 use crate::result_row::result_row;
+use slotlab_protocol::i18n::word;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::design::{DesignMessage, ResultRow};
-use slotlab_protocol::say::word;
 use yew::prelude::*;
 
 /// The button that starts the test. It is the main button of the footer.

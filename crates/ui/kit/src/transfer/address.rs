@@ -2,8 +2,8 @@
 
 use js_sys::Array;
 use slotlab_protocol::effect::HistoryUpdate;
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::internal::links::{link_in, options, split_fragment, with_short_query};
-use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::navigation::{QUERY_NAMES, what_if_option};
 use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};

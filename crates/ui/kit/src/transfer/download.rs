@@ -3,9 +3,9 @@
 use crate::connection::download_sibling;
 use crate::picture;
 use js_sys::{Array, Uint8Array};
+use slotlab_protocol::model::files::{split_encoding, zip};
 use slotlab_protocol::page::StageKind;
 use slotlab_protocol::scorm;
-use slotlab_protocol::shapes::files::{split_encoding, zip};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};

@@ -2,8 +2,8 @@
 
 use crate::internal::InspectorPanel;
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::inspector::{Inspector, ServerChoice, TabView};
 use slotlab_ui_kit::actions::ActionRows;
 use yew::prelude::*;

@@ -2,9 +2,9 @@
 
 use crate::input::value;
 use crate::node_keys;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::keys::KeysMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::keys::{FormView, KeysListing};
 use yew::prelude::*;
 

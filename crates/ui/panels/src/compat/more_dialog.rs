@@ -2,10 +2,10 @@
 
 use crate::internal::MoreMenu;
 use crate::shared::Shared;
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Theme;
-use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::navigation::NavigationView;
 use yew::prelude::*;
 

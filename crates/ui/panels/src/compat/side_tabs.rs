@@ -2,9 +2,9 @@
 
 use crate::focus::step_among;
 use crate::shared::Shared;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_ui_kit::internal::use_dispatch;
 use yew::prelude::*;

@@ -2,12 +2,12 @@
 
 use crate::term::RichText;
 use gloo_timers::callback::Interval;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::presentation::{
     Countdown, PresentationMessage, SlideLink, TextSlide, TimerAction, TimerView,
 };
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::class::{Button, ClassView};
 use slotlab_protocol::view::qr::QrCodeView;
 use slotlab_ui_kit::internal::use_copy_status;

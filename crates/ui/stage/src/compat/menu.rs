@@ -2,9 +2,9 @@
 
 use crate::node_menu::OpenMenu;
 use crate::shared::Shared;
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::internal::node_menu::NodeMenuView;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::menu::Menu;
 use yew::prelude::*;
 

@@ -12,8 +12,8 @@ use slotlab_protocol::internal::bar::Section;
 use slotlab_protocol::internal::data::{AddButton, DataRing, DataView, KeyPath, KeyTarget};
 use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::curve::Point;
-use slotlab_protocol::words::Slot;
 use slotlab_ui_kit::internal::{ContextParts, non_empty, use_context_parts, use_dispatch};
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! A searchable list over a diagram: requests, the keys of a node, or the items of a value.
 
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::requests::RequestsMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::diagram::SearchList;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::browser::focus_on;

@@ -6,8 +6,8 @@ mod slot_grid;
 mod steps;
 
 pub(crate) use picture::{Picture, shape};
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::diagram::{Diagram, Table};
 use slotlab_protocol::view::tool::Tool;
 use slotlab_ui_kit::choice::{self, ChoiceSelect};

@@ -1,9 +1,9 @@
 //! Selecting one of the 128 × 128 slots with a pointer or with keys.
 
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::{Message, Navigation};
-use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::diagram::{SLOTS_PER_ROW, SlotGrid};
-use slotlab_protocol::words::Slot;
 use slotlab_ui_kit::browser::point_on;
 use yew::prelude::*;
 

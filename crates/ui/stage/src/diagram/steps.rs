@@ -1,8 +1,8 @@
 //! A diagram with numbered steps: the caption above the picture, and a button for each step below it.
 
 use super::list::ListPanel;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::diagram::{Diagram, StepStrip};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice;

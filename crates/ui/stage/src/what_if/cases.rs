@@ -1,9 +1,9 @@
 //! Lists the failure cases of a "What if" analysis with their results. The arrow keys select a case, and Enter plays
 //! it.
 
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::what_if::WhatIfMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::what_if::{CaseGroup, CaseRow};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::icon::{Icon, IconView};

@@ -1,6 +1,6 @@
 //! The reduced "What if" view for lessons: all results, but only the controls that run the analysis and play a failure.
 
-use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::view::what_if::WhatIfView;
 use yew::prelude::*;
 

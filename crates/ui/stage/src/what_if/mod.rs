@@ -6,9 +6,9 @@ mod collapsed;
 mod fields;
 
 use crate::diagram::{Picture, table};
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::what_if::WhatIfMsg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::diagram::Diagram;
 use slotlab_protocol::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;

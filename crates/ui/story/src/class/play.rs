@@ -2,11 +2,11 @@
 
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::lesson_controls::{LessonControlsMessage, ScoreView, StepSummary};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::internal::{ActionButton, ManualPage};
 use yew::prelude::*;

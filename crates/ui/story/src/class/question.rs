@@ -3,8 +3,8 @@
 use crate::icon::{Icon, IconView};
 use crate::input::filter_messages;
 use crate::term::RichText;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::class::Button;
 use slotlab_protocol::view::lesson::AnsweredQuestion;
 use slotlab_protocol::view::rich::Rich;

@@ -3,8 +3,8 @@
 
 use crate::shared::Shared;
 use crate::symbol::Symbol;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::chapters::{ChapterBox, Chapters};
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use crate::internal::StepCard;
 use crate::narration::NarrationView;
 use crate::shared::Shared;
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::class::ClassView;
 use slotlab_protocol::view::narration::Narration;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! Released components for the course: the card that offers it, and a header with the open chapter and the progress.
 
 use crate::icon::{Icon, IconView};
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::Lang;
 use slotlab_ui_kit::course_bars::course_bars;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;

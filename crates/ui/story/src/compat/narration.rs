@@ -6,8 +6,8 @@ pub use crate::voters::voters;
 use crate::figures::recovery_button;
 use crate::shared::Shared;
 use crate::term::RichText;
+use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::narration::Narration;
 use yew::prelude::*;
 

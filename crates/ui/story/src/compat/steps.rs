@@ -3,9 +3,9 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Dialog;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use crate::browser;
 use crate::steps::button_content;
+use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::steps::StepButton;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;

@@ -8,7 +8,7 @@ use super::composition::{base_letter, composed};
 use super::sheet::is_id_like;
 use super::student::RosterStudent;
 use super::vocabulary::{self, fold};
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 use std::collections::BTreeMap;
 
 /// Bounds the work for a cell that holds a long text.

@@ -1,7 +1,7 @@
 //! Classifies the text of a roster's header or cell by the known words in `headers.txt`, which are grouped by kind.
 
 use super::composition::composed;
-use crate::words::order::Gather;
+use crate::primitives::order::Gather;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 

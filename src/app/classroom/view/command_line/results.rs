@@ -1,7 +1,7 @@
 //! Prepares a gradebook, and prints the results of an exercise.
 
 use crate::app::classroom::{gradebook::Grader, view::results};
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
 use crate::teach::lesson::ParsedLesson;
 
 /// An empty gradebook for the `selected` exercises, or for all `known` ones if none is selected.

@@ -5,9 +5,9 @@ use crate::app::classroom::gradebook::{Grader, InputOutcome};
 use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::view::gradebook::kept_grades::conflict_sentence;
 use crate::app::classroom::view::gradebook::roster_messages::upload_summary;
+use crate::i18n::{Lang, word};
+use crate::model::files::Upload;
 use crate::protocol::msg::roster::ColumnRole;
-use crate::say::{Lang, word};
-use crate::shapes::files::Upload;
 
 /// Takes the roster from the files that were just added. Returns `false` if they contain no roster, or several.
 pub fn adopt(grader: &mut Grader, uploads: &[Upload]) -> bool {

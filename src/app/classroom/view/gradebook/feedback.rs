@@ -5,10 +5,10 @@ use crate::app::classroom::feedback::export::{link_obstacle, wrong_answer_row};
 use crate::app::classroom::gradebook::{CommonMistake, Grader, exercise_key};
 use crate::app::classroom::labels::names;
 use crate::app::view::build::build;
+use crate::i18n::{Lang, text, word};
 use crate::protocol::msg::feedback::FeedbackMsg;
 use crate::protocol::view::class::Button;
 use crate::protocol::view::feedback::ClassFeedback;
-use crate::say::{Lang, text, word};
 
 /// The page and the terminal list this many wrong answers. The CSV has all.
 const MAX_LISTED: usize = 10;

@@ -7,10 +7,10 @@ use crate::app::classroom::gradebook::{
     clean_cell,
 };
 use crate::app::classroom::view::results::hand_in_error_text;
-use crate::say::{Arg, Lang, text, upload_error, word};
+use crate::i18n::{Arg, Lang, text, upload_error, word};
+use crate::primitives::order::Gather;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::HandInError;
-use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The report: a headline such as `31 files: 29 graded, 1 duplicate, 1 unreadable`, then a line for each input that was

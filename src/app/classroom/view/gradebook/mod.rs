@@ -24,9 +24,9 @@ use crate::app::classroom::gradebook::{
 use crate::app::classroom::labels::{names, title, titles};
 use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::roster_upload::cells::CellOutcome;
-use crate::say::{Arg, Lang, text, word};
+use crate::i18n::{Arg, Lang, text, word};
+use crate::primitives::order::Gather;
 use crate::table_text::{aligned, csv_of};
-use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use submitters::SubmissionNotes;
 

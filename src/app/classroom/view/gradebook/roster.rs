@@ -12,10 +12,10 @@ use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::roster_upload::wording::column_label;
 use crate::app::links;
 use crate::app::view::build::build;
+use crate::i18n::{Lang, text, word};
 use crate::protocol::msg::roster::{ColumnRole, RosterChoice};
 use crate::protocol::page::Page;
 use crate::protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
-use crate::say::{Lang, text, word};
 
 const PREVIEW_ROWS: usize = 5;
 

@@ -7,9 +7,9 @@ use crate::app::classroom::gradebook::{
 use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::roster_upload::cells::CellOutcome;
 use crate::app::classroom::roster_upload::wording::{column_label, list};
+use crate::i18n::{Lang, text, upload_error, word};
+use crate::model::files::UploadError;
 use crate::protocol::msg::roster::ColumnRole;
-use crate::say::{Lang, text, upload_error, word};
-use crate::shapes::files::UploadError;
 
 /// Why the roster's file or its columns cannot be used.
 pub fn roster_errors(lang: Lang, grader: &Grader) -> Vec<String> {

@@ -9,19 +9,19 @@ use crate::app::controls::diagnosis::Visibility;
 use crate::app::simulation::run::Run;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
+use crate::i18n::{Lang, text, word};
 use crate::internal::diagnosis::{Cause, Evidence, Waiting, Wording};
+use crate::model::spec::ContainerIx;
 use crate::paste::internal::outage_assumptions;
+use crate::primitives::order::Arrange;
+use crate::primitives::resp::Protocol;
+use crate::primitives::{Argv, Reply};
 use crate::protocol::internal::diagnosis::{CardView, DiagnosisView, EvidenceView, FindingView};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lab_store::LabStoreMsg;
-use crate::say::{Lang, text, word};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
 use crate::what_if::credentials;
 use crate::what_if::size::MAX_AUTOMATIC;
-use crate::words::order::Arrange;
-use crate::words::resp::Protocol;
-use crate::words::{Argv, Reply};
 
 const MAX_FINDINGS: usize = 6;
 

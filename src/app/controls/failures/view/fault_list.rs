@@ -6,12 +6,12 @@ use crate::app::controls::view::node_actions::NodeActionBuilder;
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
+use crate::i18n::{Lang, text};
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::{FailuresMessage, FaultRow};
 use crate::protocol::msg::partition::{CutDirection, Scope};
-use crate::say::{Lang, text};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place, Rule, Verdict};
 
 /// The maximum number of nodes named in one list of names.

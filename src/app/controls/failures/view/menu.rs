@@ -9,6 +9,7 @@ use crate::app::controls::view::node_menu;
 use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::i18n::{text, word};
 use crate::internal::fault::FAULTS;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::button::Button;
@@ -17,7 +18,6 @@ use crate::protocol::internal::node_menu::{MenuItem, NodeMenuView};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Panel;
 use crate::protocol::view::disc::Disc;
-use crate::say::{text, word};
 use crate::teach::part_view::Control;
 
 const MAX_VERBS: usize = 6;

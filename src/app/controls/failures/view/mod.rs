@@ -8,6 +8,7 @@ use super::active;
 use crate::app::Session;
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::run::view::server_state::Members;
+use crate::i18n::word;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::button::Button;
@@ -15,7 +16,6 @@ use crate::protocol::internal::failures::{FailuresMessage, FailuresPanelView};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::page::Topic;
-use crate::say::word;
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanelView> {
     if !session.shows_tab(ControlTab::Failures) {

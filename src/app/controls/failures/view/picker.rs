@@ -3,10 +3,10 @@
 use crate::app::controls::view::node_actions::NodeActionBuilder;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::i18n::{Lang, word};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::{FaultKind, FaultTarget};
 use crate::protocol::msg::Msg;
-use crate::say::{Lang, word};
 
 /// The maximum number of masters with a button. More would push the partition card out of view.
 const MAX_QUICK_CUTS: usize = 6;

@@ -5,12 +5,12 @@ use crate::app::controls::hashing::Hashing;
 use crate::app::controls::hashing::growth::{self, Moves};
 use crate::app::controls::hashing::key_list::{CrowdedSlot, KeyList, MAX_KEYS, MAX_WRITTEN};
 use crate::app::controls::keys::actions::error_text;
+use crate::i18n::{Arg, Lang, text, word};
+use crate::primitives::Slot;
+use crate::primitives::slot::hash_tag;
 use crate::protocol::view::hashing::{
     FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
 };
-use crate::say::{Arg, Lang, text, word};
-use crate::words::Slot;
-use crate::words::slot::hash_tag;
 
 /// The class of the joining master's colour.
 const NEW_HUE: &str = "sh-new";

@@ -9,12 +9,12 @@ use crate::app::Session;
 use crate::app::numbers::grouped;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
+use crate::i18n::{Lang, word};
+use crate::primitives::Slot;
 use crate::protocol::page::Topic;
 use crate::protocol::view::hashing::{HashView, KeyListView, MasterTag};
 use crate::protocol::view::stage::Stage;
-use crate::say::{Lang, word};
 use crate::sim::service::SlotSpan;
-use crate::words::Slot;
 
 /// Builds the hashing steps and, if it is open, the key list. Both are `None` in any other topic.
 pub(crate) fn draw(

@@ -2,11 +2,11 @@
 
 use super::Owners;
 use crate::app::controls::hashing::Hashing;
+use crate::i18n::Lang;
+use crate::primitives::Slot;
 use crate::protocol::view::curve::angle_of;
 use crate::protocol::view::hashing::RingMarks;
 use crate::protocol::view::stage::Stage;
-use crate::say::Lang;
-use crate::words::Slot;
 
 /// The number of neighbouring slots that share one mark, which is about a pixel wide.
 const SLOTS_PER_MARK: usize = 16;

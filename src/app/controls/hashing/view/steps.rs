@@ -3,11 +3,11 @@
 
 use super::{Owners, grouped, ring_marks, with_slots};
 use crate::app::controls::hashing::{Hashing, MAX_FIELDS};
+use crate::i18n::{Arg, Lang, text, word};
+use crate::primitives::Slot;
+use crate::primitives::slot::{checksum, hash_tag};
 use crate::protocol::view::hashing::{HashView, HashedByte};
 use crate::protocol::view::stage::Stage;
-use crate::say::{Arg, Lang, text, word};
-use crate::words::Slot;
-use crate::words::slot::{checksum, hash_tag};
 
 const MAX_SHOWN_BYTES: usize = 48;
 

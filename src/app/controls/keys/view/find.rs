@@ -5,13 +5,13 @@ use crate::app::controls::hashing::view::Owners;
 use crate::app::numbers::grouped;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
+use crate::i18n::{Lang, text};
 use crate::internal::key_census::KeyStatus;
+use crate::primitives::Slot;
+use crate::primitives::slot::{checksum, hash_tag};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::keys::KeysMessage;
 use crate::protocol::view::hashing::MasterTag;
-use crate::say::{Lang, text};
-use crate::words::Slot;
-use crate::words::slot::{checksum, hash_tag};
 
 const MAX_LISTED: usize = 30;
 

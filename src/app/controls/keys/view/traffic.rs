@@ -6,13 +6,13 @@ use crate::app::controls::keys::actions;
 use crate::app::simulation::application::has_periodic_refresh;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::keys::{KeysMessage, TrafficMode, TrafficView};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::ApplicationMsg;
-use crate::say::{Lang, text, word};
 
 const MODES: [(TrafficMode, &str); 3] = [
     (TrafficMode::Off, "traffic-mode-off"),

@@ -2,7 +2,7 @@
 
 use crate::app::Session;
 use crate::app::controls::nodes::cluster::Blocker;
-use crate::say::{text, word};
+use crate::i18n::{text, word};
 
 impl Blocker {
     pub(crate) fn text(self, session: &Session) -> String {

@@ -4,10 +4,10 @@ use crate::app::Session;
 use crate::app::controls::nodes::cluster;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
+use crate::i18n::text;
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::nodes::{HeldReplicaView, NodeDragView};
-use crate::say::text;
-use crate::shapes::spec::ContainerIx;
 
 pub(crate) fn draw(session: &Session, members: &Members) -> NodeDragView {
     let Some(run) = &session.run else {

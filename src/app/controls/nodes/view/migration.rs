@@ -9,12 +9,12 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::Phase;
 use crate::app::simulation::run::operations::progress::MoveProgress;
 use crate::app::simulation::run::operations::sample::{Transfer, slot_count};
+use crate::i18n::{Lang, text, word};
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
 use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::nodes::{Comparison, ComparisonRow, MigrationView, Role};
-use crate::say::{Lang, text, word};
-use crate::shapes::spec::ContainerIx;
-use crate::words::Slot;
 
 pub(super) fn draw(
     verbs: &LayoutButtons<'_>,

@@ -16,6 +16,8 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::progress::MoveProgress;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
+use crate::i18n::{text, word};
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::button::Button;
@@ -24,8 +26,6 @@ use crate::protocol::internal::nodes::{
 };
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Topic;
-use crate::say::{text, word};
-use crate::shapes::spec::ContainerIx;
 use verbs::{LayoutButtons, button};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelView> {

@@ -10,13 +10,13 @@ use crate::app::controls::nodes::request::Request;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::is_reachable;
 use crate::app::simulation::run::view::server_state::Member;
+use crate::i18n::word;
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::nodes::{NodesMessage, Role};
 use crate::protocol::msg::Msg;
-use crate::say::word;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place};
 
 /// The layout actions for one node, each with the section that allows it. Only Remove is offered without the Nodes tab.

@@ -4,11 +4,11 @@
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::internal::key_census::KeyState;
+use crate::model::spec::ContainerIx;
 use crate::node::keyspace::Value;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::{Slot, Time};
 use crate::sim::World;
 use crate::sim::history::{Operation, Outcome};
-use crate::words::{Slot, Time};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum CopyState {

@@ -9,6 +9,8 @@ use crate::app::Session;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
+use crate::i18n::{text, word};
+use crate::primitives::Slot;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
@@ -16,9 +18,7 @@ use crate::protocol::internal::pins::{CopyRow, PinnedKeyView, PinsMessage, PinsV
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::page::Topic;
-use crate::say::{text, word};
 use crate::teach::part_view::{Control, Detail};
-use crate::words::Slot;
 use copies::{Copies, CopyState};
 
 /// A pinned key's name on the ring.

@@ -6,9 +6,9 @@ use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
+use crate::i18n::word;
 use crate::protocol::internal::pins::{CopyNode, CopyRow};
 use crate::protocol::view::hashing::MasterTag;
-use crate::say::word;
 
 pub(super) fn draw(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Vec<CopyRow> {
     let (lang, pins, copies) = (session.page.lang, &session.pins, Copies::of(run, members, key));

@@ -6,11 +6,11 @@ use crate::app::controls::pins::request::Sent;
 use crate::app::numbers::grouped;
 use crate::app::simulation::requests::text as cli;
 use crate::app::simulation::run::Run;
+use crate::i18n::{Lang, text};
 use crate::node::keyspace::Value;
+use crate::primitives::{Argv, Reply};
 use crate::protocol::internal::pins::Tone;
-use crate::say::{Lang, text};
 use crate::sim::history::{Attempt, Operation, Response};
-use crate::words::{Argv, Reply};
 
 /// A longer string is summarized by its beginning and its size.
 const MAX_CHARS: usize = 24;

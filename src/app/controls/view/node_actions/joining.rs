@@ -12,14 +12,14 @@ use crate::app::simulation::run::host_access::address;
 use crate::app::simulation::run::log_index::until;
 use crate::app::simulation::run::view::open_slots::why_not_fixable;
 use crate::app::simulation::run::view::server_state::{Member, Members, PeerBelief};
+use crate::i18n::{Arg, Lang, text};
+use crate::model::Fact;
+use crate::model::message::Flags;
 use crate::node::cluster::Cluster;
+use crate::primitives::Slot;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
-use crate::say::{Arg, Lang, text};
-use crate::shapes::Fact;
-use crate::shapes::message::Flags;
-use crate::words::Slot;
 
 /// How far a server has got in joining the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -19,12 +19,12 @@ use crate::app::controls::failures::active::missing_owner;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::next_step::{self, Advice};
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::i18n::{Arg, Lang, text};
+use crate::model::spec::{ContainerIx, Restart};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
-use crate::say::{Arg, Lang, text};
-use crate::shapes::spec::{ContainerIx, Restart};
 use crate::sim::terminal::docker::containers;
 use crate::sim::{Action, ClockChange};
 

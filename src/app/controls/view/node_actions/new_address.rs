@@ -1,11 +1,11 @@
 //! The menu's items that restart one node, or all running nodes, at a new address.
 
 use super::{NodeActionBuilder, Row};
+use crate::i18n::text;
 use crate::internal::fault::FaultKind;
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
-use crate::say::text;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 
 pub(super) fn of_node(at: &NodeActionBuilder<'_>, keeps_disk: bool) -> Button {

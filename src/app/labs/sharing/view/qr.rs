@@ -4,7 +4,7 @@
 pub use slotlab_protocol::view::qr::Code;
 pub use slotlab_protocol::view::qr::QrCodeView;
 
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
 

@@ -4,11 +4,11 @@ mod links;
 
 use crate::app::Session;
 use crate::app::lessons::course_progress::ChallengeScreen;
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView};
 use crate::protocol::msg::course::CourseMsg;
-use crate::say::{Lang, text, word};
 use crate::teach::ParsedLesson;
 
 pub(crate) fn draw(session: &Session) -> Option<ChallengesView> {

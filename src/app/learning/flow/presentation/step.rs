@@ -8,10 +8,10 @@ use crate::app::lessons::handler::{PART_START_GAP, REPLY_US};
 use crate::app::lessons::presentation::press::{Press, Reveal, is_wait};
 use crate::app::lessons::presentation::saved::Cursor;
 use crate::app::lessons::{ClassMsg, PartPhase};
+use crate::primitives::Time;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Topic;
 use crate::teach::LessonLine;
-use crate::words::Time;
 
 /// How long a solution may take to reach its goals after its last line.
 const RESULT_TIMEOUT_US: u64 = 60_000_000;

@@ -3,13 +3,13 @@
 use crate::app::Session;
 use crate::app::learning::challenges::view::with_score;
 use crate::app::lessons::{ActiveLesson, ClassMsg};
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::learn::{LearnLink, LinkState};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::msg::drill::{DrillMsg, Topic};
 use crate::protocol::view::rich::Rich;
-use crate::say::{Lang, text, word};
 use crate::teach::challenge::Challenge;
 use crate::teach::course::CourseStep;
 use crate::teach::{ParsedLesson, Task, editions};

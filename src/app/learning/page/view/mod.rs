@@ -6,12 +6,12 @@ pub(crate) mod search;
 
 use crate::app::Session;
 use crate::app::lessons::course_progress::ChallengeScreen;
+use crate::i18n::{text, word};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::learn::{LearnChapter, LearnLink, LearnView, LinkState};
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::page::Dialog;
-use crate::say::{text, word};
 use crate::teach::course::CourseStep;
 
 pub(crate) fn draw(session: &Session) -> Option<LearnView> {

@@ -2,10 +2,10 @@
 
 use crate::app::lessons::Lessons;
 use crate::app::lessons::view::lesson_panel::chapter;
-use crate::say::{Lang, word};
+use crate::i18n::{Lang, word};
+use crate::primitives::order::Arrange;
 use crate::teach::course::CourseStep;
 use crate::teach::{ANSWERS, ParsedLesson, ParsedPart, Piece};
-use crate::words::order::Arrange;
 use std::collections::BTreeSet;
 
 /// The most lessons, and the most rules, that a search finds.

@@ -4,9 +4,9 @@ use crate::app::lessons::design::view::host_layout::{HostLayout, Place, is_compa
 use crate::app::simulation::run::view::slot_owners::hue;
 use crate::design::project::host_name;
 use crate::design::{Design, DesignNode, Role};
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::design::{Board, BoardHost, BoardNode, LabelSide};
 use crate::protocol::view::curve::Point;
-use crate::say::{Lang, text, word};
 
 /// The space of a node without a label, in pixels.
 const CELL: usize = 46;

@@ -7,10 +7,10 @@ mod played;
 use super::DesignTask;
 use crate::app::Session;
 use crate::design::{Design, Setting, container};
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::design::{
     Board, DesignView, Editing, ResultRow, SavedDesignView, SettingField, TestView,
 };
-use crate::say::{Lang, text, word};
 use crate::what_if::failure_test::{FailureCase, FailureResult, FailureSpec};
 
 /// The margins beside the board, in pixels.

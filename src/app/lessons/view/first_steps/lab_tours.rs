@@ -10,13 +10,13 @@ use crate::app::simulation::console::shell::suggest;
 use crate::app::simulation::console::shell::suggest::Suggestion;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::address;
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich;
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 use crate::sim::service::SlotAnswer;
-use crate::words::Slot;
 
 /// The command for the step that writes a key. Its slot, 5176, belongs to the first master in a cluster of three.
 const WRITE: &str = "set score 42";

@@ -4,12 +4,12 @@
 
 use crate::app::simulation::console::terminal::command;
 use crate::app::simulation::run::Run;
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
+use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, Place};
-use crate::words::Slot;
 
 /// An action that demonstrates a term.
 #[derive(Clone, Copy, Debug)]

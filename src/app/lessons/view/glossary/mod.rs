@@ -11,9 +11,9 @@ pub use slotlab_protocol::view::terms::{TERMS, Term, TermCard, find, found, sear
 use crate::app::Session;
 use crate::app::simulation::narration::view::narrator::with_teller;
 use crate::app::simulation::playback::view::time_format::seconds;
+use crate::i18n::{text, word};
+use crate::model::Fact;
 use crate::protocol::msg::Msg;
-use crate::say::{text, word};
-use crate::shapes::Fact;
 use crate::sim::Entry;
 pub(crate) use demonstration::Demonstration;
 use occurrences::{fact, printed};

@@ -1,6 +1,6 @@
 //! Predicates that recognise the log entries which are examples of a glossary term.
 
-use crate::shapes::Fact;
+use crate::model::Fact;
 use crate::sim::{Action, Entry, Life, Verdict, What};
 
 /// Whether the entry is a fact of this kind.

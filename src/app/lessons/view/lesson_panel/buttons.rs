@@ -3,9 +3,9 @@
 use super::{Button, PanelBuilder, checks};
 use crate::app::lessons::view::{assignment, steps};
 use crate::app::lessons::{ClassMsg, PartPhase};
+use crate::i18n::text;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
-use crate::say::text;
 use crate::teach::{Exercise, Piece, Task};
 
 impl PanelBuilder<'_> {

@@ -2,7 +2,7 @@
 
 pub(crate) use crate::app::lessons::output::shown;
 
-use crate::say::{Arg, Lang, text, word};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::teach::{CheckContext, Evaluated, Expression, ExpressionType, Predicate, TABLE};
 use std::cmp::Ordering;
 

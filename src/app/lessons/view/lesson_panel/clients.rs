@@ -3,10 +3,10 @@
 use crate::app::Session;
 use crate::client::ClientConfig;
 use crate::client::snippet::snippets;
+use crate::i18n::{Lang, text};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::class::PieceView;
 use crate::protocol::view::rich::Rich;
-use crate::say::{Lang, text};
 use crate::sim::Place;
 use crate::teach::{ClientLine, LessonLine};
 

@@ -22,9 +22,9 @@ pub use prose::PieceView;
 
 use crate::app::Session;
 use crate::app::lessons::{ActiveLesson, ClassMsg, PartPhase, When};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::Rich;
-use crate::say::{Arg, Lang, text, word};
 use crate::teach::part_view::Detail;
 use crate::teach::what_if_tool;
 use crate::teach::{CHAPTERS, ClientLine, Exercise, LessonLine, ParsedLesson, ParsedPart, Task};

@@ -10,8 +10,8 @@ use crate::app::simulation::console::view::plain;
 use crate::app::simulation::narration::view::narrator::with_teller;
 use crate::app::simulation::narration::view::outage;
 use crate::app::simulation::playback::view::time_format::row;
+use crate::primitives::Time;
 use crate::protocol::msg::Msg;
-use crate::words::Time;
 
 /// Returns the moments of a prediction's run, and the reason why the cluster stays down, if it does.
 pub(super) fn draw(session: &Session, seeing: &PredictionRun) -> (Vec<MomentLink>, String) {

@@ -16,12 +16,12 @@ use crate::app::lessons::presentation::saved::{Cursor, Round};
 use crate::app::lessons::view::slides;
 use crate::app::lessons::{ClassMsg, PartPhase, Presented};
 use crate::design::Design;
+use crate::i18n::{Arg, Lang, text};
 use crate::internal::key_set::display_name;
 use crate::internal::key_workload::Traffic;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::view::rich::{Rich, RichPiece};
-use crate::say::{Arg, Lang, text};
 use crate::teach::data_line::DataLine;
 use crate::teach::{Exercise, LessonLine, Predict, TEST_LINE, Task, design_blocks};
 

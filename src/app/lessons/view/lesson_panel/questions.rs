@@ -3,8 +3,8 @@
 use super::{PanelBuilder, PieceView};
 use crate::app::lessons::answers::QuestionState;
 use crate::app::view::build::build;
+use crate::i18n::text;
 use crate::protocol::view::lesson::AnswerField;
-use crate::say::text;
 use crate::teach::ExpectedAnswer;
 use crate::teach::answer_log::MAX_ANSWER_CHARS;
 use crate::teach::question::key::{AnswerKey, AnswerKind};

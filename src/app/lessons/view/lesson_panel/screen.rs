@@ -8,12 +8,12 @@ use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::narration::view::chapter_text;
 use crate::app::simulation::run::view::cluster_status::has_outage;
 use crate::app::view::build::build;
+use crate::i18n::text;
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::page::Panel;
 use crate::protocol::view::lesson::{AnsweredQuestion, LessonScreenView};
-use crate::say::text;
 use crate::teach::Task;
 use crate::teach::part_view::Control;
 

@@ -6,10 +6,10 @@ use super::failure_timeline;
 use super::live::LiveCluster;
 use crate::app::simulation::run::view::server_state::PeerBelief;
 use crate::app::view::text_width::{Typeface, fit};
+use crate::i18n::{text, word};
+use crate::model::message::Flags;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::diagram::{Diagram, Shape, Table};
-use crate::say::{text, word};
-use crate::shapes::message::Flags;
 
 const HEADER: f64 = 28.0;
 const DISC: f64 = 26.0;

@@ -1,10 +1,10 @@
 //! Building blocks of the diagrams. All lengths are in pixels.
 
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::i18n::{Lang, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::diagram::{Diagram, Shape, Table, Target};
-use crate::say::{Lang, word};
 
 /// With more nodes, a view shows groups instead of single nodes.
 pub(crate) const MAX_DETAILED_NODES: usize = 30;

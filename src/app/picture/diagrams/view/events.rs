@@ -3,13 +3,13 @@
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::{Weight, weight};
-use crate::shapes::Fact;
-use crate::shapes::fact::Denial;
-use crate::shapes::message::MessageKind;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Fact;
+use crate::model::fact::Denial;
+use crate::model::message::MessageKind;
+use crate::model::spec::ContainerIx;
+use crate::primitives::NodeId;
 use crate::sim::entry::Cause;
 use crate::sim::{Entry, EntryId, Life, PacketKind, Place, What, Who, why};
-use crate::words::NodeId;
 use std::mem::discriminant;
 
 pub(super) const MAX_ROWS: usize = 60;

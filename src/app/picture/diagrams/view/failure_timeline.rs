@@ -5,11 +5,11 @@ use super::canvas::{MARGIN, at, label, rounded};
 use super::live::LiveCluster;
 use crate::app::simulation::run::log_index::until;
 use crate::app::view::text_width::{Typeface, fit};
+use crate::i18n::{moment, text};
+use crate::model::Fact;
+use crate::primitives::{NodeId, Time};
 use crate::protocol::view::diagram::Shape;
-use crate::say::{moment, text};
-use crate::shapes::Fact;
 use crate::sim::What;
-use crate::words::{NodeId, Time};
 
 const ROW: f64 = 22.0;
 /// The maximum number of log entries searched per node.

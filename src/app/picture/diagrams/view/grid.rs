@@ -1,7 +1,7 @@
 //! The input of the host diagrams: hosts, the nodes on them and the links between nodes, before layout and drawing.
 
 use super::canvas::{MAX_DETAILED_NODES, NodeMark};
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct GridHost {

@@ -10,11 +10,11 @@ use crate::app::picture::diagrams::part_picture::typed_keys;
 use crate::app::picture::stage::view::slot_labels;
 use crate::app::simulation::requests::text::{argument, short};
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::i18n::{text, word};
+use crate::primitives::Slot;
+use crate::primitives::slot::{checksum, hash_tag};
 use crate::protocol::view::diagram::{Diagram, Target};
-use crate::say::{text, word};
 use crate::teach::part_view::Detail;
-use crate::words::Slot;
-use crate::words::slot::{checksum, hash_tag};
 
 /// The width of the steps beside the ring, and their height above it. In pixels.
 const COLUMN: f64 = 200.0;

@@ -5,10 +5,10 @@ use super::canvas::{Frame, MARGIN, NodeMark, arrow, at, button, label, line, pil
 use super::grid::{Grid, GridHost, GridNode, Link};
 use crate::app::lessons::design::view::host_layout::{HostLayout, Place, is_compact};
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::design::LabelSide;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::diagram::{Diagram, Shape, Target};
-use crate::say::{Lang, text, word};
 
 const GAP: f64 = 10.0;
 /// The height of a host's name, and of a zone's.

@@ -8,12 +8,12 @@ use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
 use crate::app::tools::what_if::view::Preview;
 use crate::hosts::{Host, zone_name};
+use crate::i18n::{Lang, text, word};
+use crate::primitives::order::Arrange;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::HostMsg;
 use crate::protocol::view::diagram::Diagram;
 use crate::protocol::view::partition::Choice;
-use crate::say::{Lang, text, word};
-use crate::words::order::Arrange;
 
 /// Draws the view. If `assumed` is given, those hosts are shown instead of the lab's own and cannot be edited.
 pub(super) fn draw(

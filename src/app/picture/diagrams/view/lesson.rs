@@ -10,10 +10,10 @@ use crate::app::picture::stage::view::slot_labels::{self, NamedSlot};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::forecast::FutureRole;
 use crate::app::simulation::run::view::server_state::Members;
+use crate::i18n::word;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
-use crate::say::word;
 use crate::sim::service::SlotAnswer;
 use crate::teach::part_view::{Control, Detail, LessonPicture, PartView};
 

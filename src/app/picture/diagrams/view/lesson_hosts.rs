@@ -4,8 +4,8 @@
 use super::canvas::Frame;
 use super::grid::{Grid, GridNode};
 use crate::app::simulation::run::view::slot_owners::hue;
+use crate::i18n::word;
 use crate::protocol::view::diagram::Diagram;
-use crate::say::word;
 use crate::teach::part_view::{Detail, PartView};
 
 /// Draws the diagram. A node's `row` is 0 if it starts as a master and 1 otherwise, so a change of master moves only

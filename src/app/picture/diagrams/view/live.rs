@@ -12,15 +12,15 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::observers::Observers;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::app::simulation::run::view::slot_owners::{self, OwnedSlots, hue};
+use crate::i18n::word;
 use crate::internal::key_census::{KeyCensus, KeyCounts};
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::diagram::Table;
-use crate::say::word;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::Service;
 use crate::teach::part_view::{Detail, PartView};
-use crate::words::Slot;
 use std::sync::Arc;
 
 /// The cluster at the cursor, prepared for drawing. Nodes are identified by their index in `members`.

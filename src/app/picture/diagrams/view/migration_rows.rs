@@ -3,10 +3,10 @@
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::atomic_migrations::{self, AtomicMigration};
-use crate::say::{Lang, text};
-use crate::shapes::spec::ContainerIx;
-use crate::words::Time;
-use crate::words::order::Arrange;
+use crate::i18n::{Lang, text};
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
+use crate::primitives::order::Arrange;
 
 /// The messages that are shown with an explanation. The others only set up connections or report progress.
 const EXPLAINED: [&str; 11] = [

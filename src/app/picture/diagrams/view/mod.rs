@@ -25,12 +25,12 @@ use crate::app::Session;
 use crate::app::controls::hashing::view::list_counts;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::tools::what_if::view::{declared_hosts, preview};
+use crate::i18n::word;
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::diagram::Diagram;
-use crate::say::word;
 use crate::teach::part_view::PartView;
-use crate::words::Slot;
-use crate::words::order::Arrange;
 use canvas::Frame;
 use live::LiveCluster;
 

@@ -1,7 +1,7 @@
 //! Decides which nodes the diagram of a lesson part shows.
 
 use crate::app::simulation::run::view::server_state::Members;
-use crate::shapes::message::Flags;
+use crate::model::message::Flags;
 use crate::teach::part_view::{Detail, PartView};
 
 pub(crate) fn is_replica(members: &Members, node: usize) -> bool {

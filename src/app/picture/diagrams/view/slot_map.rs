@@ -3,9 +3,9 @@
 use super::canvas::{Frame, MARGIN, NodeMark, at, label, pill, rect_path, rounded};
 use crate::app::numbers::grouped;
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::i18n::{text, word};
+use crate::primitives::Slot;
 use crate::protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Shape, SlotGrid};
-use crate::say::{text, word};
-use crate::words::Slot;
 
 const ROW: usize = SLOTS_PER_ROW as usize;
 /// The classes of the shades for key counts, from few to many.

@@ -8,12 +8,12 @@ use crate::app::picture::stage::view::geometry::arc;
 use crate::app::picture::stage::view::label_layout::{LabelLayout, LabelSpot, LabelWords, around};
 use crate::app::picture::stage::view::slot_labels::NamedSlot;
 use crate::app::view::text_width::Typeface;
+use crate::i18n::{text, word};
+use crate::primitives::Slot;
 use crate::protocol::view::curve::angle_of;
 use crate::protocol::view::diagram::{Diagram, Shape, Target};
 use crate::protocol::view::labels::{Anchor, Area, Label, LabelLine};
 use crate::protocol::view::stage::Ring;
-use crate::say::{text, word};
-use crate::words::Slot;
 
 /// The band's width, as in the style sheet. In pixels.
 const BAND: f64 = 14.0;

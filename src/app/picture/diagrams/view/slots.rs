@@ -2,12 +2,12 @@
 
 use super::live::LiveCluster;
 use super::slot_map::SlotMap;
+use crate::i18n::text;
+use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::view::diagram::Diagram;
 use crate::protocol::view::partition::Choice;
-use crate::say::text;
-use crate::words::Slot;
 
 /// The maximum number of keys of the selected slot that get a button.
 const MAX_NAMED_KEYS: usize = 2;

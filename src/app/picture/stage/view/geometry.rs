@@ -5,7 +5,7 @@
 
 pub use slotlab_protocol::view::curve::Point;
 
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 use std::fmt::Write;
 
 /// An arc around `center` from one angle clockwise to another (a whole circle takes two).

@@ -7,12 +7,12 @@ use crate::app::picture::stage::view::layout::Layout;
 use crate::app::simulation::client_side;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::i18n::{text, word};
+use crate::primitives::{Slot, Time};
 use crate::protocol::view::client::ClientSign;
-use crate::say::{text, word};
 use crate::script;
 use crate::sim::history::{Operation, Outcome};
 use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
-use crate::words::{Slot, Time};
 
 /// Builds the client's sign on the stage, with the last command and its reply.
 pub fn client(session: &Session, layout: &Layout) -> ClientSign {

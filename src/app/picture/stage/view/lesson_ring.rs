@@ -14,10 +14,10 @@ use crate::app::picture::stage::view::last_command;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::forecast::FutureRole;
 use crate::app::simulation::run::view::server_state::Members;
-use crate::say::word;
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::word;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
 use crate::teach::part_view::{Detail, PartView};
-use crate::words::Slot;
 
 /// The maximum number of recently used keys that are labelled when the lesson part names none itself.
 const MAX_RECENT_KEYS: usize = 3;

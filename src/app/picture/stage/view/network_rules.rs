@@ -13,8 +13,8 @@ use super::partition_line::PartitionBoundary;
 use super::scene::Scene;
 use crate::app::simulation::run::view::blocked_links::{WallKind, rule_effect};
 use crate::app::view::text_width::Typeface;
-use crate::say::{Arg, text, word};
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::{Arg, text, word};
+use crate::model::spec::ContainerIx;
 use crate::sim::{Place, Rule};
 
 /// A partition between one group of servers and all the others.

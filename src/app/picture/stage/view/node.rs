@@ -10,9 +10,9 @@ use crate::app::simulation::run::view::server_state::{Member, Opinions, ProcessS
 use crate::app::simulation::run::view::slot_owners;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
 use crate::app::view::text_width::{Typeface, width};
-use crate::say::{Arg, text, word};
-use crate::shapes::message::Flags;
-use crate::words::order::Arrange;
+use crate::i18n::{Arg, text, word};
+use crate::model::message::Flags;
+use crate::primitives::order::Arrange;
 
 /// The discs of all nodes, ordered by their angle on the ring.
 pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {

@@ -6,7 +6,7 @@ pub use slotlab_protocol::view::curve::angle_of;
 
 use super::geometry::Point;
 use crate::app::simulation::run::forecast::FutureRole;
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 
 /// The position of a server, as an angle on or outside the ring.
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -5,15 +5,15 @@ use crate::app::lessons::view::lesson_panel::checks::shown;
 use crate::app::lessons::{Begin, with_check_context};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::Fact;
+use crate::model::message::MessageKind;
+use crate::model::spec::ContainerIx;
 use crate::node::slot_migration::{JobState, MigrationJob};
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::Fact;
-use crate::shapes::message::MessageKind;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::{Millis, NodeId, Slot, Time};
 use crate::sim::What;
 use crate::teach::Evaluated;
 use crate::teach::part_view::{NodeFact, PartView};
-use crate::words::{Millis, NodeId, Slot, Time};
 
 /// How long a promoted replica is labelled as the new master.
 pub(crate) const NEW_MASTER: Millis = Millis::from_s(60);

@@ -11,7 +11,7 @@ use super::layout::{Density, is_narrow};
 use super::node::Disc;
 use super::node_text::{LabelSource, NodeText};
 use crate::app::view::text_width::Typeface;
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 
 /// The maximum number of labels when shards are drawn as ticks, on a narrow and on a wide stage.
 const MAX_TICK_LABELS: (usize, usize) = (4, 8);

@@ -9,10 +9,10 @@ use crate::app::picture::diagrams::view::shown_nodes::is_replica;
 use crate::app::simulation::run::view::server_state::ProcessState;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
 use crate::app::view::text_width::Typeface;
-use crate::say::{text, word};
+use crate::i18n::{text, word};
+use crate::primitives::Slot;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::teach::part_view::{Detail, PartView};
-use crate::words::Slot;
 
 /// Up to this many shards, a wide stage names the roles and numbers the slot boundaries.
 const MAX_EXPLAINED_SHARDS: usize = 4;

@@ -8,7 +8,7 @@ use super::geometry::{Chord, Point};
 use super::label_layout::LabelLayout;
 use super::network_rules::Wall;
 use super::packet_path::{PacketPath, Polyline};
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 
 /// The obstacles on the stage that packet paths and their captions must respect.
 #[derive(Clone, Copy)]

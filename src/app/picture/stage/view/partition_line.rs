@@ -8,7 +8,7 @@ use super::contour;
 use super::contour::Grid;
 use super::geometry::Point;
 use super::layout::{Layout, Ring, Seat};
-use crate::words::order::Arrange;
+use crate::primitives::order::Arrange;
 
 /// The boundary line around a subset of the nodes.
 pub(crate) struct PartitionBoundary<'a> {

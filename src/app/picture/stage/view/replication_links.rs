@@ -9,9 +9,9 @@ use super::node_angles::angle_of;
 use super::scene::Scene;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
-use crate::say::{Arg, text};
+use crate::i18n::{Arg, text};
+use crate::primitives::order::Arrange;
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::words::order::Arrange;
 
 /// The replication line from each replica to its master.
 pub(crate) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {

@@ -16,8 +16,8 @@ use super::scene::Scene;
 use crate::app::simulation::run::view::slot_owners;
 use crate::app::simulation::run::view::slot_owners::{MigratingRange, OwnedSlots};
 use crate::app::view::text_width::{Typeface, width};
+use crate::i18n::{Arg, text, word};
 use crate::protocol::view::stage::Stage;
-use crate::say::{Arg, text, word};
 use crate::sim::service::{Silence, SlotAnswer};
 
 /// Half the gap between two arcs, in degrees.

@@ -12,8 +12,8 @@ use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::observers::Observers;
 use crate::app::simulation::run::view::server_state::{Members, Opinions};
 use crate::app::simulation::run::view::slot_owners::MigratingRange;
-use crate::say::Lang;
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::Lang;
+use crate::model::spec::ContainerIx;
 use crate::sim::service::Service;
 
 /// The inputs for drawing the stage.

@@ -15,11 +15,11 @@ use crate::app::picture::diagrams::view::canvas::Frame;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
 use crate::app::view::text_width::{Typeface, fit};
+use crate::i18n::{Lang, text};
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use crate::protocol::view::diagram::Table;
-use crate::say::{Lang, text};
 use crate::teach::part_view::{Detail, PartView};
-use crate::words::Slot;
-use crate::words::order::Arrange;
 
 const MAX_SLOTS: usize = 8;
 /// The maximum number of keys named in one slot's label. The rest are only counted.

@@ -6,9 +6,9 @@ use super::replication_links::Stem;
 use crate::app::picture::diagrams::view::canvas::arrow_path;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
-use crate::say::{Lang, text, word};
-use crate::shapes::Fact;
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::{Lang, text, word};
+use crate::model::Fact;
+use crate::model::spec::ContainerIx;
 
 /// The number of a node's latest log entries that are searched for votes.
 const RECENT_ENTRIES: usize = 4096;

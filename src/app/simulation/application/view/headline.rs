@@ -6,11 +6,11 @@ use crate::app::simulation::run::incident::{
     Downtime, Incident, LONG_WAIT, cluster_downtime, has_failed,
 };
 use crate::client::{ClientState, WaitReason};
+use crate::i18n::{Arg, Lang, word};
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::protocol::view::rich::{self, Rich, RichPiece};
-use crate::say::{Arg, Lang, word};
-use crate::shapes::spec::ContainerIx;
 use crate::story::{ChapterKind, Fault, Story, StoryOutcome};
-use crate::words::Time;
 
 /// The number of calls that count as recent: one round over the application's keys.
 const RECENT_CALLS: usize = 12;

@@ -4,10 +4,10 @@
 use super::wording;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::{Downtime, Incident, LONG_WAIT};
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
+use crate::primitives::Time;
 use crate::sim::history::Operation;
 use crate::story::Story;
-use crate::words::Time;
 
 /// The label and value of each row, the downtime first. Empty without an application.
 pub(crate) fn summary_rows(lang: Lang, run: &Run, story: &Story) -> Vec<(String, String)> {

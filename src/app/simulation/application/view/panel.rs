@@ -10,7 +10,9 @@ use crate::app::simulation::run::{Run, host_access};
 use crate::app::simulation::server_version;
 use crate::app::view::build::build;
 use crate::client::{ClientConfig, ClientOption, Preset, snippet};
+use crate::i18n::{Lang, text, word};
 use crate::internal::client;
+use crate::primitives::order::Arrange;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::{ApplicationMsg, ReplayMsg};
@@ -20,11 +22,9 @@ use crate::protocol::view::application::{
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::Rich;
 use crate::protocol::view::writes::WriteFlag;
-use crate::say::{Lang, text, word};
 use crate::sim::Action;
 use crate::sim::history::Operation;
 use crate::what_if::strictest;
-use crate::words::order::Arrange;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 

@@ -2,11 +2,11 @@
 
 use crate::app::simulation::run::incident::Downtime;
 use crate::client::{ClientConfig, Library, OptionValue, Preset};
+use crate::i18n::{Lang, text, word};
 use crate::internal::client::requested_name;
+use crate::primitives::{Millis, Time};
 use crate::protocol::view::writes::WriteFlag;
-use crate::say::{Lang, text, word};
 use crate::story::tell::Teller;
-use crate::words::{Millis, Time};
 
 fn teller(lang: Lang) -> Teller<'static> {
     Teller { lang, zero: Time(0), now: Time(0), name: &|_| String::new() }

@@ -2,8 +2,8 @@
 //!
 //! The results depend only on the project's spec, not on whether a server is running.
 
-use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Program};
+use crate::model::Spec;
+use crate::model::spec::{ContainerIx, Namespace, NamespaceIx, Program};
 use crate::sim::Place;
 use std::net::Ipv4Addr;
 

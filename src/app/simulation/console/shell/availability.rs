@@ -7,11 +7,11 @@ use super::address;
 use crate::app::simulation::console::terminal::command;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::model::spec::ContainerIx;
 use crate::node::io::Port;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, Life, Place, Verdict, What};
-use crate::words::Time;
 
 /// The reason why a client in `at` gets no answer from a server, and will get none unless something changes.
 pub fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<Silence> {

@@ -11,9 +11,9 @@ pub use crate::sim::terminal::docker::command::{ContainerTable, LifecycleCommand
 
 use super::pipe_filters::Filter;
 use crate::compose::pipelines;
+use crate::model::Spec;
+use crate::model::spec::{ContainerIx, Program};
 use crate::script::DIRECTIVES;
-use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, Program};
 use crate::shell::is_program;
 use crate::sim::Place;
 use crate::sim::terminal::Failure;
@@ -318,7 +318,7 @@ fn script(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
     }
 }
 
-fn redis_server(words: &[String], profile: crate::shapes::Profile) -> ConsoleCommand {
+fn redis_server(words: &[String], profile: crate::model::Profile) -> ConsoleCommand {
     match words {
         [flag, ..] if ["-v", "--version"].contains(&flag.as_str()) => {
             ConsoleCommand::Says(format!(

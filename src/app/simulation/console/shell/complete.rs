@@ -6,9 +6,9 @@ use super::address;
 use super::usage::TABLE;
 use crate::app::simulation::run::Run;
 use crate::cli::help;
-use crate::shapes::Spec;
-use crate::shapes::spec::Container;
-use crate::words::order::Gather;
+use crate::model::Spec;
+use crate::model::spec::Container;
+use crate::primitives::order::Gather;
 use std::collections::BTreeSet;
 
 /// The completions of `line`, in the order in which Tab cycles through them. `redis` is true at a `redis-cli` prompt.

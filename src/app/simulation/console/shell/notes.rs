@@ -1,6 +1,6 @@
 //! Localizes the lines that the simulator itself prints into a terminal.
 
-use crate::say::{Arg, Lang, text, word};
+use crate::i18n::{Arg, Lang, text, word};
 use crate::shell::NOTE_PREFIX;
 
 /// Programs that are not simulated, with the id of the message that suggests an alternative.

@@ -1,7 +1,7 @@
 //! Pipeline filters for recordings of version 1, which hold a command's unfiltered output. The simulated shell's
 //! programs do the filtering.
 
-use crate::shapes::start::Start;
+use crate::model::start::Start;
 use crate::shell::{Pause, ScriptRun, not_simulated};
 
 /// A program at the end of a pipe.

@@ -8,11 +8,11 @@ use crate::app::simulation::console::terminal::{Foreground, announces_container_
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::forecast::FutureRole;
 use crate::app::simulation::run::log_index::until;
-use crate::shapes::spec::{ContainerIx, Program};
+use crate::model::spec::{ContainerIx, Program};
+use crate::primitives::quote::for_shell;
+use crate::primitives::{Slot, Time};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, ContainerState, Place, What, Who};
-use crate::words::quote::for_shell;
-use crate::words::{Slot, Time};
 
 /// A suggestion for the empty prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]

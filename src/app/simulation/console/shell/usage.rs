@@ -1,7 +1,7 @@
 //! The table of the console's shell commands, used for `help`, for hints while typing, and for Tab completion.
 
 use crate::cli::help;
-use crate::say::{self, Lang};
+use crate::i18n::{self, Lang};
 
 /// The usage of one shell command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -88,11 +88,11 @@ pub fn hint(line: &str, redis: bool) -> Option<String> {
 pub fn describe(lang: Lang, line: &str, redis: bool) -> String {
     if !redis {
         let says = find_usage(line).and_then(|own| own.says);
-        return says.map(|says| say::word(lang, says)).unwrap_or_default();
+        return says.map(|says| i18n::word(lang, says)).unwrap_or_default();
     }
     // `cluster` alone is no command yet, but has a sentence of its own.
     let name = help::command(line).map(|it| it.name).or(line.split_whitespace().next());
-    name.map(|name| say::command_summary(lang, name).to_owned()).unwrap_or_default()
+    name.map(|name| i18n::command_summary(lang, name).to_owned()).unwrap_or_default()
 }
 
 #[doc(hidden)]
@@ -112,7 +112,7 @@ fn find_usage(line: &str) -> Option<&'static Usage> {
 #[cfg(test)]
 mod tests {
     use super::{describe, hint};
-    use crate::say::{self, Lang};
+    use crate::i18n::{self, Lang};
 
     #[test]
     fn a_hint_shows_the_arguments_until_the_first_is_there() {
@@ -128,7 +128,7 @@ mod tests {
         assert_eq!(says("cluster", true), "Inspect and change this node's cluster configuration");
         assert_eq!(says("CLUSTER keyslot score", true), "Show the slot that a key hashes to");
         assert_eq!(says("clust", true), "");
-        assert_eq!(describe(Lang::Ko, "get score", true), say::command_summary(Lang::Ko, "get"));
+        assert_eq!(describe(Lang::Ko, "get score", true), i18n::command_summary(Lang::Ko, "get"));
         assert_eq!(says("docker", false), "");
     }
 }

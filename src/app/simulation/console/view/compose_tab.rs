@@ -9,10 +9,10 @@ use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::{DockerLine, DockerOutput, until};
 use crate::compose::print::{self, COLUMNS, RowProgress};
-use crate::shapes::Spec;
-use crate::shapes::spec::ContainerIx;
+use crate::model::Spec;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::sim::docker::ComposeUp;
-use crate::words::Time;
 
 /// The shell's prompt.
 const SHELL: &str = "$ ";

@@ -3,7 +3,7 @@
 
 use super::ConsoleLine;
 use crate::app::simulation::run::Run;
-use crate::say::{Lang, text};
+use crate::i18n::{Lang, text};
 
 /// A hint after `No such container: 7001`, if the stage has a 7001.
 pub(super) fn names(lang: Lang, run: &Run, said: &[ConsoleLine]) -> Option<String> {

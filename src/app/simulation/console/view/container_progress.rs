@@ -9,8 +9,8 @@ use crate::app::simulation::console::shell::command::DockerTool;
 use crate::app::simulation::console::shell::container_commands::{LifecyclePlan, LifecycleStep};
 use crate::app::simulation::run::Run;
 use crate::compose::print::{self, RowProgress, UpRow};
+use crate::primitives::Time;
 use crate::protocol::page::Page;
-use crate::words::Time;
 
 /// The output of the Docker command at log index `place`.
 pub(super) fn lines(

@@ -1,8 +1,8 @@
 //! Decodes the requests that clients outside the simulation sent, and formats them as typed commands.
 
+use crate::primitives::quote::quoted;
+use crate::primitives::request::{Limits, Requests};
 use crate::sim::ClientId;
-use crate::words::quote::quoted;
-use crate::words::request::{Limits, Requests};
 use std::collections::BTreeMap;
 
 /// The request parser of each external client, which buffers an incomplete command.

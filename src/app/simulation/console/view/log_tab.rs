@@ -6,8 +6,8 @@ use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::Weight;
 use crate::app::simulation::run::log_index::until;
-use crate::say::Lang;
-use crate::words::order::Arrange;
+use crate::i18n::Lang;
+use crate::primitives::order::Arrange;
 
 /// The maximum number of sentences. It is small because all of them are formatted again for every view.
 const MAX_SENTENCES: usize = 500;

@@ -35,10 +35,10 @@ use super::shell::suggest::exec_line_for_unreachable;
 use crate::app::Session;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::protocol::page::ConsoleTab;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::ClientId;
-use crate::words::Time;
 
 /// The maximum number of lines that a tab shows.
 const MAX_LINES: usize = 2000;

@@ -16,10 +16,10 @@ use crate::app::simulation::console::shell::{address, availability, suggest, usa
 use crate::app::simulation::console::terminal::{Foreground, fresh_prompt};
 use crate::app::simulation::playback::view::buttons::is_past;
 use crate::app::simulation::run::Run;
-use crate::say::{Lang, text, word};
-use crate::shapes::spec::Program;
+use crate::i18n::{Lang, text, word};
+use crate::model::spec::Program;
+use crate::primitives::quote;
 use crate::sim::service::Silence;
-use crate::words::quote;
 
 /// The prompt row of a session.
 pub(super) fn draw(session: &Session) -> PromptView {

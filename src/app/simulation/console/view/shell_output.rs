@@ -11,7 +11,7 @@ use crate::app::simulation::console::terminal::command as start;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::{DockerOutput, until};
 use crate::compose::print;
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 
 /// The containers' log lines up to the command at log index `place`. If it follows the logs, also those until the next
 /// line is typed.

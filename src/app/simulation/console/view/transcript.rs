@@ -12,12 +12,12 @@ use crate::app::simulation::run::log_importance::{Weight, weight};
 use crate::app::simulation::run::log_index::until;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::format;
+use crate::i18n::{Lang, text, word};
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
+use crate::primitives::{Reply, Time};
 use crate::protocol::page::Page;
-use crate::say::{Lang, text, word};
 use crate::sim::{ClientId, Entry, Who};
-use crate::words::{Reply, Time};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 

@@ -5,12 +5,12 @@ mod node_fields;
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
+use crate::i18n::text;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::class::ClassMsg;
 use crate::protocol::msg::why::{Question, error_of, node_line};
 use crate::protocol::view::explanation::Explanation;
 use crate::protocol::view::partition::Choice;
-use crate::say::text;
 
 pub(crate) fn draw(session: &Session) -> Option<Explanation> {
     answer(session, session.run.as_ref()?, session.question.as_ref()?)

@@ -2,16 +2,16 @@
 
 use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::message::Flags;
+use crate::model::topology::{NodeLine, SlotDirection};
+use crate::primitives::Time;
 use crate::protocol::internal::Navigation;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::StageKind;
 use crate::protocol::view::explanation::Explanation;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::message::Flags;
-use crate::shapes::topology::{NodeLine, SlotDirection};
-use crate::words::Time;
 
 const FLAGS: [(Flags, &str); 8] = [
     (Flags::MYSELF, "field-myself"),

@@ -17,10 +17,10 @@ use crate::app::simulation::playback::view::time_format::moment;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::{Weight, weight};
 use crate::app::simulation::run::log_index::until;
-use crate::say::{text, word};
+use crate::i18n::{text, word};
+use crate::primitives::order::Arrange;
+use crate::primitives::{Slot, Time};
 use crate::sim::{Entry, Service};
-use crate::words::order::Arrange;
-use crate::words::{Slot, Time};
 
 /// How long a minor event stays in the caption before the last major one returns, in virtual microseconds.
 const NEWS_US: u64 = 400_000;

@@ -2,7 +2,7 @@
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
-use crate::say::{Arg, Lang, text};
+use crate::i18n::{Arg, Lang, text};
 
 /// Describes the running servers and whether they form a cluster, while time waits for the learner at the run's zero.
 pub fn says(session: &Session) -> Option<String> {

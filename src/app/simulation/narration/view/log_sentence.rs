@@ -4,18 +4,18 @@ use crate::app::simulation::application::view::wording;
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::run::Run;
 use crate::client::ClientConfig;
+use crate::i18n::{self, Arg, Lang, text, word};
 use crate::internal::action::{ScriptMode, SimAction};
 use crate::internal::key_set::display_name;
 use crate::internal::key_workload::Traffic;
 use crate::internal::sim::{EntryExt, EntryKind};
+use crate::model::Fact;
+use crate::model::new_address::NewAddress;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
 use crate::protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
-use crate::say::{self, Arg, Lang, text, word};
 use crate::script::{load_report, write_told};
-use crate::shapes::Fact;
-use crate::shapes::new_address::NewAddress;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::{ClockChange, Entry, Life, Place, Rule, Who};
-use crate::words::Slot;
 
 /// The sentence for an entry. `None` for raw output of a terminal or a server, which is not reworded.
 pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
@@ -39,7 +39,7 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
                 &args,
             ))
         }
-        EntryKind::Fact(fact) => Some(say::fact(lang, &who, fact, &|id| run.node_name(id))),
+        EntryKind::Fact(fact) => Some(i18n::fact(lang, &who, fact, &|id| run.node_name(id))),
         EntryKind::Event(event) => Some(event.sentence(lang, &who, &|id| run.node_name(id))),
         EntryKind::Life(life) => Some(of_life(lang, &who, *life)),
         EntryKind::Action(action) => of_action(lang, run, action),

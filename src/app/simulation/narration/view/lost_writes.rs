@@ -2,8 +2,8 @@
 
 use crate::app::simulation::narration::lost_writes::LostWrites;
 use crate::app::simulation::run::Run;
+use crate::i18n::{Arg, Lang};
 use crate::protocol::view::rich::{self, Rich};
-use crate::say::{Arg, Lang};
 use crate::sim::history::Operation;
 
 /// The number of writes that are named.

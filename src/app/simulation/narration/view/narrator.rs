@@ -2,7 +2,7 @@
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::story::tell::Teller;
 
 /// Calls `tell` with a `Teller` for the session's language and the time at the cursor.

@@ -7,10 +7,10 @@ use crate::app::simulation::run::operations::migration::Migration;
 use crate::app::simulation::run::operations::sample::{Transfer, slot_count};
 use crate::app::simulation::run::operations::{Kind, Operation, Phase};
 use crate::app::simulation::run::view::open_slots::why_not_fixable;
+use crate::i18n::{Lang, StoryPiece, text, word};
+use crate::model::spec::ContainerIx;
 use crate::protocol::view::part::StoryPart;
 use crate::protocol::view::story_card::{FigureRow, StoryCard};
-use crate::say::{Lang, StoryPiece, text, word};
-use crate::shapes::spec::ContainerIx;
 
 /// The most pairs of masters that a summary lists.
 const MAX_TRANSFERS: usize = 8;

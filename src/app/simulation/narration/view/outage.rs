@@ -2,14 +2,14 @@
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
+use crate::i18n::Lang;
 use crate::internal::diagnosis::{Cause, Diagnosis, Waiting, Wording};
 use crate::internal::story::{events, has_failure, still_down};
+use crate::primitives::Millis;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::narration::RecoveryButton;
-use crate::say::Lang;
 use crate::story::tell::Teller;
 use crate::story::{Fault, Story};
-use crate::words::Millis;
 
 const MAX_CAUSES: usize = 3;
 

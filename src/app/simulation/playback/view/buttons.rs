@@ -5,10 +5,10 @@ pub use slotlab_protocol::view::transport::{Transport, speed};
 use super::time_format;
 use crate::app::Session;
 use crate::app::simulation::run::Run;
+use crate::i18n::{text, word};
+use crate::primitives::{Millis, Time};
 use crate::protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
-use crate::say::{text, word};
 use crate::teach::part_view::Control;
-use crate::words::{Millis, Time};
 
 /// The state of the playback buttons.
 pub fn draw(session: &Session) -> Transport {

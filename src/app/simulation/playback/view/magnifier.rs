@@ -5,7 +5,7 @@ pub use slotlab_protocol::view::loupe::Loupe;
 use super::time_format;
 use crate::app::Session;
 use crate::app::simulation::run::story_steps::Pace;
-use crate::words::Time;
+use crate::primitives::Time;
 
 /// The time span that the magnifier shows, in virtual microseconds.
 const SPAN_US: u64 = 200;

@@ -3,10 +3,10 @@
 //! Times count from the run's zero ([`Run::zero`](crate::app::simulation::run::Run::zero)), and earlier ones are
 //! negative.
 
-use crate::say::{Lang, since, text};
-use crate::words::Time;
+use crate::i18n::{Lang, since, text};
+use crate::primitives::Time;
 
-pub use crate::say::{moment, seconds};
+pub use crate::i18n::{moment, seconds};
 
 /// Seconds with a tenth of a millisecond: `16.7840`.
 pub fn fine(zero: Time, at: Time) -> String {

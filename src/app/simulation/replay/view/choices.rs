@@ -8,11 +8,11 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::Incident;
 use crate::app::simulation::server_version;
 use crate::client::{ClientConfig, Library, Preset};
+use crate::i18n::{Lang, text, word};
+use crate::model::{Config, Profile};
+use crate::primitives::Millis;
 use crate::protocol::view::partition::Choice;
-use crate::say::{Lang, text, word};
-use crate::shapes::{Config, Profile};
 use crate::story::Fault;
-use crate::words::Millis;
 
 const NODE_TIMEOUTS_S: [u64; 7] = [1, 2, 5, 10, 15, 30, 60];
 

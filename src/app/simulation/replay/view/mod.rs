@@ -10,15 +10,15 @@ use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::{ApplicationImpact, Downtime, cluster_downtime};
 use crate::app::view::build::build;
+use crate::i18n::{Lang, moment, text, word};
 use crate::internal::action::SimAction;
+use crate::primitives::Time;
 use crate::protocol::msg::application::ReplayMsg;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use crate::protocol::view::writes::WriteFlag;
-use crate::say::{Lang, moment, text, word};
 use crate::sim::Action;
 use crate::story::{Fault, StoryOutcome};
-use crate::words::Time;
 use choices::Choices;
 
 const MAX_NAMED: usize = 8;

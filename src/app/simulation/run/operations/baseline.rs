@@ -3,10 +3,10 @@
 //! The keys are read once, so the cost of a frame does not depend on how many there are.
 
 use super::sample::{Sample, Transfer, is_replaced};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::slot::{checksum, hash_tag};
+use crate::primitives::{Slot, SlotSet};
 use crate::sim::World;
-use crate::words::slot::{checksum, hash_tag};
-use crate::words::{Slot, SlotSet};
 
 #[derive(Debug)]
 pub(crate) struct Baseline {

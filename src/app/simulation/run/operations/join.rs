@@ -2,9 +2,9 @@
 
 use super::Phase;
 use super::sample::Program;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Time};
 use crate::sim::{ContainerState, World};
-use crate::words::{Millis, Time};
 
 /// How long after the gossip `add-node` may still make the node a replica.
 const ROLE_TIMEOUT: Millis = Millis::from_s(5);

@@ -2,9 +2,9 @@
 
 use super::Phase;
 use super::sample::{Exit, Program, Sample, Transfer, moved_key_count};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, SlotSet, Time};
 use crate::sim::{ContainerState, World};
-use crate::words::{Millis, SlotSet, Time};
 
 /// Slots that are moved by separate commands belong to one migration unless this much time lies between them.
 const COMMAND_GAP: Millis = Millis::from_s(1);

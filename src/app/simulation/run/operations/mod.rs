@@ -12,10 +12,10 @@ pub(crate) mod sample;
 
 use super::Run;
 use crate::internal::sim::EntryExt;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Time};
 use crate::sim::{Entry, World};
 use crate::timeline::Timeline;
-use crate::words::{Millis, Time};
 use baseline::Baseline;
 use join::Join;
 use migration::Migration;

@@ -4,10 +4,10 @@ use super::sample::Transfer;
 use crate::cli::args::{self, ClusterOptions, atof};
 use crate::internal::action::SimAction;
 use crate::manager::balance::{SlotShare, compute_balances, distribute_remainder, transfers};
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
+use crate::primitives::{NodeId, SlotSet};
 use crate::sim::World;
-use crate::words::order::Arrange;
-use crate::words::{NodeId, SlotSet};
 
 struct Master {
     ix: ContainerIx,

@@ -3,8 +3,8 @@
 use super::baseline::Baseline;
 use super::sample::{Transfer, moved_key_count, open_transfers};
 use super::{Kind, Operations, Phase};
+use crate::primitives::Time;
 use crate::sim::World;
-use crate::words::Time;
 
 pub(crate) struct MoveProgress<'a> {
     pub(crate) began: Time,

@@ -2,10 +2,10 @@
 //! and slot migrations.
 
 use crate::internal::key_census::migrated_keys;
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::shapes::spec::ContainerIx;
+use crate::primitives::{NodeId, Slot, SlotSet, Time};
 use crate::sim::{Action, ClientId, Entry, What, Who, World};
-use crate::words::{NodeId, Slot, SlotSet, Time};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct NodeSample {

@@ -1,10 +1,10 @@
 //! Collects the atomic slot migrations that the running nodes know of, pairing each export job with its import job.
 
 use crate::app::simulation::run::Run;
+use crate::i18n::{Arg, Lang, text};
+use crate::model::spec::ContainerIx;
 use crate::node::slot_migration::MigrationJob;
-use crate::say::{Arg, Lang, text};
-use crate::shapes::spec::ContainerIx;
-use crate::words::Time;
+use crate::primitives::Time;
 
 /// An atomic migration, with its jobs on the source and the target, as far as these nodes still have them.
 pub(crate) struct AtomicMigration<'a> {

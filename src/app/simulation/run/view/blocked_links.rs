@@ -3,7 +3,7 @@
 use super::server_state::{Members, ProcessState};
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::run::Run;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::{Place, Rule, Verdict};
 
 /// The network rules and the servers that they apply to, for reachability queries.

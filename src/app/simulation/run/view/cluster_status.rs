@@ -4,12 +4,12 @@
 //! A node's own view is ignored, because an isolated replica may consider the whole cluster down.
 
 use crate::app::simulation::run::Run;
-use crate::say::{Arg, Lang, text, word};
-use crate::shapes::spec::{Container, ContainerIx, Program};
+use crate::i18n::{Arg, Lang, text, word};
+use crate::model::spec::{Container, ContainerIx, Program};
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use crate::sim::service::{Service, SlotAnswer};
 use crate::sim::{ContainerState, World};
-use crate::words::Slot;
-use crate::words::order::Arrange;
 
 /// The content of the status pill.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -4,16 +4,16 @@ use crate::app::Session;
 use crate::app::simulation::console::shell::address;
 use crate::app::simulation::run::Run;
 use crate::compose::{Code, Severity};
+use crate::i18n::{Lang, text, word};
+use crate::model::Spec;
+use crate::primitives::Slot;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::{COPY_CONF, Message};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lab::FileChange;
 use crate::protocol::page::{Panel, Topic};
 use crate::protocol::view::partition::Choice;
-use crate::say::{Lang, text, word};
-use crate::shapes::Spec;
 use crate::sim::ContainerState::{Created, Exited, Loading, Starting};
-use crate::words::Slot;
 
 const MIN_MASTERS: usize = 3;
 

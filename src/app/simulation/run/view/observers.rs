@@ -1,10 +1,10 @@
 //! Counts the PFAIL and FAIL flags for a node's badge. Only the running nodes on the majority side are counted.
 
 use super::server_state::{Member, Members, Opinions, PeerBelief};
-use crate::say::{Lang, text, word};
-use crate::shapes::message::Flags;
+use crate::i18n::{Lang, text, word};
+use crate::model::message::Flags;
+use crate::primitives::NodeId;
 use crate::sim::Service;
-use crate::words::NodeId;
 
 /// The nodes whose flags count. Methods identify a node by its index in `members`.
 #[derive(Clone, Copy)]

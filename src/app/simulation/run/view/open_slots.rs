@@ -4,9 +4,9 @@
 //! taken its slots.
 
 use crate::app::simulation::run::Run;
-use crate::say::{Lang, text};
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::i18n::{Lang, text};
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
 use crate::sim::Place;
 use crate::sim::service::{Silence, SlotAnswer};
 

@@ -4,15 +4,15 @@
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
+use crate::model::{Epoch, Fact};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
-use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
-use crate::shapes::{Epoch, Fact};
+use crate::primitives::order::Gather;
+use crate::primitives::{NodeId, SlotSet, Time};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{ContainerState, Group, Place, Verdict, What, World};
-use crate::words::order::Gather;
-use crate::words::{NodeId, SlotSet, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -3,8 +3,8 @@
 use super::server_state::Members;
 use crate::app;
 use crate::node::Node;
+use crate::primitives::order::Arrange;
 use crate::sim::service::{Service, SlotAnswer};
-use crate::words::order::Arrange;
 
 /// A range of consecutive slots with the same owner and the same answer to clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

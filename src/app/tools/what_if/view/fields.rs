@@ -5,12 +5,12 @@ use crate::app::tools::what_if::options::{
     Tool,
 };
 use crate::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
+use crate::i18n::{Lang, word};
 use crate::internal::client::changed_options;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::what_if::{Field, TextArea, WhatIfView};
-use crate::say::{Lang, word};
 use crate::what_if::output::search::goal_label;
 use crate::what_if::output::{case_title, scope};
 use crate::what_if::{

@@ -2,13 +2,13 @@
 
 use super::{button, link, rows};
 use crate::app::Session;
+use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::UNDO_ACTION;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::page::Topic;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::what_if::{FixCard, WhatIfView};
-use crate::say::{Lang, text, word};
 use crate::what_if::output::fix::FixText;
 use crate::what_if::output::headline::Headline;
 use crate::what_if::output::report::{headline, intro, tables};

@@ -1,10 +1,10 @@
 //! Converts the result tables of a report or a rehearsal into the rows that the page shows.
 
 use crate::app::Session;
+use crate::i18n::{Lang, text};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::view::what_if::{CaseGroup, CaseRow};
-use crate::say::{Lang, text};
 use crate::what_if::output::table::{Row, Table};
 use crate::what_if::{Verdict, output};
 

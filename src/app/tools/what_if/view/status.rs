@@ -7,12 +7,12 @@ use crate::app::tools::what_if::error::TaskError;
 use crate::app::tools::what_if::options::{Tool, ToolAnalysis};
 use crate::app::tools::what_if::source::may_pass;
 use crate::app::tools::what_if::task::{Task, TaskState};
+use crate::i18n::{text, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::page::Topic;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::what_if::WhatIfView;
-use crate::say::{text, word};
 use crate::what_if::{Analysis, Error, output};
 use std::time::Duration;
 

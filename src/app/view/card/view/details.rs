@@ -3,6 +3,7 @@
 
 use super::source::{Draft, Source};
 use crate::app::view::summary_card;
+use crate::i18n::word;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::button::Button;
@@ -11,7 +12,6 @@ use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::ApplicationMsg;
 use crate::protocol::view::rich;
 use crate::protocol::view::story_card::StoryCard;
-use crate::say::word;
 
 #[inline(never)]
 pub(super) fn draw(

@@ -3,6 +3,7 @@
 use super::sentences::join;
 use super::source::{Draft, Source, action};
 use crate::app::controls::diagnosis::view::remedy_commands;
+use crate::i18n::{text, word};
 use crate::internal::diagnosis::Wording;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
@@ -11,7 +12,6 @@ use crate::protocol::internal::diagnosis::{DiagnosisMessage, RemediesView, Remed
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::rich::Rich;
-use crate::say::{text, word};
 
 pub(super) fn draw(source: &Source<'_>) -> Option<Draft> {
     source.view.diagnosis.as_ref()?.card.as_ref().and_then(|_| open(source))

@@ -2,13 +2,13 @@
 
 use super::source::{Draft, Source, button_of};
 use crate::app::controls::nodes;
+use crate::i18n::word;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::card::{ActionStyle, Block, CardKind, CardMessage};
 use crate::protocol::internal::nodes::{Choice, MoveFormView, NodesMessage};
 use crate::protocol::view::partition::PartitionNote;
 use crate::protocol::view::rich::Rich;
-use crate::say::word;
 
 pub(super) fn draw(source: &Source<'_>) -> Option<Draft> {
     let view = source.view;

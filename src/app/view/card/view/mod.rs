@@ -19,6 +19,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::view::View;
 use crate::app::view::hints;
+use crate::i18n::{text, word};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::card::{
     ActionStyle, Block, Card, CardAction, CardKind, CardPlacement,
@@ -27,7 +28,6 @@ use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::NarrationPace;
 use crate::protocol::view::rich::Rich;
-use crate::say::{text, word};
 use source::{Draft, Source};
 
 const MAX_ACTIONS: usize = 3;

@@ -11,7 +11,9 @@ use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::view::next_step::Advice;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::{Notice, Session};
+use crate::i18n::{text, word};
 use crate::internal::key_set::KeySet;
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::{ControlTab, PanelPlacement, Section};
 use crate::protocol::internal::button::Button;
@@ -20,8 +22,6 @@ use crate::protocol::internal::keys::KeysMessage;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Panels;
 use crate::protocol::view::rich::{self, Rich};
-use crate::say::{text, word};
-use crate::shapes::spec::ContainerIx;
 
 /// The most important fact about the keys, in two sentences.
 fn headline(source: &Source<'_>) -> [String; 2] {

@@ -8,12 +8,12 @@ use crate::app::lessons::first_steps::TourStep;
 use crate::app::lessons::view::first_steps;
 use crate::app::view::card::subject::Status;
 use crate::app::view::playground::next_message;
+use crate::i18n::word;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::card::{ActionStyle, Block, CardAction, CardKind};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
-use crate::say::word;
 
 /// The tour's card, if it applies. `latest` is the card that would be shown without the tour.
 pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {

@@ -7,13 +7,13 @@
 use super::known;
 use crate::data::arguments::{int, is, text};
 use crate::data::{CommandError, CommandResult};
+use crate::model::Epoch;
+use crate::model::fact::ManualMode;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::Call;
 use crate::node::log::Level::Notice;
-use crate::shapes::Epoch;
-use crate::shapes::fact::ManualMode;
-use crate::words::Reply;
+use crate::primitives::Reply;
 use bytes::Bytes;
 use std::net::IpAddr;
 
@@ -61,7 +61,7 @@ fn too_many(call: &Call<'_>) -> CommandError {
 pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let peer = match known(node, &call.argv[2]) {
         Err(_)
-            if crate::words::NodeId::from_hex(&call.argv[2])
+            if crate::primitives::NodeId::from_hex(&call.argv[2])
                 .is_some_and(|id| node.cluster.was_forgotten(&id)) =>
         {
             return Ok(Reply::OK);

@@ -6,15 +6,15 @@
 use super::known;
 use crate::data::arguments::int;
 use crate::data::{CommandError, CommandResult};
+use crate::model::config::EndpointType;
+use crate::model::message::{Flags, MessageKind};
 use crate::node::Node;
 use crate::node::cluster::{Peer, PeerIx};
 use crate::node::commands::Call;
 use crate::node::route::endpoint;
-use crate::shapes::config::EndpointType;
-use crate::shapes::message::{Flags, MessageKind};
-use crate::words::order::Arrange;
-use crate::words::{NodeId, SlotSet};
-use crate::words::{Reply, Slot};
+use crate::primitives::order::Arrange;
+use crate::primitives::{NodeId, SlotSet};
+use crate::primitives::{Reply, Slot};
 use bytes::Bytes;
 use std::fmt::Write;
 

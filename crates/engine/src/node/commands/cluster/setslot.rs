@@ -10,7 +10,7 @@ use crate::node::cluster::PeerIx;
 use crate::node::commands::waits::{Wait, timeout};
 use crate::node::commands::{Call, Outcome};
 use crate::node::io::Outbox;
-use crate::words::{Argv, Reply, Slot, Time};
+use crate::primitives::{Argv, Reply, Slot, Time};
 
 /// How long Valkey waits for its replicas unless TIMEOUT says otherwise, in milliseconds.
 const DEFAULT_TIMEOUT: u64 = 2000;

@@ -5,8 +5,8 @@ use crate::data::arguments::{int, is, text};
 use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::commands::Call;
-use crate::words::order::Arrange;
-use crate::words::{Reply, Slot};
+use crate::primitives::order::Arrange;
+use crate::primitives::{Reply, Slot};
 use bytes::Bytes;
 
 pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> CommandResult {

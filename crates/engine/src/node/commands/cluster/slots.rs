@@ -6,7 +6,7 @@ use super::slot;
 use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::commands::Call;
-use crate::words::{Reply, Slot, SlotSet};
+use crate::primitives::{Reply, Slot, SlotSet};
 use bytes::Bytes;
 
 /// Whether slots are being assigned or unassigned.

@@ -15,7 +15,7 @@ use crate::node::commands::users::Denial;
 use crate::node::commands::{Call, Command, FEW_REPLICAS, Outcome};
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route};
-use crate::words::{Argv, Reply};
+use crate::primitives::{Argv, Reply};
 use bytes::Bytes;
 
 /// A Lua value. A missing key is `false`, not `nil`.

@@ -8,13 +8,13 @@ use crate::internal::key_set::{KeySet, MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::internal::key_workload::{
     AddKeys, AddProgress, FailureCause, KeyProcess, MAX_RECORDED_KEYS,
 };
-use crate::shapes::action::Place;
+use crate::model::action::Place;
+use crate::primitives::{Argv, Slot};
 use crate::sim::World;
 use crate::sim::client::ClientKind;
 use crate::sim::entry::{Log, Trace, Who};
 use crate::sim::history::{self, Outcome};
 use crate::sim::ids::ClientId;
-use crate::words::{Argv, Slot};
 
 /// The clients that add keys.
 #[derive(Clone, Debug, Default)]

@@ -2,9 +2,9 @@
 
 use crate::client::machine::{CallId, ClientInput};
 use crate::internal::key_workload::KeyProcess;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::sim::workload::{ApplicationEffect, ApplicationProcess};
-use crate::words::Time;
 use std::net::SocketAddrV4;
 
 #[derive(Clone, Debug)]

@@ -7,8 +7,8 @@ use crate::data::{Keyspace, Value};
 use crate::internal::key_workload::{
     Access, KeyProcess, MAX_SAMPLED_KEYS, SampledKey, SetTraffic, Traffic,
 };
-use crate::shapes::action::Place;
-use crate::shapes::spec::ContainerIx;
+use crate::model::action::Place;
+use crate::model::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;

@@ -6,12 +6,12 @@
 use super::{ClientProgram, ProgramKind};
 use crate::cli::io::{CliAnswer, Request, StepOutcome};
 use crate::manager::Process;
-use crate::shapes::action::Place;
-use crate::shapes::spec::ContainerIx;
+use crate::model::action::Place;
+use crate::model::spec::ContainerIx;
+use crate::primitives::{Argv, Time};
 use crate::sim::World;
 use crate::sim::history::{AttemptId, ClientKind, OperationId, Response, is_data_command};
 use crate::sim::ids::ClientId;
-use crate::words::{Argv, Time};
 use std::net::SocketAddrV4;
 
 /// The operations of a program that have not ended.

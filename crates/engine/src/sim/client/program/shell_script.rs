@@ -10,15 +10,15 @@ use crate::cli::io::{
 use crate::cli::pins::CreatePins;
 use crate::internal::pins;
 use crate::manager::Process;
-use crate::shapes::Profile;
-use crate::shapes::action::Place;
-use crate::shapes::spec::{ContainerIx, Program};
-use crate::shapes::start::Start;
+use crate::model::Profile;
+use crate::model::action::Place;
+use crate::model::spec::{ContainerIx, Program};
+use crate::model::start::Start;
+use crate::primitives::{Millis, Time};
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
-use crate::words::{Millis, Time};
 use bytes::Bytes;
 
 /// The connection that a script uses to probe a host or port.

@@ -4,8 +4,8 @@
 use super::args::Invocation;
 use crate::compose::{Caller, Code, Files};
 use crate::internal::diagnostic::{Diagnostic, DiagnosticCode, LoadedProject};
-use crate::shapes::Profile;
-use crate::shapes::spec::{ContainerIx, Program};
+use crate::model::Profile;
+use crate::model::spec::{ContainerIx, Program};
 use crate::sim::terminal::baseline::Source;
 use crate::sim::terminal::unmodelled::Unmodelled;
 use crate::sim::{ClientId, World};

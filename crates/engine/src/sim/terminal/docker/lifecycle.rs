@@ -7,7 +7,7 @@ use super::args::DockerTool;
 use super::command::{LifecycleCommand, Verb};
 use super::{id, no_such};
 use crate::compose::print::daemon_error;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, World};
 use std::collections::BTreeSet;
 

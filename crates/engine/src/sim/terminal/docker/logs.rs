@@ -2,12 +2,12 @@
 
 use super::args::{DockerTool, Invocation};
 use crate::compose::print;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
+use crate::primitives::order::Arrange;
 use crate::shell::{SyscallResult, note};
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
-use crate::words::Time;
-use crate::words::order::Arrange;
 
 impl World {
     /// Merges the containers' logs in time order. `select` filters each container's lines first.

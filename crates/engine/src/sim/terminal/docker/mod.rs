@@ -23,13 +23,13 @@ use super::files::DataFile;
 use super::unmodelled::Unmodelled;
 use super::{Failure, Outcome, Spawn};
 use crate::compose::print::daemon_error;
-use crate::shapes::Spec;
-use crate::shapes::action::{Action, Place};
-use crate::shapes::spec::ContainerIx;
+use crate::model::Spec;
+use crate::model::action::{Action, Place};
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Gather;
 use crate::shell::{ProgramCall, ShellSession, note};
 use crate::sim::entry::Log;
 use crate::sim::{ClientId, ContainerState, World};
-use crate::words::order::Gather;
 use args::{DockerTool, Invocation};
 
 /// The state of the script that calls Docker.

@@ -5,14 +5,14 @@ use super::tables::table;
 use super::template::Template;
 use super::{containers, long_id};
 use crate::compose::print::daemon_error;
-use crate::shapes::Spec;
-use crate::shapes::action::{Action, Group, Rule, Verdict};
-use crate::shapes::spec::{ContainerIx, Network};
+use crate::model::Spec;
+use crate::model::action::{Action, Group, Rule, Verdict};
+use crate::model::spec::{ContainerIx, Network};
+use crate::primitives::order::Arrange;
 use crate::shell::note;
 use crate::sim::entry::Log;
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
-use crate::words::order::Arrange;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 

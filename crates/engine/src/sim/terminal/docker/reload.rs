@@ -3,8 +3,8 @@
 use super::Context;
 use crate::compose::Reading;
 use crate::internal::diagnostic::LoadedProject;
-use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, Program, Server};
+use crate::model::Spec;
+use crate::model::spec::{ContainerIx, Program, Server};
 use crate::shell::ShellSession;
 use crate::sim::terminal::baseline::is_definition;
 use crate::sim::terminal::files::DataFile;

@@ -11,14 +11,14 @@ use crate::compose::lab::LAB_FILE;
 use crate::compose::print::daemon_error;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{self, Code, Files};
-use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, Program};
+use crate::model::Spec;
+use crate::model::spec::{ContainerIx, Program};
+use crate::primitives::from_json;
 use crate::shell::note;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
 use crate::sim::terminal::{Failure, Origin, Outcome};
-use crate::words::from_json;
 use std::sync::Arc;
 
 fn list<T: AsRef<str>>(words: impl IntoIterator<Item = T>) -> Json {

@@ -6,11 +6,11 @@
 use super::args::{DockerTool, Invocation};
 use super::command::{ContainerTable, columns};
 use super::{containers, id};
-use crate::shapes::spec::{ContainerIx, Program};
+use crate::model::spec::{ContainerIx, Program};
+use crate::primitives::Time;
+use crate::primitives::order::Arrange;
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
-use crate::words::Time;
-use crate::words::order::Arrange;
 
 impl World {
     pub(super) fn docker_ps(

@@ -6,16 +6,16 @@ use super::command::{LifecycleCommand, Verb};
 use super::container_id;
 use super::lifecycle::{LifecyclePlan, LifecycleStep, StepCompletion, plan};
 use crate::compose::print::{self, RowProgress, UpRow};
+use crate::model::Spec;
+use crate::model::action::{Action, Place};
+use crate::model::spec::{ContainerIx, Program, Until};
+use crate::primitives::{Millis, Time};
 use crate::recording::check::{MAX_CONTAINERS, MAX_SERVERS};
-use crate::shapes::Spec;
-use crate::shapes::action::{Action, Place};
-use crate::shapes::spec::{ContainerIx, Program, Until};
 use crate::shell::{SyscallResult, note};
 use crate::sim::docker::refusal;
 use crate::sim::entry::Log;
 use crate::sim::terminal::{Origin, Outcome, Spawn};
 use crate::sim::{ContainerState, World};
-use crate::words::{Millis, Time};
 use std::sync::Arc;
 
 /// How long a command waits for a container's dependencies.
@@ -142,7 +142,7 @@ impl World {
             self.runtime_mut(old).forget();
             self.forget_shell(Place::Container(old));
         }
-        let is_new = |network: &&crate::shapes::spec::Network| {
+        let is_new = |network: &&crate::model::spec::Network| {
             self.find_network(&network.name).is_none() && self.is_project_network(network)
         };
         let made = spec

@@ -3,9 +3,9 @@
 use super::StepCardProps;
 use crate::icon::{Icon, IconView};
 use crate::input::filter_messages;
+use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
-use slotlab_protocol::say::word;
 use slotlab_protocol::view::class::{Button, TaskView};
 use slotlab_ui_kit::internal::ContextParts;
 use slotlab_ui_kit::internal::design::TestButton;

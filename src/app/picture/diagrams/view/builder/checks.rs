@@ -4,7 +4,7 @@ use crate::app::tools::builder::layout::ClusterLayout;
 use crate::app::tools::builder::plan::Plan;
 use crate::design::Design;
 use crate::design::project::host_name;
-use crate::say::{Lang, text, word};
+use crate::i18n::{Lang, text, word};
 
 /// Whether the check passes, its heading and its explanation.
 type Check = (bool, String, String);

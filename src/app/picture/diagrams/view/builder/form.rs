@@ -4,9 +4,9 @@ use super::checks;
 use crate::app::simulation::server_version;
 use crate::app::tools::builder::layout::{FIELDS, LayoutError, MAX_NODES};
 use crate::app::tools::builder::{BuildError, Builder, project};
+use crate::i18n::{Lang, text, word};
 use crate::protocol::msg::builder::LayoutField;
 use crate::protocol::view::builder::{LayoutForm, NumberField};
-use crate::say::{Lang, text, word};
 
 pub(super) fn draw(lang: Lang, builder: &Builder) -> LayoutForm {
     let layout = builder.layout();

@@ -13,9 +13,9 @@ use crate::app::simulation::run::view::slot_owners::hue;
 use crate::app::tools::builder::plan::{Pairs, PlannedNode};
 use crate::app::tools::builder::steps::{CreateSteps, Step};
 use crate::hosts::Host;
+use crate::i18n::word;
+use crate::model::spec::ContainerIx;
 use crate::protocol::view::diagram::Diagram;
-use crate::say::word;
-use crate::shapes::spec::ContainerIx;
 use crate::teach::part_view::{Detail, PartView};
 
 pub(crate) fn draw(

@@ -14,10 +14,10 @@ use crate::app::Session;
 use crate::app::picture::diagrams::view::{frame, is_bar, not_created, slot_map};
 use crate::app::tools::builder::Screen;
 use crate::app::tools::builder::transcript::{MAX_LINES, MAX_NODES, TranscriptError};
+use crate::i18n::{text, word};
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::builder::BuildView;
 use crate::protocol::view::diagram::Diagram;
-use crate::say::{text, word};
 use planned::Planned;
 
 /// The text column and the stage; None in another topic.

@@ -7,9 +7,9 @@ use crate::app::picture::diagrams::view::canvas::{
 };
 use crate::app::tools::builder::plan::Pairs;
 use crate::app::view::text_width::{Typeface, fit};
+use crate::i18n::{text, word};
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::diagram::{Diagram, Table};
-use crate::say::{text, word};
 
 /// The space between the two panels.
 const BETWEEN: f64 = 24.0;

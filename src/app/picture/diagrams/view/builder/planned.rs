@@ -8,10 +8,10 @@ use crate::app::picture::diagrams::view::grid::{Grid, GridHost, GridNode, Link};
 use crate::app::picture::diagrams::view::slot_map::SlotRange;
 use crate::app::simulation::run::view::slot_owners::hue;
 use crate::app::tools::builder::plan::{Pairs, Plan};
+use crate::i18n::{text, word};
+use crate::primitives::order::Arrange;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::BuildMsg;
-use crate::say::{text, word};
-use crate::words::order::Arrange;
 
 pub(super) struct Planned<'a> {
     /// The diagram's language and size, and whether it is the picture of a lesson.

@@ -11,13 +11,13 @@ use crate::app::simulation::run::forecast::FutureRole;
 use crate::app::tools::builder::layout::ClusterLayout;
 use crate::design::Design;
 use crate::design::project::{host_address, host_name};
+use crate::i18n::{text, word};
+use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::BuildMsg;
 use crate::protocol::view::curve::angle_of;
 use crate::protocol::view::diagram::{Diagram, Shape};
 use crate::protocol::view::partition::Choice;
-use crate::say::{text, word};
-use crate::words::Slot;
 
 pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout, design: &Design) -> Diagram {
     let lang = planned.frame.lang;

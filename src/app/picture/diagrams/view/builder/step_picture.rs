@@ -6,8 +6,8 @@ use crate::app::numbers::grouped;
 use crate::app::picture::diagrams::view::canvas::{MAX_DETAILED_NODES, empty};
 use crate::app::picture::diagrams::view::grid::{Grid, Link};
 use crate::app::tools::builder::steps::{CreateSteps, Step};
+use crate::i18n::{text, word};
 use crate::protocol::view::diagram::Diagram;
-use crate::say::{text, word};
 
 pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Diagram {
     let (frame, plan) = (planned.frame, planned.plan);

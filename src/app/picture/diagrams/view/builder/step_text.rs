@@ -6,14 +6,14 @@ use crate::app::simulation::explanation::view::lesson_link;
 use crate::app::tools::builder::plan::Plan;
 use crate::app::tools::builder::steps::{CreateSteps, Source, Step};
 use crate::app::tools::builder::transcript::Line;
+use crate::i18n::{Arg, Lang, text, word};
 use crate::manager::affinity::SAME_HOST_AS_MASTER;
+use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::view::builder::{CreateStepView, OutputLine};
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich;
-use crate::say::{Arg, Lang, text, word};
-use crate::words::Slot;
 
 /// The maximum number of nodes that a sentence names.
 const MAX_NAMED: usize = 8;

@@ -7,9 +7,9 @@ use super::scene::Scene;
 use crate::app::picture::diagrams::view::canvas::{at, label, line, pill};
 use crate::app::simulation::requests::hops::{Hop, HopKind};
 use crate::app::simulation::requests::text;
+use crate::model::spec::ContainerIx;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::diagram::Shape;
-use crate::shapes::spec::ContainerIx;
 
 /// The hops between the client and a node, with their indexes.
 pub(super) fn between<'a>(scene: &'a Scene, node: Option<ContainerIx>) -> Vec<(usize, &'a Hop)> {

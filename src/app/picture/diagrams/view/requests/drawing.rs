@@ -3,10 +3,10 @@
 
 use crate::app::picture::diagrams::view::canvas::{at, button, label, rounded};
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::model::spec::ContainerIx;
 use crate::protocol::msg::requests::RequestsMsg;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::diagram::{Shape, Target};
-use crate::shapes::spec::ContainerIx;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rect {

@@ -9,10 +9,10 @@ use super::shards::{self, MAX_OPEN, NodeGroup, Shard};
 use super::{arrows, client_card, horizontal, vertical};
 use crate::app::picture::diagrams::view::canvas::{MARGIN, at};
 use crate::app::simulation::run::forecast::FutureRole;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use crate::teach::part_view::Detail;
-use crate::words::Slot;
-use crate::words::order::Arrange;
 
 /// The height of a card with one key. `SMALL_SHARD` is that of a shard with such a card.
 const SMALL_CARD: f64 = HEADER + 4.0 + KEY_ROW;

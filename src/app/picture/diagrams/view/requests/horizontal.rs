@@ -7,8 +7,8 @@ use super::scene::Scene;
 use super::shards::{self, MAX_LISTED, MAX_OPEN, NodeGroup, Shard};
 use super::{arrows, client_card};
 use crate::app::picture::diagrams::view::canvas::{MARGIN, at};
+use crate::model::spec::ContainerIx;
 use crate::protocol::view::diagram::Shape;
-use crate::shapes::spec::ContainerIx;
 
 const MAX_WIDTH: f64 = 1120.0;
 /// The client's card needs this height; a lower stage scrolls.

@@ -2,8 +2,8 @@
 
 use super::scene::Scene;
 use crate::app::simulation::requests::text;
+use crate::model::spec::ContainerIx;
 use crate::node::keyspace::Value;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::history::Operation;
 use crate::teach::part_view::Detail;

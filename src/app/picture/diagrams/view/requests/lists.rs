@@ -6,11 +6,11 @@ use super::{captions, keys};
 use crate::app::numbers::grouped;
 use crate::app::simulation::requests::list::{List, PAGE_ROWS, Row, Subject};
 use crate::app::simulation::requests::text;
+use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::requests::{RequestFilter, RequestsMsg};
 use crate::protocol::view::diagram::SearchList;
 use crate::protocol::view::partition::Choice;
-use crate::words::Slot;
 
 const FILTERS: [(RequestFilter, &str); 3] = [
     (RequestFilter::All, "requests-filter-all"),

@@ -8,12 +8,12 @@ use crate::app::picture::diagrams::view::canvas::{NodeMark, at, described, line}
 use crate::app::picture::stage::view::node_facts::{self, NEW_MASTER};
 use crate::app::simulation::requests::text;
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::requests::RequestsMsg;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::teach::part_view::Detail;
-use crate::words::Time;
 
 /// The heights of a card's header and of a key, in pixels.
 pub(super) const HEADER: f64 = 48.0;

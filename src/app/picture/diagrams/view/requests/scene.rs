@@ -7,17 +7,17 @@ use crate::app::simulation::requests::hops::{Hop, master_of, role_of, shard_of};
 use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::slot_owners::hue;
 use crate::client::ClientState;
+use crate::i18n::{self, Arg};
+use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::keyspace::Keyspace;
+use crate::primitives::{Slot, Time};
 use crate::protocol::msg::requests::RequestsMsg;
 use crate::protocol::view::partition::Choice;
-use crate::say::{self, Arg};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::history::Operation;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Place, Service, World};
 use crate::teach::part_view::Detail;
-use crate::words::{Slot, Time};
 use bytes::Bytes;
 
 pub(super) struct Scene<'a> {
@@ -171,7 +171,7 @@ impl<'a> Scene<'a> {
     }
 
     pub(super) fn time(&self, at: Time) -> String {
-        say::moment(self.cluster.frame.lang, self.cluster.run.zero(), at)
+        i18n::moment(self.cluster.frame.lang, self.cluster.run.zero(), at)
     }
 
     pub(super) fn word(&self, id: &str) -> String {
@@ -179,7 +179,7 @@ impl<'a> Scene<'a> {
     }
 
     pub(super) fn text(&self, id: &str, args: &[(&str, Arg)]) -> String {
-        say::text(self.cluster.frame.lang, id, args)
+        i18n::text(self.cluster.frame.lang, id, args)
     }
 
     /// Formats the message `id` with the argument `count`.

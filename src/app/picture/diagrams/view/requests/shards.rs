@@ -3,11 +3,11 @@
 use super::keys::lost_value;
 use super::scene::Scene;
 use crate::app::simulation::run::forecast::FutureRole;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use crate::sim::history::Operation;
 use crate::teach::part_view::Detail;
-use crate::words::Slot;
-use crate::words::order::Arrange;
 
 /// The maximum number of shards drawn in full whether or not the request involves them.
 pub(super) const MAX_OPEN: usize = 3;

@@ -3,11 +3,11 @@
 use super::scene::Scene;
 use super::shards::range;
 use crate::app::simulation::requests::index::is_typed;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use crate::sim::history::ClientKind;
 use crate::teach::part_view::Detail;
-use crate::words::Slot;
-use crate::words::order::Arrange;
 
 /// A slot range that has a single cached owner and a single actual owner.
 pub(super) struct MapRow {

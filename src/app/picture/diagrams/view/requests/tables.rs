@@ -7,8 +7,8 @@ use super::shards::{self, Shard};
 use super::{arrows, captions, client_card, node_card, slot_map};
 use crate::app::simulation::requests::hops::Hop;
 use crate::app::simulation::requests::text;
+use crate::model::spec::ContainerIx;
 use crate::protocol::view::diagram::Table;
-use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{Attempt, Response};
 use crate::teach::part_view::Detail;
 

@@ -8,8 +8,8 @@ use super::shards::{self, MAX_LISTED, NodeGroup, Shard};
 use super::{arrows, client_card};
 use crate::app::picture::diagrams::view::canvas::{MARGIN, at};
 use crate::app::view::text_width::width;
-use crate::shapes::spec::ContainerIx;
-use crate::words::order::Arrange;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
 
 /// The gap between two cards.
 const GAP: f64 = 22.0;

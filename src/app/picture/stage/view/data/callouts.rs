@@ -13,11 +13,11 @@ use crate::app::picture::stage::view::node_angles::angle_of;
 use crate::app::picture::stage::view::ring::{KeyTick, across};
 use crate::app::simulation::requests::text::argument;
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::i18n::{text, word};
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
+use crate::primitives::slot::hash_tag;
 use crate::protocol::internal::data::{Column, DataRing, KeyMark, KeyScale};
-use crate::say::{text, word};
-use crate::words::Slot;
-use crate::words::order::Arrange;
-use crate::words::slot::hash_tag;
 
 const BADGE_HEIGHT: f64 = 24.0;
 /// The radius of the circle around a selected key.

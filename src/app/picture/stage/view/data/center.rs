@@ -10,12 +10,12 @@ use crate::app::picture::diagrams::view::canvas::rounded;
 use crate::app::picture::stage::view::geometry::Point;
 use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
 use crate::app::view::text_width::{Typeface, width};
+use crate::i18n::{Lang, word};
 use crate::internal::key_census::KeyCounts;
 use crate::internal::key_set::KeySet;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::data::{AddButton, DataRing};
 use crate::protocol::view::diagram::Shape;
-use crate::say::{Lang, word};
 
 /// The font sizes of the two lines, each of which has a class in the style sheet. Zero omits the line.
 const SIZES: [(f64, f64); 5] =

@@ -1,9 +1,9 @@
 //! Divides the slots into stacks or bars, finds the crowded slots, and counts the keys of each.
 
 use super::source::{Source, slot};
+use crate::primitives::Slot;
 use crate::protocol::internal::data::KeyMark;
 use crate::protocol::internal::key_layout::{MAX_DOTS, column_angle, crowded_slots};
-use crate::words::Slot;
 
 /// The keys of a range of slots.
 #[derive(Clone, Copy, Debug)]

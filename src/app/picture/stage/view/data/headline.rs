@@ -4,10 +4,10 @@ use super::callouts::fullest_spike;
 use super::source::{Source, share};
 use crate::app::numbers::{count_args, grouped};
 use crate::app::simulation::run::view::server_state::Member;
+use crate::i18n::{Arg, text};
 use crate::internal::traffic;
+use crate::primitives::Slot;
 use crate::protocol::internal::data::{DataRing, Headline, KeyScale};
-use crate::say::{Arg, text};
-use crate::words::Slot;
 
 type Sentence = (&'static str, Vec<(&'static str, Arg)>);
 

@@ -5,9 +5,9 @@ use super::source::Source;
 use crate::app::picture::diagrams::view::canvas::{at, label};
 use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
 use crate::app::view::text_width::{Typeface, width};
+use crate::i18n::word;
 use crate::protocol::internal::data::{DataRing, KeyMark, KeyScale};
 use crate::protocol::view::diagram::Shape;
-use crate::say::word;
 
 /// The width of a mark and the space after it, in pixels.
 const INDENT: f64 = 16.0;

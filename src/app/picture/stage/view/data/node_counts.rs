@@ -6,7 +6,7 @@ use crate::app::picture::stage::view::layout::{Density, is_narrow};
 use crate::app::picture::stage::view::lesson_ring::RingOptions;
 use crate::app::picture::stage::view::node_facts::{NEW_MASTER, promoted_at};
 use crate::app::picture::stage::view::node_text::NodeDetails;
-use crate::say::word;
+use crate::i18n::word;
 
 /// The master with the most keys.
 pub(super) fn fullest(source: &Source<'_>) -> Option<usize> {

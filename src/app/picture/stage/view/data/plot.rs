@@ -5,13 +5,13 @@ use super::marks;
 use super::source::{Source, slot};
 use crate::app::picture::stage::view::geometry::{self, Point};
 use crate::internal::key_census::{KeyState, KeyStatus};
+use crate::primitives::Slot;
+use crate::primitives::order::Arrange;
 use crate::protocol::internal::data::{
     Column, DataRing, Dot, KeyMark, KeyPath, KeyScale, KeyTotals,
 };
 use crate::protocol::internal::key_layout::{Bars, MIN_SEGMENT, Stacks};
 use crate::protocol::view::diagram::Shape;
-use crate::words::Slot;
-use crate::words::order::Arrange;
 
 struct Plot<'a> {
     source: &'a Source<'a>,

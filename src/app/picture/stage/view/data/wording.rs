@@ -1,8 +1,8 @@
 //! Key counts as text, for the ring, the other views and their tables.
 
 use crate::app::numbers::count_args;
+use crate::i18n::{Lang, text, word};
 use crate::internal::key_census::{KeyCounts, NodeKeys};
-use crate::say::{Lang, text, word};
 
 /// A message with `$count` for its plural form and `$number` for its text.
 pub(crate) fn counted(lang: Lang, id: &str, count: impl Into<u32>) -> String {

@@ -15,7 +15,7 @@ use super::scene::Scene;
 use super::{geometry, network_rules, node, replication_links, ring};
 use crate::app::simulation::run::view::slot_owners;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
-use crate::say::{text, word};
+use crate::i18n::{text, word};
 use crate::sim::service::SlotAnswer;
 
 /// Arcs, nodes, links and network rules, with no other text than that of the rules.

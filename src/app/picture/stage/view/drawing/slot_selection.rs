@@ -11,10 +11,10 @@ use crate::app::picture::stage::view::geometry;
 use crate::app::picture::stage::view::geometry::Point;
 use crate::app::picture::stage::view::node_angles::angle_of;
 use crate::app::picture::stage::view::scene::Scene;
+use crate::i18n::{Arg, text, word};
+use crate::model::spec::ContainerIx;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::slot_selection::SlotsMsg;
-use crate::say::{Arg, text, word};
-use crate::shapes::spec::ContainerIx;
 
 /// The height of a card with some masters, in pixels; with many it scrolls.
 const HEIGHT: f64 = 300.0;

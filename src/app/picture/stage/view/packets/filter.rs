@@ -5,7 +5,7 @@ use crate::app::Session;
 use crate::app::simulation::run::story_steps::Pace;
 use crate::app::simulation::run::{GHOST_US, Run};
 use crate::internal::traffic;
-use crate::shapes::message::MessageKind;
+use crate::model::message::MessageKind;
 use crate::sim::{PacketKind, PacketNote, Place};
 use crate::teach::part_view;
 

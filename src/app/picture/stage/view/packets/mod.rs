@@ -11,9 +11,9 @@ pub use slotlab_protocol::view::packets::{Flight, Ghost, Glyph, Packets, Traffic
 use super::geometry::Point;
 use super::packet_path::PacketPath;
 use super::packet_routes::PacketRouter;
-use crate::shapes::spec::ContainerIx;
+use crate::model::spec::ContainerIx;
+use crate::primitives::order::Arrange;
 use crate::sim::Place;
-use crate::words::order::Arrange;
 use captions::Speech;
 
 /// The data needed to draw one packet.

@@ -14,9 +14,9 @@ use super::{TimelineView, marks};
 use crate::app::Session;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
-use crate::say::{Arg, text};
+use crate::i18n::{Arg, text};
+use crate::primitives::order::Arrange;
 use crate::timeline::BranchView;
-use crate::words::order::Arrange;
 /// The y coordinate of the first other branch, in pixels. It leaves room for the row of an application's writes.
 const FIRST_BRANCH_Y: f64 = 84.0;
 /// The distance between two branch lines, in pixels.

@@ -15,10 +15,10 @@ use crate::app::simulation::narration::view::{chapter_symbols, operation};
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::branch_state::BranchData;
-use crate::say::{Arg, Lang, text};
+use crate::i18n::{Arg, Lang, text};
+use crate::primitives::order::Arrange;
+use crate::primitives::{Slot, Time};
 use crate::sim::Service;
-use crate::words::order::Arrange;
-use crate::words::{Slot, Time};
 
 /// The minimum distance between two marks, in pixels.
 const MIN_MARK_DISTANCE: f64 = 20.0;

@@ -13,8 +13,8 @@ pub use slotlab_protocol::view::timeline::TimelineView;
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::app::view::text_width::{Typeface, width};
-use crate::say::word;
-use crate::words::Time;
+use crate::i18n::word;
+use crate::primitives::Time;
 
 /// Builds the timeline.
 pub fn draw(session: &Session) -> TimelineView {

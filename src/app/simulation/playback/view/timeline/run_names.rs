@@ -7,11 +7,11 @@ use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::{Weight, weight};
-use crate::say::{Arg, Lang, text};
+use crate::i18n::{Arg, Lang, text};
+use crate::primitives::Time;
+use crate::primitives::order::Gather;
 use crate::sim::{Entry, What, Who};
 use crate::timeline::{BranchId, BranchView};
-use crate::words::Time;
-use crate::words::order::Gather;
 
 /// The names of all runs, since one may depend on the others.
 pub(super) struct Names<'a> {

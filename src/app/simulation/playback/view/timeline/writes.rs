@@ -13,9 +13,9 @@ use crate::app::simulation::application::view::wording;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::{count_flags, has_flag};
 use crate::app::simulation::run::log_index::until;
+use crate::i18n::{Arg, Lang, text};
 use crate::internal::sim::lacks_writes;
 use crate::protocol::view::writes::FlaggedWrites;
-use crate::say::{Arg, Lang, text};
 use crate::sim::history::{Operation, Outcome};
 
 /// The outcome of a write. `None` while the client waits, or if it was stopped before sending.
