@@ -26,7 +26,7 @@ const FEATURES: [&str; 6] = [
 
 /// Modules that only serve users of the released Rust API. Other `compat` modules convert stored data or fill public
 /// fields, so the engine needs them.
-const COMPATIBILITY_LAYER: [&str; 2] = ["slotlab::compat", "slotlab_seam::compat::view"];
+const COMPATIBILITY_LAYER: [&str; 2] = ["slotlab::compat", "slotlab_protocol::compat::view"];
 
 /// Shrinks the page's programs in place, in parallel. Without Node the page is only larger. The engine gets no wasm-opt,
 /// which would merge the functions that the split tells apart by name.
@@ -121,7 +121,7 @@ mod tests {
         let stored = "slotlab_tools::action::compat::decode_job".to_owned();
         assert!(check_linked(std::slice::from_ref(&stored)).is_ok());
         for name in
-            ["slotlab::compat::view::draw", "drop_in_place::<slotlab_seam::compat::view::Up>"]
+            ["slotlab::compat::view::draw", "drop_in_place::<slotlab_protocol::compat::view::Up>"]
         {
             let error = check_linked(&[stored.clone(), name.to_owned()]).unwrap_err();
             assert!(error.to_string().contains(name));

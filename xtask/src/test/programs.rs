@@ -117,7 +117,10 @@ mod tests {
     fn the_conformance_tests_do_not_compile_the_application() {
         let packages = packages(&CONFORMANCE);
         let has = |name| packages.iter().any(|line| line.split(' ').next() == Some(name));
-        assert!(has("slotlab-engine") && !has("slotlab") && !has("slotlab-seam"), "{packages:#?}");
+        assert!(
+            has("slotlab-engine") && !has("slotlab") && !has("slotlab-protocol"),
+            "{packages:#?}"
+        );
     }
 
     /// Cargo compiles a package again, with all its dependents, for each set of features.

@@ -1,0 +1,3 @@
+//! The released name of `slotlab-context`.
+
+pub use slotlab_context::*;

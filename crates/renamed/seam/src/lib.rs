@@ -1,0 +1,3 @@
+//! The released name of `slotlab-protocol`.
+
+pub use slotlab_protocol::*;
