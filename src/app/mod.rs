@@ -2,7 +2,7 @@
 //!
 //! Read the subjects in this order, since each imports only earlier ones: `simulation`, `controls`, `tools`, `labs`,
 //! `lessons`, `picture`, `classroom`, `learning`, and last `session` and `view`. `tests/tidy/app.rs` checks this and
-//! lists the few exceptions.
+//! lists the one exception.
 //!
 //! Each feature's folder holds its state and logic, and in `view/` the data that the page shows of it. A feature's
 //! logic receives its own state and a [`Context`](context::Context). `session/` routes messages to the features. It and
@@ -10,6 +10,7 @@
 //! brings the elapsed time, and whatever the browser has to do is returned as an effect.
 
 pub(crate) mod address;
+pub(crate) mod build;
 pub(crate) mod classroom;
 mod context;
 pub(crate) mod controls;
@@ -22,6 +23,7 @@ pub(crate) mod numbers;
 pub(crate) mod picture;
 pub(crate) mod session;
 pub(crate) mod simulation;
+pub mod text_width;
 pub(crate) mod tools;
 pub(crate) mod view;
 pub(crate) mod warnings;

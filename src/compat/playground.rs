@@ -2,7 +2,7 @@
 
 use super::whole_view::View;
 use crate::app::Session;
-use crate::app::view::build::build;
+use crate::app::build::build;
 use crate::app::view::playground::{bar, next_message};
 use crate::i18n::word;
 use crate::protocol::msg::Msg;

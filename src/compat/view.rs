@@ -28,9 +28,10 @@ pub use crate::app::{
     },
     simulation::playback::view::{buttons as transport, magnifier as loupe, time_format as clock},
     simulation::run::view::{blocked_links as cuts, cluster_status as state},
+    text_width as width,
     view::{
         embed_dialog as embed, embed_snippets as article, keymap, page_layout as outline,
-        summary_card as story_card, text_width as width, top_bar as top,
+        summary_card as story_card, top_bar as top,
     },
 };
 

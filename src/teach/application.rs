@@ -1,8 +1,8 @@
 //! The values that a lesson's checks can read about the simulated application: its downtime, its cached slot map and
 //! the outcomes of its calls.
 
+use super::check_context::{CheckContext, number, slot_arg};
 use super::evaluated::Evaluated;
-use super::seen::{CheckContext, number, slot_arg};
 use crate::internal::action::SimAction;
 use crate::internal::sim::EntryExt;
 use crate::sim::history::{ApplicationOutage, ClientKind, Operation};

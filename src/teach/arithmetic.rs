@@ -2,8 +2,8 @@
 //! two operands.
 
 use super::ask::{Expression, NO_VALUE};
+use super::check_context::text;
 use super::evaluated::Evaluated;
-use super::seen::text;
 use super::table::ExpressionType::{Number, Span, Text};
 use super::table::{ExpressionType, Predicate, word};
 use std::collections::BTreeMap;

@@ -12,7 +12,7 @@
 pub(super) mod predicate;
 
 use self::predicate::{ExpressionType, Predicate};
-use super::seen::CheckContext;
+use super::check_context::CheckContext;
 use super::topology::NameKind;
 use crate::internal::sim::lacks_writes;
 use crate::primitives::Slot;

@@ -3,9 +3,9 @@
 use super::ask::NO_VALUE;
 use super::ask::predicate::ExpressionType::{Number, Text};
 use super::ask::predicate::{Predicate, of_data, of_node, of_patterns, present_only, word};
+use super::check_context::{CheckContext, number, text};
 use super::data_line::key_set;
 use super::evaluated::Evaluated;
-use super::seen::{CheckContext, number, text};
 use crate::internal::traffic::{add_progress, traffic};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;

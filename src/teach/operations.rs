@@ -1,8 +1,8 @@
 //! The lesson checks that read the history of client operations. None of them looks at what a terminal printed.
 
+use super::check_context::{CheckContext, slot_arg, text};
 use super::evaluated::Evaluated;
 use super::replies::is_command;
-use super::seen::{CheckContext, slot_arg, text};
 use crate::primitives::{Reply, Time};
 use crate::sim::history::{ClientKind, Operation, Outcome};
 

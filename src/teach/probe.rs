@@ -1,8 +1,8 @@
 //! The lesson check `reply`: a server's current reply to a command. The command is sent in a copy of the world, so it
 //! changes nothing.
 
+use super::check_context::{CheckContext, text};
 use super::evaluated::Evaluated;
-use super::seen::{CheckContext, text};
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::model::ContainerIx;

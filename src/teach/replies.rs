@@ -1,7 +1,7 @@
 //! The lesson checks on what servers sent to clients: errors, redirections, values and pub/sub messages.
 
+use super::check_context::{CheckContext, number, slot_arg, text};
 use super::evaluated::Evaluated;
-use super::seen::{CheckContext, number, slot_arg, text};
 use crate::primitives::Reply;
 use crate::sim::history::{Attempt, Operation};
 use std::collections::BTreeMap;

@@ -9,7 +9,7 @@ pub use super::ask::predicate::{ExpressionType, Predicate};
 
 pub(super) use super::ask::predicate::word;
 use super::ask::predicate::{naming, of_data, of_history, of_node, one_of, present_only};
-use super::seen::CheckContext;
+use super::check_context::CheckContext;
 use super::topology::NameKind;
 use crate::what_if::Scope;
 

@@ -1,8 +1,8 @@
 //! The lesson checks on the cluster's topology: which masters have replicas, which nodes know each other, and their
 //! hosts and addresses.
 
+use super::check_context::{CheckContext, number, text};
 use super::evaluated::Evaluated;
-use super::seen::{CheckContext, number, text};
 use crate::hosts::{Host, is_placed_by_network};
 use crate::model::spec::ContainerIx;
 use crate::node::Node;

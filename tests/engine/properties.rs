@@ -4,10 +4,10 @@
 //! `SLOTLAB_SEEDS=100000` tries more than the default thousand seeds, and `PROPERTY_FIND="asks for votes"` finds a run
 //! whose log contains that text.
 
+mod availability;
 mod chaos;
 mod rules;
-mod travel;
-mod truth;
+mod seeking;
 mod workload;
 
 use crate::support::seeds;
@@ -29,7 +29,7 @@ fn no_fault_breaks_the_rules_and_whatever_heals_converges() {
 #[test]
 fn wherever_the_cursor_wanders_a_moment_looks_as_if_reached_directly() {
     for seed in 0..seeds::count(40).min(400) {
-        travel::run(seed);
+        seeking::run(seed);
     }
 }
 

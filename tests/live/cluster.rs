@@ -2,7 +2,7 @@
 
 use crate::server::{Server, ask};
 use crate::support::layout::{FIRST_PORT, Layout};
-use crate::support::side;
+use crate::support::parallel;
 use std::collections::BTreeMap;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -39,7 +39,7 @@ impl RealCluster {
         cluster.meet();
         let replicas: Vec<_> =
             layout.0.iter().enumerate().filter(|(_, node)| !node.is_master).collect();
-        side::map_on(replicas.len(), &replicas, |(index, node)| {
+        parallel::map_on(replicas.len(), &replicas, |(index, node)| {
             cluster.replicate(&name(*index), &name(layout.master(node.shard)));
         });
         cluster

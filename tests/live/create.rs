@@ -11,7 +11,7 @@ use crate::support::engine::{Engine, ServerSpec};
 use crate::support::needs::{Need, skipped};
 use crate::support::scripted::Scripted;
 use crate::support::transcript::{canonical, compare};
-use crate::support::{programs, side};
+use crate::support::{parallel, programs};
 use slotlab::model::Profile;
 use slotlab::primitives::{Millis, Rng, Seed, Time};
 use std::fmt;
@@ -30,7 +30,7 @@ fn fresh_runs_of_the_real_redis_cli_say_what_ours_says() {
     let seed = env_vars::seed();
     let mut rng = Rng::new(Seed(seed), 0);
     let topologies: Vec<Topology> = (0..TOPOLOGIES).map(|_| Topology::random(&mut rng)).collect();
-    side::map_on(CLUSTERS_AT_ONCE, &topologies, |topology| {
+    parallel::map_on(CLUSTERS_AT_ONCE, &topologies, |topology| {
         same_as_the_real_one(topology)
             .unwrap_or_else(|why| panic!("seed {seed}, {topology}: {why}"));
         say(&format!("live: {topology}: the same"));

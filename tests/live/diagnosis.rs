@@ -7,7 +7,7 @@ use crate::keyed_cluster::{
     KEYS, KeyedCluster, PASSWORD, Variant, ask, bulk, id, lacks_programs, set, wait_until,
 };
 use crate::server::say;
-use crate::support::{programs, side};
+use crate::support::{parallel, programs};
 use serde_json::Value;
 use slotlab::compose;
 use slotlab::i18n::Lang;
@@ -232,5 +232,5 @@ fn the_first_remedy_restores_a_broken_cluster() {
         return;
     }
     let count = if env_vars::number("SLOTLAB_ALL", 0) == 0 { 2 } else { CASES.len() };
-    side::map_on(count, &CASES[..count], check);
+    parallel::map_on(count, &CASES[..count], check);
 }

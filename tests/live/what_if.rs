@@ -7,7 +7,7 @@ use crate::env_vars;
 use crate::server::{ask, say};
 use crate::support::layout::Layout;
 use crate::support::needs::{Need, skipped};
-use crate::support::{programs, side};
+use crate::support::{parallel, programs};
 use serde_json::Value;
 use slotlab::what_if::{Analysis, Report};
 use std::time::Duration;
@@ -127,6 +127,6 @@ fn real_servers_give_the_verdicts_of_the_report() {
     for (layout, report) in layouts.iter().zip(&reports) {
         all.extend(cases(report).into_iter().map(|(steps, case)| (layout, steps, case)));
     }
-    side::map_on(CLUSTERS_AT_ONCE, &all, |(layout, steps, case)| check(layout, steps, case));
+    parallel::map_on(CLUSTERS_AT_ONCE, &all, |(layout, steps, case)| check(layout, steps, case));
     say(&format!("live: the same verdict in {} cases of {count} layouts", all.len()));
 }

@@ -8,7 +8,7 @@ use crate::keyed_cluster::{
 };
 use crate::server::say;
 use crate::support::layout::Layout;
-use crate::support::{programs, side};
+use crate::support::{parallel, programs};
 use serde_json::Value;
 use slotlab::i18n::Lang;
 use slotlab::what_if::{Analysis, Cluster, Host, Report, start_cluster};
@@ -120,7 +120,7 @@ fn a_printed_fix_ends_in_the_promised_state() {
         return;
     }
     let count = if env_vars::number("SLOTLAB_ALL", 0) == 0 { 2 } else { LAYOUTS.len() };
-    side::map_on(6, &LAYOUTS[..count], |(layout, variant)| check_fix(layout, *variant));
+    parallel::map_on(6, &LAYOUTS[..count], |(layout, variant)| check_fix(layout, *variant));
     say(&format!("live: the fixes of {count} layouts work"));
 }
 
@@ -148,5 +148,5 @@ fn a_crash_during_a_fix_stops_the_script_and_loses_no_key() {
     }
     let all = [(SURPLUS, 0), (SURPLUS, 1), (SWAP, 0), (SWAP, 1), (SWAP, 2)];
     let count = if env_vars::number("SLOTLAB_ALL", 0) == 0 { 1 } else { all.len() };
-    side::map_on(count, &all[..count], |(layout, shard)| check_crash(layout, *shard));
+    parallel::map_on(count, &all[..count], |(layout, shard)| check_crash(layout, *shard));
 }

@@ -7,7 +7,7 @@ mod counts;
 
 use crate::lessons::answers::{answers, exercises};
 use crate::lessons::{built_in, is_challenge};
-use crate::side;
+use crate::parallel;
 use slotlab::i18n::Lang;
 use slotlab::teach::{Exercise, Lesson, LessonLine, loose_line};
 use slotlab::verify::ExerciseRun;
@@ -75,7 +75,7 @@ fn solutions_get_their_scores_and_mistakes_are_refused() {
     let chosen = all.iter().filter(|it| it.id.contains(&only));
     let cases: Vec<_> = chosen.flat_map(|it| (0..seeds).map(move |seed| (it, seed))).collect();
     assert!(!cases.is_empty(), "no challenge matches {only}");
-    let errors = side::map(&cases, |(lesson, seed)| play(lesson, *seed)).concat();
+    let errors = parallel::map(&cases, |(lesson, seed)| play(lesson, *seed)).concat();
     assert!(errors.is_empty(), "\n{}", errors.join("\n"));
 }
 

@@ -17,7 +17,7 @@ mod unfinished;
 mod verifier;
 
 use crate::browser::{Browser, lessons};
-use crate::side;
+use crate::parallel;
 use crate::view;
 use slotlab::i18n::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
@@ -171,7 +171,7 @@ fn every_lesson_can_be_gone_through() {
     let lessons =
         Lang::ALL.into_iter().flat_map(|lang| all(lang).into_iter().map(move |own| (lang, own)));
     let wanted: Vec<_> = lessons.filter(|(_, lesson)| lesson.id.contains(&only)).collect();
-    side::map(&wanted, |(lang, lesson)| go_through(*lang, lesson));
+    parallel::map(&wanted, |(lang, lesson)| go_through(*lang, lesson));
 }
 
 /// Every check, and the fields of a challenge that are no text.

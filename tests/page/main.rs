@@ -7,10 +7,10 @@ mod browser;
 #[path = "../support/layout.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 mod layout;
+#[path = "../support/parallel.rs"]
+mod parallel;
 #[path = "../support/seeds.rs"]
 mod seeds;
-#[path = "../support/side.rs"]
-mod side;
 
 mod application;
 mod article;

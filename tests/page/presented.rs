@@ -3,7 +3,7 @@
 mod classes;
 
 use crate::browser::{Browser, lessons};
-use crate::side;
+use crate::parallel;
 use crate::view;
 use slotlab::i18n::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
@@ -69,7 +69,7 @@ fn reveals_outcome(view: &ClassView) -> bool {
 #[test]
 fn one_key_leads_a_class_through_every_lesson() {
     let exercises: Vec<_> = all().into_iter().filter(|it| it.is_exercise()).collect();
-    side::map(&exercises, |lesson| {
+    parallel::map(&exercises, |lesson| {
         let (mut browser, mut session) = presented(&lesson.id);
         let mut solved = 0;
         for press in 0.. {

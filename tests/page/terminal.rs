@@ -133,7 +133,7 @@ fn transcripts_are_as_recorded() {
     let recorded: Vec<String> =
         paths.iter().map(|path| fs::read_to_string(path).expect("text")).collect();
     for ((path, recorded), played) in
-        paths.iter().zip(&recorded).zip(crate::side::map(&recorded, |text| play(text)))
+        paths.iter().zip(&recorded).zip(crate::parallel::map(&recorded, |text| play(text)))
     {
         if env::var_os("REWRITE").is_some() {
             fs::write(path, &played).expect("it can be written");

@@ -8,7 +8,17 @@ const APP: [&str; 1] = ["src/app"];
 
 /// The subjects in reading order. Each imports only its own row and earlier ones.
 const SUBJECTS: [&[&str]; 9] = [
-    &["simulation", "address", "context", "effects", "links", "numbers", "warnings"],
+    &[
+        "simulation",
+        "address",
+        "build",
+        "context",
+        "effects",
+        "links",
+        "numbers",
+        "text_width",
+        "warnings",
+    ],
     &["controls"],
     &["tools"],
     &["labs"],
@@ -19,8 +29,6 @@ const SUBJECTS: [&[&str]; 9] = [
     &["session", "view"],
 ];
 
-/// What every subject may import: the helpers of all views, and the `View` that they fill.
-const SHARED: [&str; 3] = ["app/view/build", "app/view/text_width", "app/view/View"];
 /// The one import of a later subject: a lesson's lab is stored together with the learner's place in that lesson.
 const STORED_LESSON: (&str, &str) = ("app/labs/storage/lab_format", "app/lessons/LessonVisit");
 
@@ -47,8 +55,7 @@ fn state_never_imports_a_view() {
 fn a_subject_imports_only_earlier_ones() {
     let mut offences = each_path(&APP, |file, path| {
         let module = file.module_path();
-        let is_allowed =
-            SHARED.iter().any(|it| is_within(path, it)) || (&*module, path) == STORED_LESSON;
+        let is_allowed = (&*module, path) == STORED_LESSON;
         (subject(&module)? < subject(path)? && !is_allowed).then(|| path.to_owned())
     });
     let modules = files(&APP).iter().map(File::module_path).collect::<Vec<_>>();

@@ -4,7 +4,7 @@
 //! `tests/cases/README.md` describes their `expect.json`. Waiting is measured on the simulated clock.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{WAIT_TIMEOUT, redis_cli, side, text};
+use crate::support::{WAIT_TIMEOUT, parallel, redis_cli, text};
 use fancy_regex::Regex;
 use serde_json::{Value, json};
 use std::fs::{self, File};
@@ -325,7 +325,7 @@ fn folders(kind: &str) -> Vec<PathBuf> {
 
 fn assert_each(folders: &[PathBuf], check: impl Fn(&Path, usize) -> Result<(), String> + Sync) {
     let numbered: Vec<_> = folders.iter().enumerate().collect();
-    let failed = side::map_on(PROJECTS_AT_ONCE, &numbered, |&(nth, folder)| {
+    let failed = parallel::map_on(PROJECTS_AT_ONCE, &numbered, |&(nth, folder)| {
         Some(format!("{}: {}", folder.display(), check(folder, nth).err()?))
     });
     let failed: Vec<String> = failed.into_iter().flatten().collect();

@@ -4,7 +4,6 @@
 
 pub(crate) mod alerts;
 pub(crate) mod animation;
-pub(crate) mod build;
 pub(crate) mod card;
 pub mod embed_dialog;
 pub mod embed_snippets;
@@ -16,7 +15,6 @@ pub mod page_layout;
 pub(crate) mod playground;
 pub(crate) mod server_control;
 pub mod summary_card;
-pub mod text_width;
 pub mod top_bar;
 
 use crate::app::classroom::view::{draft, feedback, gradebook, teacher_dialog};

@@ -2,8 +2,8 @@
 //! types of their arguments and results.
 
 use super::Expression;
+use crate::teach::check_context::CheckContext;
 use crate::teach::evaluated::Evaluated;
-use crate::teach::seen::CheckContext;
 use crate::teach::topology::NameKind;
 
 /// The type of a value in a check expression.

@@ -6,7 +6,7 @@
 
 use super::NONE;
 use super::words::{Meaning, Unclear, Word, check_affirmative, has, single, split};
-use crate::teach::seen::CheckContext;
+use crate::teach::check_context::CheckContext;
 use crate::teach::topology::NameKind;
 use crate::what_if::survival::hosts_of;
 use serde::{Deserialize, Serialize};

@@ -11,7 +11,7 @@ use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{ClockChange, Entry, Life, Who};
 use crate::teach::ask::predicate::ExpressionType::Number;
 use crate::teach::ask::predicate::{Predicate, of_history, present_only, word};
-use crate::teach::seen::{CheckContext, number};
+use crate::teach::check_context::{CheckContext, number};
 
 pub(super) const ROWS: &[Predicate] = &[
     word(

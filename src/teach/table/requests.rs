@@ -5,9 +5,9 @@ use crate::primitives::{Reply, Time};
 use crate::sim::history::{Attempt, Operation, Outcome};
 use crate::teach::ask::predicate::ExpressionType::{Number, Place, Span, Text};
 use crate::teach::ask::predicate::{Predicate, of_history, present_only, word};
+use crate::teach::check_context::{CheckContext, number, slot_arg};
 use crate::teach::evaluated::Evaluated;
 use crate::teach::replies::is_command;
-use crate::teach::seen::{CheckContext, number, slot_arg};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 

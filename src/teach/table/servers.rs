@@ -7,8 +7,8 @@ use crate::sim::Who;
 use crate::teach::ask::NO_VALUE;
 use crate::teach::ask::predicate::ExpressionType::{Number, Text, Truth};
 use crate::teach::ask::predicate::{Predicate, of_node, present_only, word};
+use crate::teach::check_context::{CheckContext, number, text};
 use crate::teach::evaluated::Evaluated;
-use crate::teach::seen::{CheckContext, number, text};
 
 pub(super) const ROWS: &[Predicate] = &[
     present_only(word(

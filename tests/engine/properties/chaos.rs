@@ -1,7 +1,7 @@
 //! Runs a cluster through random faults and commands from a seed, then heals everything and checks that it converges.
 
+use crate::properties::availability;
 use crate::properties::rules::{Rules, converged};
-use crate::properties::truth;
 use slotlab::model::spec::Latency;
 use slotlab::model::{Config, ContainerIx, Profile};
 use slotlab::primitives::{Millis, Rng, Seed, Time};
@@ -91,7 +91,7 @@ impl Run {
         for (_, node) in self.world.nodes() {
             node.cluster().check();
         }
-        truth::check(&self.world, &self.services)
+        availability::check(&self.world, &self.services)
     }
 
     /// `PROPERTY_FIND="asks for votes"` finds a run in whose log a line has these words.

@@ -11,7 +11,7 @@ use crate::env_vars;
 use crate::server::{Server, ask, say};
 use crate::support::layout::Layout;
 use crate::support::needs::{Need, skipped};
-use crate::support::{programs, side};
+use crate::support::{parallel, programs};
 use caller::Caller;
 use slotlab::client::snippet::snippets;
 use slotlab::client::{ApplicationSpec, ClientConfig, Preset, WorkloadKind};
@@ -171,7 +171,7 @@ fn snippets_run_as_printed_and_recover_as_simulated() {
         [kill, Fault { signal: "STOP", action: Action::Pause, node_timeout }]
     });
     let faults: Vec<Fault> = faults.collect();
-    let found = side::map_on(2, &faults, |fault| differences(&configs, *fault)).concat();
+    let found = parallel::map_on(2, &faults, |fault| differences(&configs, *fault)).concat();
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 

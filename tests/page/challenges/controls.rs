@@ -1,7 +1,7 @@
 //! Tests that each challenge can be solved at its par score with its own buttons, following the steps in
 //! `controls.txt`.
 
-use crate::side;
+use crate::parallel;
 use crate::tab::Tab;
 use serde_json::{Value, json};
 use slotlab::protocol::internal::Message;
@@ -76,7 +76,7 @@ fn the_panels_reach_par_without_haste() {
     let only = std::env::var("ONLY").unwrap_or_default();
     let routes = text.split("\n\n").filter_map(|it| it.split_once('\n'));
     let routes: Vec<_> = routes.filter(|(id, _)| id.contains(&only)).collect();
-    side::map(&routes, |(id, lines)| {
+    parallel::map(&routes, |(id, lines)| {
         let mut tab = Tab::new();
         tab.send(Msg::Dialog(Some(Dialog::Lessons)));
         tab.send(Msg::Class(ClassMsg::Enter((*id).into())));

@@ -3,7 +3,7 @@
 //! The answers are in `answers/<lesson>.txt`; `docs/contribute/lessons.md` describes the format.
 
 use super::{all, is_challenge};
-use crate::side;
+use crate::parallel;
 use slotlab::i18n::Lang;
 use slotlab::teach::{Evaluated, Exercise, Expression, Lesson, LessonLine, Task, loose_line};
 use slotlab::verify::ExerciseRun;
@@ -63,7 +63,7 @@ fn check_each(check: impl Fn(&Lesson, usize, &Exercise) -> Vec<String> + Sync) {
     let only = std::env::var("ONLY").unwrap_or_default();
     let mut lessons = all(Lang::En);
     lessons.retain(|lesson| lesson.id.contains(&only));
-    let errors = side::map(&lessons, |lesson| {
+    let errors = parallel::map(&lessons, |lesson| {
         let errors = exercises(lesson).flat_map(|(part, exercise)| check(lesson, part, exercise));
         errors.map(|error| format!("{}: {error}", lesson.id)).collect::<Vec<_>>()
     });

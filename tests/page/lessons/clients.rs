@@ -3,7 +3,7 @@
 use super::{all, begin, does, screen, stage, watch};
 use crate::browser::Browser;
 use crate::classroom::student;
-use crate::side;
+use crate::parallel;
 use crate::view;
 use slotlab::i18n::Lang;
 use slotlab::session::class::grade::Grading;
@@ -47,7 +47,7 @@ fn clients(session: &Session) -> Vec<String> {
 #[test]
 fn every_seed_has_the_outcome_that_the_text_explains() {
     let cases: Vec<_> = LESSONS.into_iter().zip([vec![2, 1], vec![1, 2], vec![2, 1, 0]]).collect();
-    side::map(&cases, |(id, choices)| {
+    parallel::map(&cases, |(id, choices)| {
         let (lesson, expected) =
             (lesson(id), choices.iter().copied().map(Some).collect::<Vec<_>>());
         for seed in seeds(16) {
@@ -60,7 +60,7 @@ fn every_seed_has_the_outcome_that_the_text_explains() {
 fn what_the_text_says_about_other_clients_holds() {
     let claims = std::fs::read_to_string("tests/page/lessons/client_claims.txt").expect("a file");
     let claims: Vec<&str> = claims.lines().filter(|it| !it.starts_with('#')).collect();
-    let errors = side::map(&claims, |claim| {
+    let errors = parallel::map(&claims, |claim| {
         let [timeout, clients, run, check] = claim.split(" | ").collect::<Vec<_>>()[..] else {
             panic!("{claim}")
         };
@@ -83,7 +83,7 @@ fn what_the_text_says_about_other_clients_holds() {
 
 #[test]
 fn every_students_solution_is_graded_as_solved_and_summarized() {
-    side::map(&LESSONS, |id| {
+    parallel::map(&LESSONS, |id| {
         let lesson = lesson(id);
         let part = lesson.parts.len() - 2;
         let Task::Exercise(exercise) = &lesson.parts[part].task else { panic!("{id}") };

@@ -3,7 +3,7 @@
 use super::{all, stage};
 use crate::browser::{Browser, lessons};
 use crate::classroom::{does, student};
-use crate::side;
+use crate::parallel;
 use crate::view;
 use serde_json::json;
 use slotlab::api::ArticleConnection;
@@ -82,7 +82,7 @@ fn correct_hand_ins_for_earlier_versions_stay_solved() {
     let text = std::fs::read_to_string("tests/page/lessons/earlier_hand_ins.txt").expect("a file");
     let hands: Vec<HandIn> =
         hand_in::all(&text).map(|it| HandIn::read(it).expect("a hand-in")).collect();
-    let failed = side::map(&all(Lang::En), |lesson| {
+    let failed = parallel::map(&all(Lang::En), |lesson| {
         let replaces = lesson.text.lines().filter_map(|line| line.strip_prefix("replaces: "));
         let mut digests: Vec<&str> = replaces.flat_map(str::split_whitespace).collect();
         for digest in &digests {
@@ -198,7 +198,7 @@ fn a_hand_in_keeps_its_grade_when_its_lesson_runs_other_lines() {
     let archived = std::fs::read_dir("src/teach/archived").expect("a folder");
     assert_eq!(cases.len(), 2 * archived.count(), "a solved and an unsolved hand-in for each");
     let lessons = all(Lang::En);
-    side::map(&cases, |(link, expected)| {
+    parallel::map(&cases, |(link, expected)| {
         let hand = HandIn::read(link).expect("a hand-in");
         let lesson = lessons.iter().find(|it| it.text.contains(&hand.exercise)).expect("a lesson");
         assert_eq!(summary(lesson, hand.clone()), *expected, "{}", hand.name);

@@ -1,7 +1,7 @@
 //! The course as a beginner reads it: terms are introduced before they are used, and the text explains what happens.
 
 use super::{all, begin, does, screen, stage};
-use crate::side;
+use crate::parallel;
 use slotlab::i18n::Lang;
 use slotlab::protocol::view::terms::{TERMS, Term};
 use slotlab::session::Msg;
@@ -115,7 +115,7 @@ fn every_seed_has_the_outcome_that_the_text_explains() {
         ("replica-placement", &[1, 0, 2]),
         ("minority", &[0, 1, 0]),
     ];
-    side::map(&cases, |(id, expected)| {
+    parallel::map(&cases, |(id, expected)| {
         let lesson = lesson(id);
         for seed in 0..12 {
             let hand = HandIn { exercise: lesson.digest.clone(), seed, ..HandIn::default() };

@@ -2,7 +2,7 @@
 
 use super::built_in;
 use super::verifier::{messages, students, wanted};
-use crate::side;
+use crate::parallel;
 use slotlab::i18n::Lang;
 use slotlab::teach::{Lesson, LessonLine, Task, loose_line};
 use slotlab::verify::{ExerciseRun, verify_exercise};
@@ -14,7 +14,7 @@ fn exercises() -> Vec<Lesson> {
 #[test]
 fn each_student_has_a_solvable_task_that_copied_answers_rarely_solve() {
     assert_eq!(exercises().len(), 8);
-    let errors = side::map(&wanted(exercises()), |lesson| {
+    let errors = parallel::map(&wanted(exercises()), |lesson| {
         let report = verify_exercise(lesson, 0..students(24));
         println!("{}: {:?} of {}", lesson.id, report.copies, report.students);
         let mut errors = messages(lesson, &report);

@@ -1,7 +1,7 @@
 //! The exercise verifier passes every built-in lesson, and finds each kind of error at its line.
 
 use super::built_in;
-use crate::side;
+use crate::parallel;
 use slotlab::i18n::Lang;
 use slotlab::teach::{Lesson, read};
 use slotlab::verify::{ExerciseReport, verify_exercise};
@@ -48,7 +48,7 @@ fn changed(old: &str, new: &str) -> Lesson {
 
 #[test]
 fn every_built_in_lesson_passes() {
-    let errors = side::map(&wanted(built_in(Lang::En)), |it| {
+    let errors = parallel::map(&wanted(built_in(Lang::En)), |it| {
         messages(it, &verify_exercise(it, 0..students(if super::is_challenge(it) { 1 } else { 2 })))
     });
     assert!(errors.concat().is_empty(), "{}", errors.concat().join("\n"));

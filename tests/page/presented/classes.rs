@@ -1,7 +1,7 @@
 //! A whole class, the course or an assignment, presented with nothing but a remote.
 
 use crate::browser::Browser;
-use crate::side;
+use crate::parallel;
 use slotlab::i18n::Lang;
 use slotlab::internal::page::{dispatch, view};
 use slotlab::protocol::internal::classes::{ClassesMsg, ClassesView};
@@ -119,7 +119,7 @@ impl Teacher {
 #[test]
 fn next_alone_leads_through_each_class_to_its_homework() {
     let all = Lang::ALL.map(|lang| [("class-slots", lang), ("class-failover", lang)]).concat();
-    side::map(&all, |&(id, lang)| {
+    parallel::map(&all, |&(id, lang)| {
         let file =
             std::fs::read_to_string(format!("www/lessons/{}/{id}.md", lang.tag())).expect(id);
         let fields = |name: &'static str| file.lines().filter_map(move |it| it.strip_prefix(name));

@@ -5,13 +5,13 @@ pub(crate) mod harness;
 #[path = "../../../../tests/support/needs.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 pub(crate) mod needs;
+#[path = "../../../../tests/support/parallel.rs"]
+#[allow(dead_code, reason = "other tests use the rest")]
+pub(crate) mod parallel;
 #[path = "../../../../tests/support/ports.rs"]
 pub(crate) mod ports;
 #[path = "../../../../tests/support/programs.rs"]
 pub(crate) mod programs;
-#[path = "../../../../tests/support/side.rs"]
-#[allow(dead_code, reason = "other tests use the rest")]
-pub(crate) mod side;
 
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::TcpStream;

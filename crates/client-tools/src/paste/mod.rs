@@ -17,6 +17,7 @@ mod check;
 mod clean;
 mod conf;
 mod directives;
+mod disagreements;
 mod faults;
 mod gaps;
 mod ids;
@@ -30,7 +31,6 @@ mod outdated;
 mod placement;
 mod platform;
 mod pods;
-mod quarrel;
 mod replies;
 mod requests;
 mod servers;
@@ -46,15 +46,15 @@ mod words;
 mod wrap;
 mod zones;
 
+pub use disagreements::disagreements;
+#[doc(hidden)]
+pub use disagreements::quarrels;
 #[doc(hidden)]
 pub use gaps::{gaps, skipped_lines};
 pub use listing::Listing;
 pub use note::PasteNote;
 #[doc(hidden)]
 pub use note::list;
-pub use quarrel::disagreements;
-#[doc(hidden)]
-pub use quarrel::quarrels;
 pub use summary::Summary;
 #[doc(hidden)]
 pub use words::without_colours;

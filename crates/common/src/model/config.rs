@@ -5,7 +5,7 @@
 
 mod acl;
 mod allowed;
-mod complaint;
+mod errors;
 mod events;
 mod limits;
 mod setting;
@@ -16,7 +16,7 @@ mod versions;
 
 pub use acl::{AclError, AclUser};
 pub use allowed::Allowed;
-pub use complaint::Complaint;
+pub use errors::Complaint;
 pub use events::Events;
 pub use limits::{ClientClass, OutputLimit, OutputLimits, memory};
 pub use shape::{Shape, strict_integer};

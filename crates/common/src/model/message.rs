@@ -4,7 +4,7 @@
 //!
 //! In Redis: `clusterMsg` (cluster.h 7.0.15). See `docs/protocol/bus.md`, sections 3 and 7.
 
-use crate::model::card::CardNo;
+use crate::model::interned::CardNo;
 use crate::primitives::{Host, NodeId, SlotSet};
 use serde::{Deserialize, Serialize};
 use std::fmt;

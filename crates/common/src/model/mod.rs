@@ -16,7 +16,6 @@
 pub mod action;
 mod add_server;
 pub(crate) mod bulk_limits;
-pub mod card;
 pub mod config;
 #[doc(hidden)]
 pub(crate) mod event;
@@ -25,6 +24,7 @@ pub mod fact;
 pub(crate) mod fault;
 pub mod files;
 pub mod history;
+pub mod interned;
 mod machine;
 pub mod message;
 #[doc(hidden)]
@@ -42,9 +42,9 @@ pub mod workload;
 #[doc(hidden)]
 pub mod writer;
 
-pub use card::{Card, CardNo, Cards};
 pub use config::Config;
 pub use fact::Fact;
+pub use interned::{Card, CardNo, Cards};
 pub use message::{Epoch, Message};
 pub use profile::Profile;
 pub use spec::{ContainerIx, Spec};
@@ -52,3 +52,6 @@ pub use topology::{NodeLine, Topology};
 
 #[doc(hidden)]
 pub use self::recording_error as flaw;
+
+#[doc(hidden)]
+pub use self::interned as card;

@@ -8,7 +8,7 @@ use crate::help;
 use crate::resp::{Shape, parse};
 use crate::scene_cluster::SceneCluster;
 use crate::support::folder::Folder;
-use crate::support::side;
+use crate::support::parallel;
 use crate::support::transcript::unescape;
 use bytes::Bytes;
 use serde_json::Value;
@@ -20,7 +20,10 @@ pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {
     let scenes = folder.recordings();
     let scenes = scenes.iter().filter(|(_, scene)| scene["layout"]["ALONE"].is_string());
     let scenes: Vec<_> = scenes.collect();
-    side::map(&scenes, |(name, scene)| play(name, scene, profile)).into_iter().flatten().collect()
+    parallel::map(&scenes, |(name, scene)| play(name, scene, profile))
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 fn play(name: &str, scene: &Value, profile: Profile) -> Vec<Case> {

@@ -7,7 +7,7 @@ use crate::recording::{ids, same, strings};
 use crate::runs::{full_runs, special};
 use crate::support::drive::{Transcript, drive};
 use crate::support::folder::Folder;
-use crate::support::side;
+use crate::support::parallel;
 use serde_json::Value;
 use slotlab_engine::cli::CliEnv;
 use slotlab_engine::primitives::Time;
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 /// Every plan, full run and error case of the folder.
 pub(crate) fn replay(folder: &Folder) -> Vec<Case> {
     let recordings = folder.recordings();
-    side::map(&recordings, |(name, recording)| cases(name, recording))
+    parallel::map(&recordings, |(name, recording)| cases(name, recording))
         .into_iter()
         .flatten()
         .collect()

@@ -9,7 +9,7 @@ use crate::recorded_cluster::{RecordedCluster, outside, slots_in};
 use crate::recording::{arguments, environment, same, strings, text};
 use crate::support::drive::{Transcript, drive_until};
 use crate::support::folder::Folder;
-use crate::support::side;
+use crate::support::parallel;
 use crate::support::transcript::{compare, unescape, without_dots};
 use serde_json::Value;
 use slotlab_engine::manager::glibc_rand::GlibcRand;
@@ -29,7 +29,7 @@ pub(crate) fn replay(folder: &Folder) -> Vec<Case> {
         Value::Array(all) => all.iter().filter(|one| one["ids"].is_object()).collect(),
         one => vec![one],
     });
-    side::map(&each.collect::<Vec<_>>(), |recording| case(recording))
+    parallel::map(&each.collect::<Vec<_>>(), |recording| case(recording))
 }
 
 fn case(recording: &Value) -> Case {

@@ -12,7 +12,7 @@ use crate::Case;
 use crate::help;
 use crate::recording::text;
 use crate::support::folder::Folder;
-use crate::support::side;
+use crate::support::parallel;
 use player::Player;
 use serde_json::Value;
 use slotlab_engine::model::Profile;
@@ -21,12 +21,14 @@ use std::collections::BTreeSet;
 const SEEDS: u64 = 6;
 
 pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {
-    let (cases, results): (Vec<_>, Vec<_>) = side::map(&folder.recordings(), |(name, scene)| {
-        let runs: Vec<Vec<String>> = (0..SEEDS).map(|seed| play(scene, profile, seed)).collect();
-        (compare(name, scene, &runs), runs.concat())
-    })
-    .into_iter()
-    .unzip();
+    let (cases, results): (Vec<_>, Vec<_>) =
+        parallel::map(&folder.recordings(), |(name, scene)| {
+            let runs: Vec<Vec<String>> =
+                (0..SEEDS).map(|seed| play(scene, profile, seed)).collect();
+            (compare(name, scene, &runs), runs.concat())
+        })
+        .into_iter()
+        .unzip();
     let constants = Case::new("info-constants", info::check_constants(&results.concat()));
     // The few scenes of 7.0 leave too many `INFO` fields at zero, and the later versions cover all of its fields.
     cases.into_iter().flatten().chain((profile != Profile::Redis70).then_some(constants)).collect()

@@ -14,11 +14,11 @@ pub(crate) mod harness;
 pub(crate) mod info;
 #[path = "../../../../tests/support/ordered.rs"]
 pub(crate) mod ordered;
+#[path = "../../../../tests/support/parallel.rs"]
+pub(crate) mod parallel;
 #[path = "../../../../tests/support/recordings.rs"]
 pub(crate) mod recordings;
 #[path = "../../../../tests/support/scripted.rs"]
 pub(crate) mod scripted;
-#[path = "../../../../tests/support/side.rs"]
-pub(crate) mod side;
 #[path = "../../../../tests/support/transcript.rs"]
 pub(crate) mod transcript;

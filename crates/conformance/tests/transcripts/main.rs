@@ -4,8 +4,8 @@
 //! `cargo test -p slotlab-conformance --test transcripts -- failover` plays only the files whose path has the word.
 
 mod coverage;
-#[path = "../../../../tests/support/side.rs"]
-mod side;
+#[path = "../../../../tests/support/parallel.rs"]
+mod parallel;
 
 use coverage::FactCoverage;
 use slotlab_engine::script::{Runner, rewritten};
@@ -20,7 +20,7 @@ fn main() {
     let mut count = 0;
     let mut all = FactCoverage::default();
     let paths = transcripts(Path::new("tests/testdata"));
-    for (path, outcome) in paths.iter().zip(side::map(&paths, |path| played(path, &wanted))) {
+    for (path, outcome) in paths.iter().zip(parallel::map(&paths, |path| played(path, &wanted))) {
         let Some((outcome, shown)) = outcome else { continue };
         count += 1;
         all.add(shown);

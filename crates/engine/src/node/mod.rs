@@ -61,11 +61,11 @@ pub mod route;
 mod shutdown;
 #[doc(hidden)]
 pub mod slot_migration;
-mod stance;
 mod startup;
 #[cfg(test)]
 mod tests;
 mod wiring;
+mod write_prediction;
 
 // The subsystems, and what they share.
 #[doc(inline)]
@@ -100,7 +100,7 @@ use slot_migration::SlotMigrations;
 use std::collections::VecDeque;
 use triomphe::Arc;
 
-pub use stance::Stance;
+pub use write_prediction::Stance;
 
 /// One simulated server process. The [module documentation](crate::node) shows how to inspect and
 /// drive it.

@@ -2,7 +2,7 @@
 
 use crate::internal::fault::FaultKind;
 use crate::script::words::Words;
-use crate::script::{Runner, ScriptError, application, catch, faults, show, story, terminal};
+use crate::script::{Runner, ScriptError, application, faults, packet_wait, show, story, terminal};
 use crate::sim::{Action, World};
 
 /// The name and help text of a directive.
@@ -24,7 +24,7 @@ pub(super) enum DirectiveHandler {
     /// Returns actions to apply to the world.
     Acts(fn(&World, &mut Words) -> Result<Vec<Action>, ScriptError>),
     /// Waits for a packet, then drops or delays it.
-    Catches(fn(&mut Words) -> Result<catch::Catch, ScriptError>),
+    Catches(fn(&mut Words) -> Result<packet_wait::Catch, ScriptError>),
     /// Inspects the world without changing it.
     Looks(fn(&World, &mut Words) -> Result<String, ScriptError>),
 }
@@ -263,13 +263,13 @@ pub const DIRECTIVES: &[Directive] = &[
         name: "drop",
         args: "<word>...",
         says: "Drops the next packet in flight whose description has all the words.",
-        handler: Catches(catch::drop_packet),
+        handler: Catches(packet_wait::drop_packet),
     },
     Directive {
         name: "delay",
         args: "<span> <word>...",
         says: "Delays the next packet in flight whose description has all the words.",
-        handler: Catches(catch::delay_packet),
+        handler: Catches(packet_wait::delay_packet),
     },
     // The page's other faults, by the names that it gives them.
     fault(FaultKind::Freeze, "The same as pause.", faults::pause),

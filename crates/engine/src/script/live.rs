@@ -3,8 +3,8 @@
 //! The directives and their syntax are those of transcripts. Directives that advance time or move through the timeline
 //! return an error.
 
-use crate::script::catch::Catch;
 use crate::script::directives::DirectiveHandler;
+use crate::script::packet_wait::Catch;
 use crate::script::{Directive, ScriptError, named};
 use crate::sim::{Action, World};
 

@@ -36,7 +36,6 @@
 mod application;
 mod blocks;
 mod boot;
-mod catch;
 mod directives;
 mod faults;
 mod fingerprint;
@@ -44,6 +43,7 @@ mod live;
 mod load;
 mod log_lines;
 mod navigation;
+mod packet_wait;
 mod recording_error;
 mod show;
 mod story;
@@ -54,11 +54,11 @@ mod words;
 pub use application::parse_application;
 pub use blocks::{Block, blocks, rewritten};
 pub use boot::{loopback, loopback_of};
-pub use catch::{Catch, WAIT_TIMEOUT};
 pub use directives::{DIRECTIVES, Directive};
 pub use fingerprint::fingerprint;
 pub use live::{ScriptRequest, live};
 pub use log_lines::{line, load_report, sentence, who, write_told};
+pub use packet_wait::{Catch, WAIT_TIMEOUT};
 pub use recording_error::{recording_error, refusal};
 pub use story::told;
 

@@ -45,6 +45,7 @@ mod inspect;
 mod join;
 pub(crate) mod key_census;
 mod link_restore;
+mod log_cause;
 mod nagle;
 mod network;
 mod new_address;
@@ -67,7 +68,6 @@ mod timing;
 mod transport;
 mod up;
 mod wheel;
-mod why;
 
 pub use crate::model::action::{Action, ClockChange, Group, Place, Refusal, Rule, Verdict};
 pub use client::DialState;
@@ -75,11 +75,11 @@ pub use entry::{
     Cause, Entry, Life, Log, Noted, OutsideReply, PacketEvent, PacketKind, PacketNote, What, Who,
 };
 pub use ids::{ClientId, Done, EntryId, PacketId};
+pub use log_cause::why;
 #[doc(hidden)]
 pub use new_address::AddressObstacle;
 pub use service::Service;
 pub use slotlab_tools::workload;
-pub use why::why;
 pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
 pub use inspect::{ClientView, ContainerState};

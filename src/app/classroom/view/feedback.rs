@@ -3,6 +3,7 @@
 use super::gradebook::feedback;
 use super::results::part_refused;
 use crate::app::Session;
+use crate::app::build::build;
 use crate::app::classroom::feedback::export::link_obstacle;
 use crate::app::classroom::feedback::review::{ReviewedWork, WorkReview};
 use crate::app::classroom::feedback::{FeedbackOrigin, FeedbackState, columns_of};
@@ -10,7 +11,6 @@ use crate::app::classroom::gradebook::{MistakeKind, StudentMistake};
 use crate::app::classroom::grading::TaskResult;
 use crate::app::links;
 use crate::app::links::length_warning;
-use crate::app::view::build::build;
 use crate::i18n::{Lang, moment, text, word};
 use crate::primitives::Time;
 use crate::protocol::msg::Msg;

@@ -5,13 +5,13 @@ pub use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView, progr
 use super::results::{COLUMNS, GradeRow, bars, graded_csv, headline, rows};
 use super::{gradebook, outside_work};
 use crate::app::Session;
+use crate::app::build::build;
 use crate::app::classroom::gradebook::{SavedAssignment, exercise_key};
 use crate::app::classroom::{Classroom, ExerciseNotice};
 use crate::app::labs::sharing::view::qr;
 use crate::app::lessons::ClassMsg;
 use crate::app::links;
 use crate::app::links::length_warning;
-use crate::app::view::build::build;
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
 use crate::protocol::internal::teacher::{ExerciseGroup, TeacherTab, TeacherView};

@@ -1,10 +1,10 @@
 //! Playback: whether and how fast simulated time runs, and moving along the timeline.
 
 pub mod auto_speed;
+mod even_speed;
 pub(crate) mod handler;
 pub(crate) mod lookahead;
 mod pace;
 pub mod state;
-mod steady;
 pub(crate) mod view;
 pub mod zoom;

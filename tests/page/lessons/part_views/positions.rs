@@ -2,7 +2,7 @@
 
 use super::pictures::{LAPTOP, PHONE};
 use crate::lessons::{begin, does};
-use crate::side;
+use crate::parallel;
 use crate::view;
 use slotlab::i18n::Lang;
 use slotlab::protocol::view::curve::Point;
@@ -75,7 +75,7 @@ fn play(lesson: &Lesson) -> Positions {
 
 #[test]
 fn no_node_moves_within_a_part() {
-    let lessons = side::map(&crate::lessons::library(), play);
+    let lessons = parallel::map(&crate::lessons::library(), play);
     assert!(lessons.iter().all(|positions| !positions.is_empty()));
     let moved: Vec<String> = (lessons.iter().flatten().filter(|(_, path)| 1 < path.len()))
         .map(|(node, path)| format!("{node}: {:?}", Vec::from_iter(path.iter().map(|it| it.svg()))))

@@ -5,7 +5,7 @@
 //! more letters select channels: `K` publishes on the key's channel, and `E` on the event's.
 //! In Redis: `keyspaceEventsStringToFlags` and its inverse, `notifyKeyspaceEvent` (notify.c).
 
-use super::complaint::Complaint;
+use super::errors::Complaint;
 use super::setting::ConfigValue;
 use serde::{Deserialize, Serialize};
 

@@ -3,7 +3,7 @@
 //!
 //! In Redis: `clientBufferLimitsConfig` (server.h), `updateClientOutputBufferLimit` (config.c).
 
-use super::complaint::Complaint;
+use super::errors::Complaint;
 use super::setting::ConfigValue;
 use serde::{Deserialize, Serialize};
 

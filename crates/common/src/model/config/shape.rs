@@ -3,7 +3,7 @@
 //! In Redis: the `set` functions of config.c. The text of a [`Complaint`] is Redis's own, as it appears in `*** FATAL
 //! CONFIG FILE ERROR` and in the errors of `CONFIG SET`.
 
-use super::complaint::Complaint;
+use super::errors::Complaint;
 use super::events;
 use super::limits::{memory, named_limits};
 use std::net::IpAddr;

@@ -1,7 +1,7 @@
 //! Packets in flight in a fingerprint. Every string here is part of the stored format.
 
 use super::encoder::{Encode, Encoder};
-use crate::model::card::CardNo;
+use crate::model::interned::CardNo;
 use crate::model::message::{Body, Epoch, Flags, Gossip, Header, Message, MessageKind};
 use crate::model::spec::Port;
 use crate::sim::{PacketId, PacketKind, PacketNote, Place};

@@ -3,13 +3,13 @@
 //!
 //! A "ghost" is the fading mark of a packet that has arrived.
 
-mod pens;
+mod canvas_styles;
 
 use crate::browser;
 use crate::glyph::{LOST, shape};
 use crate::parts::Parts;
 use crate::shared::Shared;
-use pens::Pens;
+use canvas_styles::Pens;
 use slotlab_protocol::page::Theme;
 use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::outline::Outline;
@@ -163,7 +163,7 @@ impl Canvas {
 
     fn draw_glyph(
         &mut self,
-        look: pens::PenClasses,
+        look: canvas_styles::PenClasses,
         outline: &'static str,
         strength: f64,
     ) -> Option<()> {

@@ -1,10 +1,10 @@
 //! The class's most common wrong answers, for the page and for a terminal.
 
+use crate::app::build::build;
 use crate::app::classroom::feedback::columns_of;
 use crate::app::classroom::feedback::export::{link_obstacle, wrong_answer_row};
 use crate::app::classroom::gradebook::{CommonMistake, Grader, exercise_key};
 use crate::app::classroom::labels::names;
-use crate::app::view::build::build;
 use crate::i18n::{Lang, text, word};
 use crate::protocol::msg::feedback::FeedbackMsg;
 use crate::protocol::view::class::Button;

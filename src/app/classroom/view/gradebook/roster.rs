@@ -4,6 +4,7 @@ use super::kept_grades;
 use super::roster_messages::{
     role_label, roster_errors, row_label, summary, upload_summary, warnings,
 };
+use crate::app::build::build;
 use crate::app::classroom::gradebook::roster::TargetError;
 use crate::app::classroom::gradebook::{
     ClassRoster, Grader, MAX_HEADER_ROW, RosterError, column_choice,
@@ -11,7 +12,6 @@ use crate::app::classroom::gradebook::{
 use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::roster_upload::wording::column_label;
 use crate::app::links;
-use crate::app::view::build::build;
 use crate::i18n::{Lang, text, word};
 use crate::protocol::msg::roster::{ColumnRole, RosterChoice};
 use crate::protocol::page::Page;

@@ -3,7 +3,7 @@
 use crate::app::Session;
 use crate::app::numbers::count_args;
 use crate::app::simulation::playback::view::time_format::seconds;
-use crate::app::view::text_width::{Typeface, width};
+use crate::app::text_width::{Typeface, width};
 use crate::i18n::{Lang, text, word};
 use crate::internal::action::SimAction;
 use crate::internal::event::LogEvent;

@@ -1,8 +1,8 @@
 //! The fields of a part's graded questions, and their answers in the solution.
 
 use super::{PanelBuilder, PieceView};
+use crate::app::build::build;
 use crate::app::lessons::answers::QuestionState;
-use crate::app::view::build::build;
 use crate::i18n::text;
 use crate::protocol::view::lesson::AnswerField;
 use crate::teach::ExpectedAnswer;

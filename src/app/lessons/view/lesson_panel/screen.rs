@@ -2,12 +2,12 @@
 
 use super::{Button, ClassView, MomentLink, PanelBuilder, TaskView};
 use crate::app::Session;
+use crate::app::build::build;
 use crate::app::lessons::view::steps;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::narration::view::chapter_text;
 use crate::app::simulation::run::view::cluster_status::has_outage;
-use crate::app::view::build::build;
 use crate::i18n::text;
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;

@@ -5,7 +5,7 @@ use super::canvas::{MARGIN, MAX_DETAILED_NODES, at, label, line, rounded};
 use super::failure_timeline;
 use super::live::LiveCluster;
 use crate::app::simulation::run::view::server_state::PeerBelief;
-use crate::app::view::text_width::{Typeface, fit};
+use crate::app::text_width::{Typeface, fit};
 use crate::i18n::{text, word};
 use crate::model::message::Flags;
 use crate::protocol::view::curve::Point;

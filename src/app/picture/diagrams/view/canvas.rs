@@ -1,6 +1,6 @@
 //! Building blocks of the diagrams. All lengths are in pixels.
 
-use crate::app::view::text_width::{Typeface, fit, width};
+use crate::app::text_width::{Typeface, fit, width};
 use crate::i18n::{Lang, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::curve::Point;

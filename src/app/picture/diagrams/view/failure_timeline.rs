@@ -4,7 +4,7 @@
 use super::canvas::{MARGIN, at, label, rounded};
 use super::live::LiveCluster;
 use crate::app::simulation::run::log_index::until;
-use crate::app::view::text_width::{Typeface, fit};
+use crate::app::text_width::{Typeface, fit};
 use crate::i18n::{moment, text};
 use crate::model::Fact;
 use crate::primitives::{NodeId, Time};

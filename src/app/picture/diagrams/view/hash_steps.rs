@@ -9,7 +9,7 @@ use crate::app::lessons::PartPhase;
 use crate::app::picture::diagrams::part_picture::typed_keys;
 use crate::app::picture::stage::view::slot_labels;
 use crate::app::simulation::requests::text::{argument, short};
-use crate::app::view::text_width::{Typeface, fit, width};
+use crate::app::text_width::{Typeface, fit, width};
 use crate::i18n::{text, word};
 use crate::primitives::Slot;
 use crate::primitives::slot::{checksum, hash_tag};

@@ -4,7 +4,7 @@
 use super::canvas::{Frame, MARGIN, NodeMark, arrow, at, button, label, line, pill, rounded};
 use super::grid::{Grid, GridHost, GridNode, Link};
 use crate::app::lessons::design::view::host_layout::{HostLayout, Place, is_compact};
-use crate::app::view::text_width::{Typeface, fit, width};
+use crate::app::text_width::{Typeface, fit, width};
 use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::design::LabelSide;
 use crate::protocol::view::curve::Point;

@@ -8,7 +8,7 @@ use super::events::{self, Row, message, node_of};
 use super::live::LiveCluster;
 use super::migration_rows::{self, MigrationRow};
 use crate::app::simulation::narration::view::log_sentence;
-use crate::app::view::text_width::{Typeface, fit};
+use crate::app::text_width::{Typeface, fit};
 use crate::i18n::{seconds, text, word};
 use crate::model::Fact;
 use crate::model::message::MessageKind;

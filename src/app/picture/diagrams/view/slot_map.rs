@@ -2,7 +2,7 @@
 
 use super::canvas::{Frame, MARGIN, NodeMark, at, label, pill, rect_path, rounded};
 use crate::app::numbers::grouped;
-use crate::app::view::text_width::{Typeface, fit, width};
+use crate::app::text_width::{Typeface, fit, width};
 use crate::i18n::{text, word};
 use crate::primitives::Slot;
 use crate::protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Shape, SlotGrid};

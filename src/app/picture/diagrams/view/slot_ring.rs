@@ -7,7 +7,7 @@ use crate::app::numbers::grouped;
 use crate::app::picture::stage::view::geometry::arc;
 use crate::app::picture::stage::view::label_layout::{LabelLayout, LabelSpot, LabelWords, around};
 use crate::app::picture::stage::view::slot_labels::NamedSlot;
-use crate::app::view::text_width::Typeface;
+use crate::app::text_width::Typeface;
 use crate::i18n::{text, word};
 use crate::primitives::Slot;
 use crate::protocol::view::curve::angle_of;

@@ -5,7 +5,7 @@ pub use slotlab_protocol::view::client::ClientSign;
 use super::geometry::Point;
 use super::label_layout::Area;
 use super::layout::{Layout, Seat};
-use crate::app::view::text_width::{Typeface, width};
+use crate::app::text_width::{Typeface, width};
 
 /// The sign's height, in pixels.
 const SIGN_HEIGHT: f64 = 24.0;

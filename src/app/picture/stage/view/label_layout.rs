@@ -7,7 +7,7 @@
 pub use slotlab_protocol::view::labels::{Anchor, Area, Label, LabelLine};
 
 use super::geometry::Point;
-use crate::app::view::text_width::{Typeface, width};
+use crate::app::text_width::{Typeface, width};
 
 /// A shape that labels must not cover.
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -12,7 +12,7 @@ use super::layout::Seat;
 use super::partition_line::PartitionBoundary;
 use super::scene::Scene;
 use crate::app::simulation::run::view::blocked_links::{WallKind, rule_effect};
-use crate::app::view::text_width::Typeface;
+use crate::app::text_width::Typeface;
 use crate::i18n::{Arg, text, word};
 use crate::model::spec::ContainerIx;
 use crate::sim::{Place, Rule};

@@ -9,7 +9,7 @@ use super::scene::Scene;
 use crate::app::simulation::run::view::server_state::{Member, Opinions, ProcessState};
 use crate::app::simulation::run::view::slot_owners;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
-use crate::app::view::text_width::{Typeface, width};
+use crate::app::text_width::{Typeface, width};
 use crate::i18n::{Arg, text, word};
 use crate::model::message::Flags;
 use crate::primitives::order::Arrange;

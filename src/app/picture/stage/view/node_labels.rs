@@ -10,7 +10,7 @@ use super::label_layout::{
 use super::layout::{Density, is_narrow};
 use super::node::Disc;
 use super::node_text::{LabelSource, NodeText};
-use crate::app::view::text_width::Typeface;
+use crate::app::text_width::Typeface;
 use crate::primitives::order::Arrange;
 
 /// The maximum number of labels when shards are drawn as ticks, on a narrow and on a wide stage.

@@ -8,7 +8,7 @@ use crate::app::numbers::count_args;
 use crate::app::picture::diagrams::view::shown_nodes::is_replica;
 use crate::app::simulation::run::view::server_state::ProcessState;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
-use crate::app::view::text_width::Typeface;
+use crate::app::text_width::Typeface;
 use crate::i18n::{text, word};
 use crate::primitives::Slot;
 use crate::sim::service::{Silence, SlotAnswer};

@@ -15,7 +15,7 @@ use super::node_text::LabelSource;
 use super::scene::Scene;
 use crate::app::simulation::run::view::slot_owners;
 use crate::app::simulation::run::view::slot_owners::{MigratingRange, OwnedSlots};
-use crate::app::view::text_width::{Typeface, width};
+use crate::app::text_width::{Typeface, width};
 use crate::i18n::{Arg, text, word};
 use crate::protocol::view::stage::Stage;
 use crate::sim::service::{Silence, SlotAnswer};

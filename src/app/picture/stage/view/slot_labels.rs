@@ -14,7 +14,7 @@ use crate::app::picture::diagrams::part_picture::typed_keys;
 use crate::app::picture::diagrams::view::canvas::Frame;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
-use crate::app::view::text_width::{Typeface, fit};
+use crate::app::text_width::{Typeface, fit};
 use crate::i18n::{Lang, text};
 use crate::primitives::Slot;
 use crate::primitives::order::Arrange;

@@ -2,13 +2,13 @@
 
 use super::{headline, wording};
 use crate::app::Session;
+use crate::app::build::build;
 use crate::app::simulation::application::SHORT_FREEZE;
 use crate::app::simulation::replay::change::Change;
 use crate::app::simulation::replay::view::{choices, skipped_note};
 use crate::app::simulation::run::incident::{Incident, count_flags};
 use crate::app::simulation::run::{Run, host_access};
 use crate::app::simulation::server_version;
-use crate::app::view::build::build;
 use crate::client::{ClientConfig, ClientOption, Preset, snippet};
 use crate::i18n::{Lang, text, word};
 use crate::internal::client;

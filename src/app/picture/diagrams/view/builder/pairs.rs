@@ -5,8 +5,8 @@ use crate::app::numbers::grouped;
 use crate::app::picture::diagrams::view::canvas::{
     MARGIN, MAX_DETAILED_NODES, arrow, at, label, line, rounded,
 };
+use crate::app::text_width::{Typeface, fit};
 use crate::app::tools::builder::plan::Pairs;
-use crate::app::view::text_width::{Typeface, fit};
 use crate::i18n::{text, word};
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::diagram::{Diagram, Table};

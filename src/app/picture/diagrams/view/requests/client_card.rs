@@ -11,7 +11,7 @@ use crate::app::picture::diagrams::view::canvas::{at, line};
 use crate::app::simulation::requests::hops::HopKind;
 use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::requests::text;
-use crate::app::view::text_width::{Typeface, width};
+use crate::app::text_width::{Typeface, width};
 use crate::client::Library;
 use crate::protocol::msg::requests::RequestsMsg;
 use crate::sim::history::{ClientKind, Operation, Outcome};

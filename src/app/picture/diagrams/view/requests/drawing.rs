@@ -2,7 +2,7 @@
 //! truncated to the width that it is given.
 
 use crate::app::picture::diagrams::view::canvas::{at, button, label, rounded};
-use crate::app::view::text_width::{Typeface, fit, width};
+use crate::app::text_width::{Typeface, fit, width};
 use crate::model::spec::ContainerIx;
 use crate::protocol::msg::requests::RequestsMsg;
 use crate::protocol::view::curve::Point;

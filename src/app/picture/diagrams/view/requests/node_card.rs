@@ -7,7 +7,7 @@ use super::shards::Shard;
 use crate::app::picture::diagrams::view::canvas::{NodeMark, at, described, line};
 use crate::app::picture::stage::view::node_facts::{self, NEW_MASTER};
 use crate::app::simulation::requests::text;
-use crate::app::view::text_width::{Typeface, fit, width};
+use crate::app::text_width::{Typeface, fit, width};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
 use crate::protocol::msg::Msg;

@@ -7,7 +7,7 @@ use super::scene::Scene;
 use super::shards::{self, MAX_LISTED, NodeGroup, Shard};
 use super::{arrows, client_card};
 use crate::app::picture::diagrams::view::canvas::{MARGIN, at};
-use crate::app::view::text_width::width;
+use crate::app::text_width::width;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;
 

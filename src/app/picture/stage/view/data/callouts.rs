@@ -12,7 +12,7 @@ use crate::app::picture::stage::view::label_layout::{
 use crate::app::picture::stage::view::node_angles::angle_of;
 use crate::app::picture::stage::view::ring::{KeyTick, across};
 use crate::app::simulation::requests::text::argument;
-use crate::app::view::text_width::{Typeface, fit, width};
+use crate::app::text_width::{Typeface, fit, width};
 use crate::i18n::{text, word};
 use crate::primitives::Slot;
 use crate::primitives::order::Arrange;

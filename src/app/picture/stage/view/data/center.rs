@@ -9,7 +9,7 @@ use crate::app::lessons::view::first_steps;
 use crate::app::picture::diagrams::view::canvas::rounded;
 use crate::app::picture::stage::view::geometry::Point;
 use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
-use crate::app::view::text_width::{Typeface, width};
+use crate::app::text_width::{Typeface, width};
 use crate::i18n::{Lang, word};
 use crate::internal::key_census::KeyCounts;
 use crate::internal::key_set::KeySet;

@@ -4,7 +4,7 @@ use super::marks;
 use super::source::Source;
 use crate::app::picture::diagrams::view::canvas::{at, label};
 use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
-use crate::app::view::text_width::{Typeface, width};
+use crate::app::text_width::{Typeface, width};
 use crate::i18n::word;
 use crate::protocol::internal::data::{DataRing, KeyMark, KeyScale};
 use crate::protocol::view::diagram::Shape;

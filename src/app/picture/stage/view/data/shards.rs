@@ -7,7 +7,7 @@ use crate::app::picture::stage::view::label_layout::{LabelLayout, LabelLine, Lab
 use crate::app::picture::stage::view::node_angles::angle_of;
 use crate::app::picture::stage::view::ring;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
-use crate::app::view::text_width::Typeface;
+use crate::app::text_width::Typeface;
 use crate::i18n::text;
 use crate::protocol::internal::data::{Boundary, Transfer};
 use crate::protocol::view::diagram::Shape;

@@ -10,7 +10,7 @@ pub use slotlab_protocol::view::packets::Utterance;
 use super::{VisiblePacket, way};
 use crate::app::picture::stage::view::label_layout::{LabelLine, LabelWords, around};
 use crate::app::picture::stage::view::packet_routes::PacketRouter;
-use crate::app::view::text_width::Typeface;
+use crate::app::text_width::Typeface;
 
 /// Provides the texts for a packet.
 pub trait Speech {

@@ -12,7 +12,7 @@ pub use slotlab_protocol::view::timeline::TimelineView;
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
-use crate::app::view::text_width::{Typeface, width};
+use crate::app::text_width::{Typeface, width};
 use crate::i18n::word;
 use crate::primitives::Time;
 

@@ -28,19 +28,19 @@ const BOOTED: u64 = 8;
 const MAX_EVENTS: u64 = 20_000;
 
 /// Pieces of scripts.
-const SCRIPT: &str = include_str!("nonsense/script.txt");
+const SCRIPT: &str = include_str!("random_input/script.txt");
 
 /// Compose keys, which may be put at any depth.
-const KEYS: &str = include_str!("nonsense/keys.txt");
+const KEYS: &str = include_str!("random_input/keys.txt");
 
 /// Image names to use as values.
 const IMAGES: &str = "redis:7.0.15\nredis\nbitnami/redis-cluster:7.0\nbusybox";
 const COMMANDS: &str =
     "redis-server --port 7001 --cluster-enabled yes\nredis-server /redis.conf\nsh /start.sh";
-const VALUES: &str = include_str!("nonsense/values.txt");
+const VALUES: &str = include_str!("random_input/values.txt");
 
 /// Lines of configurations and Dockerfiles.
-const LINES: &str = include_str!("nonsense/lines.txt");
+const LINES: &str = include_str!("random_input/lines.txt");
 
 /// Malformed endings to append to a line.
 const TAILS: &str = ":\n |\n >-\n &a\n #\n\t\n'\n{\n]";
