@@ -1,8 +1,8 @@
 //! Tests the released view, which the page no longer draws, against the page's own.
 
 use crate::browser::Browser;
-use crate::failures_panel::buttons;
-use crate::lesson_controls::{UNSOLVED, enter};
+use crate::controls::failures_panel::buttons;
+use crate::lessons::controls::{UNSOLVED, enter};
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::internal::Message;
 use slotlab::session::Msg;
@@ -69,7 +69,7 @@ fn the_stage_offers_a_partition_and_then_to_heal_it() {
 
 #[test]
 fn the_course_has_its_outline() {
-    let session = crate::course::Tab::at("course").session;
+    let session = crate::learning::course::Tab::at("course").session;
     let outline = view::extra(&session, &view::of(&session)).course.outline.expect("it is open");
     assert_eq!(outline.done, "0 of 8 chapters done");
 }

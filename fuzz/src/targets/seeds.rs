@@ -54,7 +54,7 @@ pub(super) fn scripts(root: &Path) -> Inputs {
 }
 
 pub(super) fn typed_lines(root: &Path) -> Inputs {
-    let all = texts(root, "tests/page/terminal", ".txt").concat();
+    let all = texts(root, "tests/page/simulation/terminal", ".txt").concat();
     inputs(all.lines().filter_map(|line| line.strip_prefix("    $ ")))
 }
 
@@ -141,7 +141,7 @@ pub(super) fn hand_ins(root: &Path) -> Inputs {
 
 pub(super) fn messages(root: &Path) -> Inputs {
     let lessons = texts(root, "www/lessons/en", ".md").concat();
-    let shell = texts(root, "tests/page", "shell.rs").concat();
+    let shell = texts(root, "tests/page/simulation", "shell.rs").concat();
     let lines = lessons.split(['\n', '`']).chain(shell.split('"'));
     let lines = lines.filter(|line| line.starts_with("docker ") || line.starts_with("redis-cli "));
     let runs = lines.map(|line| json!({"id": 1, "do": "run", "line": line}));

@@ -89,7 +89,7 @@ fn every_exercise_has_a_second_solution_and_a_near_miss() {
 #[test]
 fn correct_solutions_are_accepted_and_near_misses_are_refused() {
     check_each(|lesson, part, _| {
-        // `crate::challenges` plays those, with their scores.
+        // `crate::learning::challenges` plays those, with their scores.
         if is_challenge(lesson) {
             return Vec::new();
         }

@@ -1,7 +1,7 @@
 //! Arithmetic, computed arguments, hosts and zones in checks.
 
 use super::screen::{exercise, progress};
-use crate::classroom::{does, student};
+use crate::classroom::hand_ins::{does, student};
 use slotlab::i18n::Lang;
 use slotlab::teach::{Expression, Handout};
 

@@ -2,7 +2,7 @@
 
 use super::{all, begin, does, screen, stage, watch};
 use crate::browser::Browser;
-use crate::classroom::student;
+use crate::classroom::hand_ins::student;
 use crate::parallel;
 use crate::view;
 use slotlab::i18n::Lang;

@@ -2,7 +2,7 @@
 
 use super::{all, stage};
 use crate::browser::{Browser, lessons};
-use crate::classroom::{does, student};
+use crate::classroom::hand_ins::{does, student};
 use crate::parallel;
 use crate::view;
 use serde_json::json;

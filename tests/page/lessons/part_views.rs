@@ -4,7 +4,7 @@ mod pictures;
 mod positions;
 
 use super::begin;
-use crate::classroom::student;
+use crate::classroom::hand_ins::student;
 use crate::view;
 use slotlab::i18n::Lang;
 use slotlab::protocol::page::StageKind;

@@ -2,7 +2,7 @@
 
 use super::{begin, screen, stage};
 use crate::browser::Browser;
-use crate::classroom::{does, student};
+use crate::classroom::hand_ins::{does, student};
 use crate::view;
 use slotlab::i18n::Lang;
 use slotlab::protocol::msg::lesson::LessonMsg;

@@ -2,7 +2,7 @@
 
 use super::stage;
 use crate::browser::Browser;
-use crate::classroom::does;
+use crate::classroom::hand_ins::does;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;

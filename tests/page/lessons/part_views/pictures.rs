@@ -1,6 +1,6 @@
 //! What a part's picture shows before and after its answer, also in tables and to a screen reader.
 
-use crate::classroom::student;
+use crate::classroom::hand_ins::student;
 use crate::lessons::does;
 use crate::tab::{Tab, assert_has};
 use slotlab::i18n::Lang;
@@ -316,7 +316,7 @@ fn a_fact_of_the_question_is_drawn_before_the_answer() {
 #[test]
 fn the_menu_begins_with_the_actions_that_repair_a_placement() {
     let mut tab = built_in("replica-placement", 3);
-    let labels = crate::failures_panel::labels(&mut tab, "host-1b");
+    let labels = crate::controls::failures_panel::labels(&mut tab, "host-1b");
     assert_eq!(labels, ["Replicate host-2a", "Replicate host-3a", "More…"]);
 }
 

@@ -1,7 +1,7 @@
 //! The specs of the built-in labs, frozen, so that a link can name one instead of carrying it.
 //!
 //! Invariant: a revision is never edited or removed, because links to it exist. A change to a lab, or to what the
-//! compose reader makes of it, adds a revision. `tests/page/short_links.rs` checks both.
+//! compose reader makes of it, adds a revision. `tests/page/labs/short_links.rs` checks both.
 
 mod switched;
 

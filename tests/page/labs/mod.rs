@@ -1,0 +1,17 @@
+//! Tests of files, saved labs, links and stored formats.
+
+pub(crate) mod empty_lab;
+pub(crate) mod files;
+pub(crate) mod formats;
+pub(crate) mod lab_list;
+pub(crate) mod links;
+pub(crate) mod newer_links;
+pub(crate) mod paste;
+pub(crate) mod plain_driver;
+pub(crate) mod released;
+pub(crate) mod restored;
+pub(crate) mod short_links;
+pub(crate) mod storage;
+pub(crate) mod stored_samples;
+pub(crate) mod undo;
+pub(crate) mod uploads;

@@ -1,0 +1,6 @@
+//! Tests of the ring and the other views.
+
+pub(crate) mod data;
+pub(crate) mod geometry;
+pub(crate) mod stage;
+pub(crate) mod views;

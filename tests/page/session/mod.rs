@@ -1,0 +1,9 @@
+//! Tests of the card, navigation, embeds and whole visits.
+
+pub(crate) mod article;
+pub(crate) mod card;
+pub(crate) mod history;
+pub(crate) mod journeys;
+pub(crate) mod playground;
+pub(crate) mod protocol;
+pub(crate) mod step_card;

@@ -1,0 +1,61 @@
+//! Tests exporting a run as a readable text transcript, such as one pasted into a bug report.
+
+use slotlab::compose::Files;
+use slotlab::i18n::Lang;
+use slotlab::session::lab::Workbench;
+use slotlab::session::page::Page;
+use slotlab::session::replay::Replay;
+use slotlab::session::{Msg, Session};
+use slotlab::sim::{Action, Place};
+use slotlab::view::console::transcript;
+
+/// The file with the expected transcript.
+const EXPECTED_FILE: &str = "tests/page/simulation/transcript.md";
+
+#[test]
+fn what_was_typed_and_answered_is_told_with_what_came_of_it() {
+    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let start = session.run.as_ref().expect("it runs").start();
+    session.playback.playing = false;
+    session.update(Msg::Seek(start.plus_micros(30_000_000)));
+    let pass = |session: &mut Session, ms: i64| session.update(Msg::Nudge(ms * 1000));
+    session.update(Msg::Say("set score 42".into()));
+    session.update(Msg::Say("docker ps -q | wc -l".into()));
+    session.update(Msg::Say("clear".into()));
+    pass(&mut session, 1000);
+    let ix =
+        session.run.as_ref().and_then(|run| run.world().find("redis-master-2")).expect("a master");
+    let argv = ["-p", "7001"].map(str::to_owned).into();
+    let stdin = Some("set a 1\nget a\n".to_owned());
+    session.update(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin }));
+    pass(&mut session, 1000);
+    session.update(Msg::Act(Action::Kill(ix)));
+    pass(&mut session, 10_000);
+    let run = session.run.as_ref().expect("it runs");
+    let told = transcript(Lang::En, run);
+    // `REWRITE=1` records the current text, which must then be reviewed line by line.
+    if std::env::var_os("REWRITE").is_some() {
+        std::fs::write(EXPECTED_FILE, &told).expect("it can be written");
+    }
+    assert_eq!(told, std::fs::read_to_string(EXPECTED_FILE).expect("it is there"));
+
+    // Replaying the recording gives the same transcript.
+    let mut replay = Replay::new(session.recording().expect("it runs"));
+    let again = loop {
+        if let Some(run) = replay.play().expect("it can be played") {
+            break run;
+        }
+    };
+    assert_eq!(transcript(Lang::En, &again), told);
+}
+
+#[test]
+fn where_nothing_has_happened_it_says_so() {
+    let servers = "services:\n  one: {image: redis, command: redis-server --cluster-enabled yes}\n";
+    let files = Files::new().with("compose.yaml", servers);
+    let mut session = Session::new(Workbench::new(files), Page::default());
+    let start = session.run.as_ref().expect("it runs").start();
+    session.update(Msg::Seek(start));
+    let told = transcript(Lang::En, session.run.as_ref().expect("it runs"));
+    assert!(told.ends_with("\n\nNothing was typed or done yet.\n"), "{told}");
+}
