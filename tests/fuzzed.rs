@@ -38,7 +38,7 @@ fn check(target: Target, inputs: Inputs) {
 }
 
 #[test]
-fn no_seed_and_nothing_that_was_found_panics_or_goes_on_for_ever() {
+fn no_seed_or_finding_panics_or_hangs() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     for &target in TARGETS {
         let seeds = (target.seeds)(root);

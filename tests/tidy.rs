@@ -189,7 +189,7 @@ fn a_component_renders_at_least_one_node() {
 }
 
 #[test]
-fn nothing_is_left_to_chance() {
+fn the_engine_uses_no_clock_or_randomness() {
     const NAMES: [&str; 11] = [
         "Instant::now",
         "SystemTime",
@@ -245,7 +245,7 @@ fn no_source_file_is_too_long_to_read() {
 }
 
 #[test]
-fn nothing_is_left_for_later() {
+fn source_files_have_no_todo() {
     const NAMES: [&str; 6] = ["todo!", "unimplemented!", "TODO", "FIXME", "XXX", "#[ignore"];
     let mut offences = Vec::new();
     let all = files(&CODE);

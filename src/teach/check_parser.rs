@@ -301,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_guide_shows_can_be_read() {
+    fn the_examples_of_the_guide_parse() {
         for text in [
             r#"serves("user:1")"#,
             r#"master_of(5461) != "7002" and lost_writes == 0"#,
@@ -323,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_said_with_its_line_and_the_nearest_right_word() {
+    fn an_error_names_its_line_and_the_nearest_word() {
         assert_eq!(
             wrong(r#"serve("user:1")"#),
             "line 7: there is no check \"serve\"; did you mean serves?"

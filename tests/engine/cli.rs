@@ -194,7 +194,7 @@ fn a_dead_node_leaves_a_session_without_a_connection() {
 }
 
 #[test]
-fn one_command_to_nobody_tries_twice_and_fails() {
+fn a_command_to_a_closed_port_tries_twice_and_fails() {
     check(
         "-p 7999 PING",
         vec![Refused, Refused],

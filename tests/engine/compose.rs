@@ -352,7 +352,7 @@ fn all_projects() -> Vec<(String, Files)> {
 }
 
 #[test]
-fn what_a_diagnostic_says_will_happen_happens() {
+fn diagnostics_predict_the_simulated_result() {
     let mut wrong = Vec::new();
     let mut held = BTreeSet::new();
     for (name, files) in all_projects() {

@@ -85,7 +85,7 @@ fn the_packed_folder_holds_every_file() {
 }
 
 #[test]
-fn a_zip_comes_in_again_whoever_packed_it() {
+fn a_zip_from_any_tool_can_be_imported() {
     let files = run();
     let back = export::unzip(&export::zip(&files)).expect("it is a zip");
     assert_eq!(back.iter().count(), files.len());

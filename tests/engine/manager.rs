@@ -127,7 +127,7 @@ fn never_joins(later: &'static str) -> impl FnMut(&Request) -> CliAnswer {
 }
 
 #[test]
-fn after_twenty_dots_it_says_who_cannot_be_reached() {
+fn unreachable_nodes_are_listed_after_twenty_dots() {
     let line = "--cluster create 10.0.0.1:7000 10.0.0.2:7000 10.0.0.3:7000 --cluster-yes";
     let mut run = manager::start(&argv(line), CliEnv::default());
     let mut answer = never_joins(

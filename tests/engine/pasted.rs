@@ -31,7 +31,7 @@ fn told(pasted: &Pasted) -> String {
 }
 
 #[test]
-fn what_a_real_server_prints_is_recognised_by_itself() {
+fn real_server_output_is_recognised() {
     let cluster = "6 nodes, 3 masters.";
     let lost = "Failed: 7113, 7116. 5461 slots are unavailable because their master failed. \
          Master 7112 is up but has no replica to fail over to.";
@@ -58,7 +58,7 @@ fn what_a_real_server_prints_is_recognised_by_itself() {
 }
 
 #[test]
-fn all_outputs_of_one_cluster_tell_the_same() {
+fn all_outputs_of_one_cluster_give_the_same_layout() {
     let sorted = |file: &str| {
         let mut lines: Vec<String> =
             told(&paste::read(&recorded(file))).lines().map(str::to_owned).collect();
@@ -133,7 +133,7 @@ fn cluster_nodes_comes_out_as_it_was_pasted() {
 }
 
 #[test]
-fn what_had_failed_is_down_and_can_be_started() {
+fn a_failed_node_is_down_and_can_be_started() {
     let (mut world, notes) = run(&recorded("nodes-failed.txt"));
     let said: Vec<String> = notes.iter().map(|note| note.message(Lang::En)).collect();
     assert!(said.contains(&"Failed, so not started: redis-7113, redis-7116.".into()), "{said:?}");

@@ -92,7 +92,7 @@ fn a_listing_that_can_be_reproduced_has_no_differences() {
 }
 
 #[test]
-fn what_a_copy_cannot_reproduce_is_named_with_the_users_addresses() {
+fn unreproducible_state_is_reported_with_the_users_addresses() {
     let changed = |from: &str, to: &str| healthy(1).replacen(from, to, 1);
     let suspected = changed(" master ", " master,fail? ");
     let handshake = format!("{:040x} 10.8.0.7:6379@16379 handshake - 1 0 0 disconnected", 7);

@@ -15,7 +15,7 @@ use slotlab::model::Profile;
 use workload::Disruption;
 
 #[test]
-fn no_fault_breaks_the_rules_and_whatever_heals_converges() {
+fn invariants_hold_under_faults_and_a_healed_cluster_converges() {
     let threads = std::thread::available_parallelism().map_or(2, usize::from) as u64;
     let broken: Vec<String> = std::thread::scope(|scope| {
         let share =
@@ -27,7 +27,7 @@ fn no_fault_breaks_the_rules_and_whatever_heals_converges() {
 }
 
 #[test]
-fn wherever_the_cursor_wanders_a_moment_looks_as_if_reached_directly() {
+fn seeking_gives_the_same_state_as_playing() {
     for seed in 0..seeds::count(40).min(400) {
         seeking::run(seed);
     }

@@ -139,7 +139,7 @@ fn a_master_that_is_started_again_has_a_story_with_an_end() {
 /// The first master has two replicas. The second shard is left without one, because its replica either dies or is
 /// promoted.
 #[test]
-fn a_replica_that_migrates_is_told_with_the_failure_that_made_room_for_it() {
+fn a_replica_migration_is_narrated_with_the_failure_that_caused_it() {
     for (victim, orphan) in [(4, 1), (1, 4)] {
         let config = Config {
             cluster_enabled: true,

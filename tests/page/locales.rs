@@ -39,7 +39,7 @@ const AVOIDED_WORDS: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn words_over_which_people_stumbled_do_not_come_back() {
+fn avoided_words_are_not_used() {
     let locales = texts(Path::new("www/locales"), ".ftl");
     for (avoided, better) in AVOIDED_WORDS {
         assert!(!locales.contains(avoided), "{avoided:?} is said again; better: {better:?}");

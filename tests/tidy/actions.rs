@@ -52,7 +52,7 @@ fn only_the_boundary_reads_a_stored_job() {
 }
 
 #[test]
-fn a_pattern_is_told_from_a_constructor() {
+fn a_pattern_is_distinguished_from_a_constructor() {
     assert_eq!(patterns("matches!(it, Action::RunJob { .. })"), [13]);
     assert_eq!(patterns("(Some(Action::OpenClient { at, argv }), _) => {}"), [6]);
     assert!(patterns("act(Action::OpenClient { at, argv }); SimAction::RunJob { .. }").is_empty());

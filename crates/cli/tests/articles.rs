@@ -99,7 +99,7 @@ fn a_command_without_end_does_not_hold_up_the_next() {
 }
 
 #[test]
-fn faults_are_told_from_commands() {
+fn faults_are_distinguished_from_commands() {
     let lines = "7001> set b 1\nOK\n> wait 1 0\n(integer) 1\n> reset\nRESET\n$ kill 7001 # its master\n\
         PS C:\\> Start-Sleep -Seconds 15\n$ get b\n...\n\"1\"\n\
         $ redis-cli -p 7002 cluster nodes | grep -c fail\n1";

@@ -87,7 +87,7 @@ fn a_wrapper_that_keeps_the_data_keeps_the_verdict() {
 }
 
 #[test]
-fn whatever_restarts_a_server_adds_crash_cases() {
+fn any_supervisor_adds_crash_cases() {
     let crashes = |report: &Value| cases(report).filter(|it| it["fault"] == "crash").count();
     for (keys, count) in [
         ("deploy: {restart_policy: {condition: on-failure}}".into(), 6),
@@ -164,7 +164,7 @@ fn ignored_settings_that_matter_get_no_verdict() {
 }
 
 #[test]
-fn what_stands_beside_a_listing_is_simulated_or_withholds_the_verdict() {
+fn output_beside_a_listing_is_simulated_or_withholds_the_verdict() {
     let with = |text: &str| listing("beside", &(input("healthy.txt") + text));
     assert_withheld(&with("role:master\nconnected_slaves:0\n"), "connected_slaves:0");
     assert_withheld(&with("$ redis-cli -h 10.0.0.2 info\nconnected_slaves:0\n"), "not in sync");

@@ -13,7 +13,7 @@ fn is_serving(served: &Served) -> bool {
 }
 
 #[test]
-fn garbage_and_half_requests_on_ever_new_connections_keep_nobody_out() {
+fn malformed_requests_on_many_connections_block_no_client() {
     const HALVES: [&[u8]; 5] =
         [b"", b"*2147483647\r\n", b"*1\r\n$536870912\r\n", b"*2\r\n$7\r\nSLOTLAB\r\n$", b"GET \""];
     const AT_ONCE: usize = 50;
@@ -47,7 +47,7 @@ fn an_order_of_half_a_gigabyte_is_not_waited_for() {
 }
 
 #[test]
-fn a_recording_ends_where_nobody_could_play_it_and_the_servers_go_on() {
+fn a_recording_ends_at_the_replay_limit_and_the_servers_continue() {
     if skipped(&[Need::Shell]) {
         return;
     }

@@ -71,7 +71,7 @@ fn a_killed_node_refuses_and_a_paused_one_is_silent() {
 }
 
 #[test]
-fn who_falls_in_the_first_moment_has_a_story() {
+fn a_failure_at_the_first_moment_has_a_story() {
     if skipped(&[Need::Cli]) {
         return;
     }
@@ -149,7 +149,7 @@ fn orders_say_what_is_wrong_with_them() {
 }
 
 #[test]
-fn a_record_comes_to_the_same_moment_again() {
+fn a_recording_reproduces_its_moment() {
     if skipped(&[Need::Shell]) {
         return;
     }
@@ -178,7 +178,7 @@ fn a_record_comes_to_the_same_moment_again() {
 }
 
 #[test]
-fn a_link_tells_the_run_so_far_and_what_is_too_long_for_one() {
+fn a_link_holds_the_run_unless_it_is_too_long() {
     if skipped(&[Need::Cli]) {
         return;
     }

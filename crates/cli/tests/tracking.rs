@@ -138,7 +138,7 @@ fn check(need: Need, story: &str) {
 }
 
 #[test]
-fn who_has_read_a_key_is_told_once() {
+fn a_tracked_key_is_invalidated_once() {
     check(
         Need::ExactServer,
         "a: HELLO 3
@@ -185,7 +185,7 @@ fn who_has_read_a_key_is_told_once() {
 
 /// For FLUSHALL and the keys of scripts, the later profiles keep the behaviour of Redis 7.0.
 #[test]
-fn what_a_client_does_itself_comes_after_its_answer() {
+fn a_clients_own_notifications_follow_its_reply() {
     check(
         Need::Redis70,
         "a: HELLO 3

@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn the_lady_who_tastes_tea() {
+    fn fishers_tea_example_has_its_known_p_value() {
         let said = |milk, tea| BTreeMap::from([("milk", milk), ("tea", tea)]);
         near(fisher_exact(&said(3, 1), &said(1, 3)), 34.0 / 70.0);
         near(fisher_exact(&said(4, 0), &said(0, 4)), 2.0 / 70.0);

@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn what_resembles_a_link_is_not_ignored() {
+    fn text_that_resembles_a_link_is_not_ignored() {
         for fragment in
             [format!("#rn={DATA}"), format!("#Run={DATA}"), format!("#{DATA}"), "#run".into()]
         {

@@ -68,7 +68,7 @@ fn the_first_screen_is_alive_without_a_click() {
 }
 
 #[test]
-fn whoever_waits_for_the_program_reads_what_it_will_say() {
+fn the_prerendered_text_matches_the_program() {
     let index = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../index.html"))
         .expect("UTF-8");
     for lang in Lang::ALL {
@@ -125,7 +125,7 @@ fn the_released_screen_keeps_the_controls_that_the_page_has_replaced() {
 }
 
 #[test]
-fn what_a_learner_types_is_never_markup() {
+fn typed_text_is_never_markup() {
     let text = "services: {}\n# </textarea></script><img src=x onerror=alert(1)>\n";
     let bench = Workbench::new(Files::new().with("docker-compose.yml", text));
     let session = Session::new(bench, Page::default());
@@ -237,7 +237,7 @@ fn a_redirection_is_shown_as_the_terminal_shows_it() {
 }
 
 #[test]
-fn nothing_that_runs_is_said_and_nothing_breaks() {
+fn files_that_cannot_run_give_a_notice() {
     let bench = Workbench::new(Files::new().with("docker-compose.yml", "\t: [broken"));
     let session = Session::new(bench, Page::default());
     let view = view::of(&session);
@@ -250,7 +250,7 @@ fn without_tags(html: &str) -> String {
 }
 
 #[test]
-fn what_the_network_loses_dies_with_a_cross_between_the_two() {
+fn a_lost_packet_is_a_cross_between_its_nodes() {
     let mut session = after(10);
     let ix = session.run.as_ref().expect("it runs").servers()[0];
     session.update(Msg::Isolate(ix));
@@ -300,7 +300,7 @@ fn a_packet_is_named_with_its_ends() {
 }
 
 #[test]
-fn a_name_that_has_no_room_in_its_disc_stands_beside_it() {
+fn a_long_name_is_drawn_beside_its_disc() {
     let two = "services:\n  \
         first-of-them: {image: redis, command: redis-server --cluster-enabled yes}\n  \
         second-of-them: {image: redis, command: redis-server --cluster-enabled yes}\n";

@@ -32,7 +32,7 @@ fn open(session: &mut Session, text: String) -> View {
 }
 
 #[test]
-fn time_stands_still_while_a_moment_is_shared() {
+fn playback_pauses_while_share_is_open() {
     let mut session = page(Lang::En, 2);
     let now = |session: &Session| session.run.as_ref().expect("it runs").world().now();
     let before = now(&session);
@@ -49,7 +49,7 @@ fn time_stands_still_while_a_moment_is_shared() {
 }
 
 #[test]
-fn whoever_opens_a_moment_of_a_failure_reads_the_chapter_that_was_shared() {
+fn a_link_opens_the_chapter_that_was_shared() {
     let mut mine = Session::start(&BrowserState::default(), Page::default());
     let first = mine.run.as_ref().expect("it runs").servers()[0];
     mine.update(Msg::Act(Action::KillProcess(first)));
@@ -101,7 +101,7 @@ fn a_run_too_long_for_a_link_is_offered_as_a_file() {
 }
 
 #[test]
-fn nothing_that_runs_is_nothing_to_share() {
+fn a_lab_without_a_run_cannot_be_shared() {
     let files = slotlab::compose::Files::new().with("docker-compose.yml", "services: {}\n");
     let mut session = Session::new(Workbench::new(files), Page::default());
     session.update(Msg::Dialog(Some(Dialog::Share)));
@@ -110,7 +110,7 @@ fn nothing_that_runs_is_nothing_to_share() {
 }
 
 #[test]
-fn what_cannot_be_opened_is_said_with_what_to_do() {
+fn a_link_that_cannot_be_opened_gets_a_cause_and_a_fix() {
     let mut session = page(Lang::En, 1);
     let shown = open(&mut session, "https://here/#run=1.AAAA".into());
     let opening = shown.opening.expect("it says why");

@@ -41,7 +41,7 @@ fn a_moment_is_drawn_with_its_colours_and_words() {
 }
 
 #[test]
-fn a_failure_is_told_to_its_end_and_begins_again() {
+fn an_animation_shows_a_whole_failover_and_repeats() {
     let drawn = picture(
         &link(true),
         PictureOptions { lang: Lang::En, moves: true, ..PictureOptions::default() },
@@ -55,7 +55,7 @@ fn a_failure_is_told_to_its_end_and_begins_again() {
 }
 
 #[test]
-fn what_cannot_be_drawn_is_said() {
+fn a_picture_that_cannot_be_drawn_is_reported() {
     let why = picture(&link(false), PictureOptions { moves: true, ..PictureOptions::default() });
     assert!(why.is_err_and(|why| why.contains("nothing failed")));
     assert!(picture("#run=1.AAAA", PictureOptions::default()).is_err());

@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_spaces_or_quotes_is_quoted() {
+    fn arguments_with_spaces_or_quotes_are_quoted() {
         let form = KeysForm { value: "hello \"world\"".into(), ..KeysForm::default() };
         assert_eq!(form.commands(), ["set score \"hello \\\"world\\\"\""]);
     }

@@ -167,7 +167,7 @@ fn a_client_that_asks_for_all_commands_gets_those_of_a_real_server() {
 }
 
 #[test]
-fn what_clients_ask_of_commands_is_answered_as_by_a_real_server() {
+fn command_metadata_matches_a_real_server() {
     let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     let ways = ["HELLO 2", "HELLO 3"].into_iter();
@@ -354,7 +354,7 @@ fn a_monitor_sees_what_one_of_a_real_server_sees() {
 const NOTIFYING_COMMANDS: &str = include_str!("told.txt");
 
 #[test]
-fn who_listens_to_keys_hears_what_one_of_a_real_server_hears() {
+fn keyspace_notifications_match_a_real_server() {
     let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     let (listen, mark) = (Argv::from("PSUBSCRIBE __key*"), Argv::from("PUBLISH __key-mark x"));

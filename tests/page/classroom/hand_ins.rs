@@ -110,7 +110,7 @@ pub(crate) fn grade_for(exercise: &Lesson, hand: HandIn) -> Result<Grade, HandIn
 }
 
 #[test]
-fn who_brought_it_back_has_solved_it_and_who_only_waited_has_not() {
+fn restarting_the_master_solves_the_task_and_waiting_does_not() {
     let ada = hand_in("Ada", Lang::En, &["$ cluster failover", "start 7001"], 30);
     let grade_of = |hand| grade(hand).expect("it can be played");
     let ada = grade_of(ada);
@@ -163,7 +163,7 @@ fn a_better_beginning_cannot_be_brought_along() {
 }
 
 #[test]
-fn one_run_under_two_names_is_told() {
+fn the_same_run_under_two_names_is_flagged() {
     let ada = hand_in("Ada", Lang::En, &["start 7001"], 30);
     let grace = hand_in("Grace", Lang::En, &["start 7001"], 30);
     let copied = HandIn { name: "Eve".into(), ..ada.clone() };
@@ -204,7 +204,7 @@ fn what_is_damaged_or_hostile_is_refused_in_a_sentence() {
 }
 
 #[test]
-fn who_loads_the_page_again_goes_on_and_has_what_was_solved() {
+fn a_reload_keeps_the_solved_parts() {
     let (mut browser, mut session) = student(BACK, "Ada", Lang::En);
     browser.send(&mut session, Msg::Class(ClassMsg::Lock));
     browser.send(&mut session, Msg::Class(ClassMsg::End));
@@ -238,7 +238,7 @@ fn a_lesson_in_either_language_is_the_same_exercise() {
 }
 
 #[test]
-fn a_classroom_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
+fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
     let hands = ["Ada", "Grace"].map(|name| hand_in(name, Lang::En, &["start 7001"], 30).to_text());
     let mut browser = Browser::new();
     let mut session = browser.load();
@@ -283,7 +283,7 @@ fn a_classroom_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
 }
 
 #[test]
-fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
+fn grades_do_not_depend_on_workers_or_lost_jobs() {
     let mut ada = hand_in("Ada", Lang::En, &["start 7001"], 30);
     // Long enough with any seed.
     ada.works[0].at = 30_000_000;
@@ -450,7 +450,7 @@ fn a_master_that_only_believes_it_is_one_solves_nothing() {
 }
 
 #[test]
-fn a_teacher_who_tries_their_own_link_has_a_prompt_that_answers_and_finds_back() {
+fn a_teacher_can_try_their_own_link_and_return() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let (own, first) =

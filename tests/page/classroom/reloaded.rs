@@ -92,7 +92,7 @@ fn the_words_of_a_draft_outlast_another_beginning_and_a_reload() {
 }
 
 #[test]
-fn what_an_author_tries_after_a_reload_is_no_part_of_the_exercise() {
+fn an_authors_actions_after_a_reload_do_not_change_the_exercise() {
     for (victims, repair, says) in
         [(2, true, "Your own run"), (1, false, "It became true without any action")]
     {
@@ -147,7 +147,7 @@ fn a_students_run_leads_back_to_the_class_and_to_ones_own_lab_after_a_reload() {
 }
 
 #[test]
-fn what_a_teacher_removes_from_the_classroom_can_be_brought_back() {
+fn removed_hand_ins_can_be_restored() {
     let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
     for away in [ClassroomMsg::Clear, ClassroomMsg::Remove] {
         let mut browser = Browser::new();

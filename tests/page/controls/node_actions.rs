@@ -266,7 +266,7 @@ fn a_keys_slot_moves_step_by_step_and_asks_on_the_way() {
 }
 
 #[test]
-fn an_application_writes_until_it_is_told_to_stop() {
+fn an_application_writes_until_it_is_stopped() {
     let mut session = lab("three-hosts");
     session.update(Msg::Application(true));
     assert!(session.is_writing());

@@ -33,7 +33,7 @@ fn behind(session: &Session) -> Vec<ContainerIx> {
 }
 
 #[test]
-fn whoever_presses_l_goes_on_from_a_node() {
+fn the_partition_shortcut_focuses_a_node() {
     let (mut session, _) = tutorial();
     session.update(Msg::Partition(PartitionMsg::Key));
     assert!(session.drawing.is_some());
@@ -45,7 +45,7 @@ fn whoever_presses_l_goes_on_from_a_node() {
 }
 
 #[test]
-fn a_press_on_slots_is_about_the_line_while_one_is_drawn() {
+fn slots_cannot_be_selected_while_a_partition_is_drawn() {
     let (mut session, servers) = tutorial();
     session.update(Msg::Partition(PartitionMsg::Key));
     let press = Msg::Slots(handful::SlotsMsg::Take { at: 100, key: None, carried: false });
@@ -60,7 +60,7 @@ fn a_press_on_slots_is_about_the_line_while_one_is_drawn() {
 }
 
 #[test]
-fn what_is_behind_the_line_is_said_and_the_button_becomes_possible() {
+fn marking_a_node_names_it_and_enables_cut() {
     let (mut session, servers) = tutorial();
     session.update(Msg::Partition(PartitionMsg::Key));
     let empty = note(&session);
@@ -95,7 +95,7 @@ fn shards() -> Session {
 }
 
 #[test]
-fn where_a_disc_is_a_shard_enter_marks_all_its_nodes_and_enter_again_cuts() {
+fn enter_on_a_folded_shard_marks_its_nodes_and_then_cuts() {
     let mut session = shards();
     session.update(Msg::Partition(PartitionMsg::Key));
     let discs = view::of(&session).stage.discs;
@@ -112,7 +112,7 @@ fn where_a_disc_is_a_shard_enter_marks_all_its_nodes_and_enter_again_cuts() {
 }
 
 #[test]
-fn whoever_is_cut_off_together_stands_in_one_fence() {
+fn nodes_that_are_cut_off_together_share_one_outline() {
     let (mut session, servers) = tutorial();
     for stage in [(1040.0, 600.0), (390.0, 280.0), (245.0, 214.0)] {
         session.update(Msg::Resized { window: (1440.0, 900.0), stage, track: 640.0 });
@@ -185,7 +185,7 @@ fn only_two_can_be_parted_from_each_other_alone() {
 }
 
 #[test]
-fn the_side_that_is_not_behind_the_line_says_why_it_refuses() {
+fn the_other_side_of_a_partition_explains_its_refusals() {
     let (mut session, servers) = tutorial();
     cut(&mut session, &servers[..2], &[], 20);
     let note = note(&session);
@@ -203,7 +203,7 @@ fn the_side_that_is_not_behind_the_line_says_why_it_refuses() {
 }
 
 #[test]
-fn what_had_come_after_is_kept_and_the_page_says_where() {
+fn acting_in_the_past_keeps_the_old_branch_and_says_so() {
     let (mut session, servers) = tutorial();
     let now = session.run.as_ref().expect("it runs").world().now();
     session.update(Msg::Act(Action::KillProcess(servers[0])));

@@ -152,7 +152,7 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
 }
 
 #[test]
-fn whoever_has_no_pointer_chooses_a_master_in_a_card() {
+fn slots_can_be_moved_without_a_pointer() {
     let mut session = lab();
     session.update(Msg::Slots(SlotsMsg::Take { at: 0, key: None, carried: false }));
     let card = |session: &Session| {
@@ -185,7 +185,7 @@ fn whoever_has_no_pointer_chooses_a_master_in_a_card() {
 }
 
 #[test]
-fn slots_that_nobody_answers_for_cannot_be_taken_and_it_says_why() {
+fn slots_of_a_silent_master_cannot_be_moved_and_the_reason_is_shown() {
     let mut session = lab();
     session.update(Msg::Act(Action::KillProcess(server(&session, 0))));
     session.update(Msg::Slots(SlotsMsg::Take { at: 100, key: None, carried: true }));

@@ -80,7 +80,7 @@ fn a_lab_without_a_cluster_begins_when_its_servers_are_up() {
 }
 
 #[test]
-fn a_reload_comes_back_to_the_same_moment_of_the_same_run() {
+fn a_reload_restores_the_run_and_its_moment() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let kill = kill(&session, 1);
@@ -93,7 +93,7 @@ fn a_reload_comes_back_to_the_same_moment_of_the_same_run() {
 }
 
 #[test]
-fn a_reload_shows_the_story_that_was_told() {
+fn a_reload_restores_the_summary() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let kill = kill(&session, 0);
@@ -135,7 +135,7 @@ fn another_lab_takes_nothing_away() {
 }
 
 #[test]
-fn the_browsers_back_comes_to_the_lab_before() {
+fn back_opens_the_previous_lab() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
@@ -165,7 +165,7 @@ fn booting_again_is_undone_with_the_whole_run() {
 }
 
 #[test]
-fn a_run_that_was_booted_over_is_still_there_after_a_reload() {
+fn the_run_before_a_boot_survives_a_reload() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let kill = kill(&session, 0);
@@ -242,7 +242,7 @@ fn a_deleted_lab_can_be_brought_back_after_the_page_was_closed() {
 }
 
 #[test]
-fn a_browser_that_keeps_nothing_is_told_of_once_and_all_works() {
+fn unavailable_storage_is_reported_once_and_the_page_works() {
     let mut browser = Browser { quota: None, ..Browser::new() };
     let mut session = browser.load();
     assert_eq!(session.notice, None, "nobody wanted to keep anything yet");

@@ -71,7 +71,7 @@ fn error(session: &Session) -> Option<&RecordingError> {
 }
 
 #[test]
-fn a_link_comes_to_the_same_moment_again() {
+fn a_link_reproduces_its_moment() {
     let told = eventful();
     for text in [
         told.to_link(),
@@ -95,7 +95,7 @@ fn a_link_comes_to_the_same_moment_again() {
 }
 
 #[test]
-fn a_moment_that_differs_is_told() {
+fn a_replay_that_differs_is_reported() {
     let told = Recording { fingerprint: Some(1), ..eventful() };
     let session = open(told.to_link());
     assert_eq!(session.guest.as_ref().and_then(|guest| guest.same), Some(false));
@@ -125,14 +125,14 @@ fn check(text: &str, expected: &RecordingError) {
 }
 
 #[test]
-fn a_text_that_is_no_link_is_told() {
+fn text_that_is_no_link_is_reported() {
     for text in ["", "  ", "hello", "#stage", "https://example.org/", "[1]", "run=1.abc"] {
         check(text, &RecordingError::NotARun);
     }
 }
 
 #[test]
-fn a_damaged_link_is_told_whatever_letter_is_lost() {
+fn a_link_that_lacks_any_character_is_reported_as_damaged() {
     let link = eventful().to_link();
     for cut in (MARK.len()..link.len()).step_by(17) {
         check(&link[..cut], &RecordingError::Damaged);
@@ -149,12 +149,12 @@ fn a_damaged_link_is_told_whatever_letter_is_lost() {
 }
 
 #[test]
-fn a_link_of_another_form_is_told() {
+fn a_link_of_another_version_is_reported() {
     check("#run=4.abc", &RecordingError::OtherForm { form: "4".into() });
 }
 
 #[test]
-fn json_that_is_no_recording_is_told() {
+fn json_that_is_no_recording_is_reported() {
     for json in ["{", "{}", "{\"spec\":1}", &"[".repeat(100_000), &"{\"a\":".repeat(100_000)] {
         let link = link_of(json.as_bytes());
         let found = Recording::read(&link).expect_err("not a valid recording");
@@ -235,7 +235,7 @@ fn a_duration_that_reaches_beyond_all_time_is_refused() {
 }
 
 #[test]
-fn what_the_world_refuses_is_told_with_its_number() {
+fn a_refused_action_is_reported_with_its_number() {
     let type_into = Action::Type { client: ClientId(4), line: "x".into() };
     let session = open(recording(vec![(0, Action::Heal), (9, type_into)]).to_link());
     let refusal = Refusal::NoSuchClient(ClientId(4));
@@ -246,7 +246,7 @@ fn what_the_world_refuses_is_told_with_its_number() {
 }
 
 #[test]
-fn a_piece_ends_even_where_virtual_time_stands_still() {
+fn a_replay_slice_ends_even_if_simulated_time_does_not_advance() {
     let mut told = recording(vec![]);
     told.spec.latency = Latency { base_us: 0, jitter_us: 0 };
     told.actions = vec![(

@@ -89,7 +89,7 @@ fn a_reload_keeps_every_run_of_the_timeline() {
 }
 
 #[test]
-fn what_was_done_before_a_reload_is_undone_and_done_again() {
+fn undo_and_redo_work_after_a_reload() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let edit = Msg::Edit { file: "notes.txt".into(), text: "mine".into() };
@@ -197,7 +197,7 @@ fn open_released_lab(browser: &mut Browser) -> Session {
 }
 
 #[test]
-fn what_an_older_slotlab_kept_still_opens() {
+fn data_saved_by_an_older_release_opens() {
     // Builds before 741d0831 stored the same lab without the fields that undo needs.
     let mut browser = released();
     let mut lab: Value = serde_json::from_str(&browser.always[RELEASED_LAB]).expect("JSON");
@@ -234,7 +234,7 @@ fn many_runs_take_little_room() {
 }
 
 #[test]
-fn whoever_goes_on_elsewhere_takes_their_progress_along() {
+fn progress_can_be_imported_in_another_browser() {
     let lesson = || Msg::Class(ClassMsg::Enter("moved".into()));
     let mut browser = Browser::new();
     let mut session = browser.load();
@@ -261,7 +261,7 @@ fn whoever_goes_on_elsewhere_takes_their_progress_along() {
 }
 
 #[test]
-fn what_was_tried_after_the_last_prediction_stays_when_the_lesson_is_over() {
+fn actions_after_the_last_prediction_stay_when_the_lesson_ends() {
     let mut browser = Browser::new();
     browser.always.insert("lessons".into(), r#"{"clusterdown":{"part":2}}"#.into());
     let mut session = browser.load();

@@ -66,7 +66,7 @@ fn the_run_without_the_kill_is_the_run_in_which_it_never_was() {
 }
 
 #[test]
-fn what_was_undone_is_no_other_run_on_the_timeline() {
+fn an_undone_action_is_no_branch() {
     let (mut session, first) = lab();
     session.update(Msg::Act(Action::KillProcess(first)));
     pass(&mut session, 1);
@@ -79,7 +79,7 @@ fn what_was_undone_is_no_other_run_on_the_timeline() {
 }
 
 #[test]
-fn what_was_done_in_the_past_is_left_for_the_run_before() {
+fn undoing_an_action_in_the_past_returns_to_the_previous_branch() {
     let (mut session, first) = lab();
     let early = session.run.as_ref().expect("it runs").start().plus_micros(8_000_000);
     session.update(Msg::Seek(early));
@@ -94,7 +94,7 @@ fn what_was_done_in_the_past_is_left_for_the_run_before() {
 }
 
 #[test]
-fn what_was_undone_stays_as_a_run_once_something_else_is_done() {
+fn an_undone_action_becomes_a_branch_after_a_new_action() {
     let (mut session, first) = lab();
     session.update(Msg::Act(Action::KillProcess(first)));
     pass(&mut session, 2);
@@ -136,7 +136,7 @@ fn steps_are_taken_back_one_by_one() {
 }
 
 #[test]
-fn the_toast_goes_after_twelve_seconds_and_the_way_back_stays() {
+fn undo_stays_after_its_toast_expires() {
     let (mut session, first) = lab();
     session.update(Msg::Act(Action::KillProcess(first)));
     let toast = |session: &Session| view::of(session).undo.toast.map(|toast| toast.button);
@@ -150,7 +150,7 @@ fn the_toast_goes_after_twelve_seconds_and_the_way_back_stays() {
 }
 
 #[test]
-fn what_waits_for_time_is_said_until_time_goes_on() {
+fn a_waiting_action_is_noted_until_playback_resumes() {
     let (mut session, first) = lab();
     session.update(Msg::TogglePlay);
     session.update(Msg::Isolate(first));
@@ -163,7 +163,7 @@ fn what_waits_for_time_is_said_until_time_goes_on() {
 }
 
 #[test]
-fn who_only_looked_has_nothing_to_take_back() {
+fn looking_creates_no_undo_step() {
     let (mut session, first) = lab();
     session.update(Msg::Act(Action::KillProcess(first)));
     let action = view::of(&session).undo.undo;
@@ -178,7 +178,7 @@ fn who_only_looked_has_nothing_to_take_back() {
 }
 
 #[test]
-fn who_acts_while_time_stands_still_is_told_so_and_can_play() {
+fn an_action_while_paused_offers_play() {
     let (mut session, first) = lab();
     session.update(Msg::TogglePlay);
     session.update(Msg::Isolate(first));
@@ -191,7 +191,7 @@ fn who_acts_while_time_stands_still_is_told_so_and_can_play() {
 /// Undone actions become a branch when the user acts in the past. That branch must not take the number already
 /// announced for the kept run.
 #[test]
-fn a_run_keeps_the_number_that_it_was_told_by() {
+fn a_branch_keeps_its_number() {
     let (mut session, first) = lab();
     pass(&mut session, 3);
     session.update(Msg::Act(Action::KillProcess(first)));
@@ -212,7 +212,7 @@ fn a_run_keeps_the_number_that_it_was_told_by() {
 }
 
 #[test]
-fn what_was_done_after_a_server_was_added_is_undone_from_before_that() {
+fn actions_on_an_added_server_can_be_undone_from_an_earlier_moment() {
     let (mut session, first) = lab();
     let before = session.run.as_ref().expect("it runs").world().now();
     pass(&mut session, 1);

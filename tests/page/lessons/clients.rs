@@ -57,7 +57,7 @@ fn every_seed_has_the_outcome_that_the_text_explains() {
 }
 
 #[test]
-fn what_the_text_says_about_other_clients_holds() {
+fn claims_about_other_clients_hold() {
     let claims = std::fs::read_to_string("tests/page/lessons/client_claims.txt").expect("a file");
     let claims: Vec<&str> = claims.lines().filter(|it| !it.starts_with('#')).collect();
     let errors = parallel::map(&claims, |claim| {

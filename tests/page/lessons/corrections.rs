@@ -163,7 +163,7 @@ fn the_gradebook_uses_the_correction_unless_the_teacher_has_a_copy_of_the_earlie
 }
 
 #[test]
-fn what_an_earlier_text_allowed_is_solved_only_in_work_on_that_version() {
+fn an_earlier_solution_counts_only_for_its_own_version() {
     let lesson = all(Lang::En).into_iter().find(|it| it.id == "replica-reads").expect("a lesson");
     let from_master = ["heal", "$ redis-cli -p 7002 get user:1"];
     let printed = ["$ echo '(error) ada'", "$ set foo ada"];

@@ -37,7 +37,7 @@ fn every_question_has_one_right_answer_among_others() {
 }
 
 #[test]
-fn what_servers_answer_is_what_their_slots_say() {
+fn expected_replies_match_the_servers() {
     for seed in 0..40 {
         let drill = Drill::new(Topic::Route, Seed(seed));
         let (node, owner) = (arg(&drill, "node"), arg(&drill, "owner"));

@@ -316,7 +316,7 @@ fn ones_own_lab_stays_as_it_was() {
 }
 
 #[test]
-fn who_pastes_an_error_is_led_to_its_lesson() {
+fn searching_for_an_error_finds_its_lesson() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));

@@ -93,7 +93,7 @@ fn one_key_leads_a_class_through_every_lesson() {
 }
 
 #[test]
-fn hands_stand_beside_what_happened_and_stay_for_who_goes_back() {
+fn action_marks_stay_on_the_timeline_after_a_rewind() {
     let (mut browser, mut session) = presented("two-masters");
     while !matches!(stage(&session), PartPhase::Ask { .. }) {
         turn(&mut browser, &mut session, true);
@@ -130,7 +130,7 @@ fn hands_that_were_counted_outlive_a_reload() {
 }
 
 #[test]
-fn who_loads_the_page_again_has_the_same_part_on_the_wall() {
+fn a_reload_keeps_the_presented_part() {
     let (mut browser, mut session) = presented("two-masters");
     let first = screen(&session).title;
     while screen(&session).title == first {

@@ -131,7 +131,7 @@ fn a_hand_in_that_cannot_be_resumed_is_refused_and_nothing_is_saved_over_it() {
 }
 
 #[test]
-fn a_frame_says_when_nobody_saves_the_exercise() {
+fn a_frame_warns_when_its_exercise_is_not_saved() {
     let notice = |frame: &Frame| view::of(&frame.session).notice;
     assert_eq!(notice(&Frame::resume("two-masters", "")), None);
 

@@ -100,7 +100,7 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
 }
 
 #[test]
-fn a_line_for_the_shell_is_one_step_of_the_way() {
+fn a_shell_command_is_one_undo_step() {
     let line = "docker start redis-master-1";
     let hand = crate::classroom::hand_ins::hand_in("Ada", Lang::En, &[&format!("$ {line}")], 1);
     let grade = crate::classroom::hand_ins::grade(hand).expect("it can be played");

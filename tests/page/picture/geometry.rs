@@ -359,7 +359,7 @@ fn six_nodes_are_named_and_the_failed_one_says_so_on_every_window_that_is_not_ti
 }
 
 #[test]
-fn a_shard_that_is_one_disc_unfolds_into_its_nodes_and_nobody_else_moves() {
+fn unfolding_a_shard_moves_no_other_node() {
     for (masters, replicas) in [(14, 2), (20, 2), (25, 3), (33, 2)] {
         let cluster = Cluster { masters, replicas, long_names: false, trouble: Trouble::None };
         for size in SIZES.into_iter().filter(|size| 260.0 < size.0.min(size.1)) {
@@ -379,7 +379,7 @@ fn a_shard_that_is_one_disc_unfolds_into_its_nodes_and_nobody_else_moves() {
 }
 
 #[test]
-fn nodes_stand_where_they_stood_whatever_happens() {
+fn nodes_keep_their_positions() {
     let calm = Cluster { masters: 3, replicas: 1, long_names: false, trouble: Trouble::None };
     let places = |trouble| -> Vec<Point> {
         let stage = draw(&Cluster { trouble, ..calm }, SIZES[8], Lang::En, &[]);
@@ -391,7 +391,7 @@ fn nodes_stand_where_they_stood_whatever_happens() {
 }
 
 #[test]
-fn what_packets_say_covers_nothing_in_any_chapter_of_a_failover() {
+fn packet_labels_cover_nothing_in_any_chapter_of_a_failover() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, first) = (run.start(), run.servers()[0]);

@@ -130,7 +130,7 @@ fn a_server_that_joins_gets_a_place_of_its_own_and_keeps_all_hues_when_it_gets_s
 }
 
 #[test]
-fn a_replica_that_takes_over_goes_on_with_the_hue_and_reaches_its_slots() {
+fn a_promoted_replica_inherits_the_colour_and_the_slots() {
     let mut session = tutorial();
     let (before, first) = (stage(&session), server(&session, 0));
     session.update(Msg::Say("set score 42".into()));
@@ -150,7 +150,7 @@ fn a_replica_that_takes_over_goes_on_with_the_hue_and_reaches_its_slots() {
 }
 
 #[test]
-fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
+fn a_partition_cuts_off_the_enclosed_nodes_until_it_is_healed() {
     let mut session = tutorial();
     session.update(Msg::Partition(PartitionMsg::Draw));
     assert!(!session.playback.playing, "time runs while a line is drawn");
@@ -185,7 +185,7 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
 }
 
 #[test]
-fn a_line_across_the_stage_puts_the_fewer_behind_it() {
+fn a_partition_line_cuts_off_the_smaller_side() {
     let session = tutorial();
     let calm = stage(&session);
     let (first, last) = (disc(&calm, "7001").at, disc(&calm, "7005").at);
@@ -206,7 +206,7 @@ fn a_line_across_the_stage_puts_the_fewer_behind_it() {
 }
 
 #[test]
-fn a_slow_line_is_no_partition() {
+fn a_slow_link_is_no_partition() {
     let mut session = tutorial();
     let third = server(&session, 2);
     session.update(Msg::Partition(PartitionMsg::Draw));
@@ -220,7 +220,7 @@ fn a_slow_line_is_no_partition() {
 }
 
 #[test]
-fn two_behind_one_line_still_reach_each_other() {
+fn nodes_on_one_side_of_a_partition_reach_each_other() {
     let mut session = tutorial();
     let both = vec![server(&session, 0), server(&session, 3)];
     session.update(Msg::Partition(PartitionMsg::Draw));
@@ -236,7 +236,7 @@ fn two_behind_one_line_still_reach_each_other() {
 }
 
 #[test]
-fn a_key_stays_on_the_ring_when_all_who_had_it_are_down() {
+fn a_key_stays_on_the_ring_when_all_its_copies_are_down() {
     let mut session = tutorial();
     // The key's slot is on 7002, so the command is redirected.
     session.update(Msg::Say("set user:1 old".into()));
@@ -252,7 +252,7 @@ fn a_key_stays_on_the_ring_when_all_who_had_it_are_down() {
 }
 
 #[test]
-fn the_first_steps_are_there_only_while_they_are_true() {
+fn the_tour_is_shown_only_while_it_applies() {
     let mut session = tutorial();
     assert!(view::tour(&session).is_some(), "a whole cluster has its tour");
     session.update(Msg::Act(Action::KillProcess(server(&session, 3))));
@@ -269,7 +269,7 @@ fn the_first_steps_are_there_only_while_they_are_true() {
 
 /// The page may not be redrawn between two key presses, so a key's meaning must be decided when it arrives.
 #[test]
-fn while_a_line_is_drawn_a_node_goes_behind_it_and_enter_finishes() {
+fn a_press_marks_a_node_for_a_partition_and_enter_cuts() {
     let mut session = tutorial();
     let node = server(&session, 5);
     for msg in [Msg::Partition(PartitionMsg::Draw), Msg::Pick(node)] {

@@ -65,7 +65,7 @@ fn ask(door: &mut ArticleConnection, session: &mut Session, request: &Value) -> 
 }
 
 #[test]
-fn a_command_that_repeats_without_end_is_interrupted_before_the_memory_is_gone() {
+fn an_endless_command_is_interrupted_before_memory_runs_out() {
     let lines =
         [("4294967296 ping", 1), ("redis-cli -p 7001 -r -1 ping", 1), ("4294967296 ping", 6)];
     for (line, terminals) in lines {
@@ -97,7 +97,7 @@ fn after_a_flood_the_prompt_is_where_a_redirection_had_led_it() {
 }
 
 #[test]
-fn a_run_that_never_stops_saying_something_stops_time_before_the_memory_is_gone() {
+fn a_run_that_logs_endlessly_pauses_before_memory_runs_out() {
     let mut session = article(&[], &[]);
     let door = session.run.as_ref().expect("it runs").servers()[0];
     let application = Application { every: Millis(1), ..Application::default() };
@@ -160,7 +160,7 @@ fn an_article_shows_its_own_lab_and_keeps_nothing() {
 }
 
 #[test]
-fn an_article_that_asks_for_a_lab_in_vain_says_which_there_are() {
+fn an_unknown_lab_in_an_embed_lists_the_known_ones() {
     let session = article(&[("lab", "tutorail")], &[]);
     let notice = view::of(&session).notice.expect("it is said");
     assert!(notice.contains("tutorail") && notice.contains("tutorial-6"), "{notice}");
@@ -211,7 +211,7 @@ fn a_script_hears_of_every_step_once() {
 }
 
 #[test]
-fn what_cannot_be_understood_or_done_is_answered_with_why() {
+fn an_invalid_request_is_answered_with_its_cause() {
     let mut session = article(&[], &[]);
     let mut door = ArticleConnection::default();
     let mut error = |text: &str| {
@@ -275,7 +275,7 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
 }
 
 #[test]
-fn a_page_of_ones_own_computer_says_that_nobody_else_can_open_its_links() {
+fn a_link_to_localhost_has_a_warning() {
     let only_here = |address: &str| {
         let page = Page { address: address.into(), ..Page::default() };
         let mut session = Session::start(&BrowserState::default(), page);
@@ -338,7 +338,7 @@ fn events(door: &mut ArticleConnection, session: &mut Session, name: &str) -> Ve
 }
 
 #[test]
-fn a_script_is_played_before_the_reader_comes_and_stands_at_its_moment() {
+fn an_embed_opens_at_the_requested_moment_of_its_script() {
     let script = ("script", "set score 42; kill 7001; wait 20 s");
     let mut session = article(&[script, ("at", "2.5")], &[]);
     let state = &events(&mut ArticleConnection::default(), &mut session, "ready")[0]["state"];
@@ -353,7 +353,7 @@ fn a_script_is_played_before_the_reader_comes_and_stands_at_its_moment() {
 }
 
 #[test]
-fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
+fn an_invalid_option_is_reported_once_with_its_place_and_cause() {
     for (option, says) in [
         (("script", "set a 1; kill 9999"), "Line 2"),
         (("script", "wait 400 s; wait 400 s"), "600 s"),
@@ -389,7 +389,7 @@ fn an_article_hears_what_its_reader_predicted_and_solved() {
 }
 
 #[test]
-fn what_an_author_chooses_is_in_every_line_and_never_markup() {
+fn embed_options_are_escaped_in_every_snippet() {
     let mut session = article(&[], &[]);
     session.update(Msg::Dialog(Some(Dialog::Embed)));
     for pick in [

@@ -100,7 +100,7 @@ fn idle_gossip_wants_few_frames_and_an_election_all() {
 }
 
 #[test]
-fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
+fn the_last_action_is_saved_without_an_unload_event() {
     let (mut engine, _) = start(BrowserState::default());
     let mut on_unload = whole(tell(&mut engine, &kill("7002"))).expect("each act has one");
     let mut kept = BrowserState::default();

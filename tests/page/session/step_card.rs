@@ -151,7 +151,7 @@ fn a_refusal_takes_the_card_until_the_next_press() {
 }
 
 #[test]
-fn where_the_card_may_be_covered_a_refusal_stays_a_notice() {
+fn a_refusal_is_a_notice_if_the_card_may_be_covered() {
     let mut tab = Tab::new();
     tab.send(Msg::Panel(Panel::Files));
     tab.send(Msg::Next);

@@ -51,7 +51,7 @@ fn acting_in_the_past_leaves_the_old_run_below_this_one() {
 }
 
 #[test]
-fn whoever_comes_back_to_a_run_is_where_they_left_it() {
+fn returning_to_a_branch_restores_its_cursor() {
     let mut session = two_runs();
     session.update(Msg::Lane(BranchId(0)));
     assert_eq!(now(&session), 20, "the first time it is shown to its end");

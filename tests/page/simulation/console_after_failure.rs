@@ -60,7 +60,7 @@ fn after_a_takeover() -> Session {
 }
 
 #[test]
-fn the_prompt_goes_on_with_who_took_over() {
+fn the_prompt_follows_the_promoted_replica() {
     let mut session = after_a_takeover();
     let entry = view::of(&session).console.entry;
     assert_eq!((entry.prompt.as_str(), entry.choice), ("127.0.0.1:7004> ", None));
@@ -81,7 +81,7 @@ fn the_prompt_goes_on_with_who_took_over() {
 }
 
 #[test]
-fn who_asks_for_a_dead_masters_key_while_time_stands_is_not_sent_in_a_circle() {
+fn reading_a_dead_masters_key_while_paused_causes_no_redirect_loop() {
     let button = |session: &Session| view::of(session).console.entry.choice.map(|way| way.label);
     let mut session = visit();
     say(&mut session, "set score 42");
@@ -125,7 +125,7 @@ fn run_names(session: &Session) -> Vec<String> {
 }
 
 #[test]
-fn a_line_runs_at_the_moment_on_the_screen_and_the_way_back_waits() {
+fn a_command_runs_at_the_displayed_moment() {
     let mut session = after_a_takeover();
     look_back(&mut session);
     assert_eq!(say(&mut session, "get score").0, "Error: Server closed the connection");
@@ -142,7 +142,7 @@ fn a_line_runs_at_the_moment_on_the_screen_and_the_way_back_waits() {
 }
 
 #[test]
-fn the_last_line_says_that_a_living_node_has_sent_one_on_to_the_dead_one() {
+fn the_last_reply_explains_a_redirect_to_a_dead_node() {
     let mut session = after_a_takeover();
     look_back(&mut session);
     session.update(Msg::Press(PromptKey::Offer));

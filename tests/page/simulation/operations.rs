@@ -172,7 +172,7 @@ fn creating_a_cluster_and_failing_over_are_no_operations() {
 }
 
 #[test]
-fn a_command_typed_while_paused_is_told_from_its_first_chapter() {
+fn a_command_typed_while_paused_is_narrated_from_its_first_chapter() {
     let mut tab = Tab::new();
     reshard(&mut tab, "7002", 20);
     assert_eq!(view::card(&tab.session).kind, CardKind::Move);

@@ -86,7 +86,7 @@ fn its_lines_have_the_colours_of_a_terminal() {
 }
 
 #[test]
-fn what_a_container_prints_has_none() {
+fn container_output_has_no_colours() {
     let mut session = session();
     session.update(Msg::Console(ConsoleTab::Compose));
     let lines = view::of(&session).console.lines;

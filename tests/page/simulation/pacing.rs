@@ -149,7 +149,7 @@ fn a_frozen_master_a_partition_and_the_return_of_the_old_master_are_seen_as_well
 }
 
 #[test]
-fn that_the_old_master_is_back_is_read_although_the_story_was_told() {
+fn the_old_masters_return_is_narrated_after_the_summary() {
     let mut session = cluster(3, 5_000);
     let first = server(&session, 0);
     session.update(Msg::Act(Action::Pause(first)));
@@ -171,7 +171,7 @@ fn that_the_old_master_is_back_is_read_although_the_story_was_told() {
 }
 
 #[test]
-fn a_failover_that_cannot_happen_is_told_to_its_end_and_time_goes_on() {
+fn an_impossible_failover_is_narrated_and_playback_continues() {
     let mut session = cluster(3, 5_000);
     let (first, replica) = (server(&session, 0), server(&session, 3));
     let of = session.run.as_ref().and_then(|run| run.replica_of(first)).unwrap_or(replica);
@@ -274,7 +274,7 @@ fn steps_stop_once_a_chapter_in_both_directions() {
 }
 
 #[test]
-fn when_a_machine_dies_its_master_is_the_story() {
+fn a_lost_host_is_narrated_as_its_masters_failure() {
     let files = slotlab::compose::labs::find("three-hosts").expect("there is such a lab").files();
     let mut session = Session::new(Workbench::new(files), Page::default());
     let start = session.run.as_ref().expect("it runs").start();

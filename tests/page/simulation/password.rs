@@ -20,7 +20,7 @@ fn ask(session: &mut Session, line: &str) -> String {
 }
 
 #[test]
-fn whoever_went_where_the_names_are_known_stays_there_at_another_node() {
+fn the_prompt_stays_in_its_container_when_it_changes_its_node() {
     let mut session = project(FILE);
     ask(&mut session, "docker compose exec node-1 redis-cli -c");
     session.update(Msg::OpenTerminal(session.run.as_ref().expect("it runs").servers()[1]));
@@ -28,7 +28,7 @@ fn whoever_went_where_the_names_are_known_stays_there_at_another_node() {
 }
 
 #[test]
-fn whoever_asks_from_the_host_is_suggested_what_works() {
+fn suggested_commands_work_from_the_host() {
     for (words, hindrance) in [("", "NOAUTH"), ("-a 's3cret!'", "Name or service not known")] {
         let mut session = project(FILE);
         ask(&mut session, &format!("redis-cli -c -p 7001 {words}"));
@@ -51,7 +51,7 @@ fn docker_exec_has_the_variables_of_its_container() {
 }
 
 #[test]
-fn whoever_has_logged_in_stays_so_at_another_node() {
+fn the_login_is_kept_when_the_prompt_changes_its_node() {
     let mut session = project(&FILE.replacen("REDISCLI_AUTH", "UNUSED", 3));
     assert_eq!(ask(&mut session, "auth s3cret!"), "OK");
     let other = session.run.as_ref().expect("it runs").servers()[2];

@@ -56,7 +56,7 @@ pub(crate) fn pass(session: &mut Session, ms: i64) {
 }
 
 #[test]
-fn a_button_types_a_line_and_its_answer_stands_above_the_prompt() {
+fn a_button_runs_a_command_and_its_reply_is_shown_above_the_prompt() {
     let mut session = tutorial();
     assert_eq!(view::of(&session).console.entry.ghost, "set score 42");
     session.update(Msg::Say("set score 42".into()));
@@ -70,7 +70,7 @@ fn a_button_types_a_line_and_its_answer_stands_above_the_prompt() {
 }
 
 #[test]
-fn enter_runs_nothing_that_nobody_has_typed() {
+fn enter_does_not_run_a_suggestion() {
     let mut session = tutorial();
     let entry = view::of(&session).console.entry;
     assert_eq!((entry.ghost.as_str(), entry.inside[0].0), ("set score 42", "→"));
@@ -99,7 +99,7 @@ fn enter_says_yes_to_no_question() {
 }
 
 #[test]
-fn a_shells_line_is_obeyed_whatever_the_prompt_is_connected_to() {
+fn a_shell_command_runs_at_any_prompt() {
     let mut session = tutorial();
     say(&mut session, "set score 42");
     let first = session.run.as_ref().expect("it runs").servers()[0];
@@ -173,7 +173,7 @@ fn into_a_node_that_is_cut_off_leads_docker_exec() {
 }
 
 #[test]
-fn who_waits_behind_a_cut_is_told_for_whom_and_goes_on_with_another_node() {
+fn a_blocked_client_names_its_node_and_can_switch_to_another() {
     let mut session = tutorial();
     say(&mut session, "set score 42");
     let first = session.run.as_ref().expect("it runs").servers()[0];
@@ -194,7 +194,7 @@ fn who_waits_behind_a_cut_is_told_for_whom_and_goes_on_with_another_node() {
 }
 
 #[test]
-fn once_somebody_took_over_the_line_that_waits_is_asked_again() {
+fn a_waiting_command_is_sent_again_after_the_failover() {
     let mut session = tutorial();
     say(&mut session, "set score 42");
     let first = session.run.as_ref().expect("it runs").servers()[0];
@@ -232,7 +232,7 @@ fn exit_leads_to_a_shell_and_redis_cli_back() {
 }
 
 #[test]
-fn what_is_not_there_is_answered_with_what_is() {
+fn an_unknown_command_lists_the_available_ones() {
     let mut session = tutorial();
     session.update(Msg::Press(PromptKey::EndOfInput));
     let said = say(&mut session, "kubectl get pods");
@@ -312,7 +312,7 @@ fn a_list_of_containers_has_the_form_that_was_asked_for() {
 }
 
 #[test]
-fn who_calls_a_container_as_the_stage_does_is_told_its_name() {
+fn a_nodes_label_as_a_container_name_gets_the_real_name() {
     let mut session = tutorial();
     let said = say(&mut session, "docker kill 7001 7005 nobody");
     let names = "Docker names: 7001 → redis-master-1, 7005 → redis-replica-2";
@@ -431,7 +431,7 @@ fn a_button_is_obeyed_while_something_else_has_the_keyboard() {
 }
 
 #[test]
-fn what_docker_did_is_undone_with_its_line() {
+fn undo_reverses_a_docker_command() {
     let mut session = tutorial();
     say(&mut session, "docker kill redis-master-3");
     session.update(Msg::Undo);

@@ -114,7 +114,7 @@ fn screens(session: &Session) -> Vec<String> {
 }
 
 #[test]
-fn whatever_fails_no_two_sentences_on_the_screen_deny_each_other() {
+fn the_card_the_header_and_the_ring_never_contradict_each_other() {
     let mut seen = BTreeSet::new();
     for seed in 0..4 {
         let mut session = tutorial(20);
@@ -180,7 +180,7 @@ fn without_a_majority_no_slot_is_served() {
 }
 
 #[test]
-fn who_was_cut_off_spreads_no_suspicion_when_it_is_back() {
+fn a_reconnected_node_adds_no_pfail_badge() {
     let mut session = tutorial(15);
     isolate(&mut session, &["7001"]);
     seek(&mut session, 40);
@@ -196,7 +196,7 @@ fn who_was_cut_off_spreads_no_suspicion_when_it_is_back() {
 }
 
 #[test]
-fn a_failure_is_played_and_told_with_any_timer_as_long_as_redis_allows() {
+fn a_failure_is_narrated_with_the_largest_timeouts() {
     let timers = [
         "cluster-node-timeout",
         "cluster-replica-validity-factor",
@@ -229,7 +229,7 @@ fn a_failure_is_played_and_told_with_any_timer_as_long_as_redis_allows() {
 }
 
 #[test]
-fn before_there_is_a_cluster_the_state_names_who_may_still_make_one() {
+fn the_status_names_the_container_that_may_still_create_the_cluster() {
     let compose = "services:\n  a: {image: redis, command: redis-server --cluster-enabled yes}\n  \
         init: {image: redis, container_name: init, command: sh -c 'sleep 9; redis-cli -h a ping'}";
     let files = Files::new().with("docker-compose.yml", compose);
@@ -241,7 +241,7 @@ fn before_there_is_a_cluster_the_state_names_who_may_still_make_one() {
 }
 
 #[test]
-fn only_a_failover_that_waits_for_its_master_is_told_to_lose_nothing() {
+fn only_a_planned_failover_is_said_to_lose_nothing() {
     for (words, says) in [("", "nothing is lost"), ("FORCE", "are lost"), ("TAKEOVER", "are lost")]
     {
         let mut session = tutorial(20);

@@ -77,7 +77,7 @@ fn the_card_says_what_became_of_the_old_master() {
 }
 
 #[test]
-fn whoever_stops_time_in_the_next_failure_reads_of_that_one() {
+fn pausing_in_a_second_failure_shows_its_chapter() {
     let mut session = tutorial();
     session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 30);
@@ -89,7 +89,7 @@ fn whoever_stops_time_in_the_next_failure_reads_of_that_one() {
 }
 
 #[test]
-fn whoever_turns_to_a_node_that_was_away_is_answered_at_once() {
+fn a_node_that_has_returned_answers_the_prompt_at_once() {
     let mut session = tutorial();
     let [first, second] = ["7001", "7002"].map(|port| server(&session, port));
     for (node, line) in [(first, "ping"), (second, "ping")] {
@@ -109,7 +109,7 @@ fn whoever_turns_to_a_node_that_was_away_is_answered_at_once() {
 }
 
 #[test]
-fn who_is_cut_off_again_in_the_moment_of_healing_has_a_story_again() {
+fn a_cut_at_the_moment_of_healing_starts_a_new_story() {
     let mut session = tutorial();
     let cut = [server(&session, "7003")];
     let part = |session: &mut Session| {
@@ -132,7 +132,7 @@ fn who_is_cut_off_again_in_the_moment_of_healing_has_a_story_again() {
 }
 
 #[test]
-fn after_an_undo_an_old_return_is_no_news() {
+fn undo_does_not_narrate_an_earlier_return_again() {
     let mut session = tutorial();
     let [first, second] = ["7001", "7002"].map(|port| server(&session, port));
     session.update(Msg::Act(Action::KillProcess(first)));
@@ -176,7 +176,7 @@ fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_ov
 }
 
 #[test]
-fn a_cut_that_nobody_can_bridge_promises_no_side_that_goes_on() {
+fn a_partition_without_a_majority_predicts_no_serving_side() {
     let text = |marked: &[&str]| {
         let mut session = tutorial();
         let marked: Vec<_> = marked.iter().map(|port| server(&session, port)).collect();

@@ -62,7 +62,7 @@ fn during_an_election_the_text_says_who_asks_and_who_has_voted() {
 }
 
 #[test]
-fn the_card_of_a_failure_stays_until_it_is_closed_wherever_its_numbers_lead() {
+fn the_figures_of_a_failure_link_to_their_moments() {
     let mut session = failure();
     play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 3);
@@ -113,7 +113,7 @@ fn a_click_on_the_votes_leads_to_where_they_are_seen_on_their_way() {
 }
 
 #[test]
-fn an_outage_has_one_length_wherever_it_is_told() {
+fn an_outage_has_the_same_duration_in_every_text() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, servers) = (run.start(), run.servers().to_vec());
@@ -194,7 +194,7 @@ fn a_chosen_speed_is_kept_for_the_next_visit() {
 }
 
 #[test]
-fn time_stands_still_while_something_is_read() {
+fn playback_pauses_while_a_text_is_open() {
     let mut session = failure();
     session.update(Msg::Hold(true));
     let before = now(&session);
@@ -231,7 +231,7 @@ fn the_card_names_both_masters_of_overlapping_failures() {
 }
 
 #[test]
-fn who_had_stopped_time_finds_it_standing_when_they_are_back() {
+fn a_paused_run_is_still_paused_after_a_reload() {
     for (stops, plays) in [(true, false), (false, true)] {
         let mut session = failure();
         play_to(&mut session, ChapterKind::Asks);

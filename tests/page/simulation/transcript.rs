@@ -13,7 +13,7 @@ use slotlab::view::console::transcript;
 const EXPECTED_FILE: &str = "tests/page/simulation/transcript.md";
 
 #[test]
-fn what_was_typed_and_answered_is_told_with_what_came_of_it() {
+fn a_transcript_has_commands_replies_and_events() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.playback.playing = false;
@@ -50,7 +50,7 @@ fn what_was_typed_and_answered_is_told_with_what_came_of_it() {
 }
 
 #[test]
-fn where_nothing_has_happened_it_says_so() {
+fn an_empty_run_is_reported_as_empty() {
     let servers = "services:\n  one: {image: redis, command: redis-server --cluster-enabled yes}\n";
     let files = Files::new().with("compose.yaml", servers);
     let mut session = Session::new(Workbench::new(files), Page::default());

@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn what_rounding_leaves_goes_to_those_that_take() {
+    fn the_rounding_remainder_goes_to_the_receiving_masters() {
         check(&[(5461, 1.0), (5462, 1.0), (5461, 1.0), (0, 1.0)], &[1365, 1366, 1365, -4096]);
         check(&[(16_384, 1.0), (0, 1.0), (0, 1.0)], &[10_923, -5462, -5461]);
     }

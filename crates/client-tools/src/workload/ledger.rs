@@ -107,21 +107,21 @@ mod tests {
     }
 
     #[test]
-    fn what_was_acknowledged_and_is_gone_is_lost() {
+    fn an_acknowledged_write_that_is_missing_is_lost() {
         let findings = check(&[(1, true), (2, true), (3, true)], &["1", "3"]);
         assert_eq!((findings.kept, findings.strange), (2, 0));
         assert_eq!(findings.lost, [Loss { key: "k".into(), value: 2 }]);
     }
 
     #[test]
-    fn what_had_no_answer_may_be_there_or_not() {
+    fn an_unanswered_write_may_be_present_or_absent() {
         let findings = check(&[(1, true), (2, false), (3, false)], &["1", "3"]);
         assert_eq!((findings.kept, findings.unsure_kept, findings.strange), (1, 1, 0));
         assert!(findings.lost.is_empty());
     }
 
     #[test]
-    fn twice_or_in_another_order_or_by_nobody_is_strange() {
+    fn duplicated_reordered_and_unknown_writes_are_flagged() {
         assert_eq!(check(&[(1, true)], &["1", "1"]).strange, 1);
         assert_eq!(check(&[(1, true), (2, true)], &["2", "1"]).strange, 1);
         assert_eq!(check(&[(1, true)], &["1", "7"]).strange, 1);

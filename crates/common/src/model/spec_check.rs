@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_world_relies_on_is_checked() {
+    fn a_recording_is_validated_before_it_is_replayed() {
         check("start", |spec| spec.start = Time(u64::MAX));
         check("latency", |spec| spec.latency.base_us = u64::MAX);
         check("disk_sync", |spec| spec.disk_sync.half_us = u64::MAX);

@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_printed_is_escaped() {
+    fn unprintable_bytes_are_escaped() {
         let mut out = Vec::new();
         quoted("\u{c548}\n\"\u{7}".as_bytes(), &mut out);
         assert_eq!(out, br#""\xec\x95\x88\n\"\a""#);

@@ -81,7 +81,7 @@ mod tests {
     use super::{Token, Tokens};
 
     #[test]
-    fn a_word_that_comes_again_takes_no_more_memory() {
+    fn a_repeated_token_takes_no_more_memory() {
         let [first, other, again] = ["sh-b", "sh-a", "sh-b"].map(|word| Token::of(word.into()));
         assert_eq!((first, other), ("sh-b", "sh-a"));
         assert!(std::ptr::eq(first, again));

@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_goes_wrong_by_what_was_done_to_it_and_can_be_set_right() {
+    fn clock_jumps_add_up_and_can_be_corrected() {
         let second = |s: u64| Time::from_unix_s(1000 + s);
         let clock = Clock::default().changed(second(0), ClockChange::Jump(-5000));
         assert_eq!(clock.at(second(10)), second(5));

@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_new_connection_brought_is_read_a_round_after_it_was_accepted() {
+    fn a_new_connection_is_read_one_round_after_it_is_accepted() {
         let mut inbox = Inbox::default();
         for pending in [accept(3), data(3, "new"), data(2, "old"), accept(5), data(5, "newer")] {
             inbox.push(pending);

@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_kept_is_chosen_again() {
+    fn a_stored_speed_is_restored() {
         for speed in PlaybackSpeed::all() {
             assert_eq!(PlaybackSpeed::from_stored(&speed.to_stored()), speed);
         }

@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn a_card_goes_out_of_the_way_of_a_node() {
+    fn a_card_does_not_cover_a_node() {
         let node = ScreenRect { left: 200.0, top: 150.0, width: 64.0, height: 64.0 };
         let card = beside(word(100.0, 300.0), (300.0, 140.0), CLASSROOM, &[node]);
         assert_eq!(card.over(&node), 0.0);

@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn what_somebody_typed_is_never_a_mark() {
+    fn a_message_argument_is_never_parsed_as_markup() {
         let args = [("at", Arg::from("[x](slot) `y`"))];
         let rich = text(Lang::En, "term-go", &args);
         assert!(rich.to_text().contains("[x](slot) `y`"));

@@ -86,7 +86,7 @@ fn a_client_on_the_majority_side_is_told_of_no_lost_writes() {
 }
 
 #[test]
-fn a_master_that_returns_just_after_fail_is_told_as_replaced() {
+fn a_master_that_returns_just_after_fail_is_reported_as_replaced() {
     let before = [Push("c"), Wait(1800), PartitionWithClient(1), Push("b")];
     let journey = check(&[&before[..], &[Next, Next, Heal, Wait(3200), Summary]].concat());
     let summary = view::summary(&journey.tab.session).expect("a summary");
@@ -94,7 +94,7 @@ fn a_master_that_returns_just_after_fail_is_told_as_replaced() {
 }
 
 #[test]
-fn it_is_told_as_replaced_without_full_coverage_too() {
+fn a_replacement_is_reported_without_full_coverage_too() {
     let line =
         "redis-cli --cluster call 127.0.0.1:7001 config set cluster-require-full-coverage no";
     let mut replaced = Vec::new();

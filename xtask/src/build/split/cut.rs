@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn a_traced_program_tells_of_each_function() {
+    fn a_traced_program_reports_each_function() {
         let traced = parse(&traced(parse(&program()).unwrap())).unwrap();
         assert_eq!(exports(&traced), ["run", "called_0", "called_1", "called_2"]);
     }

@@ -62,7 +62,7 @@ fn without_a_majority_suspicion_stays_suspicion() {
 }
 
 #[test]
-fn a_master_that_nobody_could_replace_is_taken_back_after_two_timeouts() {
+fn an_unreplaced_master_is_cleared_of_fail_after_two_timeouts() {
     let mut ring = TestCluster::cluster(3, 0, 15, 2000);
     ring.freeze(0);
     ring.run_until(|ring| !ring.view(1).state_ok());

@@ -31,7 +31,7 @@ fn a_forced_failover_leaves_the_master_out_of_it() {
 }
 
 #[test]
-fn a_takeover_needs_nobody() {
+fn a_takeover_needs_no_votes() {
     let mut ring = TestCluster::cluster(3, 3, 23, 2000);
     ring.kill(0);
     ring.kill(1);

@@ -5,7 +5,7 @@ use crate::model::{Epoch, Fact};
 use crate::primitives::Slot;
 
 #[test]
-fn who_finishes_an_import_takes_a_new_epoch_and_all_believe_it() {
+fn finishing_an_import_takes_a_new_epoch_that_all_nodes_accept() {
     let mut ring = TestCluster::cluster(3, 3, 31, 2000);
     let slot = Slot::new(100).expect("it exists");
     let (from, to) = (ring.id(0), ring.id(1));

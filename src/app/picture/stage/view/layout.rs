@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn who_joins_later_moves_nobody() {
+    fn a_joining_node_moves_no_other() {
         let mut parts = three_shards();
         let before = Layout::new(1040.0, 660.0, &parts, &[]);
         parts.extend([FutureRole::Joined, FutureRole::Joined]);

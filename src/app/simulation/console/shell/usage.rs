@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_line_does_is_said_once_its_command_is_typed() {
+    fn a_commands_description_appears_once_it_is_typed() {
         let says = |line, redis| describe(Lang::En, line, redis);
         assert_eq!(says("cluster", true), "Inspect and change this node's cluster configuration");
         assert_eq!(says("CLUSTER keyslot score", true), "Show the slot that a key hashes to");
