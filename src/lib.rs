@@ -104,12 +104,11 @@ pub use compat::{backstage, session, view};
 #[doc(hidden)]
 pub mod internal;
 
-#[doc(hidden)]
-pub use self::protocol as seam;
-
 #[cfg(doctest)]
 #[doc = include_str!("../docs/install.md")]
 struct InstallGuide;
 
+#[doc(hidden)]
+pub use self::protocol as seam;
 #[doc(hidden)]
 pub use self::{i18n as say, model as shapes, primitives as words};

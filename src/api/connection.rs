@@ -70,9 +70,6 @@ pub struct ArticleConnection {
     out: Vec<String>,
 }
 
-#[doc(hidden)]
-pub use self::ArticleConnection as Door;
-
 /// A parsed request. The kinds other than `Api` are here because [`ApiCommand`] is exhaustive and cannot get new
 /// variants.
 #[derive(Debug)]
@@ -429,3 +426,6 @@ fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {
     }
     Ok(ApiOutcome::Done {})
 }
+
+#[doc(hidden)]
+pub use self::ArticleConnection as Door;

@@ -33,9 +33,6 @@ pub struct CheckContext<'a> {
     pub name: &'a dyn Fn(ContainerIx) -> String,
 }
 
-#[doc(hidden)]
-pub use self::CheckContext as Seen;
-
 pub(super) fn number(count: usize) -> Evaluated {
     Evaluated::Number(count as i64)
 }
@@ -358,3 +355,6 @@ impl<'a> CheckContext<'a> {
         Evaluated::Span(lasted)
     }
 }
+
+#[doc(hidden)]
+pub use self::CheckContext as Seen;

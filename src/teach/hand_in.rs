@@ -19,22 +19,13 @@ const VERSION: u32 = 1;
 /// The maximum length of a hand-in's text, in bytes.
 pub const MAX_TEXT_BYTES: usize = 200_000;
 
-#[doc(hidden)]
-pub use self::MAX_TEXT_BYTES as LONGEST;
-
 /// The maximum size of its unpacked JSON, in bytes.
 const MAX_JSON: usize = 2 << 20;
 /// The maximum length of a student's name, in characters.
 pub const MAX_NAME_CHARS: usize = 80;
 
-#[doc(hidden)]
-pub use self::MAX_NAME_CHARS as LONGEST_NAME;
-
 /// The maximum duration of a part, in simulated microseconds: six hours.
 pub const MAX_PART_US: u64 = 6 * 3_600_000_000;
-
-#[doc(hidden)]
-pub use self::MAX_PART_US as LONGEST_PART;
 
 /// A student's submission for one exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -89,9 +80,6 @@ pub enum HandInError {
     /// It is for another exercise.
     OtherExercise,
 }
-
-#[doc(hidden)]
-pub use self::HandInError as Trouble;
 
 impl HandIn {
     /// The hand-in as text to copy. After the `#` of the page's URL it is a link.
@@ -172,6 +160,15 @@ pub fn all(text: &str) -> impl Iterator<Item = &str> {
     let ends = starts.iter().skip(1).copied().chain([text.len()]).collect::<Vec<_>>();
     starts.into_iter().zip(ends).map(|(from, to)| &text[from..to])
 }
+
+#[doc(hidden)]
+pub use self::HandInError as Trouble;
+#[doc(hidden)]
+pub use self::MAX_NAME_CHARS as LONGEST_NAME;
+#[doc(hidden)]
+pub use self::MAX_PART_US as LONGEST_PART;
+#[doc(hidden)]
+pub use self::MAX_TEXT_BYTES as LONGEST;
 
 #[cfg(test)]
 mod tests {

@@ -6,9 +6,6 @@ use std::fmt;
 /// A command's reply, or its error.
 pub type CommandResult = Result<Reply, CommandError>;
 
-#[doc(hidden)]
-pub use self::CommandResult as Answer;
-
 /// An error reply that a command gives. `Display` is its text on the wire, without the minus sign.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "the text says it")]
@@ -39,9 +36,6 @@ pub enum CommandError {
     /// Any other error, as its complete text including the error code.
     Text(String),
 }
-
-#[doc(hidden)]
-pub use self::CommandError as Refused;
 
 impl CommandError {
     /// Creates an error from its complete text, such as `ERR ...`.
@@ -90,3 +84,8 @@ impl fmt::Display for CommandError {
         }
     }
 }
+
+#[doc(hidden)]
+pub use self::CommandError as Refused;
+#[doc(hidden)]
+pub use self::CommandResult as Answer;

@@ -44,9 +44,6 @@ pub struct BoundingBox {
     pub north: f64,
 }
 
-#[doc(hidden)]
-pub use self::BoundingBox as Edges;
-
 impl GeoPoint {
     /// The cell that it lies in.
     pub fn cell(self, steps: u32) -> Cell {
@@ -201,3 +198,6 @@ impl Cell {
         }
     }
 }
+
+#[doc(hidden)]
+pub use self::BoundingBox as Edges;

@@ -41,9 +41,6 @@ pub enum HllParseError {
     Corrupt,
 }
 
-#[doc(hidden)]
-pub use self::HllParseError as NoHll;
-
 impl Default for Hll {
     fn default() -> Hll {
         Hll { registers: Registers::Sparse(Runs::default()), estimate: 0 }
@@ -219,3 +216,6 @@ fn murmur64a(bytes: &[u8], seed: u64) -> u64 {
     hash = (hash ^ hash >> R).wrapping_mul(M);
     hash ^ hash >> R
 }
+
+#[doc(hidden)]
+pub use self::HllParseError as NoHll;

@@ -54,9 +54,6 @@ pub struct LongDouble {
     exponent: i32,
 }
 
-#[doc(hidden)]
-pub use self::LongDouble as Extended;
-
 impl LongDouble {
     /// Reads a decimal number, with an exponent or without.
     pub fn parse(text: &[u8]) -> Option<LongDouble> {
@@ -154,3 +151,6 @@ impl std::fmt::Display for LongDouble {
         f.write_str(without_zeros(&format!("{sign}{whole}.{places:017}")))
     }
 }
+
+#[doc(hidden)]
+pub use self::LongDouble as Extended;

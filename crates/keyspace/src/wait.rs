@@ -33,9 +33,6 @@ pub enum BlockedOperation {
     Read(StreamReader),
 }
 
-#[doc(hidden)]
-pub use self::BlockedOperation as Wants;
-
 /// The state of a client blocked in `XREAD` or `XREADGROUP`.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StreamReader {
@@ -65,3 +62,6 @@ impl BlockedOperation {
         }
     }
 }
+
+#[doc(hidden)]
+pub use self::BlockedOperation as Wants;

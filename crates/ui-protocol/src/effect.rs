@@ -101,9 +101,6 @@ pub enum HistoryUpdate {
     Opened(String),
 }
 
-#[doc(hidden)]
-pub use self::HistoryUpdate as Visit;
-
 /// The contents of the browser's storage, and other values that only the browser knows. Read once at startup.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct BrowserState {
@@ -122,9 +119,6 @@ pub struct BrowserState {
     /// The embed options, if an article shows the page in a frame.
     pub article: Option<Article>,
 }
-
-#[doc(hidden)]
-pub use self::BrowserState as Kept;
 
 impl BrowserState {
     /// Applies an effect as the browser would, so that a restarted engine can continue from here even without storage.
@@ -148,4 +142,8 @@ impl BrowserState {
 }
 
 #[doc(hidden)]
+pub use self::BrowserState as Kept;
+#[doc(hidden)]
 pub use self::Effect as Wish;
+#[doc(hidden)]
+pub use self::HistoryUpdate as Visit;

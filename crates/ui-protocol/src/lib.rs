@@ -64,13 +64,11 @@ pub enum FrameCadence {
     Works,
 }
 
-#[doc(hidden)]
-pub use self::FrameCadence as Cadence;
-
 wire_format::impl_wire_format!(Hello);
 
 #[doc(hidden)]
+pub use self::FrameCadence as Cadence;
+#[doc(hidden)]
 pub use self::effect as wish;
-
 #[doc(hidden)]
 pub use self::{i18n as say, model as shapes, primitives as words};

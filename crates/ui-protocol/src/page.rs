@@ -276,9 +276,6 @@ pub enum ClaimStatus {
     Absent,
 }
 
-#[doc(hidden)]
-pub use self::ClaimStatus as Claims;
-
 impl ClaimStatus {
     /// All states.
     pub const ALL: [ClaimStatus; 4] =
@@ -322,9 +319,6 @@ pub struct OpenTerm {
     /// Which occurrence on the page it is, since a term may appear several times.
     pub place: u32,
 }
-
-#[doc(hidden)]
-pub use self::OpenTerm as Asked;
 
 /// The page's settings, sizes and open panels.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -458,3 +452,8 @@ impl Page {
         self.open.set(panel, open);
     }
 }
+
+#[doc(hidden)]
+pub use self::ClaimStatus as Claims;
+#[doc(hidden)]
+pub use self::OpenTerm as Asked;

@@ -62,9 +62,6 @@ pub enum ApiCommand {
     },
 }
 
-#[doc(hidden)]
-pub use self::ApiCommand as ApiOrder;
-
 impl ApiRequest {
     /// Parses a request from its JSON.
     ///
@@ -84,3 +81,6 @@ fn id_of(text: &str) -> u64 {
     let value = from_json::<serde_json::Value>(text).ok();
     value.and_then(|value| value.get("id")?.as_u64()).unwrap_or_default()
 }
+
+#[doc(hidden)]
+pub use self::ApiCommand as ApiOrder;

@@ -10,9 +10,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct UnloadEffects(pub Vec<Effect>);
 
-#[doc(hidden)]
-pub use self::UnloadEffects as Farewell;
-
 /// A change to the effects that are carried out when the page is closed.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum UnloadUpdate {
@@ -21,9 +18,6 @@ pub enum UnloadUpdate {
     /// Replaces the one effect with the same key. Sent when only the clock has moved.
     Postscript(Effect),
 }
-
-#[doc(hidden)]
-pub use self::UnloadUpdate as Parting;
 
 impl UnloadEffects {
     /// Applies a change from the engine.
@@ -53,3 +47,8 @@ impl UnloadEffects {
         std::mem::take(&mut self.0)
     }
 }
+
+#[doc(hidden)]
+pub use self::UnloadEffects as Farewell;
+#[doc(hidden)]
+pub use self::UnloadUpdate as Parting;

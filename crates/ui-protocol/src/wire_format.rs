@@ -13,9 +13,6 @@ pub trait WireFormat {
     fn from_bytes(bytes: &[u8]) -> Self;
 }
 
-#[doc(hidden)]
-pub use self::WireFormat as Crossing;
-
 macro_rules! impl_wire_format {
     ($($type:ty),*) => {$(
         impl WireFormat for $type {
@@ -39,3 +36,6 @@ pub fn pack(value: &impl Serialize) -> Vec<u8> {
 pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> T {
     postcard::from_bytes(bytes).expect("page and engine are of one build")
 }
+
+#[doc(hidden)]
+pub use self::WireFormat as Crossing;

@@ -36,9 +36,6 @@ pub struct ArticleListener {
     _on_message: Closure<dyn FnMut(MessageEvent)>,
 }
 
-#[doc(hidden)]
-pub use self::ArticleListener as Bell;
-
 impl ArticleListener {
     /// Starts listening and posts the ready message to the parent window. `opened` receives the channel, and `heard`
     /// each message that arrives on it.
@@ -96,3 +93,6 @@ fn connect(port: MessagePort, heard: impl Fn(String) + 'static) -> ArticlePort {
     port.set_onmessage(Some(hear.as_ref().unchecked_ref()));
     ArticlePort { port, _on_message: hear }
 }
+
+#[doc(hidden)]
+pub use self::ArticleListener as Bell;

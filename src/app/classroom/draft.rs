@@ -50,9 +50,6 @@ pub enum CheckStatus {
     Known(bool, Option<bool>),
 }
 
-#[doc(hidden)]
-pub use self::CheckStatus as Stand;
-
 impl ExerciseDraft {
     /// Creates a draft that starts at the cursor, of which `link` is the run link. It copies the text and checks of
     /// `words_of`.
@@ -194,3 +191,6 @@ fn escape_braces(paragraph: &str) -> String {
     }
     escaped
 }
+
+#[doc(hidden)]
+pub use self::CheckStatus as Stand;

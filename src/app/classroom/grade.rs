@@ -42,9 +42,6 @@ pub struct TaskResult {
     pub error: Option<PartError>,
 }
 
-#[doc(hidden)]
-pub use self::TaskResult as Judged;
-
 /// A student's mistake in an exercise part.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum TaskMistake {
@@ -53,9 +50,6 @@ pub enum TaskMistake {
     /// An action that broke a rule, and the index of that rule.
     Broke(String, usize),
 }
-
-#[doc(hidden)]
-pub use self::TaskMistake as Wrong;
 
 /// A student's prediction together with the actual outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -110,3 +104,8 @@ impl Grade {
         self.tasks.iter().find_map(|task| task.wrong.as_ref())
     }
 }
+
+#[doc(hidden)]
+pub use self::TaskMistake as Wrong;
+#[doc(hidden)]
+pub use self::TaskResult as Judged;

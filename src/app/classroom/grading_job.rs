@@ -15,9 +15,6 @@ pub struct GradingJob {
     pub(crate) hand: Result<ExerciseAttempt, HandInError>,
 }
 
-#[doc(hidden)]
-pub use self::GradingJob as LentPaper;
-
 /// Serializes the hand-in as a JSON string. It omits empty fields, which the binary format between workers cannot do.
 fn to_json<S: Serializer>(
     hand: &Result<ExerciseAttempt, HandInError>,
@@ -40,9 +37,6 @@ pub struct GradingResult {
     pub(crate) came: Result<Grade, HandInError>,
     pub(crate) details: GradeDetails,
 }
-
-#[doc(hidden)]
-pub use self::GradingResult as GradedPaper;
 
 /// The number of events that are replayed between two checks of the frame's time budget.
 pub(crate) const EVENTS_PER_PIECE: u64 = 1_500;
@@ -74,3 +68,8 @@ impl GradingJob {
         Ok(Grading::of(&exercise.with_digest(&attempt.hand.exercise), attempt))
     }
 }
+
+#[doc(hidden)]
+pub use self::GradingJob as LentPaper;
+#[doc(hidden)]
+pub use self::GradingResult as GradedPaper;

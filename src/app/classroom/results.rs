@@ -20,9 +20,6 @@ pub struct GradedHandIn {
     pub like: Vec<usize>,
 }
 
-#[doc(hidden)]
-pub use self::GradedHandIn as Marked;
-
 /// The graded hand-ins of a class, in the order in which they were received.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ClassMarks(pub Vec<GradedHandIn>);
@@ -122,3 +119,6 @@ impl Grade {
         (self.tasks.iter().filter(|task| task.is_solved()).count(), self.tasks.len())
     }
 }
+
+#[doc(hidden)]
+pub use self::GradedHandIn as Marked;

@@ -28,9 +28,6 @@ pub struct TeacherStorage {
     pub taken: Option<RemovedWork>,
 }
 
-#[doc(hidden)]
-pub use self::TeacherStorage as Drawer;
-
 /// A removed exercise or student with the hand-ins, kept so that the removal can be undone.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct RemovedWork {
@@ -41,9 +38,6 @@ pub struct RemovedWork {
     /// The student name and the text of each removed hand-in.
     pub hand_ins: Vec<(String, String)>,
 }
-
-#[doc(hidden)]
-pub use self::RemovedWork as TakenAway;
 
 impl RemovedWork {
     pub(crate) fn of(
@@ -165,3 +159,8 @@ impl ExerciseDraft {
 pub(crate) fn noted<T: DeserializeOwned + Default>(kept: &BrowserState, key: &str) -> T {
     kept.noted.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
 }
+
+#[doc(hidden)]
+pub use self::RemovedWork as TakenAway;
+#[doc(hidden)]
+pub use self::TeacherStorage as Drawer;

@@ -90,9 +90,6 @@ pub struct SlotMigration {
     pub(crate) is_piped: bool,
 }
 
-#[doc(hidden)]
-pub use self::SlotMigration as Moving;
-
 impl SlotMigration {
     /// Records the current branch, once the first command has been issued.
     pub(crate) fn record_branch(&mut self, run: &Run) {
@@ -280,3 +277,6 @@ fn piped(
         END,
     ]
 }
+
+#[doc(hidden)]
+pub use self::SlotMigration as Moving;

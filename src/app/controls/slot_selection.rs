@@ -14,9 +14,6 @@ use crate::sim::ContainerState;
 /// ring.
 pub const DEFAULT_SELECTION_SIZE: u16 = 500;
 
-#[doc(hidden)]
-pub use self::DEFAULT_SELECTION_SIZE as PIECE;
-
 /// A partial selection starts at a multiple of this, which is easier to read.
 const SELECTION_ALIGNMENT: u16 = 100;
 
@@ -40,9 +37,6 @@ pub struct SlotSelection {
     /// The slot at which the selection was made.
     pub(super) at: u16,
 }
-
-#[doc(hidden)]
-pub use self::SlotSelection as Handful;
 
 impl SlotSelection {
     pub(super) fn take(run: &Run, at: u16, key: Option<String>) -> SlotSelection {
@@ -126,6 +120,10 @@ pub fn eligible_targets(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
     all.filter(|ix| takes(ix) && runs(from)).collect()
 }
 
+#[doc(hidden)]
+pub use self::DEFAULT_SELECTION_SIZE as PIECE;
+#[doc(hidden)]
+pub use self::SlotSelection as Handful;
 #[doc(hidden)]
 pub use self::eligible_targets as takers;
 

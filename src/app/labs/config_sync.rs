@@ -20,9 +20,6 @@ pub struct ConfigSync {
     pub settings: Vec<String>,
 }
 
-#[doc(hidden)]
-pub use self::ConfigSync as EditSpread;
-
 /// A changed setting with all its lines before and after, since some settings occur several times.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Change<'a> {
@@ -130,6 +127,9 @@ impl Change<'_> {
         new.join("\n") + if text.ends_with('\n') || text.is_empty() { "\n" } else { "" }
     }
 }
+
+#[doc(hidden)]
+pub use self::ConfigSync as EditSpread;
 
 #[cfg(test)]
 mod tests {

@@ -53,9 +53,6 @@ pub struct StudentAttempt {
     pub(crate) micros: u64,
 }
 
-#[doc(hidden)]
-pub use self::StudentAttempt as Given;
-
 /// The most time counted for one frame, in microseconds. A longer frame means that the page was not visible.
 const MAX_FRAME_US: u64 = 1_000_000;
 
@@ -232,3 +229,6 @@ impl super::Lessons {
         }
     }
 }
+
+#[doc(hidden)]
+pub use self::StudentAttempt as Given;

@@ -118,9 +118,6 @@ pub struct Lessons {
     legacy_attempts: Vec<String>,
 }
 
-#[doc(hidden)]
-pub use self::Lessons as Class;
-
 /// The open lesson and the learner's state in it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ActiveLesson {
@@ -201,9 +198,6 @@ pub struct ActiveLesson {
     pub(crate) looked: (BranchId, usize, usize),
 }
 
-#[doc(hidden)]
-pub use self::ActiveLesson as Attended;
-
 /// The point in the run at which a part begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Begin {
@@ -246,9 +240,6 @@ pub struct PredictionRun {
     /// The time at which the prediction's run ends.
     pub end: Time,
 }
-
-#[doc(hidden)]
-pub use self::PredictionRun as Seeing;
 
 /// The moment of the run from which a lesson's text takes its values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -415,3 +406,10 @@ pub(crate) fn with_check_context<T>(
         name: &name,
     })
 }
+
+#[doc(hidden)]
+pub use self::ActiveLesson as Attended;
+#[doc(hidden)]
+pub use self::Lessons as Class;
+#[doc(hidden)]
+pub use self::PredictionRun as Seeing;

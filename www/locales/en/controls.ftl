@@ -102,22 +102,10 @@ new-poor = { $who } has { $slots } slots. An even share is { $due }.
 
 ## What can be done to the lab
 lab-add-node = Add a node
-lab-add-node-says = Starts a new redis-server that is not in a cluster yet.
 lab-writes = Keep writing
-lab-writes-says = An application writes four times a second. The timeline shows each write’s result.
 
 ## Keys
-keys-one = One key
-keys-even = Many keys
-keys-hot = A hot key
-keys-tag = One hash tag
 keys-value = Value
-keys-no-name = Enter a key name.
-keys-goes = Hashes to slot { $slot }, on node { $who }.
-keys-goes-silent = Hashes to slot { $slot }, on node { $who }, which is not responding.
-keys-goes-nowhere = Hashes to slot { $slot }, which no node serves.
-keys-send-one = Run { $line }
-keys-send-many = Write { $count } times: { $line } …
 keys-expires = { $type }, { $seconds } s left
 keys-more = { $count } older keys are not listed.
 keys-facts = { $kind } · { $parts } { $parts ->
@@ -130,8 +118,3 @@ keys-delete = Delete
 
 ## Only the released components use these.
 
-help-do = What you can do here
-deeds-more = Remove, fail over, other failures
-keys-spread = What to write
-keys-name = Key
-keys-count = How many

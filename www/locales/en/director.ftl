@@ -13,12 +13,7 @@ notice-nothing-ahead = Nothing more will happen until you act. Start or kill a n
 ## Chapters
 
 chapters = Chapters of this failure
-chapter-of = Chapter { $nth } of { $of }
-chapter-nth = Chapter { $nth }
 chapter-go = { $name }, { $at } s
-chapter-to-come = { $name }: not yet
-# The first part of a failure, where there were several: 7001: Silence
-part-of = { $node }: { $name }
 part-silence = No reply
 part-cut-off = Partition
 part-handover = Requested
@@ -27,8 +22,6 @@ part-agreed = Agreed
 part-votes = Votes
 part-promoted = Promoted
 part-served = Restored
-# While those of another failure are not.
-part-served-alone = Shard restored
 part-migrated = Replica migrated
 part-stepped-down = Now a replica
 part-returned = Returned
@@ -71,7 +64,6 @@ card-lost-unknown = not known yet
 card-keys = Typed keys in these slots: still there
 card-keys-found = { $found } of { $all }
 card-besides-of = What happened to { $of }
-card-besides = At the same time:
 card-start = Start { $who } again
 card-resume = Resume { $who }
 card-client = Try your client library

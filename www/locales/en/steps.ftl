@@ -1,7 +1,6 @@
 ### The first screen and its steps.
 
 lead = What happens
-steps-title = First steps
 steps-nth = Step { $nth } of { $of }
 steps-intro =
     This is a Redis Cluster, simulated in your browser: { $masters ->
@@ -35,11 +34,7 @@ step-kill = Kill a master
 step-see = See them served again
 step-run = Run
 step-kill-button = Kill { $master }
-step-done = done
 steps-close = Close these steps
-steps-more = What else to try
-steps-lessons = Continue with a lesson
 steps-course = Continue with the course
-steps-next = Next step
 application-to-options = Options
 hash-slot-number = slot { $slot }

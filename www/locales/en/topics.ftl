@@ -19,8 +19,6 @@ address-unknown = The address names “{ $name }”, which is not a topic or a v
 state-preview = Preview
 state-not-created = not created yet
 state-create-steps = create, step by step
-help-create = See how this cluster was created
-    .says = Each line of redis-cli --cluster create, beside its picture.
 ask-why = Why?
 
 pace-next = Next
@@ -29,9 +27,6 @@ pace-quick = Faster
 pace-step = Step by step
 
 drain = Drain and remove
-drain-says = Moves its slots and keys to the other masters, then removes it from the cluster.
-drain-says-empty = It has no slots, so it can be removed from the cluster at once.
-drain-not-member = It must be running, in a cluster with another running master.
 
 hint-lost-in-takeover = { $count ->
         [one] This write is

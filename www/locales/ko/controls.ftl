@@ -102,22 +102,10 @@ new-poor = { $who }의 슬롯은 { $slots }개입니다. 고르게 나누면 { $
 
 ## What can be done to the lab
 lab-add-node = 노드 추가
-lab-add-node-says = 새 redis-server를 띄웁니다. 아직 어느 클러스터에도 속하지 않습니다.
 lab-writes = 쓰기 반복
-lab-writes-says = 애플리케이션이 1초에 네 번 씁니다. 각 쓰기의 결과가 타임라인에 나타납니다.
 
 ## Keys
-keys-one = 키 하나
-keys-even = 여러 키
-keys-hot = 핫 키
-keys-tag = 해시 태그 하나
 keys-value = 값
-keys-no-name = 키 이름을 입력하세요.
-keys-goes = 슬롯 { $slot }에 해시되어 { $who } 노드에 저장됩니다.
-keys-goes-silent = 슬롯 { $slot }에 해시되지만, 담당 노드 { JOSA($who, "이", "가") } 응답하지 않습니다.
-keys-goes-nowhere = 슬롯 { $slot }을 담당하는 마스터가 없습니다.
-keys-send-one = { $line } 실행
-keys-send-many = { $count }번 쓰기: { $line } …
 keys-expires = { $type }, { $seconds }초 남음
 keys-more = 오래된 키 { $count }개는 생략했습니다.
 keys-facts = { $kind } · 항목 { $parts }개 · { $bytes }바이트 · 슬롯 { $slot }
@@ -127,8 +115,3 @@ keys-delete = 삭제
 
 ## Only the released components use these.
 
-help-do = 여기서 할 수 있는 일
-deeds-more = 제거 · 수동 페일오버 · 기타 장애
-keys-spread = 무엇을 쓸까요
-keys-name = 키
-keys-count = 개수

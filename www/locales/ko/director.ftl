@@ -13,11 +13,7 @@ notice-nothing-ahead = 지금 상태로는 더 일어날 일이 없습니다. �
 ## 단계
 
 chapters = 이 장애의 단계
-chapter-of = { $of }단계 중 { $nth }단계
-chapter-nth = { $nth }단계
 chapter-go = { $name }, { $at }초
-chapter-to-come = { $name }: 아직 아님
-part-of = { $node }: { $name }
 part-silence = 무응답
 part-cut-off = 격리
 part-handover = 승격 요청
@@ -26,7 +22,6 @@ part-agreed = 장애 확정
 part-votes = 투표
 part-promoted = 승격
 part-served = 서비스 재개
-part-served-alone = 이 샤드만 복구
 part-migrated = 레플리카 이동
 part-stepped-down = 레플리카로 전환
 part-returned = 복귀
@@ -69,7 +64,6 @@ card-lost-unknown = 아직 알 수 없음
 card-keys = 이 슬롯 범위에 명령어로 쓴 키
 card-keys-found = { $all }개 중 { $found }개 보존
 card-besides-of = { $of }의 경우
-card-besides = 동시에 일어난 장애:
 card-start = { $who } 다시 시작
 card-resume = { $who } 계속 실행
 card-client = 내 클라이언트 라이브러리로 실험

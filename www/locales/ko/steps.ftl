@@ -1,7 +1,6 @@
 ### 첫 화면과 그 단계.
 
 lead = 진행 상황
-steps-title = 첫 단계
 steps-nth = { $of }단계 중 { $nth }단계
 steps-intro = 브라우저에서 직접 다뤄 보는 Redis Cluster 시뮬레이터입니다. [마스터](master) { $masters }개가 모든 키를 나누어 맡고, 마스터마다 장애 시 역할을 이어받을 [레플리카](replica)가 있습니다.
 steps-welcome = 브라우저에서 다뤄 보는 Redis Cluster 시뮬레이터입니다.
@@ -21,11 +20,7 @@ step-kill = 마스터 강제 종료하기
 step-see = 서비스 재개 과정 보기
 step-run = 실행
 step-kill-button = { $master } 강제 종료
-step-done = 완료
 steps-close = 안내 닫기
-steps-more = 더 해 볼 것
-steps-lessons = 학습으로 이어 가기
 steps-course = 코스로 이어서 배우기
-steps-next = 다음 단계
 application-to-options = 옵션
 hash-slot-number = 슬롯 { $slot }

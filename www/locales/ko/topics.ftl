@@ -19,8 +19,6 @@ address-unknown = 주소의 “{ $name }”에 해당하는 주제나 보기가 
 state-preview = 미리 보기
 state-not-created = 아직 생성 전
 state-create-steps = 생성 과정
-help-create = 이 클러스터의 생성 과정 보기
-    .says = redis-cli --cluster create의 출력을 한 줄씩 그림과 함께 봅니다.
 ask-why = 왜?
 
 pace-next = 다음
@@ -29,9 +27,6 @@ pace-quick = 더 빠르게
 pace-step = 한 단계씩 보기
 
 drain = 슬롯을 옮기고 제거
-drain-says = 슬롯과 키를 다른 마스터로 옮긴 뒤 클러스터에서 제거합니다.
-drain-says-empty = 맡은 슬롯이 없어서 바로 클러스터에서 제거할 수 있습니다.
-drain-not-member = 이 노드와 같은 클러스터의 다른 마스터가 실행 중이어야 합니다.
 
 hint-lost-in-takeover = 쓰기 { $count }건이 유실되었습니다: `{ $writes }`. { JOSA($old, "은", "는") } 성공으로 응답했지만, { JOSA($new, "이", "가") } 그 데이터를 받지 못한 채 슬롯을 이어받았습니다.
 hint-was-lost = [성공 응답을 받은 쓰기](acknowledged-write) { $count }건이 유실되었습니다: `{ $writes }`.

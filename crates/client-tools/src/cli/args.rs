@@ -197,9 +197,6 @@ pub struct EarlyExit {
     pub code: i32,
 }
 
-#[doc(hidden)]
-pub use self::EarlyExit as Ended;
-
 impl EarlyExit {
     fn usage(code: i32) -> EarlyExit {
         let stream = if code == 0 { OutputStream::Stdout } else { OutputStream::Stderr };
@@ -397,6 +394,9 @@ pub fn atof(text: &str) -> f64 {
     let ends = (1..=text.len()).rev().filter(|&end| text.is_char_boundary(end));
     ends.map(|end| &text[..end]).find_map(|number| number.parse().ok()).unwrap_or(0.0)
 }
+
+#[doc(hidden)]
+pub use self::EarlyExit as Ended;
 
 #[cfg(test)]
 mod tests {

@@ -127,9 +127,6 @@ pub enum StepOutcome {
     Exit(i32),
 }
 
-#[doc(hidden)]
-pub use self::StepOutcome as Then;
-
 /// The environment variables and terminal settings that a program starts with.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct CliEnv {
@@ -142,3 +139,6 @@ pub struct CliEnv {
     /// Whether standard output is a terminal: replies are formatted for people.
     pub stdout_tty: bool,
 }
+
+#[doc(hidden)]
+pub use self::StepOutcome as Then;

@@ -70,11 +70,11 @@ pub struct PendingCommand {
     pub(super) redirected: Option<Redirected>,
 }
 
-#[doc(hidden)]
-pub use self::PendingCommand as Issue;
-
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Redirected {
     Moved,
     Ask,
 }
+
+#[doc(hidden)]
+pub use self::PendingCommand as Issue;

@@ -106,10 +106,10 @@ pub fn find_unmodified(files: &Files) -> Option<&'static ReadyLab> {
     nearest_first().find_map(|lang| candidates.clone().find(|lab| lab.files_in(lang) == *files))
 }
 
-#[doc(hidden)]
-pub use self::find_unmodified as ready;
-
 /// The built-in project with this name. [`LABS`] lists them.
 pub fn find(name: &str) -> Option<&'static ReadyLab> {
     LABS.iter().find(|lab| lab.name == name)
 }
+
+#[doc(hidden)]
+pub use self::find_unmodified as ready;

@@ -50,9 +50,6 @@ pub fn up(rows: &[UpRow], columns: usize) -> Vec<String> {
 #[doc(hidden)]
 pub const MAX_PADDING: usize = u16::MAX as usize;
 
-#[doc(hidden)]
-pub use self::MAX_PADDING as WIDEST;
-
 /// Like [`up`], with another title, such as `Stopping` or `Restarting`.
 pub fn progress(title: &str, rows: &[UpRow], columns: usize) -> Vec<String> {
     let done = rows.iter().filter(|row| row.progress != RowProgress::Working).count();
@@ -127,9 +124,6 @@ pub fn daemon_error(why: &str) -> String {
     format!("Error response from daemon: {why}")
 }
 
-#[doc(hidden)]
-pub use self::daemon_error as daemon_refuses;
-
 /// The line that `docker compose logs -f` prints when a followed container exits.
 #[doc(hidden)]
 pub fn exited(container: &str, code: i32) -> String {
@@ -142,9 +136,6 @@ pub fn timestamped_log_line(at: Time, offset_minutes: i32, line: &str) -> String
     let at = local(at, offset_minutes);
     format!("{} {} {line}", date(at), clock(at))
 }
-
-#[doc(hidden)]
-pub use self::timestamped_log_line as stamped;
 
 /// Converts `at` to the zone `offset_minutes` east of UTC. Falls back to UTC if the time or offset is out of range.
 fn local(at: Time, offset_minutes: i32) -> OffsetDateTime {
@@ -163,3 +154,10 @@ fn clock(at: OffsetDateTime) -> String {
     let _infallible = write!(text, "{:02}:{:02}:{:02}", at.hour(), at.minute(), at.second());
     text
 }
+
+#[doc(hidden)]
+pub use self::MAX_PADDING as WIDEST;
+#[doc(hidden)]
+pub use self::daemon_error as daemon_refuses;
+#[doc(hidden)]
+pub use self::timestamped_log_line as stamped;

@@ -33,9 +33,6 @@ pub fn compute_balances(shares: &mut [SlotShare], total_weight: f32, threshold: 
     worth_it
 }
 
-#[doc(hidden)]
-pub use self::compute_balances as weigh;
-
 /// Casts as C does: NaN and out-of-range values become `i32::MIN`.
 fn to_int(number: f32) -> i32 {
     if number.is_nan() || number.abs() >= 2_147_483_648.0 { i32::MIN } else { number as i32 }
@@ -59,9 +56,6 @@ pub fn distribute_remainder(shares: &mut [SlotShare]) {
     }
 }
 
-#[doc(hidden)]
-pub use self::distribute_remainder as close;
-
 /// The transfers that settle `shares`, which must be sorted by ascending balance: source, target and slot count. The
 /// largest giver is paired with the largest receiver until all are settled.
 pub fn transfers(mut shares: Vec<SlotShare>) -> impl Iterator<Item = (usize, usize, i32)> {
@@ -77,6 +71,11 @@ pub fn transfers(mut shares: Vec<SlotShare>) -> impl Iterator<Item = (usize, usi
     };
     std::iter::from_fn(next).filter(|(.., count)| 0 < *count)
 }
+
+#[doc(hidden)]
+pub use self::compute_balances as weigh;
+#[doc(hidden)]
+pub use self::distribute_remainder as close;
 
 #[cfg(test)]
 mod tests {

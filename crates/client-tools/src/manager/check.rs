@@ -24,9 +24,6 @@ pub enum NodeListing {
     Hide,
 }
 
-#[doc(hidden)]
-pub use self::NodeListing as Blocks;
-
 /// `--cluster check` and `--cluster fix`.
 pub fn command(shell: &mut ManagerIo, fix: Fix) -> Flow<i32> {
     let (host, port) = shell.entry_address(shell.job.cluster_args())?;
@@ -131,3 +128,6 @@ fn report_coverage(
     }
     all
 }
+
+#[doc(hidden)]
+pub use self::NodeListing as Blocks;

@@ -79,9 +79,6 @@ pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
     notes
 }
 
-#[doc(hidden)]
-pub use self::disagreements as quarrels;
-
 /// Groups the reporting nodes by the value that they report, skipping those without one. `None` if all agree.
 fn sides(reporters: &[String], said: impl Iterator<Item = Option<String>>) -> Option<String> {
     let mut by: Vec<(String, Vec<String>)> = Vec::new();
@@ -141,3 +138,6 @@ fn owners(view: &PastedView) -> Vec<Option<NodeId>> {
     }
     owners
 }
+
+#[doc(hidden)]
+pub use self::disagreements as quarrels;

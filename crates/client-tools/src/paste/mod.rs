@@ -70,9 +70,6 @@ use std::net::IpAddr;
 /// The maximum number of bytes that are read.
 pub const MAX_TEXT_BYTES: usize = 5 << 20;
 
-#[doc(hidden)]
-pub use self::MAX_TEXT_BYTES as LARGEST;
-
 /// The maximum number of node entries that are kept, over all views.
 const MAX_NODES: usize = 100_000;
 /// The size limit for trying to join wrapped lines, which parses the text several times.
@@ -295,3 +292,6 @@ fn minimal_node(id: NodeId, address: Address, flags: Flags) -> NodeLine {
 pub mod internal {
     pub use super::stored_gaps::*;
 }
+
+#[doc(hidden)]
+pub use self::MAX_TEXT_BYTES as LARGEST;

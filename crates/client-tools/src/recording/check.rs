@@ -20,9 +20,6 @@ pub const MAX_ACTIONS: usize = 200_000;
 /// The maximum length of a run, in days.
 pub const MAX_DAYS: u64 = 7;
 
-#[doc(hidden)]
-pub use self::MAX_DAYS as LONGEST_DAYS;
-
 const MAX_DURATION_US: u64 = MAX_DAYS * 24 * 60 * 60 * 1_000_000;
 /// The limit on any duration in an action.
 const MAX_DURATION_MS: u64 = MAX_DURATION_US / 1000;
@@ -144,6 +141,8 @@ fn is_bounded(action: &Action) -> bool {
     }
 }
 
+#[doc(hidden)]
+pub use self::MAX_DAYS as LONGEST_DAYS;
 #[doc(hidden)]
 pub use self::{
     MAX_ACTIONS as MOST_ACTIONS, MAX_CONTAINERS as MOST_CONTAINERS, MAX_SERVERS as MOST_SERVERS,

@@ -105,9 +105,6 @@ pub fn command_summary(lang: Lang, command: &str) -> &'static str {
     }
 }
 
-#[doc(hidden)]
-pub use self::command_summary as does;
-
 /// The localized message `id`, which takes no arguments.
 pub fn word(lang: Lang, id: &str) -> String {
     text(lang, id, &[])
@@ -140,3 +137,6 @@ fn value(arg: &Arg) -> FluentValue<'_> {
         Arg::Count(count) => FluentValue::from(*count),
     }
 }
+
+#[doc(hidden)]
+pub use self::command_summary as does;

@@ -368,6 +368,7 @@ impl Log for () {
 
 // Aliases that keep the names of the first release working.
 #[doc(hidden)]
-pub use self::OutsideReply as Answer;
-#[doc(hidden)]
 pub use super::ids::{ClientId, EntryId, PacketId};
+
+#[doc(hidden)]
+pub use self::OutsideReply as Answer;

@@ -392,9 +392,9 @@ impl World {
 
 // Aliases that keep the names of the first release working.
 #[doc(hidden)]
-pub use self::{DialState as Line, OutsideReply as Answer};
-
-#[doc(hidden)]
 pub mod action {
     pub use super::{Action, Done, Group, Place, Refusal, Rule, Verdict};
 }
+
+#[doc(hidden)]
+pub use self::{DialState as Line, OutsideReply as Answer};

@@ -50,9 +50,6 @@ pub struct BranchReplay {
     cursor: (BranchId, BranchPoint),
 }
 
-#[doc(hidden)]
-pub use self::BranchReplay as Apart;
-
 impl Branches {
     /// The newest version of the stored format that this build reads.
     pub const VERSION: u32 = 1;
@@ -215,3 +212,6 @@ impl Timeline {
         self.branches[replay.id.0] = replay.lane;
     }
 }
+
+#[doc(hidden)]
+pub use self::BranchReplay as Apart;

@@ -21,9 +21,6 @@ pub struct StreamMetadata {
     pub added: i64,
 }
 
-#[doc(hidden)]
-pub use self::StreamMetadata as Marks;
-
 impl StreamMetadata {
     /// Whether an entry at or after `id` may have been deleted.
     #[doc(hidden)]
@@ -69,3 +66,6 @@ impl StreamMetadata {
         group.last = id;
     }
 }
+
+#[doc(hidden)]
+pub use self::StreamMetadata as Marks;

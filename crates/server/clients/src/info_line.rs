@@ -50,9 +50,6 @@ pub struct ClientLineContext<'a> {
     pub replicas: &'a dyn ReplicaLinks,
 }
 
-#[doc(hidden)]
-pub use self::ClientLineContext as Occasion;
-
 impl Clients {
     /// The type of the client on an accepted connection.
     #[doc(hidden)]
@@ -164,3 +161,6 @@ fn query_buffer_capacity(now: Time, client: &Client) -> u64 {
         true => PIECE,
     }
 }
+
+#[doc(hidden)]
+pub use self::ClientLineContext as Occasion;

@@ -22,9 +22,6 @@ pub enum CloseMode {
     AtOnce(ConnId),
 }
 
-#[doc(hidden)]
-pub use self::CloseMode as Dismissal;
-
 impl Clients {
     /// Answers a client, in its protocol.
     #[doc(hidden)]
@@ -228,3 +225,6 @@ impl Clients {
         client.output.flush();
     }
 }
+
+#[doc(hidden)]
+pub use self::CloseMode as Dismissal;

@@ -265,11 +265,11 @@ impl Cluster {
 }
 
 // Aliases that keep the names of the first release working.
-#[doc(hidden)]
-pub use self::{BusContext as BusTurn, BusLink as Link, FailureReport as Report};
-
 /// Not part of the public API.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::pinned_boot::*;
 }
+
+#[doc(hidden)]
+pub use self::{BusContext as BusTurn, BusLink as Link, FailureReport as Report};

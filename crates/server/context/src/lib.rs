@@ -21,11 +21,11 @@ use slotlab_data as data;
 /// The version of Redis that is simulated unless a configuration has another profile.
 pub const VERSION: &str = "7.0.15";
 
-#[doc(hidden)]
-pub use self::step as turn;
-
 /// Not part of the public API.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::events::*;
 }
+
+#[doc(hidden)]
+pub use self::step as turn;

@@ -38,9 +38,6 @@ pub struct IncludedPeers<'a> {
     named: &'a mut [u32],
 }
 
-#[doc(hidden)]
-pub use self::IncludedPeers as Sample;
-
 impl IncludedPeers<'_> {
     /// Reborrows the set, limited to the first `places` peer indices.
     #[inline]
@@ -134,3 +131,6 @@ fn fresh(
     };
     UniqueArc::new(Message { header, body, cards })
 }
+
+#[doc(hidden)]
+pub use self::IncludedPeers as Sample;

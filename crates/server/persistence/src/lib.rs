@@ -243,11 +243,11 @@ impl Persistence {
 #[doc(hidden)]
 pub use crate::context::dataset::{Saved, Snapshot};
 
-#[doc(hidden)]
-pub use self::DiskContext as DiskTurn;
-
 /// Not part of the public API.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::data_files::*;
 }
+
+#[doc(hidden)]
+pub use self::DiskContext as DiskTurn;

@@ -29,9 +29,6 @@ pub enum PsyncOutcome {
     NeedsFork,
 }
 
-#[doc(hidden)]
-pub use self::PsyncOutcome as Enlisted;
-
 impl Replication {
     /// Checks whether a partial resynchronization from offset `wanted` of replication ID `id` is possible. Changes
     /// nothing.
@@ -236,3 +233,6 @@ fn number(word: &Bytes) -> Option<u64> {
 fn not_an_integer() -> Reply {
     Reply::error("ERR value is not an integer or out of range")
 }
+
+#[doc(hidden)]
+pub use self::PsyncOutcome as Enlisted;

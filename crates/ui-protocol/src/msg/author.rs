@@ -27,9 +27,6 @@ pub enum AuthorMsg {
     HandOut,
 }
 
-#[doc(hidden)]
-pub use self::AuthorMsg as Draw;
-
 /// A check of an exercise draft.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct DraftCheck {
@@ -40,3 +37,6 @@ pub struct DraftCheck {
     /// Whether the condition must stay true, rather than become true.
     pub stays: bool,
 }
+
+#[doc(hidden)]
+pub use self::AuthorMsg as Draw;

@@ -30,9 +30,6 @@ pub enum PromptKey {
     Forget,
 }
 
-#[doc(hidden)]
-pub use self::PromptKey as Press;
-
 /// Applies Ctrl plus `key` to a line whose cursor is at the character index `cursor`. Returns the new line and cursor,
 /// or `None` if the key is not an editing key.
 pub fn edit(line: &str, cursor: usize, key: char) -> Option<(String, usize)> {
@@ -55,3 +52,6 @@ pub fn edit(line: &str, cursor: usize, key: char) -> Option<(String, usize)> {
         _ => return None,
     })
 }
+
+#[doc(hidden)]
+pub use self::PromptKey as Press;

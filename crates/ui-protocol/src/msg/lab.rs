@@ -26,8 +26,8 @@ pub enum FileChange {
     OpenBus,
 }
 
-#[doc(hidden)]
-pub use self::FileChange as Change;
-
 /// The name with which `Msg::OpenLab` opens a lab without files or servers.
 pub const EMPTY_LAB: &str = "empty";
+
+#[doc(hidden)]
+pub use self::FileChange as Change;

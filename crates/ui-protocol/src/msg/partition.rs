@@ -79,9 +79,6 @@ pub enum PartitionEffect {
     Lose,
 }
 
-#[doc(hidden)]
-pub use self::PartitionEffect as Harm;
-
 impl PartitionEffect {
     /// All of them.
     pub const ALL: [PartitionEffect; 3] =
@@ -96,3 +93,6 @@ impl PartitionEffect {
         }
     }
 }
+
+#[doc(hidden)]
+pub use self::PartitionEffect as Harm;

@@ -26,9 +26,6 @@ pub const FIXED_SPEEDS: [Speed; 10] = [
     Speed::of(100, 1),
 ];
 
-#[doc(hidden)]
-pub use self::FIXED_SPEEDS as LADDER;
-
 /// The index of real-time speed in `FIXED_SPEEDS`.
 pub const REAL_TIME: usize = 5;
 
@@ -41,9 +38,6 @@ pub enum PlaybackSpeed {
     /// The speed at this index of `FIXED_SPEEDS`.
     Fixed(usize),
 }
-
-#[doc(hidden)]
-pub use self::PlaybackSpeed as Tempo;
 
 impl PlaybackSpeed {
     /// All that can be chosen, in the order of the menu.
@@ -108,6 +102,11 @@ impl Speed {
         (parts / u64::from(self.wall_part), parts % u64::from(self.wall_part))
     }
 }
+
+#[doc(hidden)]
+pub use self::FIXED_SPEEDS as LADDER;
+#[doc(hidden)]
+pub use self::PlaybackSpeed as Tempo;
 
 #[cfg(test)]
 mod tests {

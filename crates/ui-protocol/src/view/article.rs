@@ -28,8 +28,8 @@ pub enum SnippetPreparation {
     Picture(bool),
 }
 
-#[doc(hidden)]
-pub use self::SnippetPreparation as First;
-
 /// The file name of a saved picture, without its extension.
 pub const PICTURE: &str = "redis-cluster";
+
+#[doc(hidden)]
+pub use self::SnippetPreparation as First;

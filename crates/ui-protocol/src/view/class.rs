@@ -183,9 +183,6 @@ pub struct CountedChoice {
     pub happened: Option<bool>,
 }
 
-#[doc(hidden)]
-pub use self::CountedChoice as Counted;
-
 /// A block of lesson content.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum PieceView {
@@ -205,3 +202,6 @@ pub enum PieceView {
         says: Option<(bool, Rich)>,
     },
 }
+
+#[doc(hidden)]
+pub use self::CountedChoice as Counted;

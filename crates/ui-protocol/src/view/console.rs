@@ -75,9 +75,6 @@ pub enum TextStyle {
     Yellow,
 }
 
-#[doc(hidden)]
-pub use self::TextStyle as Ink;
-
 impl TextStyle {
     /// Its class; none for plain text.
     pub fn class(self) -> Option<&'static str> {
@@ -99,9 +96,6 @@ pub struct StyledSpan {
     /// Its style.
     pub ink: TextStyle,
 }
-
-#[doc(hidden)]
-pub use self::StyledSpan as InkSpan;
 
 /// The state of the console's prompt.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
@@ -142,9 +136,6 @@ pub struct PromptView {
     pub playing: bool,
 }
 
-#[doc(hidden)]
-pub use self::PromptView as Entering;
-
 /// A suggestion for how to continue when the prompt's node does not answer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct PromptSuggestion {
@@ -160,3 +151,9 @@ pub struct PromptSuggestion {
 
 #[doc(hidden)]
 pub use self::PromptSuggestion as WayOn;
+#[doc(hidden)]
+pub use self::PromptView as Entering;
+#[doc(hidden)]
+pub use self::StyledSpan as InkSpan;
+#[doc(hidden)]
+pub use self::TextStyle as Ink;

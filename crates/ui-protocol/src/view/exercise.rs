@@ -25,9 +25,6 @@ pub struct ExerciseOffer {
     pub list: Option<ExerciseList>,
 }
 
-#[doc(hidden)]
-pub use self::ExerciseOffer as Offer;
-
 /// The exercises of an assignment, for one student.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ExerciseList {
@@ -81,3 +78,6 @@ pub struct HandedTask {
     /// The message that returns to it; `None` if it is solved.
     pub back: Option<Msg>,
 }
+
+#[doc(hidden)]
+pub use self::ExerciseOffer as Offer;

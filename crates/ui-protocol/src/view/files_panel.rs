@@ -30,9 +30,6 @@ pub struct FilesPanelView {
     pub boot_says: String,
 }
 
-#[doc(hidden)]
-pub use self::FilesPanelView as Rail;
-
 /// A change that can be made in more files.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct SpreadView {
@@ -87,3 +84,5 @@ pub struct DiagnosticView {
 
 #[doc(hidden)]
 pub use self::DiagnosticView as RemarkView;
+#[doc(hidden)]
+pub use self::FilesPanelView as Rail;

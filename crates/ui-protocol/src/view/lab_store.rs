@@ -42,9 +42,6 @@ pub struct BuiltInLabRow {
     pub learn: String,
 }
 
-#[doc(hidden)]
-pub use self::BuiltInLabRow as Ready;
-
 /// One of the user's own labs.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct OwnLabRow {
@@ -61,7 +58,8 @@ pub struct OwnLabRow {
 }
 
 #[doc(hidden)]
-pub use self::OwnLabRow as Mine;
-
+pub use self::BuiltInLabRow as Ready;
 #[doc(hidden)]
 pub use self::LabMenu as ShelfMenu;
+#[doc(hidden)]
+pub use self::OwnLabRow as Mine;

@@ -30,9 +30,6 @@ pub enum DisruptionKind {
     Wall,
 }
 
-#[doc(hidden)]
-pub use self::DisruptionKind as Lack;
-
 /// A period of outage or partition on the timeline.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 pub struct DisruptionSpan {
@@ -44,5 +41,7 @@ pub struct DisruptionSpan {
     pub lack: DisruptionKind,
 }
 
+#[doc(hidden)]
+pub use self::DisruptionKind as Lack;
 #[doc(hidden)]
 pub use self::DisruptionSpan as Window;

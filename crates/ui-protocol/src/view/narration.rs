@@ -21,9 +21,6 @@ pub struct Narration {
     pub voters: Vec<Voter>,
 }
 
-#[doc(hidden)]
-pub use self::Narration as Telling;
-
 /// A button that brings a master back.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct RecoveryButton {
@@ -32,9 +29,6 @@ pub struct RecoveryButton {
     /// The message to send.
     pub msg: Msg,
 }
-
-#[doc(hidden)]
-pub use self::RecoveryButton as Help;
 
 /// A master and its reply to the candidate.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -59,3 +53,8 @@ pub enum Vote {
     /// It cannot vote.
     Away,
 }
+
+#[doc(hidden)]
+pub use self::Narration as Telling;
+#[doc(hidden)]
+pub use self::RecoveryButton as Help;

@@ -222,9 +222,6 @@ pub const GHOST_US: u64 = 900_000;
 /// How long an important arrived packet is shown, in wall-clock microseconds.
 pub const IMPORTANT_GHOST_US: u64 = 2_400_000;
 
-#[doc(hidden)]
-pub use self::IMPORTANT_GHOST_US as LOUD_GHOST_US;
-
 /// The caption of a message, shown beside its sender.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct PacketCaption {
@@ -236,5 +233,7 @@ pub struct PacketCaption {
     pub past: bool,
 }
 
+#[doc(hidden)]
+pub use self::IMPORTANT_GHOST_US as LOUD_GHOST_US;
 #[doc(hidden)]
 pub use self::PacketCaption as Utterance;

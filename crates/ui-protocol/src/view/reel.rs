@@ -17,9 +17,6 @@ pub struct PictureOptions {
     pub moves: bool,
 }
 
-#[doc(hidden)]
-pub use self::PictureOptions as Look;
-
 /// The options and frames of an exported picture.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct PictureFrames {
@@ -28,9 +25,6 @@ pub struct PictureFrames {
     /// The frames; at least one.
     pub shots: Vec<PictureFrame>,
 }
-
-#[doc(hidden)]
-pub use self::PictureFrames as Reel;
 
 /// One frame of an exported picture.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -47,8 +41,12 @@ pub struct PictureFrame {
     pub lasts: u64,
 }
 
-#[doc(hidden)]
-pub use self::PictureFrame as Shot;
-
 /// The size of the stage in an exported picture, in pixels.
 pub const STAGE: (f64, f64) = (720.0, 420.0);
+
+#[doc(hidden)]
+pub use self::PictureFrame as Shot;
+#[doc(hidden)]
+pub use self::PictureFrames as Reel;
+#[doc(hidden)]
+pub use self::PictureOptions as Look;

@@ -60,9 +60,6 @@ pub struct CurvedText {
     pub areas: Vec<Area>,
 }
 
-#[doc(hidden)]
-pub use self::CurvedText as Curved;
-
 /// A key on the ring.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct KeyTick {
@@ -92,5 +89,7 @@ pub struct MigrationArc {
     pub tip_at: (f64, f64),
 }
 
+#[doc(hidden)]
+pub use self::CurvedText as Curved;
 #[doc(hidden)]
 pub use self::MigrationArc as OnTheWay;

@@ -15,9 +15,6 @@ pub struct SlotSelectionView {
     pub card: Option<MoveCard>,
 }
 
-#[doc(hidden)]
-pub use self::SlotSelectionView as Hand;
-
 /// The card that asks which master gets the selected slots.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct MoveCard {
@@ -53,3 +50,6 @@ impl Grip {
         Msg::Slots(SlotsMsg::Take { at: self.slot, key: self.key, carried })
     }
 }
+
+#[doc(hidden)]
+pub use self::SlotSelectionView as Hand;

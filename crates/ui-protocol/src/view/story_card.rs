@@ -41,9 +41,6 @@ pub struct RelatedFailure {
     pub title: String,
 }
 
-#[doc(hidden)]
-pub use self::RelatedFailure as Besides;
-
 /// One figure on the card.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct FigureRow {
@@ -60,3 +57,6 @@ pub struct FigureRow {
     /// An explanation of why it took this long.
     pub why: String,
 }
+
+#[doc(hidden)]
+pub use self::RelatedFailure as Besides;

@@ -17,9 +17,6 @@ pub enum WriteResult {
     Lost,
 }
 
-#[doc(hidden)]
-pub use self::WriteResult as Fate;
-
 impl WriteResult {
     /// All of them, in the order of the legend.
     pub const ALL: [WriteResult; 5] = [
@@ -72,5 +69,7 @@ pub struct FlaggedWrites {
     pub legend: Vec<(WriteFlag, String)>,
 }
 
+#[doc(hidden)]
+pub use self::WriteResult as Fate;
 #[doc(hidden)]
 pub use self::WritesRow as WritesLane;

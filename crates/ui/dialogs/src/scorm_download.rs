@@ -16,9 +16,6 @@ pub struct ScormDownloadProps {
     pub lang: Lang,
 }
 
-#[doc(hidden)]
-pub use self::{_ScormDownloadProps as _PackedProps, ScormDownloadProps as PackedProps};
-
 /// The download button and its options. The package is built from `slotlab.html`, which the development server does not
 /// have.
 #[component]
@@ -56,3 +53,5 @@ pub fn ScormDownload(ScormDownloadProps { title, run, lang }: &ScormDownloadProp
 
 #[doc(hidden)]
 pub use self::ScormDownload as Packed;
+#[doc(hidden)]
+pub use self::{_ScormDownloadProps as _PackedProps, ScormDownloadProps as PackedProps};

@@ -63,9 +63,6 @@ pub fn load_browser_state() -> BrowserState {
     }
 }
 
-#[doc(hidden)]
-pub use self::load_browser_state as kept;
-
 fn all(storage: Option<Storage>) -> BTreeMap<String, String> {
     let Some(storage) = storage else { return BTreeMap::new() };
     let keys = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?);
@@ -140,17 +137,11 @@ pub fn storage_event_message(event: &StorageEvent) -> Option<Msg> {
     here.then(|| Msg::Elsewhere { key, value: event.new_value() })
 }
 
-#[doc(hidden)]
-pub use self::storage_event_message as elsewhere;
-
 /// Whether the page is in a frame that does not have the focus. It must then not move the focus or scroll the article.
 pub fn is_unfocused_frame() -> bool {
     let framed = window().is_some_and(|window| window.top().ok().flatten() != Some(window));
     framed && document().is_some_and(|document| document.has_focus() == Ok(false))
 }
-
-#[doc(hidden)]
-pub use self::is_unfocused_frame as is_bystander;
 
 /// Whether the page is hidden.
 pub fn is_hidden() -> bool {
@@ -214,9 +205,6 @@ pub fn apply_to_document(lang: Lang, theme: Theme) {
     let _ = root.set_attribute("data-theme", theme.name());
 }
 
-#[doc(hidden)]
-pub use self::apply_to_document as dress;
-
 /// The sizes of the window, of the stage and of the timeline's track.
 pub fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
     let side = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64());
@@ -244,9 +232,6 @@ pub fn wall_clock_micros() -> Option<u64> {
     let millis = window()?.performance()?.now();
     Some((millis * 1000.0) as u64)
 }
-
-#[doc(hidden)]
-pub use self::wall_clock_micros as wall;
 
 /// The name of the node that has the focus, if one has.
 pub fn node_in_focus() -> Option<String> {
@@ -283,9 +268,6 @@ pub fn apply_focus_effect(effect: &Effect) {
         _ => {}
     }
 }
-
-#[doc(hidden)]
-pub use self::apply_focus_effect as go_to;
 
 /// Scrolls an element into view, or to the top, and focuses it if the focus was lost or scrolled out of view.
 fn reveal_element(id: &str, at_top: bool) {
@@ -338,9 +320,6 @@ pub fn focus_matches(which: &str) -> bool {
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| element.matches(which).unwrap_or(false))
 }
-
-#[doc(hidden)]
-pub use self::focus_matches as is_on;
 
 /// Whether a click came from a finger.
 pub fn is_touch(event: &web_sys::MouseEvent) -> bool {
@@ -418,9 +397,6 @@ pub fn scroll_and_focus(part: &NodeRef) {
     }
 }
 
-#[doc(hidden)]
-pub use self::scroll_and_focus as lead_to;
-
 /// Inserts text into the focused field, replacing its selection, in a way that the browser's own undo records. Returns
 /// false if this browser cannot do that.
 pub fn type_text(text: &str) -> bool {
@@ -454,4 +430,20 @@ pub fn set_height(element: &NodeRef, height: f64) {
 }
 
 #[doc(hidden)]
+pub use self::apply_focus_effect as go_to;
+#[doc(hidden)]
+pub use self::apply_to_document as dress;
+#[doc(hidden)]
+pub use self::focus_matches as is_on;
+#[doc(hidden)]
 pub use self::is_desktop as has_a_desk;
+#[doc(hidden)]
+pub use self::is_unfocused_frame as is_bystander;
+#[doc(hidden)]
+pub use self::load_browser_state as kept;
+#[doc(hidden)]
+pub use self::scroll_and_focus as lead_to;
+#[doc(hidden)]
+pub use self::storage_event_message as elsewhere;
+#[doc(hidden)]
+pub use self::wall_clock_micros as wall;

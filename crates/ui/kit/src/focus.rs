@@ -30,9 +30,6 @@ pub fn use_field_focus(field: &NodeRef, other: &NodeRef) {
     });
 }
 
-#[doc(hidden)]
-pub use self::use_field_focus as use_start;
-
 /// The selector for focusable elements. A file chooser is reached through the input inside its label.
 const FOCUSABLE: &str =
     "button:not([disabled]), input, select, textarea, summary, a[href], [tabindex='0']";
@@ -61,9 +58,6 @@ pub fn trap_focus(event: &KeyboardEvent) {
     }
 }
 
-#[doc(hidden)]
-pub use self::trap_focus as keep_inside;
-
 /// Focuses `element` when the component mounts. On unmount, restores the previous focus unless it has moved elsewhere.
 #[hook]
 pub fn use_temporary_focus(element: &NodeRef) {
@@ -80,9 +74,6 @@ pub fn use_temporary_focus(element: &NodeRef) {
         }
     });
 }
-
-#[doc(hidden)]
-pub use self::use_temporary_focus as use_visit;
 
 /// Focuses a panel when it opens over the text, as in a narrow window, where it hides the focused element. A panel that
 /// opens beside the stage, or is open from the start, leaves the focus alone.
@@ -111,9 +102,6 @@ pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
     });
 }
 
-#[doc(hidden)]
-pub use self::use_overlay_focus as use_cover;
-
 /// When `page` changes, scrolls the panel to the top and focuses it if the focused element has disappeared.
 #[hook]
 pub fn use_refocus_on_change<T: PartialEq + 'static>(panel: &NodeRef, open: bool, page: T) {
@@ -128,9 +116,6 @@ pub fn use_refocus_on_change<T: PartialEq + 'static>(panel: &NodeRef, open: bool
         }
     });
 }
-
-#[doc(hidden)]
-pub use self::use_refocus_on_change as use_page;
 
 /// Whether a panel takes the text's place (see `narrow.css`).
 fn covers() -> bool {
@@ -162,9 +147,6 @@ pub fn focus_element(element: Option<HtmlElement>) {
         let _ = element.focus();
     }
 }
-
-#[doc(hidden)]
-pub use self::focus_element as give;
 
 /// Focuses the child of `element` with this index.
 pub fn focus_child(element: &NodeRef, place: usize) {
@@ -242,3 +224,16 @@ pub fn focused_child(element: &NodeRef) -> usize {
     let active = active().map(Element::from);
     (0..children.length()).find(|&nth| children.item(nth) == active).unwrap_or(0) as usize
 }
+
+#[doc(hidden)]
+pub use self::focus_element as give;
+#[doc(hidden)]
+pub use self::trap_focus as keep_inside;
+#[doc(hidden)]
+pub use self::use_field_focus as use_start;
+#[doc(hidden)]
+pub use self::use_overlay_focus as use_cover;
+#[doc(hidden)]
+pub use self::use_refocus_on_change as use_page;
+#[doc(hidden)]
+pub use self::use_temporary_focus as use_visit;

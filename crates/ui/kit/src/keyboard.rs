@@ -41,9 +41,6 @@ pub const SHORTCUTS: &[(&[&str], &str)] = &[
     (&["Ctrl Z", "Ctrl Y"], "key-undo"),
 ];
 
-#[doc(hidden)]
-pub use self::SHORTCUTS as TABLE;
-
 /// The request for a key press, if any. A text field keeps its keys, and a button keeps Space and Enter.
 pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
     // AltGr, which types a character, arrives as Ctrl and Alt.
@@ -127,3 +124,6 @@ pub fn undo(event: &KeyboardEvent) -> Option<Msg> {
         _ => None,
     }
 }
+
+#[doc(hidden)]
+pub use self::SHORTCUTS as TABLE;

@@ -230,9 +230,6 @@ pub fn record_pointer_position(event: PointerEvent) {
     LAST_POINTER_POSITION.store(place(&event), Ordering::Relaxed);
 }
 
-#[doc(hidden)]
-pub use self::record_pointer_position as remember;
-
 fn place(event: &PointerEvent) -> u64 {
     (u64::from(event.screen_x().cast_unsigned()) << 32)
         | u64::from(event.screen_y().cast_unsigned())
@@ -272,3 +269,6 @@ fn focus(element: Option<HtmlElement>) {
         let _ = element.focus();
     }
 }
+
+#[doc(hidden)]
+pub use self::record_pointer_position as remember;

@@ -16,9 +16,6 @@ pub struct TextEdit {
     pub selected: (u32, u32),
 }
 
-#[doc(hidden)]
-pub use self::TextEdit as Stroke;
-
 /// One indentation level, in spaces.
 const INDENT_WIDTH: usize = 2;
 const SPACE: u16 = b' ' as u16;
@@ -104,3 +101,6 @@ fn shift_line(line: &[u16], back: bool) -> Vec<u16> {
         (false, line) => [&[SPACE; INDENT_WIDTH], line].concat(),
     }
 }
+
+#[doc(hidden)]
+pub use self::TextEdit as Stroke;

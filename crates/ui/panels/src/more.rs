@@ -37,9 +37,6 @@ pub fn close_and_send(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> 
     })
 }
 
-#[doc(hidden)]
-pub use self::close_and_send as leave;
-
 /// The theme that the switch changes to, with its icon and the id of its label.
 #[doc(hidden)]
 pub fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
@@ -76,3 +73,6 @@ pub struct LanguagesProps {
     /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
+
+#[doc(hidden)]
+pub use self::close_and_send as leave;

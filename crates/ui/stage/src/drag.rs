@@ -160,9 +160,6 @@ pub struct DragHandlers {
     pub at: Point,
 }
 
-#[doc(hidden)]
-pub use self::DragHandlers as Hands;
-
 /// Returns the handlers that let a pointer drag slots, boundaries and replicas on the ring in `layer`.
 #[hook]
 pub fn use_ring_drag(
@@ -227,9 +224,6 @@ pub fn use_ring_drag(
     );
     DragHandlers { down, moved, up, cancel, press, at: *at }
 }
-
-#[doc(hidden)]
-pub use self::use_ring_drag as use_hands;
 
 /// Properties of [`Carried`].
 #[derive(Properties, PartialEq)]
@@ -366,3 +360,8 @@ fn keys(frame: &NodeRef, on_msg: &Callback<Msg>) -> Callback<KeyboardEvent> {
         event.stop_propagation();
     })
 }
+
+#[doc(hidden)]
+pub use self::DragHandlers as Hands;
+#[doc(hidden)]
+pub use self::use_ring_drag as use_hands;

@@ -36,15 +36,14 @@ pub mod what_if;
 mod compat;
 pub use compat::{menu, tools};
 
-#[doc(hidden)]
-pub use self::drag as hand;
-
-#[doc(hidden)]
-pub use self::snippet_picker as ways;
-
 /// Not part of the public API.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::node_menu::OpenMenu;
     pub use crate::paint::paint;
 }
+
+#[doc(hidden)]
+pub use self::drag as hand;
+#[doc(hidden)]
+pub use self::snippet_picker as ways;

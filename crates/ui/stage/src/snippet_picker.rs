@@ -24,9 +24,6 @@ pub struct SnippetPickerProps {
     pub on_msg: Callback<Msg>,
 }
 
-#[doc(hidden)]
-pub use self::{_SnippetPickerProps as _WaysProps, SnippetPickerProps as WaysProps};
-
 /// The platform buttons, and the instructions and code for the selected platform.
 #[component]
 pub fn SnippetPicker(
@@ -62,9 +59,6 @@ pub fn SnippetPicker(
     }
 }
 
-#[doc(hidden)]
-pub use self::SnippetPicker as Ways;
-
 fn select(event: FocusEvent) {
     event.target_dyn_into::<HtmlTextAreaElement>().inspect(|field| field.select());
 }
@@ -90,3 +84,8 @@ fn preparation_button(
         }
     }
 }
+
+#[doc(hidden)]
+pub use self::SnippetPicker as Ways;
+#[doc(hidden)]
+pub use self::{_SnippetPickerProps as _WaysProps, SnippetPickerProps as WaysProps};

@@ -244,9 +244,6 @@ pub fn hand_in_error_text(lang: Lang, error: &HandInError) -> String {
     word(lang, id)
 }
 
-#[doc(hidden)]
-pub use self::hand_in_error_text as trouble;
-
 /// For each prediction question, how often each choice was predicted and how often it came true.
 pub(crate) fn bars(exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<PredictionBars> {
     let guesses: Vec<&Guess> =
@@ -337,6 +334,9 @@ fn csv_with(
     let rows = rows(lang, exercise, marks, scores).into_iter().map(line);
     csv_of(&[head.collect()].into_iter().chain(rows).collect::<Vec<_>>())
 }
+
+#[doc(hidden)]
+pub use self::hand_in_error_text as trouble;
 
 #[cfg(test)]
 mod tests {

@@ -32,9 +32,6 @@ use crate::sim::{Action, ClientId, EntryId, Place, What};
 /// The number of lines that fit above the prompt, including the typed one.
 pub const LINES_ABOVE_PROMPT: usize = 3;
 
-#[doc(hidden)]
-pub use self::LINES_ABOVE_PROMPT as ROOM;
-
 /// The smallest window width and height, in pixels, at which the panel opens automatically.
 const MIN_WINDOW_FOR_PANEL: (f64, f64) = (900.0, 700.0);
 
@@ -51,9 +48,6 @@ pub enum PanelAutoOpen {
     /// The learner closed the panel after it opened, so it does not open automatically again.
     Never,
 }
-
-#[doc(hidden)]
-pub use self::PanelAutoOpen as Unfold;
 
 /// The most simulated time that a command may take while playback is paused.
 const WAIT_TIMEOUT: Millis = Millis(100);
@@ -457,3 +451,8 @@ fn has_long_answer(run: &Run) -> bool {
     }
     LINES_ABOVE_PROMPT < lines
 }
+
+#[doc(hidden)]
+pub use self::LINES_ABOVE_PROMPT as ROOM;
+#[doc(hidden)]
+pub use self::PanelAutoOpen as Unfold;

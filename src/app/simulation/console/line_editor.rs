@@ -20,9 +20,6 @@ pub struct LineEditor {
     search: Option<usize>,
 }
 
-#[doc(hidden)]
-pub use self::LineEditor as Typing;
-
 /// The maximum number of lines in the history.
 const MAX_LINES: usize = 1000;
 
@@ -111,6 +108,9 @@ impl LineEditor {
         self.history.iter().rev().filter(fits).map(String::as_str)
     }
 }
+
+#[doc(hidden)]
+pub use self::LineEditor as Typing;
 
 #[cfg(test)]
 mod tests {

@@ -30,9 +30,6 @@ pub struct NarrationState {
     suppressed_chapter: Option<(usize, usize)>,
 }
 
-#[doc(hidden)]
-pub use self::NarrationState as ToldStory;
-
 /// The narration shown beside the stage. Stories and chapters are identified by their indexes in the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NarrationItem {
@@ -41,9 +38,6 @@ pub enum NarrationItem {
     /// The summary card of the story with this index.
     Card(usize),
 }
-
-#[doc(hidden)]
-pub use self::NarrationItem as Beside;
 
 impl NarrationState {
     /// Whether the user opened this card from another card.
@@ -225,3 +219,8 @@ fn is_return(run: &Run, playback: &Playback, place: usize, nth: usize) -> bool {
     let chapter = story.and_then(|story| story.chapters.get(nth));
     chapter.is_some_and(|chapter| chapter.kind.is_afterword()) && !playback.director.has_stood()
 }
+
+#[doc(hidden)]
+pub use self::NarrationItem as Beside;
+#[doc(hidden)]
+pub use self::NarrationState as ToldStory;

@@ -12,9 +12,6 @@ use crate::primitives::Time;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TimelineZoom(Option<(Time, u64)>);
 
-#[doc(hidden)]
-pub use self::TimelineZoom as Lens;
-
 /// The minimum length of the track when it shows the whole run, in virtual microseconds.
 const SHORTEST_RUN: u64 = 20_000_000;
 /// The minimum length of the zoom window, in virtual microseconds. It is short enough to tell packets apart.
@@ -79,3 +76,6 @@ fn failure(run: &Run) -> (Time, u64) {
     let span = to.micros_since(from).max(2_000_000);
     (Time(from.0.saturating_sub(span / 10)), span * 5 / 4)
 }
+
+#[doc(hidden)]
+pub use self::TimelineZoom as Lens;

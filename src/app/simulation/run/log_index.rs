@@ -27,9 +27,6 @@ pub struct DockerLine {
     pub says: DockerOutput,
 }
 
-#[doc(hidden)]
-pub use self::DockerLine as Printed;
-
 /// The content of a line of Docker's output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum DockerOutput {
@@ -40,9 +37,6 @@ pub enum DockerOutput {
     /// Docker could not start the container, for this reason.
     Refused(String),
 }
-
-#[doc(hidden)]
-pub use self::DockerOutput as Says;
 
 /// Information about clients that the log does not contain.
 pub(crate) trait KnownClients {
@@ -298,3 +292,8 @@ fn killed_inside(exited: &Entry, log: &[Entry]) -> bool {
     let found = log.binary_search_by_key(&because, |entry| entry.id);
     found.is_ok_and(|place| matches!(log[place].what, What::Action(Action::KillProcess(_))))
 }
+
+#[doc(hidden)]
+pub use self::DockerLine as Printed;
+#[doc(hidden)]
+pub use self::DockerOutput as Says;

@@ -27,9 +27,6 @@ pub struct ServerPlacement {
     settled: Settled,
 }
 
-#[doc(hidden)]
-pub use self::ServerPlacement as Seats;
-
 /// Whether and since when the roles are fixed.
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum Settled {
@@ -251,3 +248,6 @@ fn roles(world: &World, servers: &[ContainerIx]) -> Vec<Role> {
     };
     servers.iter().map(role).collect()
 }
+
+#[doc(hidden)]
+pub use self::ServerPlacement as Seats;

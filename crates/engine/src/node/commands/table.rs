@@ -35,6 +35,7 @@ pub(super) const fn node(
 
 // Aliases that keep the names of the first release working.
 #[doc(hidden)]
-pub use self::CommandFlags as Flags;
-#[doc(hidden)]
 pub use crate::data::KeyPlaces as Keys;
+
+#[doc(hidden)]
+pub use self::CommandFlags as Flags;

@@ -21,17 +21,11 @@ pub fn log_fork_cow(log: &mut ServerLog, pid: u32, what: &str) {
     log.write_as(LogWriter::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
 }
 
-#[doc(hidden)]
-pub use self::log_fork_cow as tell_of_cow;
-
 /// [`log_rdb_header`] for a dataset that the server's own version wrote.
 #[doc(hidden)]
 pub fn log_own_rdb_header(log: &mut ServerLog, now: Time, made: Time, used_memory: u64) {
     log_rdb_header(log, RdbFormat::of(log.profile()), now, made, used_memory);
 }
-
-#[doc(hidden)]
-pub use self::log_own_rdb_header as tell_of_rdb;
 
 /// Logs the version, age and memory usage from the header of an RDB that is being loaded.
 #[doc(hidden)]
@@ -78,9 +72,6 @@ pub fn log_keys_loaded(log: &mut ServerLog, loaded: u64, expired: u64) {
     log.write(Notice, text);
 }
 
-#[doc(hidden)]
-pub use self::log_keys_loaded as tell_of_keys;
-
 /// Logs the key count and size of a saved RDB, in the versions that do so.
 #[doc(hidden)]
 pub fn log_keys_saved(
@@ -100,4 +91,10 @@ pub fn log_keys_saved(
 }
 
 #[doc(hidden)]
+pub use self::log_fork_cow as tell_of_cow;
+#[doc(hidden)]
+pub use self::log_keys_loaded as tell_of_keys;
+#[doc(hidden)]
 pub use self::log_keys_saved as tell_of_saving;
+#[doc(hidden)]
+pub use self::log_own_rdb_header as tell_of_rdb;

@@ -169,9 +169,6 @@ pub fn log_fact(log: &mut ServerLog, fact: &Fact) {
     }
 }
 
-#[doc(hidden)]
-pub use self::log_fact as tell;
-
 fn clear_fail_reason(why: ClearedWhy) -> &'static str {
     match why {
         ClearedWhy::ReplicaReachable => "replica is reachable again.",
@@ -212,3 +209,6 @@ fn cannot_failover_reason(why: CannotWhy) -> &'static str {
         CannotWhy::WaitingVotes => "Waiting for votes, but majority still not reached.",
     }
 }
+
+#[doc(hidden)]
+pub use self::log_fact as tell;

@@ -36,9 +36,6 @@ pub fn query_parameters() -> Vec<(String, String)> {
         .collect()
 }
 
-#[doc(hidden)]
-pub use self::query_parameters as asked;
-
 /// The run, exercise, assignment, hand-in, feedback or challenge in the page's address, if there is one.
 pub fn link() -> Option<String> {
     let (query, fragment) = query_and_fragment();
@@ -118,3 +115,6 @@ pub fn lab() -> Option<u64> {
     let state = web_sys::window()?.history().ok()?.state().ok()?;
     state.as_f64().map(|lab| lab as u64)
 }
+
+#[doc(hidden)]
+pub use self::query_parameters as asked;

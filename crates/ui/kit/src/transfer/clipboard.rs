@@ -25,9 +25,6 @@ pub fn copy_or_download(name: String, text: String) {
     write(text, Callback::from(save_instead));
 }
 
-#[doc(hidden)]
-pub use self::copy_or_download as hand_over;
-
 /// Selects and copies the text of a field. `told` is called with whether copying succeeded.
 pub fn copy(field: &HtmlInputElement, told: Callback<bool>) {
     field.select();
@@ -80,3 +77,6 @@ pub fn pasted(event: &Event) -> Option<String> {
 fn clipboard_data(event: &Event) -> Option<DataTransfer> {
     Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()
 }
+
+#[doc(hidden)]
+pub use self::copy_or_download as hand_over;

@@ -14,9 +14,6 @@ use yew::Callback;
 /// The name of the single-file build of the page, which is published beside the site.
 pub const SINGLE_FILE_NAME: &str = "slotlab.html";
 
-#[doc(hidden)]
-pub use self::SINGLE_FILE_NAME as SINGLE;
-
 /// Downloads an exercise or an assignment as a SCORM package. `told` is called with whether that succeeded.
 pub fn save_scorm(title: String, run: String, told: Callback<bool>) {
     spawn_local(async move {
@@ -101,3 +98,6 @@ fn try_save(name: &str, content: &JsValue, is: &str) -> Result<(), JsValue> {
     anchor.click();
     Url::revoke_object_url(&url)
 }
+
+#[doc(hidden)]
+pub use self::SINGLE_FILE_NAME as SINGLE;

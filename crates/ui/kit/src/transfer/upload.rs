@@ -33,9 +33,6 @@ pub fn upload_chosen(files: Option<FileList>, on_msg: Callback<Msg>) {
     });
 }
 
-#[doc(hidden)]
-pub use self::upload_chosen as take;
-
 /// The file's name, or its relative path if a folder was chosen.
 fn path_of(file: &File) -> String {
     let path = Reflect::get(file, &"webkitRelativePath".into()).ok();
@@ -80,9 +77,6 @@ pub fn upload_dropped(held: &DataTransfer, on_msg: Callback<Msg>) {
         on_msg.emit(Msg::Uploads(batch.finish()));
     });
 }
-
-#[doc(hidden)]
-pub use self::upload_dropped as take_dropped;
 
 /// The entries of a folder; the browser returns some at a time.
 async fn children(folder: &FileSystemDirectoryEntry) -> Result<Vec<FileSystemEntry>, JsValue> {
@@ -142,3 +136,8 @@ fn browser_cp949(bytes: &[u8]) -> Option<String> {
     let decoder = Reflect::construct(&class, &Array::of1(&"euc-kr".into())).ok()?;
     method(&decoder, "decode")?.call1(&decoder, &Uint8Array::from(bytes)).ok()?.as_string()
 }
+
+#[doc(hidden)]
+pub use self::upload_chosen as take;
+#[doc(hidden)]
+pub use self::upload_dropped as take_dropped;

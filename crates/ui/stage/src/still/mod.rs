@@ -48,9 +48,6 @@ pub struct RenderedFrames {
     theme: Theme,
 }
 
-#[doc(hidden)]
-pub use self::RenderedFrames as Print;
-
 /// Renders the captured frames without a browser.
 #[cfg(feature = "still")]
 pub fn print(reel: &PictureFrames) -> RenderedFrames {
@@ -180,3 +177,6 @@ fn wrap_text(text: &str) -> Vec<String> {
     }
     lines
 }
+
+#[doc(hidden)]
+pub use self::RenderedFrames as Print;

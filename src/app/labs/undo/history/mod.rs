@@ -94,9 +94,6 @@ pub struct UndoHistory {
     kept: Option<BranchId>,
 }
 
-#[doc(hidden)]
-pub use self::UndoHistory as Past;
-
 /// How long a toast is shown, in wall-clock milliseconds.
 const TOAST_MS: u64 = 12_000;
 /// The shorter duration for a small window, where the toast takes room from the narration. The Undo button stays
@@ -231,3 +228,6 @@ impl UndoHistory {
         })
     }
 }
+
+#[doc(hidden)]
+pub use self::UndoHistory as Past;

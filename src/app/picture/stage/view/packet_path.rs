@@ -12,17 +12,11 @@ pub enum PacketPath {
     Led(Polyline),
 }
 
-#[doc(hidden)]
-pub use self::PacketPath as Way;
-
 /// A polyline.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Polyline {
     points: Vec<Point>,
 }
-
-#[doc(hidden)]
-pub use self::Polyline as Trail;
 
 impl PacketPath {
     /// The path shortened at both ends by these distances in pixels, to leave out the parts under the nodes' discs.
@@ -115,6 +109,11 @@ fn line(points: &[Point]) -> String {
         _ => smooth(points),
     }
 }
+
+#[doc(hidden)]
+pub use self::PacketPath as Way;
+#[doc(hidden)]
+pub use self::Polyline as Trail;
 
 #[cfg(test)]
 mod tests {

@@ -21,9 +21,6 @@ pub struct PacketRouter<'a> {
     pub desk: &'a LabelLayout,
 }
 
-#[doc(hidden)]
-pub use self::PacketRouter as Ground;
-
 /// The number of straight segments that approximate a curve for routing.
 const PARTS: u32 = 20;
 /// The number of segments used to locate wall crossings.
@@ -143,3 +140,6 @@ fn along(line: &[Point], first: &Crossing, last: &Crossing, inner: Point) -> Vec
     };
     (0..path.len()).map(aside).collect()
 }
+
+#[doc(hidden)]
+pub use self::PacketRouter as Ground;

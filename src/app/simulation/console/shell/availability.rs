@@ -22,16 +22,10 @@ pub fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<Silence
     }
 }
 
-#[doc(hidden)]
-pub use self::silence_reason as why;
-
 /// The reason why a newly started `redis-cli` would get no answer from this server.
 pub fn silence_reason_for_new_cli(run: &Run, node: ContainerIx) -> Option<Silence> {
     silence_reason(run, command(run.world().spec(), node, false).0, node)
 }
-
-#[doc(hidden)]
-pub use self::silence_reason_for_new_cli as why_fresh;
 
 /// The server that a program is waiting for, if that server will not answer.
 pub fn awaited(run: &Run, client: ClientId) -> Option<ContainerIx> {
@@ -73,3 +67,7 @@ pub fn connected_server(run: &Run, client: ClientId) -> Option<ContainerIx> {
 
 #[doc(hidden)]
 pub use self::connected_server as asks;
+#[doc(hidden)]
+pub use self::silence_reason as why;
+#[doc(hidden)]
+pub use self::silence_reason_for_new_cli as why_fresh;

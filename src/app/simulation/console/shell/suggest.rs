@@ -105,9 +105,6 @@ pub fn default_server(run: &Run) -> Option<ContainerIx> {
     run.shown_servers().iter().find(answers).or(run.shown_servers().first()).copied()
 }
 
-#[doc(hidden)]
-pub use self::default_server as home;
-
 /// The `--cluster create` command for this lab's servers, if they form no cluster and nothing will create one.
 pub fn create(run: &Run) -> Option<String> {
     let world = run.world();
@@ -161,9 +158,6 @@ pub fn exec_line_for_unreachable(run: &Run, node: ContainerIx, follow: bool) -> 
     Some(format!("docker exec -it {} redis-cli {cluster}-p {port}", run.container_name(node)))
 }
 
-#[doc(hidden)]
-pub use self::exec_line_for_unreachable as way_in;
-
 /// The line for reconnecting after a missing password, or a redirection to a name that only containers can resolve.
 pub fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let (log, spec) = (run.log(), run.world().spec());
@@ -207,18 +201,12 @@ pub fn last_key_owner(run: &Run) -> Option<ContainerIx> {
     owner.filter(|ix| run.world().answer_of(*ix) == SlotAnswer::Served)
 }
 
-#[doc(hidden)]
-pub use self::last_key_owner as keeper;
-
 /// Whether the last line failed for a key that `silent` still owns, so that no other node can answer it yet.
 pub fn last_key_is_still_on(run: &Run, silent: ContainerIx) -> bool {
     let unanswered = last_typed(run).filter(|(_, failed)| *failed || was_connection_closed(run));
     let slot = unanswered.and_then(|(line, _)| slot_of(line));
     slot.is_some_and(|slot| run.world().service().of(slot).owner == Some(silent))
 }
-
-#[doc(hidden)]
-pub use self::last_key_is_still_on as was_for;
 
 fn slot_of(line: &str) -> Option<Slot> {
     line.split_whitespace().nth(1).map(|key| Slot::of(key.as_bytes()))
@@ -259,9 +247,6 @@ pub fn was_connection_closed(run: &Run) -> bool {
         _ => false,
     })
 }
-
-#[doc(hidden)]
-pub use self::was_connection_closed as found_it_closed;
 
 /// Suggests `--cluster check` and then `--cluster fix` if slots have no owner, or their owner failed before the run.
 pub fn fix(run: &Run) -> Option<String> {
@@ -314,4 +299,14 @@ fn next(run: &Run) -> Option<String> {
 }
 
 #[doc(hidden)]
+pub use self::default_server as home;
+#[doc(hidden)]
+pub use self::exec_line_for_unreachable as way_in;
+#[doc(hidden)]
 pub use self::fix as mend;
+#[doc(hidden)]
+pub use self::last_key_is_still_on as was_for;
+#[doc(hidden)]
+pub use self::last_key_owner as keeper;
+#[doc(hidden)]
+pub use self::was_connection_closed as found_it_closed;

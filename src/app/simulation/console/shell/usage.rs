@@ -95,9 +95,6 @@ pub fn describe(lang: Lang, line: &str, redis: bool) -> String {
     name.map(|name| i18n::command_summary(lang, name).to_owned()).unwrap_or_default()
 }
 
-#[doc(hidden)]
-pub use self::describe as does;
-
 /// The usage of the shell command that `line` begins with.
 fn find_usage(line: &str) -> Option<&'static Usage> {
     let words: Vec<&str> = line.split_whitespace().collect();
@@ -108,6 +105,9 @@ fn find_usage(line: &str) -> Option<&'static Usage> {
     };
     TABLE.iter().filter(starts).max_by_key(|own| own.name.len())
 }
+
+#[doc(hidden)]
+pub use self::describe as does;
 
 #[cfg(test)]
 mod tests {

@@ -14,9 +14,6 @@ pub struct BlockedLinks {
     pub(crate) servers: Vec<ContainerIx>,
 }
 
-#[doc(hidden)]
-pub use self::BlockedLinks as Cuts;
-
 impl BlockedLinks {
     /// The rules and shown servers of a run at its cursor.
     pub fn of(run: &Run) -> BlockedLinks {
@@ -91,3 +88,6 @@ pub(crate) fn rule_effect(rule: &Rule) -> Option<WallKind> {
         Verdict::Pass => None,
     }
 }
+
+#[doc(hidden)]
+pub use self::BlockedLinks as Cuts;

@@ -55,9 +55,6 @@ pub struct MigratingRange {
     pub to: usize,
 }
 
-#[doc(hidden)]
-pub use self::MigratingRange as Trip;
-
 /// All slots that are being migrated, with adjacent slots merged into ranges.
 pub fn migrating_ranges(run: &app::simulation::run::Run, members: &Members) -> Vec<MigratingRange> {
     let mut ranges: Vec<MigratingRange> = Vec::new();
@@ -86,9 +83,6 @@ pub fn migrating_ranges(run: &app::simulation::run::Run, members: &Members) -> V
     ranges
 }
 
-#[doc(hidden)]
-pub use self::migrating_ranges as trips;
-
 /// Each member's shard number. It is stable once a cluster has formed, and follows the current owners before that.
 pub fn shard_numbers(
     run: &app::simulation::run::Run,
@@ -102,9 +96,6 @@ pub fn shard_numbers(
         shards(members, &runs(members, service))
     }
 }
-
-#[doc(hidden)]
-pub use self::shard_numbers as of_shards;
 
 /// Each member's shard number, from 0. Shards are ordered by the start of their largest range, and a replica is in its
 /// master's shard.
@@ -143,3 +134,10 @@ pub fn hue(shard: Option<usize>) -> &'static str {
     const HUES: [&str; 8] = ["sh-a", "sh-b", "sh-c", "sh-d", "sh-e", "sh-f", "sh-g", "sh-h"];
     shard.map_or("sh-none", |shard| HUES[shard % HUES.len()])
 }
+
+#[doc(hidden)]
+pub use self::MigratingRange as Trip;
+#[doc(hidden)]
+pub use self::migrating_ranges as trips;
+#[doc(hidden)]
+pub use self::shard_numbers as of_shards;

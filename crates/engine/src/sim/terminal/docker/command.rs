@@ -40,9 +40,6 @@ pub struct LifecycleCommand {
     pub unknown: Vec<String>,
 }
 
-#[doc(hidden)]
-pub use self::LifecycleCommand as Errand;
-
 /// A request for the container table of `ps`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ContainerTable {
@@ -244,3 +241,6 @@ pub(super) fn columns(by: DockerTool) -> [(&'static str, &'static str); 7] {
         }
     }
 }
+
+#[doc(hidden)]
+pub use self::LifecycleCommand as Errand;

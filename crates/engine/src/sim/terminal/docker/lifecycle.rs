@@ -28,9 +28,6 @@ pub struct LifecyclePlan {
     pub refused: String,
 }
 
-#[doc(hidden)]
-pub use self::LifecyclePlan as ErrandPlan;
-
 /// The operation on one container.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LifecycleStep {
@@ -44,9 +41,6 @@ pub struct LifecycleStep {
     pub when: StepCompletion,
 }
 
-#[doc(hidden)]
-pub use self::LifecycleStep as ErrandStep;
-
 /// The event that completes a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StepCompletion {
@@ -59,9 +53,6 @@ pub enum StepCompletion {
     /// When the container has been removed.
     Removed,
 }
-
-#[doc(hidden)]
-pub use self::StepCompletion as ErrandTime;
 
 /// Plans a lifecycle command for the current state, and returns the plan with the actions to apply.
 pub fn plan(world: &World, command: &LifecycleCommand) -> (LifecyclePlan, Vec<Action>) {
@@ -200,3 +191,10 @@ fn no_such_container(world: &World, ix: ContainerIx) -> String {
     let name = world.spec().container(ix).map(|own| own.name.as_str()).unwrap_or_default();
     format!("No such container: {name}")
 }
+
+#[doc(hidden)]
+pub use self::LifecyclePlan as ErrandPlan;
+#[doc(hidden)]
+pub use self::LifecycleStep as ErrandStep;
+#[doc(hidden)]
+pub use self::StepCompletion as ErrandTime;

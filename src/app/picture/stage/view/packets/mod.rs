@@ -41,9 +41,6 @@ pub struct VisiblePacket {
     pub ended: u64,
 }
 
-#[doc(hidden)]
-pub use self::VisiblePacket as PacketSight;
-
 /// The maximum number of packets drawn in flight. More would be unreadable.
 const MAX_IN_FLIGHT: usize = 64;
 /// The maximum number of ghosts. At high speeds gossip would otherwise cover the ring.
@@ -146,6 +143,9 @@ fn ghost(packet: &VisiblePacket, router: PacketRouter<'_>) -> Ghost {
         title: String::new(),
     }
 }
+
+#[doc(hidden)]
+pub use self::VisiblePacket as PacketSight;
 
 #[cfg(test)]
 mod tests {

@@ -1,0 +1,54 @@
+### Messages that only the released views and components use. The page shows none of them.
+
+lab-add-node-says = Starts a new redis-server that is not in a cluster yet.
+lab-writes-says = An application writes four times a second. The timeline shows each write’s result.
+keys-one = One key
+keys-even = Many keys
+keys-hot = A hot key
+keys-tag = One hash tag
+keys-no-name = Enter a key name.
+keys-goes = Hashes to slot { $slot }, on node { $who }.
+keys-goes-silent = Hashes to slot { $slot }, on node { $who }, which is not responding.
+keys-goes-nowhere = Hashes to slot { $slot }, which no node serves.
+keys-send-one = Run { $line }
+keys-send-many = Write { $count } times: { $line } …
+help-do = What you can do here
+deeds-more = Remove, fail over, other failures
+keys-spread = What to write
+keys-name = Key
+keys-count = How many
+chapter-of = Chapter { $nth } of { $of }
+chapter-nth = Chapter { $nth }
+chapter-to-come = { $name }: not yet
+# The first part of a failure, where there were several: 7001: Silence
+part-of = { $node }: { $name }
+# While those of another failure are not.
+part-served-alone = Shard restored
+card-besides = At the same time:
+steps-title = First steps
+step-done = done
+steps-more = What else to try
+steps-lessons = Continue with a lesson
+steps-next = Next step
+help-steps = The first three steps
+    .says = Write a key, kill its master, see who takes over.
+help-kill = The other nodes detect the failure, agree and elect its replica.
+help-many = Write a hundred keys at once
+    .says = Preview how many keys each master gets before you send them.
+help-line = Partition the network
+    .says = Draw a line between the nodes. Which side keeps serving?
+help-move = Keys move with their slot.
+help-by-hand = Create a cluster yourself
+    .says = Six servers that do not know each other, and the command that joins them.
+help-own-files = Open your own Compose file
+    .says = Paste it or drop it here, and see how it behaves.
+help-create = See how this cluster was created
+    .says = Each line of redis-cli --cluster create, beside its picture.
+drain-says = Moves its slots and keys to the other masters, then removes it from the cluster.
+drain-says-empty = It has no slots, so it can be removed from the cluster at once.
+drain-not-member = It must be running, in a cluster with another running master.
+act-failover = CLUSTER FAILOVER
+act-force = CLUSTER FAILOVER FORCE
+act-force-says = Starts an election without its master: unreplicated writes are lost. It needs the votes of a majority of masters.
+act-failover-says = Ask this replica to take over from its master without losing data
+act-why-no-replica = Only a running replica can take over
