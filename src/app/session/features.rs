@@ -72,7 +72,7 @@ impl Session {
         Prompt {
             run: &self.run,
             page: &self.page,
-            asked: self.asked,
+            chosen: self.asked,
             follow: self.follow,
             fallback_node: self.fallback_node,
             typing: &self.typing,

@@ -169,7 +169,7 @@ impl Session {
     }
     /// The node that the console sends commands to.
     pub fn asked(&self) -> Option<ContainerIx> {
-        self.prompt().asked()
+        self.prompt().target()
     }
     /// The suggestion that the prompt shows while its input is empty.
     pub fn prompt_suggestion(&self) -> Option<Suggestion> {

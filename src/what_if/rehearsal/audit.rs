@@ -23,6 +23,20 @@ use std::sync::Arc;
 /// A pseudo directive name that represents the ACL users.
 pub(super) const USERS: &str = "ACL";
 
+/// A program that the script has started.
+#[derive(Clone, Copy)]
+struct Call {
+    started_at: Time,
+    line: u32,
+}
+
+/// How far the script has run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Position {
+    calls: u64,
+    has_ended: bool,
+}
+
 pub(super) struct Audit<'a> {
     cluster: &'a Cluster,
     script: &'a Script,
@@ -31,11 +45,11 @@ pub(super) struct Audit<'a> {
     running: Vec<Option<Arc<NodeSnapshot>>>,
     /// By container: each server as it would start.
     starts: Vec<Option<Server>>,
+    /// Each path that the script has written or removed, with its new text.
     edits: Vec<(String, Option<Arc<str>>)>,
-    /// When each program began, and its line.
-    calls: Vec<(Time, u32)>,
-    /// The number of calls, and whether the script had ended, when the files were last compared.
-    progress: Option<(u64, bool)>,
+    calls: Vec<Call>,
+    /// Where the script was when the files were last compared.
+    compared_at: Option<Position>,
     /// The last lines that changed a Compose file, and that rewrote a configuration file.
     definition_line: Option<u32>,
     rewrite_line: Option<u32>,
@@ -62,7 +76,7 @@ impl<'a> Audit<'a> {
             starts: world.container_ixs().map(|ix| world.server(ix).cloned()).collect(),
             edits: Vec::new(),
             calls: Vec::new(),
-            progress: None,
+            compared_at: None,
             definition_line: None,
             rewrite_line: None,
             lines: Vec::new(),
@@ -153,19 +167,19 @@ impl<'a> Audit<'a> {
     }
 
     fn set_line(&mut self, name: &'static str, line: u32) {
-        self.lines.retain(|it| it.0 != name);
+        self.lines.retain(|(setting, _)| *setting != name);
         self.lines.push((name, line));
     }
 
     /// Compares the files. If nodes would now start differently, it returns the line and those nodes.
     pub(super) fn check_files(&mut self, world: &World) -> Option<(Line, Vec<ContainerIx>)> {
         let (script, progress) = (ScriptView::of(world)?, Script::progress(world));
-        let now = (progress.calls, progress.end.is_some());
-        if self.progress.replace(now) == Some(now) {
+        let now = Position { calls: progress.calls, has_ended: progress.end.is_some() };
+        if self.compared_at.replace(now) == Some(now) {
             return None;
         }
-        let (write, since) = (script.last_write(), self.calls.last().map_or(1, |it| it.1));
-        self.calls.push((world.now(), progress.line));
+        let (write, since) = (script.last_write(), self.calls.last().map_or(1, |call| call.line));
+        self.calls.push(Call { started_at: world.now(), line: progress.line });
         let before = std::mem::replace(&mut self.edits, script.edits());
         if before == self.edits {
             return None;
@@ -193,8 +207,11 @@ impl<'a> Audit<'a> {
                 self.note(world, "what-if-untried.file", line, None, name);
             }
         }
-        let number =
-            self.lines.last().filter(|it| Some(**it) != known).map_or(write.line, |it| it.1);
+        let number = self
+            .lines
+            .last()
+            .filter(|it| Some(**it) != known)
+            .map_or(write.line, |(_, line)| *line);
         (!nodes.is_empty()).then_some((Line { number, caller: write.caller }, nodes))
     }
 
@@ -231,8 +248,8 @@ impl<'a> Audit<'a> {
     }
 
     /// Runs the final checks, after the script has ended.
-    pub(super) fn finish(&mut self, world: &World) -> Option<()> {
-        let script = ScriptView::of(world)?;
+    pub(super) fn finish(&mut self, world: &World) {
+        let Some(script) = ScriptView::of(world) else { return };
         if let Some((line, what)) = script.unmodelled() {
             let (id, node, name) = match what {
                 Unmodelled::AddressOrder(ix, other) => {
@@ -251,25 +268,27 @@ impl<'a> Audit<'a> {
         if self.cluster.is_pasted() {
             self.check_unseen(world);
         }
-        let line = self.rewrite_line.filter(|_| !self.cluster.is_pasted())?;
-        let (id, ix, name) = rewrite::conflict(world, self.script)?;
-        self.note(world, id, line, Some(ix), name);
-        Some(())
+        if let Some(line) = self.rewrite_line.filter(|_| !self.cluster.is_pasted())
+            && let Some((id, ix, name)) = rewrite::conflict(world, self.script)
+        {
+            self.note(world, id, line, Some(ix), name);
+        }
     }
 
     /// Looks for changes to what a pasted listing does not show. Its copy lacks the real ACL users, and has defaults
     /// for the settings that were not pasted.
-    fn check_unseen(&mut self, world: &World) -> Option<()> {
+    fn check_unseen(&mut self, world: &World) {
         let users = self.cluster.configs().flat_map(Config::users);
         let users = users.map(|it| String::from_utf8_lossy(&it.name).into_owned()).collect();
         let is_assumed = |name: &str| {
-            self.lines.iter().all(|it| it.0 != name)
+            self.lines.iter().all(|(setting, _)| *setting != name)
                 && self.cluster.configs().all(|it| it.get(name) == Config::default().get(name))
         };
-        let (time, id, name) = first_unseen_change(world, users, &is_assumed)?;
-        let line = self.line_at(time)?;
-        self.note(world, id, line, None, &name);
-        Some(())
+        if let Some((time, id, name)) = first_unseen_change(world, users, &is_assumed)
+            && let Some(line) = self.line_at(time)
+        {
+            self.note(world, id, line, None, &name);
+        }
     }
 
     pub(super) fn has_rewritten(&self) -> bool {
@@ -282,7 +301,7 @@ impl<'a> Audit<'a> {
     }
 
     pub(super) fn line_at(&self, time: Time) -> Option<u32> {
-        self.calls.iter().rfind(|it| it.0 <= time).map(|it| it.1)
+        self.calls.iter().rfind(|call| call.started_at <= time).map(|call| call.line)
     }
 
     fn note(&mut self, world: &World, id: &str, line: u32, node: Option<ContainerIx>, name: &str) {

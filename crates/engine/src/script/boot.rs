@@ -104,8 +104,16 @@ fn shape(text: &str) -> Result<(u64, u64), ScriptError> {
         {
             Ok((masters, replicas))
         }
+        // For an empty error, the runner prints the directive's usage.
         _ => Err(String::new()),
     }
+}
+
+/// The microseconds after which `count` servers listen: they start one after the other, and the last needs a moment.
+const fn start_up_us(count: u64) -> u64 {
+    const PER_SERVER_US: u64 = 10_000;
+    const MARGIN_US: u64 = 50_000;
+    count * PER_SERVER_US + MARGIN_US
 }
 
 impl Runner {
@@ -113,7 +121,7 @@ impl Runner {
         let count = words.number()?;
         self.boot(count, words)?;
         let history = self.history()?;
-        history.seek(history.origin().plus_micros(count * 10_000 + 50_000));
+        history.seek(history.origin().plus_micros(start_up_us(count)));
         self.shown = None;
         Ok(format!("{count} servers\n"))
     }
@@ -125,7 +133,7 @@ impl Runner {
         }
         self.boot(masters + replicas, words)?;
         let history = self.history()?;
-        history.seek(history.origin().plus_micros((masters + replicas) * 10_000 + 50_000));
+        history.seek(history.origin().plus_micros(start_up_us(masters + replicas)));
         let mut argv: Vec<String> = ["--cluster", "create"].map(String::from).into();
         argv.extend(
             (0..masters + replicas).map(|n| format!("127.0.0.1:{}", u64::from(FIRST_PORT) + n)),

@@ -32,6 +32,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
     let first = use_node_ref();
     use_focus(&first);
     let say = |id: &str| word(*lang, id);
+    let AuthorView { lights: results, begins: start_description, works: is_valid, .. } = author;
     let context = use_context_parts();
     let title =
         on_msg.reform(|event: InputEvent| Msg::Author(AuthorMsg::Title(input::value(&event))));
@@ -52,8 +53,8 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     <button class="btn" id="author-other" onclick={send(on_msg, AuthorMsg::Add(DraftCheck::default()))}>{ say("author-other") }</button>
                 </section>
                 <section>
-                    <ul class="lights" role="status">{ for author.lights.iter().map(|(good, says)| html! {
-                        <li class={good.then_some("holds")}><span class="n">if *good { <IconView icon={Icon::Check} /> }</span><span>{ says }</span></li>
+                    <ul class="lights" role="status">{ for results.iter().map(|(holds, text)| html! {
+                        <li class={holds.then_some("holds")}><span class="n">if *holds { <IconView icon={Icon::Check} /> }</span><span>{ text }</span></li>
                     }) }</ul>
                     <h3>{ say("author-offers") }</h3>
                     <ul class="author-offers">{ for author.offers.iter().map(|own| html! {
@@ -63,10 +64,10 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     }) }</ul>
                 </section>
             </div>
-            <p class="sec">{ &author.begins }</p>
+            <p class="sec">{ start_description }</p>
             <p class="row-of">
-                <button class="btn pri" disabled={!author.works} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::HandOut)}>{ say("desk-hand-out") }</button>
-                <button class="btn" disabled={!author.works} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::Save)}>{ say("share-save") }</button>
+                <button class="btn pri" disabled={!is_valid} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::HandOut)}>{ say("desk-hand-out") }</button>
+                <button class="btn" disabled={!is_valid} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::Save)}>{ say("share-save") }</button>
                 <button class="btn" onclick={send(on_msg, AuthorMsg::Anew)}>{ say("author-anew") }</button>
                 <span class="sec" id="author-error">{ &context.hand_out.draft_error }</span>
             </p>

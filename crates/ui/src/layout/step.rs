@@ -72,7 +72,7 @@ pub(super) fn StepTime(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html 
         Msg::Next => Message::LessonControls(LessonControlsMessage::Step),
         other => other.into(),
     });
-    let (class, content) = match class.body {
+    let (css_class, content) = match class.body {
         _ if has_board(parts) => return Html::from(""),
         _ if has_clock => (
             "time no-track",
@@ -90,7 +90,7 @@ pub(super) fn StepTime(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html 
     let label = word(lang, if has_clock { "timeline" } else { "lesson-how" });
     html! {
         <div class="time-area">
-            <section {class} aria-label={label} onkeydown={|event: KeyboardEvent| step_among(&event, ".moment-strip .btn", false)}>{ content }</section>
+            <section class={css_class} aria-label={label} onkeydown={|event: KeyboardEvent| step_among(&event, ".moment-strip .btn", false)}>{ content }</section>
         </div>
     }
 }

@@ -72,7 +72,7 @@ impl ConsoleHandler<'_> {
         Prompt {
             run: self.cx.run,
             page: self.cx.page,
-            asked: *self.asked,
+            chosen: *self.asked,
             follow: self.follow,
             fallback_node: *self.fallback_node,
             typing: self.typing,
@@ -303,7 +303,7 @@ impl ConsoleHandler<'_> {
     }
 
     fn end_with_ctrl_c(&mut self, client: ClientId) {
-        let before = self.prompt().asked();
+        let before = self.prompt().target();
         self.cx.act(Action::Interrupt(client));
         self.wait_for_prompt(client);
         // redis-cli has exited, so start the next one at the node where the prompt was. It may have followed a

@@ -19,7 +19,8 @@ use crate::story::StoryOutcome;
 pub(crate) struct Prompt<'a> {
     pub(crate) run: &'a Option<Run>,
     pub(crate) page: &'a Page,
-    pub(crate) asked: Option<ContainerIx>,
+    /// The server that the user chose last. A redirect may have moved the prompt on.
+    pub(crate) chosen: Option<ContainerIx>,
     pub(crate) follow: bool,
     pub(crate) fallback_node: FallbackNode,
     pub(crate) typing: &'a LineEditor,
@@ -38,7 +39,7 @@ impl Prompt<'_> {
     /// The foreground program: that of the server chosen last, or else the one last used in the run.
     pub(crate) fn foreground(self) -> Option<Foreground> {
         let run = self.run.as_ref()?;
-        if let Some(node) = self.asked.filter(|ix| run.shown_servers().contains(ix)) {
+        if let Some(node) = self.chosen.filter(|ix| run.shown_servers().contains(ix)) {
             // Do not reuse a terminal that was redirected to another node, or that is waiting for a reply.
             let asks = |&client: &_| {
                 connected_server(run, client) == Some(node) && run.is_at_prompt(client)
@@ -57,7 +58,7 @@ impl Prompt<'_> {
     }
 
     /// The node that the prompt sends commands to.
-    pub(crate) fn asked(self) -> Option<ContainerIx> {
+    pub(crate) fn target(self) -> Option<ContainerIx> {
         let run = self.run.as_ref()?;
         match self.foreground()? {
             Foreground::Fresh(node) => Some(node),
@@ -106,7 +107,7 @@ impl Prompt<'_> {
     /// A healthy node to use instead, if the prompt's node is down or reports that the cluster is down.
     pub(super) fn healthy_alternative(self) -> Option<ContainerIx> {
         let run = self.run.as_ref()?;
-        let asked = match self.foreground()? {
+        let target = match self.foreground()? {
             Foreground::Cli(client) => connected_server(run, client)?,
             Foreground::Fresh(node) => node,
             Foreground::Shell(_) => return None,
@@ -118,7 +119,7 @@ impl Prompt<'_> {
         let answers = |ix: &&ContainerIx| {
             is_sound(ix) && availability::silence_reason_for_new_cli(run, **ix).is_none()
         };
-        if is_sound(&asked) {
+        if is_sound(&target) {
             return None;
         }
         run.shown_servers().iter().find(answers).copied()

@@ -7,7 +7,7 @@ use crate::app::simulation::console::shell::command::{DockerTool, Logs, Unknown}
 use crate::app::simulation::console::shell::pipe_filters::Filter;
 use crate::app::simulation::console::shell::usage::TABLE;
 use crate::app::simulation::console::shell::{ShellReply, suggest};
-use crate::app::simulation::console::terminal::command as start;
+use crate::app::simulation::console::terminal;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::{DockerOutput, until};
 use crate::compose::print;
@@ -21,19 +21,20 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
     let next = typed.iter().find(|&&other| place < other).copied();
     let end = if logs.follow { next.unwrap_or(log.len()) } else { place };
     let printed = run.index().printed();
-    let of = |from: usize, to: usize| {
-        let [from, to] = [from, to].map(|at| printed.partition_point(|own| own.place < at));
-        printed[from..to].iter().filter(|own| logs.of.contains(&own.of))
+    let containers = &logs.of;
+    let between = |from: usize, to: usize| {
+        let [from, to] = [from, to].map(|at| printed.partition_point(|output| output.place < at));
+        printed[from..to].iter().filter(|output| containers.contains(&output.of))
     };
-    let most = logs.tail.unwrap_or(MAX_LINES);
-    let mut before: Vec<_> = of(0, place).rev().take(most).collect();
+    let limit = logs.tail.unwrap_or(MAX_LINES);
+    let mut before: Vec<_> = between(0, place).rev().take(limit).collect();
     before.reverse();
-    let after = of(place, end.max(place));
-    let width = logs.of.iter().map(|&ix| run.container_name(ix).len()).max().unwrap_or(0);
-    let shown = before.into_iter().chain(after).filter_map(|own| {
-        let DockerOutput::Line(text) = &own.says else { return None };
+    let after = between(place, end.max(place));
+    let width = containers.iter().map(|&ix| run.container_name(ix).len()).max().unwrap_or(0);
+    let shown = before.into_iter().chain(after).filter_map(|output| {
+        let (container, DockerOutput::Line(text)) = (output.of, &output.says) else { return None };
         let name = match logs.by {
-            DockerTool::Compose => print::log_line(run.container_name(own.of), width, ""),
+            DockerTool::Compose => print::log_line(run.container_name(container), width, ""),
             DockerTool::Docker => String::new(),
         };
         Some(name + &plain(text))
@@ -54,7 +55,7 @@ pub(super) fn translated_lines(lang: Lang, run: &Run, reply: &ShellReply) -> Vec
                 Unknown::Redis(command) => {
                     let name = command.split(' ').next().unwrap_or_default();
                     let how = suggest::default_server(run)
-                        .map(|node| start(run.world().spec(), node, true).1);
+                        .map(|node| terminal::command(run.world().spec(), node, true).1);
                     let line = format!("redis-cli {} {command}", how.unwrap_or_default().join(" "));
                     let instead = text(lang, "shell-is-redis", &[("line", line.into())]);
                     return vec![format!("{name}: command not found"), instead];
@@ -71,12 +72,13 @@ pub(super) fn translated_lines(lang: Lang, run: &Run, reply: &ShellReply) -> Vec
 }
 
 fn help(lang: Lang) -> Vec<String> {
-    let rows = TABLE.iter().filter_map(|own| {
-        let usage = format!("{} {}", own.name, own.arguments);
-        Some((usage.trim_end().to_owned(), word(lang, own.says?)))
+    let rows = TABLE.iter().filter_map(|command| {
+        let usage = format!("{} {}", command.name, command.arguments);
+        Some((usage.trim_end().to_owned(), word(lang, command.says?)))
     });
     let rows: Vec<(String, String)> = rows.collect();
     let width = rows.iter().map(|(usage, _)| usage.len()).max().unwrap_or(0);
-    let rows = rows.into_iter().map(|(usage, says)| format!("{usage:width$}  {says}"));
+    let rows =
+        rows.into_iter().map(|(usage, description)| format!("{usage:width$}  {description}"));
     std::iter::once(word(lang, "shell-help")).chain(rows).collect()
 }

@@ -15,33 +15,36 @@ pub(crate) struct Observers<'a> {
 
 impl Observers<'_> {
     pub(crate) fn opinions(&self, about: usize) -> Opinions {
-        let (mut found, member) = (Opinions::default(), &self.members.0[about]);
+        let member = &self.members.0[about];
         // Fast path: usually no node is suspected, so the observers need not be checked one by one.
-        let Some(id) = member.id.filter(|id| self.members.is_doubted(*id)) else { return found };
-        let masters = self.service.owners();
-        found.needed = masters.len() as u32 / 2 + 1;
+        let Some(id) = member.id.filter(|id| self.members.is_doubted(*id)) else {
+            return Opinions::default();
+        };
+        let owners = self.service.owners();
+        let needed = owners.len() as u32 / 2 + 1;
         if member.answers() && !self.takes_part(member) {
-            return found;
+            return Opinions { needed, ..Opinions::default() };
         }
-        let mut suspecting = Vec::new();
-        for (place, line) in self.beliefs(id) {
-            found.of += 1;
-            found.pfail += u32::from(line.flags.has(Flags::PFAIL));
-            found.fail += u32::from(line.flags.has(Flags::FAIL));
-            found.masters = found.masters.max(line.reports);
-            if line.flags.has(Flags::PFAIL) && masters.contains(&self.members.0[place].ix) {
-                suspecting.push(place);
+        let (mut observers, mut pfail, mut fail, mut reports) = (0, 0, 0, 0);
+        let mut suspecting_masters = Vec::new();
+        for (observer, belief) in self.beliefs(id) {
+            observers += 1;
+            pfail += u32::from(belief.flags.has(Flags::PFAIL));
+            fail += u32::from(belief.flags.has(Flags::FAIL));
+            reports = reports.max(belief.reports);
+            if belief.flags.has(Flags::PFAIL) && owners.contains(&self.members.0[observer].ix) {
+                suspecting_masters.push(observer);
             }
         }
-        found.only = match (&suspecting[..], found.masters) {
-            ([only], 1) => Some(*only),
+        let sole_reporter = match (&suspecting_masters[..], reports) {
+            ([master], 1) => Some(*master),
             _ => None,
         };
         // Ignore suspicions that only replicas hold of a node that still responds.
-        if found.masters == 0 && member.answers() {
-            found.pfail = 0;
+        if reports == 0 && member.answers() {
+            pfail = 0;
         }
-        found
+        Opinions { pfail, fail, needed, only: sole_reporter, of: observers, masters: reports }
     }
 
     /// The `FAIL` badge, if any observer has that flag. Unless all have it, the text gives the observer or their
@@ -57,8 +60,8 @@ impl Observers<'_> {
             all if all == opinions.of => word(lang, "tag-fail"),
             1 => {
                 let mut beliefs = self.beliefs(self.members.0[about].id?);
-                let (place, _) = beliefs.find(|(_, line)| line.flags.has(Flags::FAIL))?;
-                text(lang, "tag-fail-one", &[("who", self.members.0[place].name.as_str().into())])
+                let (index, _) = beliefs.find(|(_, belief)| belief.flags.has(Flags::FAIL))?;
+                text(lang, "tag-fail-one", &[("who", self.members.0[index].name.as_str().into())])
             }
             count => text(lang, "tag-fail-some", &[("count", u64::from(count).into())]),
         })
@@ -69,7 +72,7 @@ impl Observers<'_> {
         let others = self.members.0.iter().enumerate().filter(move |(_, it)| it.id != Some(id));
         others
             .filter(|(_, it)| self.takes_part(it) && !self.is_marked_failed(it))
-            .filter_map(move |(place, it)| Some((place, it.line(id)?)))
+            .filter_map(move |(index, it)| Some((index, it.line(id)?)))
     }
 
     fn takes_part(&self, member: &Member) -> bool {
@@ -79,9 +82,11 @@ impl Observers<'_> {
     /// A node that another master still marks FAIL has only just returned, and its own view is stale.
     fn is_marked_failed(&self, member: &Member) -> bool {
         let master = self.members.0.iter().find(|other| {
-            let owns = other.myself().is_some_and(|line| !line.slots.is_empty());
+            let owns = other.myself().is_some_and(|belief| !belief.slots.is_empty());
             other.ix != member.ix && owns && self.takes_part(other)
         });
-        master.and_then(|it| it.line(member.id?)).is_some_and(|line| line.flags.has(Flags::FAIL))
+        master
+            .and_then(|it| it.line(member.id?))
+            .is_some_and(|belief| belief.flags.has(Flags::FAIL))
     }
 }

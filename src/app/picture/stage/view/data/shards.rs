@@ -17,18 +17,18 @@ use crate::sim::service::SlotAnswer;
 const MAX_BOUNDARIES: usize = 32;
 
 /// Whether a running master rejects reads as well as writes.
-fn is_refused(run: &OwnedSlots) -> bool {
-    run.owner.is_some()
-        && matches!(run.answer, SlotAnswer::Refused(_))
-        && !run.answer.is_read_only()
+fn is_refused(range: &OwnedSlots) -> bool {
+    range.owner.is_some()
+        && matches!(range.answer, SlotAnswer::Refused(_))
+        && !range.answer.is_read_only()
 }
 
 /// Covers the inside of each refused arc.
 pub(super) fn hollow_arcs(source: &Source<'_>) -> Option<Shape> {
     let (ring, mut path) = (source.scene.layout.ring, String::new());
     let half = ring.band / 2.0 - 1.5;
-    for (run, (from, to)) in source.runs.iter().zip(ring::spans(&source.runs)) {
-        if is_refused(run) {
+    for (range, (from, to)) in source.runs.iter().zip(ring::spans(&source.runs)) {
+        if is_refused(range) {
             path += &geometry::band(ring.center, ring.radius, half, (from + 0.1, to - 0.1));
         }
     }
@@ -37,9 +37,9 @@ pub(super) fn hollow_arcs(source: &Source<'_>) -> Option<Shape> {
 
 /// The boundaries between two masters that answer.
 pub(super) fn boundaries(source: &Source<'_>) -> Vec<Boundary> {
-    let (runs, ring) = (&source.runs, source.scene.layout.ring);
-    let name = |run: &OwnedSlots| {
-        let member = &source.scene.members.0[run.owner?];
+    let (ranges, ring) = (&source.runs, source.scene.layout.ring);
+    let name = |range: &OwnedSlots| {
+        let member = &source.scene.members.0[range.owner?];
         member.answers().then_some(member.name.as_str())
     };
     let boundary = |(before, after): (&OwnedSlots, &OwnedSlots)| {
@@ -52,8 +52,8 @@ pub(super) fn boundaries(source: &Source<'_>) -> Vec<Boundary> {
             label: text(source.lang, "boundary", &args),
         })
     };
-    let pairs = runs.last().into_iter().chain(runs).zip(runs);
-    pairs.filter(|_| runs.len() <= MAX_BOUNDARIES).filter_map(boundary).collect()
+    let pairs = ranges.last().into_iter().chain(ranges).zip(ranges);
+    pairs.filter(|_| ranges.len() <= MAX_BOUNDARIES).filter_map(boundary).collect()
 }
 
 /// The paths along which keys are animated: from each master to its replicas, and between the masters of the latest
@@ -105,9 +105,10 @@ pub(super) fn planned_slots(
     let (ring, mut shapes) = (stage.ring, Vec::new());
     let radius = ring.radius + ring.band / 2.0 + 6.0;
     for transfer in planned {
-        let ranges = moved.iter().fold(transfer.slots, |left, it| left.without(&it.slots)).ranges();
+        let remaining =
+            moved.iter().fold(transfer.slots, |left, it| left.without(&it.slots)).ranges();
         let angles = || {
-            ranges
+            remaining
                 .iter()
                 .map(|(first, last)| (angle_of(first.number()), angle_of(last.number() + 1)))
         };

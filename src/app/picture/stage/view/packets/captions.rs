@@ -38,7 +38,8 @@ pub(super) fn place_captions(
     if important.is_empty() {
         return Vec::new();
     }
-    let (center, mut layout) = (router.center, router.desk.clone());
+    let PacketRouter { center, desk: stage_labels, .. } = router;
+    let mut layout = stage_labels.clone();
     for (packet, _) in &important {
         let way = way(packet, router);
         let at = |nth: u32| way.at(f64::from(nth) / 6.0);
