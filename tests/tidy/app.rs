@@ -77,6 +77,26 @@ fn the_logic_of_a_feature_does_not_see_the_session() {
 }
 
 #[test]
+fn the_page_reads_every_part_of_the_view() {
+    let list = &files(&["crates/ui-protocol/src"]);
+    let list = list.iter().find(|it| it.path.ends_with("/update.rs")).expect("the list of parts");
+    let rows = list.text.lines().skip_while(|it| !it.contains("$make! {")).skip(1);
+    let parts: Vec<&str> = rows.map_while(|it| Some(it.trim().split_once(": ")?.0)).collect();
+    assert!(parts.contains(&"main_card"), "{parts:?}");
+    let mut page = files(&["crates/ui"]);
+    page.retain(|it| !it.path.contains("/compat/") && !it.path.contains("/tests/"));
+    let is_read = |part: &&str| {
+        let uses = ["parts", "context", "use_context_parts()"].map(|it| format!("{it}.{part}"));
+        page.iter().any(|file| {
+            let mut found = uses.iter().flat_map(|it| file.text.split(it.as_str()).skip(1));
+            found.any(|rest| !rest.starts_with(|it: char| it.is_alphanumeric() || it == '_'))
+        })
+    };
+    let unread: Vec<String> = parts.into_iter().filter(|it| !is_read(it)).map(Into::into).collect();
+    report("remove it from `with_view_parts`, and compute it in `compat`", &unread);
+}
+
+#[test]
 fn only_playback_starts_and_stops_time() {
     let offences = each_line(&["src"], |_, line| {
         let writes = ["playback.playing = ", "playback.playing |= ", "playback.playing &= "];

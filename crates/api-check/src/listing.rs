@@ -77,6 +77,28 @@ impl Listing {
         breaks
     }
 
+    /// The definitions and methods of `tree` that this listing lacks, and whose paths all satisfy `is_closed`.
+    #[cfg(test)]
+    pub(crate) fn additions(&self, tree: &Tree, is_closed: fn(&str) -> bool) -> Vec<String> {
+        let paths = Paths::of(tree);
+        let labels = self.labels_in(tree, &paths);
+        let mut additions = Vec::new();
+        for (index, own) in &paths.definitions {
+            if !own.iter().all(|path| is_closed(path)) {
+                continue;
+            }
+            let Some(released) = self.definitions.get(&labels[*index]) else {
+                additions.push(own[0].clone());
+                continue;
+            };
+            let lines = paths.lines(tree, &labels, *index);
+            let is_method = |line: &&String| line.starts_with("fn ") && !line.contains(UNLISTED);
+            let methods = lines.difference(released).filter(is_method);
+            additions.extend(methods.map(|line| format!("{}: {line}", own[0])));
+        }
+        additions
+    }
+
     /// The label that each definition of `tree` has in this listing.
     fn labels_in(&self, tree: &Tree, paths: &Paths) -> Vec<String> {
         let by_path: BTreeMap<&str, usize> = (paths.definitions.iter())

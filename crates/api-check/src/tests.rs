@@ -55,6 +55,37 @@ fn the_released_api_is_intact() {
     assert!(breaks.is_empty(), "see \"The public API\" in CONTRIBUTING.md:\n{}", breaks.join("\n"));
 }
 
+/// Whether a path belongs to the page, whose public items would have to be kept although no library user needs them.
+fn is_of_the_page(path: &str) -> bool {
+    let packages = ["slotlab_ui", "slotlab_protocol", "slotlab_seam"];
+    let modules = ["view", "session", "backstage", "protocol", "seam"];
+    packages.iter().any(|it| path.starts_with(it))
+        || modules.iter().any(|it| path.starts_with(&format!("slotlab::{it}::")))
+}
+
+#[test]
+fn the_page_has_no_new_public_items() {
+    let tree = sources::load(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
+    let released = Listing::parse(include_str!("../released.txt")).expect("a listing");
+    let new = released.additions(&tree.expect("the workspace"), is_of_the_page);
+    assert!(
+        new.is_empty(),
+        "make these private, or export them through `internal`:\n{}",
+        new.join("\n")
+    );
+}
+
+#[test]
+fn additions_are_found_but_not_aliases_or_internal_items() {
+    let released = Listing::parse(&Listing::of(&tree(SAMPLE)).to_string()).expect("a listing");
+    let added = "pub struct New; impl Point { pub fn grow(self) {} } pub use Shape as Figure;";
+    let source =
+        SAMPLE.replace("pub mod internal {", "pub mod internal { pub struct Hidden;") + added;
+    let mut found = released.additions(&tree(&source), |path| path.starts_with("lib::"));
+    found.sort();
+    assert_eq!(found, ["lib::New", "lib::Point: fn grow(self)"]);
+}
+
 #[test]
 fn breaking_edits_are_reported() {
     for (from, to, message) in [

@@ -14,6 +14,7 @@ use slotlab::teach::{Handout, exercise};
 use slotlab::timeline::link::{pack, pack_version};
 use slotlab::timeline::{Recording, RecordingError};
 use slotlab::view::lab_store::LabListing;
+use std::path::Path;
 
 const RECORDING: &str = include_str!("../../released/741d0831/recording-page.json");
 const OWN: &str = include_str!("../../released/741d0831/own-exercise.md");
@@ -34,14 +35,20 @@ fn exercise_error(text: &str) -> String {
 
 #[test]
 fn a_newer_recording_is_refused_whether_or_not_it_parses() {
-    let newer = Err(RecordingError::OtherForm { form: "9".into() });
+    let has_sample =
+        |version: &u32| Path::new(&format!("tests/samples/recording-{version}.json")).exists();
+    let next = (2..).find(|it| !has_sample(it)).expect("a version");
+    let newer = Err(RecordingError::OtherForm { form: next.to_string() });
     let with = |fields: &str| RECORDING.replacen('{', &format!("{{{fields},"), 1);
-    let json = with(r#""version":9,"profile":"valkey""#);
+    let json = with(&format!(r#""version":{next},"profile":"valkey""#));
     assert_eq!(Recording::read(&json), newer);
     assert_eq!(Recording::read(&format!("#run={}", pack(&json))), newer);
     assert_eq!(Recording::read(&json.replace("OpenClient", "Teleport")), newer);
     assert_eq!(Recording::read(&with(r#""version":1"#)), Recording::read(RECORDING));
-    assert!(matches!(Recording::read(r#"{"version":9}"#), Err(RecordingError::NotARecording(_))));
+    assert!(matches!(
+        Recording::read(&format!(r#"{{"version":{next}}}"#)),
+        Err(RecordingError::NotARecording(_))
+    ));
     assert_eq!(Recording::read("#run=0.abc"), Err(RecordingError::Damaged));
 }
 
