@@ -1,4 +1,4 @@
-//! Tests of the page's behaviour without a browser. Run one module with `cargo test --test page -- undo::`.
+//! Tests of the page's behaviour without a browser. Run one module with `cargo test --test page -- labs::undo`.
 //!
 //! Their folders are the subjects of `src/app/`. They are one test binary, because each further one would compile the view's types again.
 
