@@ -103,7 +103,7 @@ impl Backstage {
             telling: view.telling, card: view.card, chapters: view.chapters, map: view.map, deeds: view.deeds
         );
         extra.course.outline = lesson_list::outline(session);
-        extra.playground = playground::draw(session, &view);
+        extra.playground = playground::draw(session, view.steps.as_ref(), view.telling.is_some());
         let new = ExtraChanges::since(&extra, sent_extra);
         if new.course.is_new() || self.extra.course.is_new() {
             self.extra.course = Packed::of(&extra.course);

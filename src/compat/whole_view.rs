@@ -67,7 +67,8 @@ pub fn extra(session: &Session, view: &View) -> ExtraView {
     }
     take!(application, lesson, course, hand_out, roster, offers, feedback, replay, flagged_writes);
     extra.course.outline = lesson_list::outline(session);
-    extra.playground = super::playground::draw(session, view);
+    extra.playground =
+        super::playground::draw(session, view.steps.as_ref(), view.telling.is_some());
     extra
 }
 

@@ -1,8 +1,7 @@
 //! Tests handing out, solving, handing in and grading exercises. Grading replays a hand-in and trusts none of its
 //! claims.
 
-use crate::browser;
-use crate::browser::Browser;
+use crate::browser::{self, Browser};
 use crate::view;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;

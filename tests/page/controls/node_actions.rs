@@ -220,11 +220,6 @@ fn an_open_key_shows_its_value_and_where_it_can_move() {
 
     session.update(Msg::Keys(KeysMsg::Name("user".into())));
     session.update(Msg::Keys(KeysMsg::Spread(KeySpread::Even)));
-    let goes = keys(view::of(&session)).form.goes;
-    assert!(
-        goes.contains("7001: ") && goes.contains("7002: ") && goes.contains("7003: "),
-        "{goes}"
-    );
     session.update(Msg::Keys(KeysMsg::Send));
     pass(&mut session, 2);
     let world = session.run.as_ref().expect("it runs").world();

@@ -8,6 +8,7 @@ use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
 use slotlab::session::Msg;
+use slotlab::session::card::NarrationItem;
 use slotlab::session::steps::StepsProgress;
 
 /// The speed is Auto, and nothing is stored.
@@ -44,7 +45,7 @@ fn watch(tab: &mut Tab) -> (usize, Vec<String>) {
     let mut paragraphs = Vec::new();
     for frame in 0..2000 {
         tab.send(Msg::Frame { elapsed: 100_000 });
-        if view::summary(&tab.session).is_some() && 10 < frame {
+        if matches!(tab.session.side_card(), Some(NarrationItem::Card(_))) && 10 < frame {
             paragraphs.dedup();
             return (frame / 10, paragraphs);
         }

@@ -205,8 +205,8 @@ fn flagged_writes_are_on_the_timeline_in_the_log_and_in_the_summary() {
         tab.send(Msg::Act(Action::Resume(tab.node("7002"))));
         tab.skip(4000);
         assert_has(&legend(&tab), &format!("1 {flag}"));
-        tab.send(Msg::Card(0));
-        let rows = view::summary(&tab.session).expect("a summary").rows;
+        tab.send(ApplicationMsg::Show(false).into());
+        let rows = view::figures(&tab.session).rows;
         assert!(rows.iter().any(|it| it.label.ends_with(flag) && it.value == "1"), "{rows:?}");
         tab.send(Msg::Console(ConsoleTab::Log));
         let log = format!("{:?}", tab.view().console);

@@ -149,12 +149,8 @@ fn drain_moves_the_slots_and_keys_away_and_removes_the_node() {
     tab.play(40);
     let seen = tab.world().node(tab.node("7001")).expect("it runs").cluster().topology().nodes;
     assert!(seen.iter().all(|node| node.address.port != 7003), "{seen:#?}");
-    assert_eq!(
-        tab.labels().iter().filter(|it| it.contains("8,192")).count(),
-        2,
-        "{:?}",
-        tab.labels()
-    );
+    let masters = seen.iter().map(|it| it.slots.len()).filter(|it| 0 < *it);
+    assert!(masters.eq([8192; 2]));
     assert_has(&tab.view().hints.notes[0].to_text(), "has left the cluster");
     tab.say("redis-cli -c -p 7001 get foo");
     assert_has(&tab.view().console.entry.answer.last().expect("an answer").text(), "bar");

@@ -64,17 +64,16 @@ fn reshard_with(tab: &mut Tab, to: &str, count: u16, suffix: &str) {
     )));
 }
 
-fn add_node(tab: &mut Tab, button: usize) {
+fn add_master(tab: &mut Tab) {
     tab.send(Msg::AddServer);
     tab.play(2);
-    let label = ["Add to the cluster as a master", "Add to the cluster as a replica"][button];
-    crate::session::card::press(tab, label);
+    crate::session::card::press(tab, "Add to the cluster as a master");
 }
 
 #[test]
 fn a_new_master_is_warned_about_until_it_has_slots_and_a_replica() {
     let mut tab = Tab::new();
-    add_node(&mut tab, 0);
+    add_master(&mut tab);
     assert_has(&summary(&mut tab, "7007 joined as a master"), "no slots and no replica");
     assert_has(&chapters(&tab), "Joined");
     tab.play(4);
@@ -85,7 +84,7 @@ fn a_new_master_is_warned_about_until_it_has_slots_and_a_replica() {
     assert!(tab.view().timeline.marks.iter().any(|mark| mark.text.contains("Moved")));
     let mut tab = tab.reopened();
     assert_eq!(summary(&mut tab, "30 slots moved"), text);
-    add_node(&mut tab, 1);
+    crate::session::card::press(&mut tab, "Add a replica to 7007");
     summary(&mut tab, "7008 joined as a replica of 7007");
     assert_eq!(view::summary(&tab.session).expect("it is open").stuck, "");
 }
@@ -235,7 +234,7 @@ fn the_exit_code_of_a_script_says_nothing_about_its_reshard() {
 #[test]
 fn an_open_slot_can_be_fixed_only_when_every_master_is_reachable() {
     let mut tab = Tab::new();
-    add_node(&mut tab, 0);
+    add_master(&mut tab);
     tab.play(8);
     let id = tab.world().node_id(tab.node("7002")).expect("an id");
     tab.say(&format!("redis-cli -p 7001 cluster setslot 5 migrating {id}"));

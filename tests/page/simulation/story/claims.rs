@@ -78,7 +78,7 @@ fn a_node_that_was_added_while_paused_is_joining() {
     tab.send(Msg::AddServer);
     tab.skip(2000);
     crate::session::card::press(&mut tab, "Add to the cluster as a master");
-    assert_has(&view::full_text(&tab.session), "is joining");
+    assert_has(&view::full_text(&tab.session), "7007 meets the cluster");
     assert!(!format!("{:?}", tab.show(StageKind::Hosts)).contains("not in a cluster"));
 }
 
