@@ -3,12 +3,14 @@
 use crate::browser::Browser;
 use crate::controls::failures_panel::buttons;
 use crate::lessons::controls::{UNSOLVED, enter};
+use crate::simulation::timeline::{failure, play_to};
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::internal::Message;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::page::{Dialog, InspectorTab, Panel};
 use slotlab::session::partition::PartitionMsg;
+use slotlab::story::ChapterKind;
 use slotlab::view;
 
 #[test]
@@ -17,11 +19,9 @@ fn a_failover_has_its_tour_chapters_and_summary() {
     let tour = view::of(&tab.session);
     assert!(tour.steps.is_some());
     assert!(view::extra(&tab.session, &tour).playground.is_some_and(|it| it.main.is_some()));
-    tab.kill("7001");
-    while crate::view::chapter(&tab.session).is_none_or(|it| it.title != "7004 asks for votes") {
-        tab.send(Msg::Frame { elapsed: 100_000 });
-    }
-    tab.send(Msg::Frame { elapsed: 100_000 });
+    tab.session = failure();
+    play_to(&mut tab.session, ChapterKind::Asks);
+    tab.session.update(Msg::Frame { elapsed: 100_000 });
     let shown = view::of(&tab.session);
     assert!(0.0 < view::moment::draw(&tab.session, &shown).bar);
     let narration = shown.telling.expect("a chapter");

@@ -15,7 +15,7 @@ use slotlab::view::timeline::marks::DisruptionKind;
 use slotlab::primitives::{Millis, Time};
 
 /// The tutorial's cluster at 20 s; 7001 is killed then.
-fn failure() -> Session {
+pub(crate) fn failure() -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, first) = (run.start(), run.servers()[0]);
@@ -30,7 +30,7 @@ fn now(session: &Session) -> Time {
 }
 
 /// Plays until this chapter is on the screen, or for 30 wall seconds.
-fn play_to(session: &mut Session, kind: ChapterKind) {
+pub(crate) fn play_to(session: &mut Session, kind: ChapterKind) {
     for _ in 0..600 {
         session.update(Msg::Frame { elapsed: 50_000 });
         let run = session.run.as_ref().expect("it runs");
