@@ -21,6 +21,13 @@ pub(super) const ROWS: &[Predicate] = &[
         "How many faults were injected. Ending or adjusting one does not count.",
         |s, _| number(interventions(s).into_iter().filter(|it| !is_repair(it)).count()),
     ),
+    word(
+        "unrepaired_faults",
+        &[],
+        Number,
+        "How many of those faults the learner has not ended.",
+        |s, _| number(unrepaired_faults(&interventions(s))),
+    ),
     present_only(word(
         "network_rules",
         &[],
@@ -100,6 +107,25 @@ fn interventions<'a>(seen: &CheckContext<'a>) -> Vec<&'a SimAction> {
         }
     }
     all.into_iter().map(|(_, action)| action).collect()
+}
+
+fn unrepaired_faults(all: &[&SimAction]) -> usize {
+    let faults = all.iter().enumerate().filter(|(_, it)| !is_repair(it));
+    faults.filter(|(index, it)| !is_repaired(it, &all[index + 1..])).count()
+}
+
+/// Whether the `later` actions end a fault. One that nothing can end, such as a wiped disk, always counts.
+fn is_repaired(fault: &SimAction, later: &[&SimAction]) -> bool {
+    use SimAction::*;
+    let has = |repair: SimAction| later.contains(&&repair);
+    match fault {
+        Kill(ix) | KillProcess(ix) | Crash(ix) | Terminate(ix) | Stop(ix) => has(Start(*ix)),
+        Pause(ix) => has(Resume(*ix)) || has(Start(*ix)),
+        LosePower(all) => all.iter().all(|ix| has(Start(*ix))),
+        Rule(rule) => has(Lift(rule.clone())) || has(Heal),
+        Clock { node, .. } => has(Clock { node: *node, change: ClockChange::Right }),
+        _ => false,
+    }
 }
 
 /// Whether `faults` counts this action.

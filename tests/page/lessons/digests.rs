@@ -69,7 +69,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("replica-reads", "ecef1af4 26ef733a"),
     ("ring", "0bf5db11 89111e0d"),
     ("rolling", "df59ffaf 20954140"),
-    ("shop-design", "309d05bf"),
+    ("shop-design", "309d05bf 8ed7bf4c"),
     ("shop-failover", "36693424"),
     ("shop-hashing", "f78f4bf8"),
     ("shop-placement", "9c942efd"),

@@ -242,6 +242,7 @@ progress-of-election-rank = Rank of { $a } in the election: { $value }
 progress-of-slot-moves = Slots moved in total: { $count }
 progress-of-network-rules = Active network rules: { $count }
 progress-of-faults = Faults caused: { $count }
+progress-of-unrepaired-faults = Faults not yet ended: { $count }
 progress-of-admin-commands = Admin commands used: { $count }
 progress-of-actions = Changes to nodes or the network: { $count }
 progress-of-stops = Times that a node was killed or stopped: { $value }

@@ -170,6 +170,7 @@ progress-of-election-rank = 선출에서 { $a }의 순위: { $value }
 progress-of-slot-moves = 지금까지 옮긴 슬롯: { $count }
 progress-of-network-rules = 적용 중인 네트워크 규칙: { $count }
 progress-of-faults = 일으킨 장애: { $count }
+progress-of-unrepaired-faults = 아직 복구하지 않은 장애: { $count }
 progress-of-admin-commands = 실행한 관리 명령: { $count }
 progress-of-actions = 노드나 네트워크를 바꾼 횟수: { $value }
 progress-of-stops = 노드가 종료된 횟수: { $value }
