@@ -143,3 +143,12 @@ fn the_solved_design_is_exported_with_its_role_changes() {
         assert!(files.contains(text), "{text}: {files}");
     }
 }
+
+#[test]
+fn no_lesson_has_bold_marks_which_the_page_would_print() {
+    for lang in slotlab::i18n::Lang::ALL {
+        let text = crate::browser::lessons(lang.tag());
+        let marked: Vec<&str> = text.lines().filter(|it| it.split("**").count() > 2).collect();
+        assert_eq!(marked, [""; 0]);
+    }
+}

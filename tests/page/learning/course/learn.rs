@@ -88,7 +88,8 @@ fn every_step_of_the_previous_edition_counts_for_its_copy_and_opens_it() {
 fn a_lesson_that_repeats_a_chapter_is_not_listed_but_opens_and_is_found() {
     let mut tab = Tab::at("course");
     let listed = format!("{:?}", tab.learn().chapters);
-    assert!(listed.contains("\"one-tag\"") && !listed.contains("\"crossslot\""));
+    assert!(["one-tag", "crossslot", "ask"].iter().all(|it| listed.contains(&format!("\"{it}\""))));
+    assert!(!listed.contains("\"two-masters\""));
     let mut found = |words: &str| {
         tab.class(ClassMsg::Search(words.into()));
         let all = tab.learn().found.expect("a search");

@@ -25,6 +25,7 @@ use crate::app::lessons::{ActiveLesson, ClassMsg, PartPhase, When};
 use crate::i18n::{Arg, Lang, text, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::Rich;
+use crate::teach::node_line::NodeLine;
 use crate::teach::part_view::Detail;
 use crate::teach::what_if_tool;
 use crate::teach::{CHAPTERS, ClientLine, Exercise, LessonLine, ParsedLesson, ParsedPart, Task};
@@ -325,6 +326,11 @@ pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
     if let Some(label) = ClientLine::of(line).and_then(|line| clients::label(lang, &line)) {
         return (label, true);
     }
+    if let LessonLine::Do(text) = line
+        && let Ok(Some(line)) = NodeLine::parse(0, text)
+    {
+        return (node_line_label(lang, line), true);
+    }
     match line {
         LessonLine::Do(line) if what_if_tool(line).is_some() => (word(lang, "what-if-open"), true),
         LessonLine::Do(line) if line == crate::teach::EXPORT_LINE => {
@@ -337,5 +343,31 @@ pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
         }
         LessonLine::Again => (word(lang, "lesson-again"), true),
         LessonLine::Application => ("application".into(), true),
+    }
+}
+
+/// Names a change of the layout as its control does.
+fn node_line_label(lang: Lang, line: NodeLine) -> String {
+    match line {
+        NodeLine::AddMaster => word(lang, "nodes-add-master"),
+        NodeLine::AddReplica { master } => {
+            text(lang, "nodes-add-replica-to", &[("who", master.into())])
+        }
+        NodeLine::Rebalance => word(lang, "nodes-rebalance"),
+        NodeLine::Remove { node } => text(lang, "nodes-remove-drained", &[("who", node.into())]),
+        NodeLine::Replicate { node, master } => {
+            text(lang, "lesson-replicate", &[("who", node.into()), ("master", master.into())])
+        }
+        NodeLine::MoveSlots { first, last, to, is_key_by_key } => {
+            let slots = if first == last { first.to_string() } else { format!("{first}–{last}") };
+            let id = match (is_key_by_key, first == last) {
+                (true, _) => "lesson-move-key-by-key",
+                (false, true) => "lesson-move-slot",
+                (false, false) => "lesson-move-slots",
+            };
+            text(lang, id, &[("slots", slots.into()), ("who", to.into())])
+        }
+        NodeLine::MoveNextKey => word(lang, "nodes-next-key"),
+        NodeLine::FinishMove => word(lang, "lesson-finish-move"),
     }
 }
