@@ -1,7 +1,7 @@
 //! Draws the Beliefs view: a matrix of how each node sees every other node, with failure reports counted against the
 //! quorum.
 
-use super::canvas::{MARGIN, MAX_DETAILED_NODES, at, label, line, rounded};
+use super::canvas::{MARGIN, MAX_DETAILED_NODES, NodeMark, at, label, line, rounded};
 use super::failure_timeline;
 use super::live::LiveCluster;
 use crate::app::simulation::run::view::server_state::PeerBelief;
@@ -15,6 +15,9 @@ const HEADER: f64 = 28.0;
 const DISC: f64 = 26.0;
 /// The minimum cell width and height for full text, in pixels. A narrower cell shows a single character.
 const MIN_WORDS: (f64, f64) = (44.0, 34.0);
+const MIN_COLUMN: f64 = 30.0;
+/// The minimum height of a row, which then has one line of text.
+const MIN_ROW: f64 = 24.0;
 
 /// The minimum cell width for showing the role, in pixels.
 const MIN_ROLE: f64 = 52.0;
@@ -104,15 +107,24 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
     let marks: Vec<_> = nodes.iter().map(|node| cluster.mark(*node)).collect();
     let name_width = marks.iter().map(|mark| mark.width(DISC)).fold(0.0, f64::max);
     let left = MARGIN + name_width + 8.0;
-    let width = ((frame.width - left) / count as f64).clamp(name_width - 6.0, 128.0);
-    let height = ((frame.height - HEADER) / count as f64).clamp(MIN_WORDS.1, 44.0);
+    let width = ((frame.width - left) / count as f64).clamp(MIN_COLUMN, 128.0);
+    // A narrow column is headed by the end of its name, without what all names begin with.
+    let shared = if width < name_width - 10.0 { shared_prefix(&marks) } else { 0 };
+    // On a phone the status line below has a third line.
+    let room = frame.height - HEADER - if frame.width < 400.0 { 18.0 } else { 2.0 };
+    let height = (room / count as f64).clamp(MIN_ROW, 44.0);
+    let disc = DISC.min(height - 3.0);
     let (right, mut diagram) = (left + width * count as f64, Diagram::default());
     for (node, mut mark) in marks.into_iter().enumerate() {
         let (x, y) = (left + width * node as f64, HEADER + height * node as f64);
         diagram.shapes.push(label(
             "mono b mid",
             at(x + width / 2.0, 16.0),
-            fit(&mark.name, Typeface::MonoSmall, width),
+            fit(
+                &mark.name.chars().skip(shared).collect::<String>(),
+                Typeface::MonoSmall,
+                width + 4.0,
+            ),
         ));
         diagram.shapes.push(rounded(
             &format!("solid {}", mark.hue),
@@ -132,7 +144,7 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
             ));
         }
         mark.note.clear();
-        diagram.targets.push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), DISC));
+        diagram.targets.push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), disc));
     }
     let bottom = HEADER + height * count as f64;
     let (timeline, end) = failure_timeline::draw(cluster, (left, right), bottom + 12.0)
@@ -140,6 +152,16 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
         .unwrap_or((Vec::new(), bottom));
     diagram.shapes.extend(timeline);
     Diagram { size: (right + 1.0, end + 2.0), ..diagram }
+}
+
+/// The number of characters that all names begin with. Every name has at least one more.
+fn shared_prefix(marks: &[NodeMark]) -> usize {
+    let Some(first) = marks.first() else { return 0 };
+    let shared = |mark: &NodeMark| {
+        let same = mark.name.chars().zip(first.name.chars()).take_while(|(a, b)| a == b).count();
+        same.min(mark.name.chars().count().saturating_sub(1))
+    };
+    marks.iter().map(shared).min().unwrap_or(0)
 }
 
 fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shape> {
@@ -164,7 +186,10 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
             "·"
         };
         shapes.push(label(class, at(x, y + 4.0), sign));
-    } else if belief.detail.is_empty() || shapes.is_empty() && width < MIN_ROLE {
+    } else if belief.detail.is_empty()
+        || height < MIN_WORDS.1 - 4.0
+        || shapes.is_empty() && width < MIN_ROLE
+    {
         shapes.push(label(class, at(x, y + 4.0), fit(&belief.word, Typeface::Small, width + 4.0)));
     } else {
         shapes.push(label(class, at(x, y - 2.0), &belief.word));

@@ -97,7 +97,8 @@ impl Grid {
         let lines = match places.iter().all(is_beside) {
             true => 0,
             false if DISC.0 + 2.0 * LINE + 20.0 <= row => 2,
-            false => 1,
+            // All nodes stay in view, even if their labels have to go.
+            false => usize::from(DISC.0 + LINE + 6.0 <= row || frame.is_lesson),
         };
         let label = LINE * lines as f64;
         // Links run between the two rows of roles, and along the row of a shard.

@@ -26,24 +26,32 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     arrows::partition_label(scene).iter().for_each(|it| out.left(WARNING, area.take(18.0), it));
     let client = client_card::flat(scene, out, area);
     area.take(client.h);
-    let (shards, addressed) = (shards::of(scene, 2), shards::addressed(scene));
+    let (mut shards, addressed) = (shards::of(scene, 2), shards::addressed(scene));
+    // None stands for an address that belongs to no node.
+    let has_unknown = !arrows::between(scene, None).is_empty();
+    let ends = shards.iter().flat_map(|it| &it.groups).map(|it| Some(it.node));
+    let ends: Vec<_> = ends.chain(has_unknown.then_some(None)).collect();
+    let most = ends.iter().map(|it| arrows::between(scene, *it).len()).max();
+    area.take(
+        most.filter(|it| 0 < *it).map_or(10.0, |it| 15.0 + TEXT_LINE * (2 * it.max(2) + 1) as f64),
+    );
+    // Without the height for two cards, a partner below its node is drawn as a disc.
+    if 1 < ends.len() && area.h < 2.0 * (HEADER + KEY_ROW) + GAP + LINE && !frame.is_lesson {
+        for group in shards.iter_mut().flat_map(|it| &mut it.groups) {
+            group.others.splice(..0, group.partner.take());
+        }
+    }
     let mut groups: Vec<Option<&NodeGroup>> =
         shards.iter().flat_map(|it| &it.groups).map(Some).collect();
     groups.arrange_by(|group| {
         addressed.iter().position(|it| Some(*it) == group.map(|it| it.node)).unwrap_or(usize::MAX)
     });
-    // None stands for an address that belongs to no node.
-    let has_unknown = !arrows::between(scene, None).is_empty();
     if has_unknown {
         groups.insert(0, None);
     }
-    let most = groups.iter().map(|it| arrows::between(scene, it.map(|it| it.node)).len()).max();
-    area.take(
-        most.filter(|it| 0 < *it).map_or(10.0, |it| 15.0 + TEXT_LINE * (2 * it.max(2) + 1) as f64),
-    );
     let is_stacked = 1 < groups.len() && groups.iter().flatten().any(|it| it.partner.is_some());
-    let (below, min_rows) =
-        if is_stacked { (GAP + HEADER + KEY_ROW, 1.0) } else { (2.0 * LINE, 2.0) };
+    let below = if is_stacked { GAP + HEADER + KEY_ROW } else { 2.0 * LINE };
+    let min_rows = if !is_stacked && HEADER + 2.0 * KEY_ROW + LINE <= area.h { 2.0 } else { 1.0 };
     let key_rows = ((area.h - HEADER - below) / KEY_ROW).floor().clamp(min_rows, 4.0);
     for row in groups.chunks((addressed.len() + usize::from(has_unknown)).max(2)) {
         let full = row
@@ -59,12 +67,14 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
         out.pair(area.take(20.0), (HEADING, &title), (NOTE, &progress));
     }
     let folded: Vec<&Shard> = shards.iter().filter(|it| !it.is_open()).collect();
-    if MAX_LISTED < shards.len() {
+    // The shards that the request does not touch give way first: to a count, and then altogether.
+    let lines = ((frame.height - 12.0 - area.y) / (LINE + 2.0)).max(0.0) as usize;
+    if shards.len() <= MAX_LISTED && folded.len() <= lines {
+        for shard in &folded {
+            node_card::shard_line(scene, out, shard, area.take(LINE + 2.0));
+        }
+    } else if 0 < lines {
         node_card::shard_count(scene, out, &folded, area.take(LINE));
-    } else {
-        folded
-            .iter()
-            .for_each(|shard| node_card::shard_line(scene, out, shard, area.take(LINE + 2.0)));
     }
     arrows::enclose_unreachable(scene, out);
     arrows::others(scene, out, client);
