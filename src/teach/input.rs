@@ -48,6 +48,8 @@ pub(crate) struct FormButton {
     pub(crate) position: usize,
     /// Whether the run first returns to the part's beginning.
     pub(crate) restarts: bool,
+    /// Whether it repeats what the learner has done. It then restarts too.
+    pub(crate) replays: bool,
     lines: Vec<(usize, String)>,
     line: usize,
 }
@@ -86,12 +88,17 @@ pub(super) fn parse(line: usize, lines: &[(usize, &str)]) -> Result<InputForm, L
 }
 
 impl InputForm {
+    /// Whether all that it offers is to repeat the learner's actions with other values.
+    pub(crate) fn is_replay(&self) -> bool {
+        !self.buttons.is_empty() && self.buttons.iter().all(|it| it.replays)
+    }
+
     fn add_line(&mut self, line: usize, text: &str) -> Result<(), LessonError> {
         let misplaced = || LessonError::new(line, "wrong-input-order");
         if let Some(text) = text.strip_prefix("> ").map(str::trim) {
             let button = self.buttons.last_mut().ok_or_else(misplaced)?;
-            if text == "restart-part" && button.lines.is_empty() {
-                button.restarts = true;
+            if matches!(text, "restart-part" | "replay-part") && button.lines.is_empty() {
+                (button.restarts, button.replays) = (true, text == "replay-part");
             } else {
                 button.lines.push((line, text.to_owned()));
             }
@@ -141,6 +148,7 @@ impl InputForm {
                     label,
                     position,
                     restarts: false,
+                    replays: false,
                     lines,
                     line,
                 });

@@ -2,7 +2,6 @@
 
 pub(crate) use slotlab::internal::page::{View, moment, view as of};
 
-use slotlab::i18n::word;
 use slotlab::internal::page::card_with_details;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::button::Button;
@@ -25,10 +24,7 @@ pub(crate) fn chapter(session: &Session) -> Option<Card> {
 
 /// The figures in the card's Details, once the narration of their failure or operation is over.
 pub(crate) fn summary(session: &Session) -> Option<StoryCard> {
-    let now = word(session.page.lang, "card-label-now");
-    let is_running =
-        |it: &Card| matches!(it.kind, CardKind::Chapter | CardKind::Move) && it.label == now;
-    card_with_details(session).filter(|it| !is_running(it))?.details?.figures
+    card_with_details(session).filter(|it| !it.is_running)?.details?.figures
 }
 
 /// The figures in the card's Details, at any moment of their story.

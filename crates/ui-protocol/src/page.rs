@@ -449,6 +449,10 @@ impl Page {
         if open && self.window.0 < ONE_PANEL {
             self.open = Panels::default();
         }
+        // The files are a tab of the console.
+        if open && panel != Panel::Node {
+            (self.open.files, self.open.console) = (false, false);
+        }
         self.open.set(panel, open);
     }
 }

@@ -337,7 +337,11 @@ impl App {
                 .for_each(|it| browser::apply_to_document(it.outline.lang, it.outline.theme)),
             Effect::Top => browser::to_top(),
             Effect::Window(address) => browser::open_window(&address),
-            Effect::Address(visit, lab) => transfer::visit(&visit, lab),
+            Effect::Address(update, lab) => {
+                let is_step =
+                    self.parts.iter().any(|it| it.screen.is_self_study && it.learn.is_none());
+                crate::history::record(&update, lab, is_step, self.storage.article.is_some());
+            }
             Effect::Copy(text) => transfer::copy_text(&text),
             Effect::Save { name, text } => transfer::save(&name, &text),
             Effect::HandOver { name, text } => transfer::copy_or_download(name, text),

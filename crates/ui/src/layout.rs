@@ -113,6 +113,7 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
             PanelPlacement::Overlay => "no-column overlay",
         },
         parts.bar.is_first_screen.then_some("first-screen"),
+        parts.bar.shows_timeline.then_some("shows-timeline"),
         (*parts.class)
             .as_ref()
             .filter(|_| body::shows_step(parts))

@@ -21,6 +21,7 @@ use slotlab_ui_story::{create_steps, navigation, status, timeline};
 mod app;
 mod compat;
 mod events;
+mod history;
 mod incremental_render;
 mod layout;
 mod panic;

@@ -24,11 +24,13 @@ pub struct Steps {
     pub shown: bool,
     /// Whether the first tour was closed in this browser. The labs' own tours still appear.
     pub(crate) is_dismissed: bool,
+    /// The run in which the first tour was finished. Its last step stays in that run.
+    finished_in: Option<u64>,
 }
 
 impl Default for Steps {
     fn default() -> Steps {
-        Steps { shown: true, is_dismissed: false }
+        Steps { shown: true, is_dismissed: false, finished_in: None }
     }
 }
 
@@ -87,12 +89,12 @@ const LAST_LINES: usize = 64;
 
 impl Steps {
     pub(crate) fn restore(kept: &BrowserState) -> Steps {
-        Steps { shown: true, is_dismissed: kept.always.contains_key(STORAGE_KEY) }
+        Steps { is_dismissed: kept.always.contains_key(STORAGE_KEY), ..Steps::default() }
     }
 
     /// Shows or closes the tour. Only the first tour stays closed at the next visit.
     pub(crate) fn show(&mut self, shown: bool, is_first_tour: bool, effects: &mut Effects) {
-        self.shown = shown;
+        (self.shown, self.finished_in) = (shown, None);
         if shown && std::mem::take(&mut self.is_dismissed) {
             effects.push(Effect::Forget(STORAGE_KEY.into()));
         } else if !shown && is_first_tour {
@@ -103,6 +105,21 @@ impl Steps {
     pub(crate) fn dismiss_first_tour(&mut self, effects: &mut Effects) {
         self.is_dismissed = true;
         effects.persist(STORAGE_KEY, "closed");
+    }
+
+    /// Notes that the first tour is finished, and closes it for good once another run opens.
+    pub(crate) fn follow(&mut self, run: &Run, effects: &mut Effects) {
+        if !self.shown || self.is_dismissed {
+            return;
+        }
+        let has_failed = || run.stories().all().next().is_some();
+        match self.finished_in {
+            Some(finished) if finished != run.instance_id() => self.dismiss_first_tour(effects),
+            None if has_failed() && matches!(TourStep::of(run), Some(TourStep::Done { .. })) => {
+                self.finished_in = Some(run.instance_id());
+            }
+            _ => {}
+        }
     }
 
     /// The learner's progress in this run, or `None` if no step describes the run.

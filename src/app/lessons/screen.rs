@@ -55,10 +55,20 @@ impl Lessons {
         let (at, view) = (self.at.as_ref()?, self.part_view()?);
         Some(match (at.stage, view.pace) {
             (PartPhase::Solved, _) if !view.offers_all() => Pace::Fast,
+            (PartPhase::Work, _) if self.has_changed_replay() => Pace::Fast,
             (_, Some(pace)) => pace,
             (PartPhase::Work, None) if !view.offers_all() => Pace::Fast,
             _ if view.kind == StageKind::Requests => Pace::Fast,
             _ => Pace::Slow,
+        })
+    }
+
+    /// Whether the learner has chosen other values for a replay, and so has seen the narration.
+    fn has_changed_replay(&self) -> bool {
+        self.open_lesson().is_some_and(|(lesson, at)| {
+            lesson.parts.get(at.part).is_some_and(|part| {
+                part.input.iter().any(|it| it.is_replay()) && at.inputs.contains_key(&part.name)
+            })
         })
     }
 

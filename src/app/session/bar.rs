@@ -27,9 +27,18 @@ pub(super) fn limit_tabs(session: &mut Session, list: &str) {
     }
 }
 
-pub(super) fn update(session: &mut Session, BarMessage::Open(tab): BarMessage) {
+pub(super) fn update(session: &mut Session, message: BarMessage) {
+    match message {
+        BarMessage::Open(tab) => press_tab(session, tab),
+        BarMessage::ToggleTimeline => session.playground.shows_timeline ^= true,
+        BarMessage::TogglePinRow => session.playground.shows_pin_row ^= true,
+    }
+}
+
+fn press_tab(session: &mut Session, tab: ControlTab) {
     let is_open = session.navigation.tab == tab && session.shows_cluster();
-    if is_open && screen::panel_placement(session) == PanelPlacement::Overlay {
+    let is_over_card = screen::controls_give_way(session) && session.navigation.is_panel_requested;
+    if is_open && (is_over_card || screen::panel_placement(session) == PanelPlacement::Overlay) {
         (session.navigation.is_panel_requested, session.drawing) = (false, None);
     } else if session.screen().tabs.has(tab) {
         open(session, tab);
@@ -48,8 +57,8 @@ pub(super) fn open(session: &mut Session, tab: ControlTab) {
     if session.is_behind_tab(SideTab::Node) {
         session.page.open.node = false;
     }
-    // On a phone the console and the files take the panel's place.
-    if session.page.is_tight() {
+    // In a small window the console and the files take the panel's place.
+    if session.page.is_tight() || session.page.window.1 < screen::MIN_HEIGHT_FOR_ROWS {
         session.page.open = Panels::default();
     }
 }
@@ -59,6 +68,9 @@ pub(super) fn sync(session: &mut Session) {
     let screen = session.screen();
     if !screen.follows_run || !screen.has_bar() || session.opening.is_some() {
         return;
+    }
+    if let Some(run) = session.run.as_ref().filter(|_| screen.is_saved) {
+        session.steps.follow(run, &mut session.effects);
     }
     let is_copy = session.guest.as_ref().is_some_and(|guest| guest.greets)
         || session.what_if.watching.is_some()

@@ -9,15 +9,22 @@ use crate::protocol::internal::screen::ScreenOptions;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::class::{AssignmentMsg, ClassMsg};
 use crate::protocol::msg::lesson::LessonMsg;
-use crate::protocol::page::{Dialog, Topic};
+use crate::protocol::page::{Dialog, StageKind, Topic};
 use crate::teach::part_view::{Control, PartView, sections_of};
+
+/// In a lower window, nothing is below the column. `www/css/layout.css` has the same number of pixels.
+pub(super) const MIN_HEIGHT_FOR_ROWS: f64 = 600.0;
 
 pub(super) fn options(session: &Session) -> ScreenOptions {
     let mut options = ScreenOptions::new(session.article.as_ref());
     options.has_exits = !session.warnings.is_hosted;
-    // In a narrow frame the menu would take a row from the picture.
-    let has_room = options.has_tools && options.has_text && !session.page.is_tight();
-    options.has_views |= session.navigation.was_requested || has_room && session.class.at.is_none();
+    // A narrow frame has the menu under More, which is in the header.
+    let has_room = options.has_header || !session.page.is_tight();
+    let is_playground = options.has_tools && options.has_text && session.class.at.is_none();
+    options.has_views |= session.navigation.was_requested || has_room && is_playground;
+    options.is_self_study = session.class.at.is_some()
+        && session.class.presented().is_none()
+        && session.lesson_visit().is_some_and(|it| it.is_self_study());
     if session.class.at.is_some() {
         (options.follows_run, options.has_text) = (false, true);
         (options.tabs, options.whole_tabs) = (Tabs::default(), Tabs::default());
@@ -119,6 +126,36 @@ pub(crate) fn panel_placement(session: &Session) -> PanelPlacement {
     } else {
         PanelPlacement::Collapsed
     }
+}
+
+/// Whether a narrow window has no room for the tab's controls beside the card, so that a press on the tab opens them
+/// over it. The Requests view needs more room than the ring. A step's controls never give way.
+pub(crate) fn controls_give_way(session: &Session) -> bool {
+    /// The least height, in pixels, for the Requests view with the card and the controls below it.
+    const MIN_HEIGHT_FOR_REQUESTS: f64 = 760.0;
+    let is_requests = session.stage_kind() == StageKind::Requests;
+    let needed = if is_requests { MIN_HEIGHT_FOR_REQUESTS } else { MIN_HEIGHT_FOR_ROWS };
+    let screen = session.screen();
+    session.page.is_tight()
+        && session.page.window.1 < needed
+        && screen.follows_run
+        && !screen.is_framed
+        && session.drawing.is_none()
+}
+
+/// Whether the window is too low for the row of the pinned key, so that the key's label on the ring opens it. A step
+/// that offers to write or read the key keeps the row.
+pub(crate) fn pin_row_gives_way(session: &Session) -> bool {
+    /// The least height, in pixels, for the ring with the row below it, while the column is beside them.
+    const MIN_HEIGHT_BESIDE: f64 = 440.0;
+    let needed = if session.page.is_tight() { MIN_HEIGHT_FOR_ROWS } else { MIN_HEIGHT_BESIDE };
+    let screen = session.screen();
+    session.page.window.1 < needed
+        && session.stage_kind() == StageKind::Ring
+        && session.class.part_view().is_none_or(|part| part.picture.is_none())
+        && !session.navigation.is_text
+        && !screen.is_framed
+        && (screen.follows_run || !session.can_send_to_pin())
 }
 
 impl Session {

@@ -1,7 +1,7 @@
 //! Builds the tab bar, and computes the message of Next and the console's height.
 
 use crate::app::Session;
-use crate::app::session::screen::panel_placement;
+use crate::app::session::screen::{controls_give_way, panel_placement};
 use crate::app::simulation::run::Run;
 use crate::protocol::internal::bar::BarView;
 use crate::protocol::msg::Msg;
@@ -22,9 +22,11 @@ fn has_open_failure(run: &Run) -> bool {
 }
 
 pub(crate) fn bar(session: &Session) -> BarView {
-    let open = Some(session.navigation.tab).filter(|tab| session.shows_tab(*tab));
+    let is_closed = controls_give_way(session) && !session.navigation.is_panel_requested;
+    let open = Some(session.navigation.tab).filter(|tab| session.shows_tab(*tab) && !is_closed);
     let is_first_screen = session.playground.is_first_screen && session.screen().follows_run;
-    BarView { placement: panel_placement(session), open, is_first_screen }
+    let shows_timeline = session.playground.shows_timeline;
+    BarView { placement: panel_placement(session), open, is_first_screen, shows_timeline }
 }
 
 /// The console's height in pixels. Until its edge is dragged, it takes a fixed share of the window.

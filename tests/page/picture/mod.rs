@@ -2,5 +2,6 @@
 
 pub(crate) mod data;
 pub(crate) mod geometry;
+mod room;
 pub(crate) mod stage;
 pub(crate) mod views;

@@ -9,7 +9,5 @@ more-lab = This lab
 more-explore = Explore
 more-node = Node details
 more-client = Client settings
-more-console = Timeline and console
 more-tour = Tour
-bar-tab-unavailable = This tab is not used here.
 address-unknown-tab = The option tabs names “{ $name }”, which is not a tab. Tabs: nodes, keys, failures.

@@ -72,6 +72,7 @@ key-find = Find a key
 ## Pinned keys
 
 pin-title = Pinned keys
+pin-open-row = Copies of { $key }, with Write and Read
 pin-master = master
 pin-replica = replica
 pin-unknown = unknown

@@ -132,6 +132,7 @@ nodes-of-keys = of { $keys }
 nodes-with-slots = With slots
 nodes-with-modulo = With hash mod N, from { $before } to { $after }
 nodes-modulo-partial = Hash mod N always gives a new master an even share. This move gives it less.
+nodes-modulo-multiple = Hash mod N does as well here only because one of { $before } and { $after } is a multiple of the other. With other counts it moves most keys.
 nodes-modulo-fixed = Hash mod N has no such move: while N stays { $before }, no key can change its master.
 
 ## Keys per master

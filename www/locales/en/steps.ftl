@@ -36,5 +36,4 @@ step-run = Run
 step-kill-button = Kill { $master }
 steps-close = Close these steps
 steps-course = Continue with the course
-application-to-options = Options
 hash-slot-number = slot { $slot }

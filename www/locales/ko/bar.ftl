@@ -9,7 +9,5 @@ more-lab = 현재 실습 환경
 more-explore = 살펴보기
 more-node = 노드 상세 정보
 more-client = 클라이언트 설정
-more-console = 타임라인과 콘솔
 more-tour = 둘러보기
-bar-tab-unavailable = 여기서는 이 탭을 사용하지 않습니다.
 address-unknown-tab = tabs 옵션의 “{ $name }”에 해당하는 탭이 없습니다. 탭: nodes, keys, failures.

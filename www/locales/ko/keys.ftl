@@ -62,6 +62,7 @@ key-find = 키 찾기
 ## Pinned keys
 
 pin-title = 고정한 키
+pin-open-row = { $key }의 복사본 보기, 쓰기와 읽기
 pin-master = 마스터
 pin-replica = 레플리카
 pin-unknown = 알 수 없음

@@ -106,6 +106,7 @@ nodes-of-keys = 전체 { $keys }개
 nodes-with-slots = 슬롯 방식
 nodes-with-modulo = hash mod N 방식, { $before }대 → { $after }대
 nodes-modulo-partial = hash mod N 방식은 새 마스터에도 항상 균등하게 나눕니다. 이번 이동은 그보다 적게 옮깁니다.
+nodes-modulo-multiple = 마스터 수 { $before }개와 { $after }개가 배수 관계라서 hash mod N도 비슷하게 옮깁니다. 배수 관계가 아니면 대부분의 키를 옮깁니다.
 nodes-modulo-fixed = hash mod N 방식으로는 이렇게 옮길 수 없습니다. 마스터가 { $before }대인 동안에는 키의 위치가 고정됩니다.
 
 ## Keys per master

@@ -22,5 +22,4 @@ step-run = 실행
 step-kill-button = { $master } 강제 종료
 steps-close = 안내 닫기
 steps-course = 코스로 이어서 배우기
-application-to-options = 옵션
 hash-slot-number = 슬롯 { $slot }

@@ -122,6 +122,10 @@ impl FromIterator<Section> for Sections {
 pub enum BarMessage {
     /// Shows this tab's panel in place of whatever the column shows.
     Open(ControlTab),
+    /// Opens or closes the timeline, where it has given way to a clock in the header.
+    ToggleTimeline,
+    /// Opens or closes the row of the pinned key, where it has given way to its label on the ring.
+    TogglePinRow,
 }
 
 /// Where the open tab's panel is.
@@ -143,4 +147,6 @@ pub struct BarView {
     pub open: Option<ControlTab>,
     /// Whether a new visitor has yet to do anything. The timeline and the views wait until then.
     pub is_first_screen: bool,
+    /// Whether the clock in the header has opened the timeline.
+    pub shows_timeline: bool,
 }

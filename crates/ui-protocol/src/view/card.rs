@@ -28,6 +28,8 @@ pub struct Card {
     pub notes: Vec<Rich>,
     /// At most three.
     pub actions: Vec<CardAction>,
+    /// Whether its subject is still in progress.
+    pub is_running: bool,
     /// Whether it belongs to a tour, which can be closed.
     pub is_tour: bool,
     pub placement: CardPlacement,

@@ -108,8 +108,17 @@ pub struct DataRing {
     pub transfers: Vec<Transfer>,
     pub boundaries: Vec<Boundary>,
     pub add_button: Option<AddButton>,
+    pub pin_button: Option<PinButton>,
     /// The summary for a screen reader.
     pub spoken: String,
+}
+
+/// The label of the pinned key, where it opens and closes the key's row.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct PinButton {
+    pub label: String,
+    pub area: Area,
+    pub is_open: bool,
 }
 
 /// A boundary between the slots of two masters, which can be moved.

@@ -41,7 +41,9 @@ pub struct ScreenOptions {
     pub has_exits: bool,
     /// Whether work and settings are saved in the browser.
     pub is_saved: bool,
-    /// Whether the screen has to fit a frame, in which it cannot scroll as one page.
+    /// Whether a step is open that the learner has chosen from the Learn page, or could have.
+    pub is_self_study: bool,
+    /// Whether the screen is in a frame of another page.
     pub is_framed: bool,
 }
 
@@ -71,6 +73,7 @@ impl ScreenOptions {
             has_site_links: article.is_none(),
             has_exits: true,
             is_saved: article.is_none(),
+            is_self_study: false,
             is_framed: article.is_some(),
         }
     }

@@ -46,6 +46,8 @@ mod tab_keys;
 pub mod task_feedback;
 pub mod term;
 mod term_card;
+#[doc(hidden)]
+mod topic_card;
 pub mod transfer;
 #[doc(hidden)]
 mod view_parts;

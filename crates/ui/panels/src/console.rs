@@ -4,6 +4,7 @@
 //! line unless the reader has scrolled away from it.
 
 use crate::browser;
+use crate::console_tabs::ConsoleTabs;
 use crate::icon::{Icon, IconView};
 use crate::input::{filter_messages, value};
 use crate::lines::{Lines, focus_last_line, key_handler};
@@ -137,11 +138,7 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
         <div class="panel-con" ref={panel}>
             <Splitter height={console.height} most={console.most} lang={*lang} on_msg={on_msg.clone()} />
             <div class="tabs">
-                <div role="tablist" class="tablist" aria-label={say("console")}>
-                    { tab(console, ConsoleTab::Cli, say("console"), on_msg) }
-                    { tab(console, ConsoleTab::Log, say("console-log"), on_msg) }
-                    { tab(console, ConsoleTab::Compose, "docker compose".into(), on_msg) }
-                </div>
+                <ConsoleTabs open={Some(console.tab)} lang={*lang} {on_msg} />
                 <span class="grow" />
                 if console.tab == ConsoleTab::Cli { { cli_toolbar(console, *lang, on_msg) } }
                 if console.tab == ConsoleTab::Compose { { compose_toolbar(console, *lang, on_msg) } }
@@ -173,13 +170,6 @@ fn empty_text_id(tab: ConsoleTab) -> &'static str {
     match tab {
         ConsoleTab::Cli => "cli-empty",
         ConsoleTab::Log | ConsoleTab::Compose => "log-empty",
-    }
-}
-
-fn tab(console: &Console, tab: ConsoleTab, label: String, on_msg: &Callback<Msg>) -> Html {
-    let onclick = on_msg.reform(move |_: MouseEvent| Msg::Console(tab));
-    html! {
-        <button role="tab" aria-selected={(console.tab == tab).to_string()} {onclick}>{ label }</button>
     }
 }
 

@@ -26,13 +26,16 @@ pub struct HeaderProps {
     /// The button that takes the place of Share.
     #[prop_or_default]
     pub action: Option<Html>,
+    /// Play and the clock, for a window without room for the timeline.
+    #[prop_or_default]
+    pub clock: Html,
     pub lang: Lang,
     pub on_msg: Callback<Msg>,
 }
 
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { top, undo, options, place, action, lang, on_msg } = props;
+    let HeaderProps { top, undo, options, place, action, clock, lang, on_msg } = props;
     let say = |id: &str| word(*lang, id);
     let link = |class: &'static str, icon: Icon, id: &str, dialog: Dialog| {
         html! {
@@ -51,6 +54,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </p>
             }
             <nav aria-label={say("panels")}>
+                { clock.clone() }
                 if options.has_undo { <UndoButton undo={undo.clone()} lang={*lang} {on_msg} /> }
                 if options.has_site_links {
                     { link("to-lessons", Icon::Book, "lesson-title", Dialog::Lessons) }

@@ -12,7 +12,11 @@ use slotlab_protocol::msg::why::Question;
 use slotlab_protocol::page::{InspectorTab, Panel};
 use slotlab_protocol::view::disc::Disc;
 use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
+use slotlab_ui_kit::internal::details_toggle;
 use yew::prelude::*;
+
+/// The role, the state and the replication link come first. The epochs and the offset are under Details.
+const MAIN_VALUES: usize = 3;
 
 /// Properties of [`InspectorPanel`].
 #[derive(Properties, PartialEq)]
@@ -36,7 +40,7 @@ pub struct InspectorPanelProps {
 pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
     let InspectorPanelProps { open, inspector, nodes, lang, on_msg, .. } = props;
     let say = |id: &str| word(*lang, id);
-    let frame = use_node_ref();
+    let (frame, has_details) = (use_node_ref(), use_state(|| false));
     use_overlay_focus(&frame, *open);
     use_refocus_on_change(&frame, *open, inspector.as_ref().map(|node| node.title.clone()));
     let close = html! {
@@ -61,9 +65,12 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
                 { close }
             </div>
             { props.above_values.clone() }
-            if !inspector.whose.is_empty() { <p class="whose">{ &inspector.whose }</p> }
+            <div class="insp-answer">
+                <p class="whose">{ &inspector.whose }</p>
+                { details_toggle(&has_details, *lang) }
+            </div>
             <dl class="values">
-                { for inspector.values.iter().map(|(name, value)| html! {
+                { for inspector.values.iter().take(if *has_details { usize::MAX } else { MAIN_VALUES }).map(|(name, value)| html! {
                     <div><dt><RichText text={name.clone()} /></dt><dd>{ value }</dd></div>
                 }) }
             </dl>
@@ -72,7 +79,7 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
                 { tab(inspector, InspectorTab::Keys, say("tab-keys"), &inspector.key_count, on_msg) }
                 { tab(inspector, InspectorTab::Log, say("tab-log"), "", on_msg) }
             </div>
-            <div class="insp-body" role="tabpanel">{ props.above_tab.clone() }{ body(&inspector.body, *lang, on_msg) }</div>
+            <div class="insp-body" role="tabpanel">{ props.above_tab.clone() }{ body(&inspector.body, *has_details, *lang, on_msg) }</div>
         </aside>
     }
 }
@@ -116,15 +123,15 @@ fn tab(
     }
 }
 
-fn body(body: &TabView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn body(body: &TabView, has_details: bool, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     match body {
         TabView::Empty(why) => html! { <p class="empty">{ why }</p> },
         TabView::Keys(keys) => node_keys::view(keys, lang, on_msg),
         TabView::Log { lines, text } => {
-            html! { <>{ raw("log-raw", "raw tail", text, lang) }{ list(lines) }</> }
+            html! { <>if has_details { { raw("log-raw", "raw tail", text, lang) } }{ list(lines) }</> }
         }
         TabView::Nodes { rows, text } => {
-            html! { <>{ table(rows, lang) }{ raw("nodes-raw", "raw", text, lang) }</> }
+            html! { <>{ table(rows, lang) }if has_details { { raw("nodes-raw", "raw", text, lang) } }</> }
         }
     }
 }

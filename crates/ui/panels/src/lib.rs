@@ -6,6 +6,7 @@ use slotlab_ui_kit::{browser, choose, dialog, focus, icon, input, shared, term, 
 
 mod compat;
 pub mod console;
+mod console_tabs;
 #[doc(hidden)]
 mod dropdown;
 pub mod editor;

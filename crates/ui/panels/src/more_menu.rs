@@ -7,16 +7,18 @@ use crate::icon::{Icon, IconView};
 use crate::more::{Languages, close_and_send, server, theme_switch};
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
+use slotlab_protocol::internal::Navigation;
 use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::msg::speed::PlaybackSpeed;
-use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, Theme, Topic};
+use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
 use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::transport;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::internal::{ControlIcon, ShowCommands};
+use slotlab_ui_kit::transfer;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -73,10 +75,13 @@ fn lab_entries(props: &MoreMenuProps) -> Html {
     };
     html! {
         <div class="more-group panels">
+            { for navigation.iter().filter(|it| it.has_views).map(|it| view_entries(it, props)) }
+            if options.has_prompt {
+                <button class="btn if-small" onclick={close_and_send(on_msg, Msg::Console(ConsoleTab::Cli))}><IconView icon={Icon::Play} />{ word(*lang, "console") }</button>
+            }
             if options.has_files { { row(Icon::File, "files", Msg::Show(Panel::Files)) } }
             if options.has_log {
                 { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
-                <button class="btn to-console" onclick={close_and_send(on_msg, Msg::Console(ConsoleTab::Cli))}><IconView icon={Icon::Play} />{ word(*lang, "more-console") }</button>
                 { row(Icon::Eye, "more-node", Msg::Panel(Panel::Node)) }
             }
             if options.has_exits { { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share) } }
@@ -84,6 +89,26 @@ fn lab_entries(props: &MoreMenuProps) -> Html {
             if options.has_timeline && tempo.is_some() {
                 <div class="all-speeds"><ChoiceSelect label={word(*lang, "speed")} choices={PlaybackSpeed::all().map(speed).collect::<Vec<_>>()} {on_msg} /></div>
             }
+        </div>
+    }
+}
+
+/// The view menu, for a window that has no room for it beside the picture.
+fn view_entries(navigation: &NavigationView, props: &MoreMenuProps) -> Html {
+    let MoreMenuProps { options, lang, on_msg, .. } = props;
+    let (open, is_text) = (navigation.view, navigation.is_text);
+    let view = |it: &StageKind| {
+        let onclick = close_and_send(on_msg, Navigation::View(*it).into());
+        html! { <button class="btn" aria-pressed={(*it == open).to_string()} {onclick}>{ word(*lang, it.label()) }</button> }
+    };
+    html! {
+        <div class="more-views if-small" role="group" aria-label={word(*lang, "views")}>
+            { for StageKind::ALL.iter().map(view) }
+            // A step's own entries have the same switch.
+            if options.follows_run {
+                <button class="btn" aria-pressed={is_text.to_string()} onclick={close_and_send(on_msg, Navigation::AsText(!is_text).into())}>{ word(*lang, "view-as-text") }</button>
+            }
+            if !is_text { <button class="btn" onclick={move |_| transfer::save_view(open)}>{ word(*lang, "view-save") }</button> }
         </div>
     }
 }

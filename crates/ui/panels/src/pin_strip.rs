@@ -1,6 +1,4 @@
-//! The strip that shows each pinned key's value on its master and replicas, with buttons to write and read it.
-//!
-//! It renders the controls of both the wide and the narrow layout, and CSS shows the set that fits.
+//! The row that shows the selected pinned key's value on its master and replicas, with buttons to write and read it.
 
 use super::dropdown::Dropdown;
 use super::keys_panel::on_enter;
@@ -31,9 +29,9 @@ pub fn PinStrip(PinStripProps { lang, on_msg }: &PinStripProps) -> Html {
     html! {
         <section class="pin-strip" aria-label={word(*lang, "pin-title")}>
             <div>
-                <div class="pin-keys">{ for view.keys.iter().map(|it| strip.key(it)) }</div>
+                { for view.keys.iter().filter(|it| it.is_selected).map(|it| strip.key(it)) }
                 { strip.actions() }
-                <p class="pin-reply" role="status"><code>{ &view.command }</code>{ " " }<span title={view.reply.clone()}>{ &view.reply }</span></p>
+                <p class="pin-reply" role="status"><code class="vh">{ &view.command }</code>{ " " }<span title={view.reply.clone()}>{ &view.reply }</span></p>
             </div>
         </section>
     }
@@ -54,40 +52,18 @@ impl Strip<'_> {
             Button::new(it.name.clone(), Message::Pins(PinsMessage::Switch(it.key.clone())))
         };
         html! {
-            <div class={classes!("pin-key", key.is_selected.then_some("selected"))} role="group" aria-label={key.name.clone()}>
+            <div class="pin-key selected" role="group" aria-label={key.name.clone()}>
                 if key.menu.is_empty() && self.view.keys.len() == 1 {
                     <div class="pin-name"><p>{ label }</p></div>
                 } else {
-                    <Dropdown class="pin-name" id={key.is_selected.then_some(SELECTED_KEY_ID)} {label} opens_up=true
+                    <Dropdown class="pin-name" id={Some(SELECTED_KEY_ID)} {label} opens_up=true
                         on_open={self.sender(PinsMessage::Select(key.key.clone(), None))}>
                         { for others.map(|it| self.button(&switch(it), "pin-other")) }
                         { for key.menu.iter().map(|it| self.button(it, "")) }
                     </Dropdown>
                 }
-                <ul>{ for key.rows.iter().map(|it| self.row(key, it)) }</ul>
+                <ul>{ for key.rows.iter().map(|it| row(it)) }</ul>
             </div>
-        }
-    }
-
-    fn row(&self, key: &PinnedKeyView, row: &CopyRow) -> Html {
-        let node = |node: &CopyNode| {
-            let select = self
-                .sender(PinsMessage::Select(key.key.clone(), row.is_replica.then_some(node.ix)));
-            html! {
-                <span class={classes!("pin-node", node.tag.hue)}>
-                    <b>{ &node.tag.name }</b>
-                    <button type="button" aria-label={format!("{} {}", row.role, node.tag.name)}
-                        aria-pressed={node.is_selected.to_string()} onclick={select.reform(drop)} />
-                </span>
-            }
-        };
-        html! {
-            <li class={classes!(row.tone.class(), row.is_replica.then_some("pin-replica"))}>
-                { for row.nodes.iter().map(node) }
-                <code>{ &row.value }</code>
-                if !row.lost_value.is_empty() { <del>{ &row.lost_value }</del> }
-                if row.state.is_empty() { <small class="pin-role">{ &row.role }</small> } else { <small>{ &row.state }</small> }
-            </li>
         }
     }
 
@@ -102,24 +78,18 @@ impl Strip<'_> {
             </>
         });
         html! {
-            <>
-                <div class="pin-actions pin-wide">
-                    { form.clone() }
-                    if let Some(button) = read { { self.button(button, "btn") } }
-                </div>
-                <div class="pin-actions pin-narrow">
-                    if let Some(button) = write {
-                        <Dropdown class="pin-write" label={Html::from(format!("{}…", button.label))} opens_up=true>{ form }</Dropdown>
-                    }
-                    if let Some(button) = read.as_ref().filter(|_| read_choices.len() == 1) {
-                        { self.button(button, "btn") }
-                    } else if let Some(button) = read {
-                        <Dropdown class="pin-read" label={Html::from(&button.label)} opens_up=true>
-                            { for read_choices.iter().map(|it| self.button(it, "")) }
-                        </Dropdown>
-                    }
-                </div>
-            </>
+            <div class="pin-actions">
+                if let Some(button) = write {
+                    <Dropdown class="pin-write" label={Html::from(format!("{}…", button.label))} opens_up=true>{ form }</Dropdown>
+                }
+                if let Some(button) = read.as_ref().filter(|_| read_choices.len() == 1) {
+                    { self.button(button, "btn") }
+                } else if let Some(button) = read {
+                    <Dropdown class="pin-read" label={Html::from(&button.label)} opens_up=true>
+                        { for read_choices.iter().map(|it| self.button(it, "")) }
+                    </Dropdown>
+                }
+            </div>
         }
     }
 
@@ -129,5 +99,17 @@ impl Strip<'_> {
 
     fn sender(&self, message: PinsMessage) -> Callback<()> {
         self.dispatch.reform(move |()| Message::Pins(message.clone()))
+    }
+}
+
+fn row(row: &CopyRow) -> Html {
+    let node = |node: &CopyNode| html! { <span class={classes!("pin-node", node.tag.hue)}><b>{ &node.tag.name }</b></span> };
+    html! {
+        <li class={classes!(row.tone.class(), row.is_replica.then_some("pin-replica"))}>
+            { for row.nodes.iter().map(node) }
+            <code>{ &row.value }</code>
+            if !row.lost_value.is_empty() { <del>{ &row.lost_value }</del> }
+            if row.state.is_empty() { <small class="pin-role">{ &row.role }</small> } else { <small>{ &row.state }</small> }
+        </li>
     }
 }

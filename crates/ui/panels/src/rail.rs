@@ -1,5 +1,6 @@
 //! The files panel (the "rail") of a lab: file tabs, the editor, diagnostics and the Boot button.
 
+use crate::console_tabs::ConsoleTabs;
 use crate::editor::Editor;
 use crate::files::{FileTabs, FileTools, severity_style};
 use crate::focus::use_overlay_focus;
@@ -8,6 +9,7 @@ use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab::FileChange;
+use slotlab_protocol::page::ConsoleTab;
 use slotlab_protocol::page::{Dialog, Panel};
 use slotlab_protocol::view::files_panel::{DiagnosticView, FilesPanelView};
 use slotlab_protocol::view::share::GuestCard;
@@ -48,7 +50,7 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
     html! {
         <aside class="rail" tabindex="-1" aria-label={say("lab")} ref={frame}>
             <div class="tabs">
-                <div role="tablist" class="tablist"><button role="tab" aria-selected="true">{ say("files") }</button></div>
+                <ConsoleTabs open={None::<ConsoleTab>} lang={*lang} {on_msg} />
                 <FileTools rail={rail.clone()} lang={*lang} on_msg={on_msg} />
                 <button class="ib" aria-label={say("rail-toggle")} title={say("rail-toggle")}
                     onclick={on_msg.reform(|_| Msg::Panel(Panel::Files))}><IconView icon={Icon::Cross} /></button>

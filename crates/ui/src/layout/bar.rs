@@ -13,7 +13,6 @@ pub(super) const PANEL_ID: &str = "tab-panel";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct BarProps {
-    /// The enabled tabs. The others are shown dimmed.
     pub(super) tabs: Tabs,
     pub(super) open: Option<ControlTab>,
     pub(super) lang: Lang,
@@ -25,18 +24,13 @@ pub(super) struct BarProps {
 pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
     let on_open = use_dispatch(on_msg).reform(|tab| Message::Bar(BarMessage::Open(tab)));
     let tabs: Vec<ControlTab> = tabs.iter().collect();
-    let button = |tab: ControlTab| {
+    let button = |(index, &tab): (usize, &ControlTab)| {
         let icon = match tab {
             ControlTab::Nodes => ControlIcon::Nodes,
             ControlTab::Keys => ControlIcon::Key,
             ControlTab::Failures => ControlIcon::Bolt,
         };
         let label = tab.label();
-        let Some(index) = tabs.iter().position(|it| *it == tab) else {
-            return html! {
-                <button role="tab" aria-selected="false" disabled=true title={word(*lang, "bar-tab-unavailable")}>{ icon.view() }{ word(*lang, label) }</button>
-            };
-        };
         let (onclick, on_open) = (on_open.reform(move |_| tab), on_open.clone());
         let tabs = tabs.clone();
         let onkeydown = move |event: KeyboardEvent| {
@@ -56,11 +50,11 @@ pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
     };
     html! {
         <nav class="control-bar" aria-label={word(*lang, "bar-name")}>
-            <div role="tablist">{ for ControlTab::ALL.map(button) }</div>
+            <div role="tablist">{ for tabs.iter().enumerate().map(button) }</div>
         </nav>
     }
 }
 
-pub(super) fn tab_id(tab: ControlTab) -> String {
+fn tab_id(tab: ControlTab) -> String {
     format!("tab-{}", tab.name())
 }

@@ -1,6 +1,6 @@
 //! Lays out everything below the header: the tab bar, the text column, the stage, the timeline and the prompt.
 
-use super::bar::{Bar, PANEL_ID, tab_id};
+use super::bar::{Bar, PANEL_ID};
 use super::card::{CardView, announcements, use_focus_kept};
 use super::step::{Step, StepTime};
 use super::{ScreenProps, stage};
@@ -40,33 +40,43 @@ pub(super) fn view(props: &ScreenProps) -> Html {
     );
     html! {
         <>
-            if screen.has_bar() { <Bar tabs={screen.tabs} {open} {lang} {on_msg} /> }
+            if shows_bar(parts) { <Bar tabs={screen.tabs} {open} {lang} {on_msg} /> }
             <section class="text-column" aria-label={word(lang, "bar-column")}>
                 if has_panels_in_column { { side_panels(props) } }
                 { replacements.column.clone().unwrap_or_else(|| column(parts, on_msg)) }
                 { announcements(parts) }
             </section>
-            <section class="nav-bar" aria-label={word(lang, "views")}>
-                if let Some(loupe) = parts.moment.loupe.as_ref().filter(|_| screen.has_timeline) { <LoupeView loupe={loupe.clone()} /> }
-                { replacements.toolbar.clone() }
-                <NavigationBar {navigation} in_lesson={!screen.follows_run} {lang} {on_msg} />
-            </section>
-            <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>
-            <PinStrip {lang} {on_msg} />
-            // While the client settings fill the column, their replay panel replaces the timeline.
-            if parts.main_card.is_none() { { replay(parts, on_msg) } }
+            <div class="picture-area">
+                <section class="nav-bar" aria-label={word(lang, "views")}>
+                    if let Some(loupe) = parts.moment.loupe.as_ref().filter(|_| screen.has_timeline) { <LoupeView loupe={loupe.clone()} /> }
+                    { replacements.toolbar.clone() }
+                    <NavigationBar {navigation} in_lesson={!screen.follows_run} {lang} {on_msg} />
+                </section>
+                <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>
+                <PinStrip {lang} {on_msg} />
+                // While the client settings fill the column, their replay panel replaces the timeline.
+                if parts.main_card.is_none() { { replay(parts, on_msg) } }
+                if screen.has_timeline {
+                    <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
+                        track={places.track.clone()} {on_msg} /></div>
+                } else if screen.has_clock {
+                    <StepTime parts={parts.clone()} {on_msg} />
+                }
+                if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
+            </div>
             if !has_panels_in_column { { side_panels(props) } }
-            if screen.has_timeline {
-                <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
-                    track={places.track.clone()} {on_msg} /></div>
-            } else if screen.has_clock {
-                <StepTime parts={parts.clone()} {on_msg} />
-            }
-            if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
             <RailView open={parts.outline.open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
             if screen.has_prompt || parts.console.open { <ConsoleView console={&parts.console} {lang} {on_msg} /> }
         </>
     }
+}
+
+/// Whether the bar has something to open. A lone tab whose controls are in the column needs no bar.
+fn shows_bar(parts: &Parts) -> bool {
+    let is_in_view = parts.bar.open.is_some()
+        && parts.bar.placement == PanelPlacement::Column
+        && parts.navigation.shows(SideTab::Text);
+    usize::from(is_in_view) < parts.screen.tabs.iter().count()
 }
 
 /// A node's details and the key list. In a narrow window they take the column's place.
@@ -112,7 +122,7 @@ fn CardColumn(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
         <div class="lead has-card" tabindex="-1" {onclick}>
             if parts.screen.follows_run { <Banners parts={parts.clone()} {on_msg} /> }
             if let Some(tab) = parts.bar.open {
-                <div id={PANEL_ID} role="tabpanel" aria-labelledby={tab_id(tab)}>{ controls(tab, parts, on_msg) }</div>
+                <div id={PANEL_ID} class="tab-panel" role={if shows_bar(parts) { "tabpanel" } else { "group" }} aria-label={word(parts.outline.lang, tab.label())}>{ controls(tab, parts, on_msg) }</div>
             }
             if parts.replay.is_some() {
                 { replay(parts, on_msg) }

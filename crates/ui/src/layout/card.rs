@@ -104,11 +104,7 @@ fn header(card: &Card, lang: Lang, dispatch: &Callback<Message>) -> Html {
 
 pub(super) fn details_link(is_open: bool, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let onclick = dispatch.reform(move |_| Message::Card(CardMessage::ShowDetails(!is_open)));
-    html! {
-        <button class="link to-details" aria-expanded={is_open.to_string()} {onclick}>
-            { word(lang, if is_open { "card-back" } else { "deeds-details" }) }
-        </button>
-    }
+    slotlab_ui_kit::internal::details_link(is_open, lang, onclick)
 }
 
 /// The card as the current event of a lesson's step.
@@ -120,7 +116,7 @@ pub(super) fn event(
     dispatch: &Callback<Message>,
 ) -> Html {
     html! {
-        <section id={EVENT_ID} class={classes!("step-event", card.kind.class())} aria-labelledby="event-title">
+        <section id={EVENT_ID} class={classes!("step-event", card.kind.class(), card.is_running.then_some("is-running"))} aria-labelledby="event-title">
             <h3 id="event-title">{ &card.title }</h3>
             if !card.text.0.is_empty() { <p key={card.title.as_str()}><RichText text={card.text.clone()} /></p> }
             if let Some(it) = &card.block { <div class="card-block">{ block(it, parts, on_msg, dispatch) }</div> }

@@ -1,7 +1,8 @@
 //! Builds the contents of the header and the More menu for the open lab, lesson or presentation.
 
-use super::{ScreenProps, presentation};
+use super::{ScreenProps, has_board, presentation};
 use slotlab_protocol::i18n::word;
+use slotlab_protocol::internal::bar::BarMessage;
 use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
@@ -31,7 +32,29 @@ pub(super) fn view(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
             (place, None)
         }
     };
-    html! { <Header top={&parts.top} undo={&parts.undo} options={*parts.screen} {place} {action} {lang} {on_msg} /> }
+    let clock = html! { if has_clock(parts) { <HeaderClock parts={parts.clone()} {on_msg} /> } };
+    html! { <Header top={&parts.top} undo={&parts.undo} options={*parts.screen} {place} {action} {clock} {lang} {on_msg} /> }
+}
+
+/// Whether the screen has a row with Play and the clock.
+fn has_clock(parts: &Parts) -> bool {
+    let in_step = parts.lesson_controls.iter().any(|it| it.has_clock) && !has_board(parts);
+    (parts.screen.has_timeline || parts.screen.has_clock && in_step) && !parts.navigation.hides_time
+}
+
+/// Play, and the clock as a button that opens the timeline. CSS shows them only where the timeline gives way.
+#[component]
+fn HeaderClock(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+    let (lang, is_playing) = (parts.outline.lang, parts.transport.playing);
+    let toggle = use_dispatch(on_msg).reform(|_| Message::Bar(BarMessage::ToggleTimeline));
+    let (icon, id) = if is_playing { (Icon::Pause, "go-pause") } else { (Icon::Play, "go-play") };
+    html! {
+        <div class="header-clock">
+            <button class="ib" aria-label={word(lang, id)} title={word(lang, id)} onclick={on_msg.reform(|_| Msg::TogglePlay)}><IconView {icon} class="solid" /></button>
+            <button class={classes!("to-timeline", parts.moment.past.then_some("is-past"))} aria-label={word(lang, "timeline")} title={word(lang, "timeline")}
+                aria-expanded={parts.bar.shows_timeline.to_string()} onclick={toggle}>{ &parts.moment.clock }</button>
+        </div>
+    }
 }
 
 #[inline(never)]

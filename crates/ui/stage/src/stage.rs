@@ -121,7 +121,7 @@ fn StaticLayer(StaticLayerProps { stage, on_point, on_grip, on_msg }: &StaticLay
                     { arc_view(arc, width) }
                 </Explained>
             }) }
-            <KeyLayer {covered} {on_msg} />
+            <KeyLayer covered={stage.drawing} {on_msg} />
             // Yew matches children from the end: a changing number of them would remount the keys.
             <>
             { for stage.on_the_way.iter().enumerate().map(|(nth, way)| html! {

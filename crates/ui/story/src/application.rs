@@ -1,9 +1,7 @@
 //! The panel for the simulated client application: its state, its Redis library, the options and the code to copy.
 
-use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
-use slotlab_protocol::effect::Effect;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
@@ -11,7 +9,7 @@ use slotlab_protocol::msg::application::ApplicationMsg;
 use slotlab_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
-use slotlab_ui_kit::internal::use_copy_status;
+use slotlab_ui_kit::internal::{TopicCard, use_copy_status, use_dispatch};
 use yew::prelude::*;
 
 /// The library picker beside the narration, while the panel is closed.
@@ -31,49 +29,45 @@ pub fn picker(
     }
 }
 
-#[inline(never)]
-pub(crate) fn panel(
-    view: &ApplicationView,
-    lang: Lang,
-    on_msg: &Callback<Msg>,
-    dispatch: &Callback<Message>,
+#[derive(Properties, PartialEq)]
+pub(crate) struct ApplicationProps {
+    pub(crate) view: ApplicationView,
+    /// The switch for the client's side of a partition.
+    pub(crate) sides: Html,
+    pub(crate) lang: Lang,
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+/// The card says how the application is doing. Details has the library's options and their code.
+#[component]
+pub(crate) fn ApplicationCard(
+    ApplicationProps { view, sides, lang, on_msg }: &ApplicationProps,
 ) -> Html {
-    let close = word(lang, "application-close");
+    let (lang, is_open) = (*lang, use_state(|| false));
+    let on_close =
+        use_dispatch(on_msg).reform(|_| Message::Application(ApplicationMsg::Show(false)));
+    let close = Some((word(lang, "application-close"), on_close));
+    let (title, actions) = (view.title.clone(), buttons(&view.actions, on_msg));
     html! {
-        <article class="application" aria-label={word(lang, "application")}>
-            <div class="head">
-                <h2 id="application-title" tabindex="-1" aria-live="polite">{ &view.title }</h2>
-                <button class="ib" aria-label={close.clone()} title={close}
-                    onclick={dispatch.reform(|_| Message::Application(ApplicationMsg::Show(false)))}><IconView icon={Icon::Cross} /></button>
-            </div>
-            <p class="cause"><RichText text={view.explanation.clone()} /></p>
-            <div class="library" id="client-options" tabindex="-1">
+        <TopicCard class="application" title_id="application-title" {title} is_open={is_open.clone()} {close} {actions} {lang}>
+            if !*is_open { <p class="card-text cause"><RichText text={view.explanation.clone()} /></p> }
+            { sides.clone() }
+            <div class="library">
                 <ChoiceSelect label={word(lang, "application-library")} choices={view.libraries.clone()} {on_msg} />
                 if let Some(toggle) = &view.keep_writing { <div class="seg">{ segment(toggle, on_msg) }</div> }
             </div>
-            if !view.options.is_empty() { { options(view, lang, on_msg) } }
-            if let Some(view) = &view.snippet { <Snippet view={view.clone()} {lang} {on_msg} /> }
-            if let Some(text) = view.model.first() { <div class="model"><p><RichText text={text.clone()} /></p></div> }
+            if *is_open && !view.options.is_empty() { { options(view, lang, on_msg) } }
+            if let Some(view) = view.snippet.as_ref().filter(|_| *is_open) { <Snippet view={view.clone()} {lang} {on_msg} /> }
             if !view.errors.is_empty() {
                 <h3>{ word(lang, "application-errors") }</h3>
                 <ul class="caller-errors">
                     { for view.errors.iter().map(|(error, count)| html! { <li><b>{ count }</b><samp>{ error }</samp></li> }) }
                 </ul>
             }
-            <div>{ for view.notes.iter().map(|note| html! { <p class="warning-note">{ note }</p> }) }</div>
-            <div class="model">{ for view.model.iter().skip(1).map(|text| html! { <p><RichText text={text.clone()} /></p> }) }</div>
-            <div class="application-actions">
-                <button class="btn to-options" onclick={show_options}>{ word(lang, "application-to-options") }</button>
-                <div onclick={|_| browser::apply_focus_effect(&Effect::See("stage"))}>{ buttons(&view.actions, on_msg) }</div>
-            </div>
-        </article>
+            <>{ for view.notes.iter().map(|note| html! { <p class="warning-note">{ note }</p> }) }</>
+            if *is_open { <div class="model">{ for view.model.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }</div> }
+        </TopicCard>
     }
-}
-
-/// Focuses and scrolls to the options, which the single-column layout puts below the picture and the replay.
-fn show_options(_: MouseEvent) {
-    browser::focus("client-options");
-    browser::apply_focus_effect(&Effect::Read("client-options"));
 }
 
 fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {

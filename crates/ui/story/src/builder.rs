@@ -24,7 +24,9 @@ pub(crate) fn Builder(BuilderProps { builder, lang, on_msg }: &BuilderProps) -> 
     let pasted = use_mut_ref(String::new);
     let content = match &**builder {
         Some(BuildView::Form(layout)) => form(layout, *lang, on_msg),
-        Some(BuildView::Steps(step)) => create_steps::text_column(step, *lang, on_msg),
+        Some(BuildView::Steps(step)) => {
+            return html! { <create_steps::CreateStepCard step={step.clone()} lang={*lang} {on_msg} /> };
+        }
         Some(BuildView::Paste(error)) => {
             let (typed, text) = (pasted.clone(), pasted.borrow().clone());
             let oninput = Callback::from(move |event: InputEvent| _ = typed.replace(value(&event)));

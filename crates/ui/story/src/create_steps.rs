@@ -11,13 +11,24 @@ use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
+use slotlab_ui_kit::internal::TopicCard;
 use yew::prelude::*;
 
 fn steps(msg: CreateStepsMsg) -> Msg {
     Msg::Build(BuildMsg::Steps(msg))
 }
 
-pub(crate) fn text_column(step: &CreateStepView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+#[derive(Properties, PartialEq)]
+pub(crate) struct CreateStepProps {
+    pub(crate) step: CreateStepView,
+    pub(crate) lang: Lang,
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+/// The card has a step's first paragraph and its lines of output. Details has the other paragraphs.
+#[component]
+pub(crate) fn CreateStepCard(CreateStepProps { step, lang, on_msg }: &CreateStepProps) -> Html {
+    let (lang, is_open) = (*lang, use_state(|| false));
     let send = |msg: CreateStepsMsg| on_msg.reform(move |_: MouseEvent| steps(msg.clone()));
     let place = [("nth", (step.step + 1).into()), ("count", step.names.len().into())];
     let line = |(nth, line): (usize, &OutputLine)| {
@@ -27,17 +38,12 @@ pub(crate) fn text_column(step: &CreateStepView, lang: Lang, on_msg: &Callback<M
         }
     };
     let toggle = if step.has_all_lines { "create-step-lines" } else { "create-all-lines" };
+    let paragraphs = step.paragraphs.iter().take(if *is_open { usize::MAX } else { 1 });
+    let (label, title) = (Html::from(text(lang, "create-place", &place)), step.title.clone());
+    let close = Some((word(lang, "create-close"), send(CreateStepsMsg::Close)));
     html! {
-        <div class="create-step">
-            <p class="place">
-                <span>{ text(lang, "create-place", &place) }</span>
-                <button class="link quiet" onclick={send(CreateStepsMsg::Close)}>{ word(lang, "create-close") }</button>
-            </p>
-            <div aria-live="polite">
-                <h2 id="build-title" tabindex="-1">{ &step.title }</h2>
-                { for step.paragraphs.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }
-            </div>
-            { buttons(&step.buttons, on_msg) }
+        <TopicCard class="create-step" {label} title_id="build-title" {title} is_open={is_open.clone()} {close} {lang}>
+            <div aria-live="polite">{ for paragraphs.map(|text| html! { <p class="card-text"><RichText text={text.clone()} /></p> }) }</div>
             <section class="create-output" aria-label={word(lang, "create-lines")}>
                 <p>
                     <b>{ word(lang, "create-lines") }</b>
@@ -45,7 +51,8 @@ pub(crate) fn text_column(step: &CreateStepView, lang: Lang, on_msg: &Callback<M
                 </p>
                 <div onkeydown={|event| step_among(&event, ".output-line", false)}>{ for step.lines.iter().enumerate().map(line) }</div>
             </section>
-        </div>
+            { buttons(&step.buttons, on_msg) }
+        </TopicCard>
     }
 }
 

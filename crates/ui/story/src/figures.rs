@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub fn figures(card: &StoryCard, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
         <div class="figures">
-            <p>{ for card.began.iter().map(|piece| part(piece, on_msg)) }</p>
+            if !card.began.is_empty() { <p>{ for card.began.iter().map(|piece| part(piece, on_msg)) }</p> }
             if !card.reason.is_empty() { <p>{ &card.reason }</p> }
             if !card.returned.is_empty() { <p>{ for card.returned.iter().map(|piece| part(piece, on_msg)) }</p> }
             <dl>{ for card.rows.iter().map(|row| figure_row(row, on_msg)) }</dl>

@@ -7,6 +7,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::hashing::{HashView, HashedByte};
+use slotlab_ui_kit::internal::TopicCard;
 use yew::prelude::*;
 
 const SLOT_BITS: u32 = Slot::COUNT.ilog2();
@@ -25,23 +26,23 @@ pub(crate) fn HashSteps(HashStepsProps { view, lang, on_msg }: &HashStepsProps) 
     let example = |key: &str| {
         html! { <button class="link mono" onclick={send(HashMsg::Key(view.selected, key.into()))}>{ key }</button> }
     };
+    let is_open = use_state(|| false);
+    let actions = html! {
+        <>
+            if view.can_add { <button class="btn" onclick={send(HashMsg::Add)}>{ say("hash-add") }</button> }
+            <button class="btn" id="key-list-open" onclick={send(HashMsg::OpenList(true))}>{ &view.list_button }</button>
+        </>
+    };
+    let (label, title) = (Html::from(say("hash-title")), view.spoken.clone());
     html! {
-        <div class="hashing">
-            <h2 id="hash-title">{ say("hash-title") }</h2>
-            { for (0..view.keys.len()).map(|index| field(view, index, *lang, on_msg)) }
+        <TopicCard class="hashing" {label} title_id="hash-title" {title} is_open={is_open.clone()} {actions} lang={*lang}>
+            <div>{ for (0..view.keys.len()).map(|index| field(view, index, *lang, on_msg)) }</div>
             if let Some((is_allowed, why)) = &view.together {
                 <p class={classes!("together", (!is_allowed).then_some("bad"))} role="status">{ why }</p>
             }
-            <p class="hash-result" role="status">{ &view.spoken }</p>
-            { steps(view, *lang) }
+            { steps(view, *is_open, *lang) }
             <p class="examples"><span>{ say("hash-try") }</span>{ for say("hash-examples").split(' ').map(example) }</p>
-            <p class="row-of">
-                if view.can_add {
-                    <button class="btn" onclick={send(HashMsg::Add)}><IconView icon={Icon::Plus} />{ say("hash-add") }</button>
-                }
-                <button class="btn" id="key-list-open" onclick={send(HashMsg::OpenList(true))}>{ &view.list_button }</button>
-            </p>
-        </div>
+        </TopicCard>
     }
 }
 
@@ -66,7 +67,8 @@ fn field(view: &HashView, index: usize, lang: Lang, on_msg: &Callback<Msg>) -> H
     }
 }
 
-fn steps(view: &HashView, lang: Lang) -> Html {
+/// Details adds the bytes and the bits.
+fn steps(view: &HashView, has_details: bool, lang: Lang) -> Html {
     let say = |id: &str| word(lang, id);
     let step = |id: &str, note: String, body: Html| html! { <li><b>{ say(id) }</b><small>{ note }</small><div>{ body }</div></li> };
     let [before, hashed, after] = &view.parts;
@@ -80,12 +82,14 @@ fn steps(view: &HashView, lang: Lang) -> Html {
     html! {
         <ol class="hash-steps">
             { step("hash-step-tag", view.tag_note.clone(), html! { <code>{ before }<mark>{ hashed }</mark>{ after }</code> }) }
-            { step("hash-step-bytes", say("hash-step-bytes-note"), html! { <Bytes bytes={view.bytes.clone()} note={view.bytes_note.clone()} {lang} /> }) }
+            if has_details {
+                { step("hash-step-bytes", say("hash-step-bytes-note"), html! { <Bytes bytes={view.bytes.clone()} note={view.bytes_note.clone()} {lang} /> }) }
+            }
             { step("hash-step-checksum", say("hash-step-checksum-note"), html! {
-                <>{ bits(checksum, u16::BITS) }<code>{ format!("0x{checksum:04X} = ") }<b>{ checksum }</b></code></>
+                <>if has_details { { bits(checksum, u16::BITS) } }<code>{ format!("0x{checksum:04X} = ") }<b>{ checksum }</b></code></>
             }) }
             { step("hash-step-modulo", say("hash-step-modulo-note"), html! {
-                <>{ bits(checksum, SLOT_BITS) }<code>{ format!("{checksum} mod {} = {slot}", Slot::COUNT) }</code></>
+                <>if has_details { { bits(checksum, SLOT_BITS) } }<code>{ format!("{checksum} mod {} = {slot}", Slot::COUNT) }</code></>
             }) }
             { step("hash-step-slot", say("hash-step-slot-note"), html! { <code><b id="hash-slot">{ slot }</b></code> }) }
             { step("hash-step-master", say("hash-step-master-note"), master) }

@@ -1,14 +1,16 @@
 //! The text column's content while the cluster builder, the hashing steps or the client settings replace the card.
 
+use crate::application::ApplicationCard;
 use crate::banners::Banners;
+use crate::browser;
 use crate::builder::Builder;
 use crate::hashing::HashSteps;
 use crate::hints::side_switch;
 use crate::status::Status;
-use crate::{application, browser};
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::{Parts, use_dispatch};
+use slotlab_protocol::view::builder::BuildView;
+use slotlab_ui_kit::internal::Parts;
 use yew::prelude::*;
 
 /// Properties of [`TopicText`].
@@ -21,11 +23,12 @@ pub struct TopicTextProps {
 /// The open topic's text.
 #[component]
 pub fn TopicText(TopicTextProps { parts, on_msg }: &TopicTextProps) -> Html {
-    let (dispatch, lang) = (use_dispatch(on_msg), parts.outline.lang);
+    let lang = parts.outline.lang;
+    let is_form = matches!(*parts.builder, Some(BuildView::Form(_) | BuildView::Paste(_)));
     use_effect_with(parts.navigation.topic, |_| browser::to_top());
     let task = parts.outline.article.as_ref().map(|it| &it.task).filter(|it| !it.is_empty());
     html! {
-        <section class="lead" tabindex="-1" aria-label={word(lang, parts.navigation.topic.label())}>
+        <section class={classes!("lead", (!is_form).then_some("has-card"))} tabindex="-1" aria-label={word(lang, parts.navigation.topic.label())}>
             if parts.builder.is_some() {
                 if let Some(task) = task { <p class="task">{ task }</p> }
                 <Builder builder={&parts.builder} {lang} {on_msg} />
@@ -34,8 +37,7 @@ pub fn TopicText(TopicTextProps { parts, on_msg }: &TopicTextProps) -> Html {
                 if let Some(view) = &*parts.hashing {
                     <HashSteps view={view.clone()} {lang} {on_msg} />
                 } else if let Some(view) = &*parts.application {
-                    { side_switch(&parts.hints.sides, lang, on_msg) }
-                    { application::panel(view, lang, on_msg, &dispatch) }
+                    <ApplicationCard view={view.clone()} sides={side_switch(&parts.hints.sides, lang, on_msg)} {lang} {on_msg} />
                 }
                 <div class="vh"><Status caption={&parts.caption} /></div>
             }

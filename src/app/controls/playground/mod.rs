@@ -13,6 +13,10 @@ const ALL_TOOLS_KEY: &str = "tools";
 pub(crate) struct Playground {
     /// Whether a new visitor has yet to do anything. The timeline and the views wait until then.
     pub(crate) is_first_screen: bool,
+    /// Whether the clock in the header has opened the timeline.
+    pub(crate) shows_timeline: bool,
+    /// Whether the label on the ring has opened the row of the pinned key.
+    pub(crate) shows_pin_row: bool,
     stored_tab: Option<ControlTab>,
     seen: Option<RunCounts>,
 }
@@ -32,7 +36,13 @@ impl Playground {
     pub(crate) fn restore(kept: &BrowserState) -> Playground {
         let stored_tab = kept.always.get(TAB_KEY).and_then(|name| ControlTab::named(name));
         let is_first_screen = stored_tab.is_none() && !kept.always.contains_key(ALL_TOOLS_KEY);
-        Playground { is_first_screen, stored_tab, seen: None }
+        Playground {
+            is_first_screen,
+            shows_timeline: false,
+            shows_pin_row: false,
+            stored_tab,
+            seen: None,
+        }
     }
 
     pub(crate) fn stored_tab(&self) -> ControlTab {

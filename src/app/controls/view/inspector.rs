@@ -103,11 +103,11 @@ fn values(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<(Ric
     let number = |value: Option<u64>| value.map_or_else(dash, |n| n.to_string());
     vec![
         (name("value-role"), role),
+        (name("value-state"), state),
+        (name("value-link"), link(lang, run, member).unwrap_or_else(dash)),
         (name("value-current-epoch"), number(node.map(|n| n.cluster().current_epoch().0))),
         (name("value-config-epoch"), number(members.line(member).map(|l| l.config_epoch.0))),
-        (name("value-state"), state),
         (name("value-offset"), number(node.map(|n| n.replication().offset()))),
-        (name("value-link"), link(lang, run, member).unwrap_or_else(dash)),
     ]
 }
 

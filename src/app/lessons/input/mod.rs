@@ -46,9 +46,14 @@ impl<'a> OpenForm<'a> {
         Some(OpenForm { form, part_name: &part.name, at, view, run: run.as_ref()? })
     }
 
-    /// Whether the form is visible. It is hidden during a prediction, whose answer it would give away.
+    /// Whether the form is visible. It is hidden during a prediction, whose answer it would give away. A replay's
+    /// form waits for something to replay, so that its fields are not taken for the settings of the first try.
     pub(crate) fn is_shown(self) -> bool {
-        !matches!(self.at.stage, PartPhase::Ask { .. } | PartPhase::Watch(_))
+        let is_untouched = |begin: Begin| {
+            self.run.acts_since(&begin.mark, begin.at).is_some_and(|it| it.is_empty())
+        };
+        let waits = self.form.is_replay() && self.at.begin().is_some_and(is_untouched);
+        !waits && !matches!(self.at.stage, PartPhase::Ask { .. } | PartPhase::Watch(_))
     }
 
     fn shows_slots(self) -> bool {

@@ -72,7 +72,7 @@ fn every_step_has_a_rule_and_a_command_and_keeps_its_result() {
         let tab = Tab::open(tab.browser.window(), &step);
         assert_eq!(tab.result(), result, "{step}: in a new tab");
     }
-    assert_eq!(forms, 3);
+    assert_eq!(forms, 2, "the form of a replay waits for something to replay");
 }
 
 #[test]
@@ -208,4 +208,14 @@ fn a_tour_that_was_left_for_the_course_offers_to_continue_it() {
         card.is_tour && labels.iter().any(|it| it.starts_with("Continue chapter")),
         "{labels:?}"
     );
+}
+
+#[test]
+fn restore_all_starts_the_count_of_failures_again() {
+    let mut tab = Tab::at("course=shop-design.break");
+    tab.run(&["kill 7004 7005", "wait 10 s"]);
+    let panel = page::view(&tab.session).failures_panel.expect("the panel");
+    tab.dispatch(panel.restore_all.message.expect("Restore all"));
+    tab.run(&["wait 10 s", "kill 7001 7004", "wait 20 s"]);
+    assert_eq!(tab.phase(), PartPhase::Solved);
 }

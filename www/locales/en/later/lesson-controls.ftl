@@ -40,3 +40,4 @@ play-go-on = Play
 play-run-details = What happened in the cluster
 play-since-failure = since failure
 play-simulated = simulated
+play-goal-of = Goal { $nth }/{ $of }

@@ -42,7 +42,6 @@ picture-outage = outage { $value }
 picture-sends-snapshot = sends snapshot
 picture-gets-snapshot = receives snapshot
 picture-readded = re-added
-picture-report-options = All options
 picture-report-dots = Each dot is one run.
 picture-memory = Memory for keys
 picture-memory-refused = { $count ->

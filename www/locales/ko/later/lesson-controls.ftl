@@ -40,3 +40,4 @@ play-go-on = 재생
 play-run-details = 클러스터에서 일어난 일
 play-since-failure = 장애 이후
 play-simulated = 가상 시간
+play-goal-of = 목표 { $nth }/{ $of }

@@ -36,7 +36,6 @@ picture-outage = { $value } 중단
 picture-sends-snapshot = 스냅샷 전송 중
 picture-gets-snapshot = 스냅샷 수신 중
 picture-readded = 다시 추가됨
-picture-report-options = 모든 옵션
 picture-report-dots = 점 하나가 실행 한 번입니다.
 picture-memory = 키를 담는 메모리
 picture-memory-refused = 메모리 부족: 키 { $number }개를 담지 못했습니다

@@ -12,6 +12,7 @@ pub use crate::non_empty::non_empty;
 pub use crate::popup::place_popup;
 pub use crate::result_row::{ResultMark, result_row};
 pub use crate::tab_keys::next_tab;
+pub use crate::topic_card::{TopicCard, TopicCardProps, details_link, details_toggle};
 pub use crate::view_parts::{ContextParts, Parts, use_context_parts};
 
 pub use crate::dispatch::use_dispatch;

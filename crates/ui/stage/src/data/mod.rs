@@ -8,8 +8,10 @@ use crate::diagram::shape;
 use crate::shared::Shared;
 use motion::KeyMotion;
 use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::bar::Section;
-use slotlab_protocol::internal::data::{AddButton, DataRing, DataView, KeyPath, KeyTarget};
+use slotlab_protocol::internal::bar::{BarMessage, Section};
+use slotlab_protocol::internal::data::{
+    AddButton, DataRing, DataView, KeyPath, KeyTarget, PinButton,
+};
 use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::primitives::Slot;
@@ -32,7 +34,8 @@ pub(crate) struct KeyLayerProps {
 pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Html {
     let ContextParts { data, screen, .. } = use_context_parts();
     let can_find = screen.sections.has(Section::FindKey);
-    let send = use_dispatch(on_msg).reform(Message::Keys);
+    let dispatch = use_dispatch(on_msg);
+    let send = dispatch.reform(Message::Keys);
     let Some(ring) = &data.ring else { return Html::from("") };
     let path = |it: &KeyPath| {
         html! {
@@ -56,6 +59,9 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
             }
             if let Some(button) = &ring.add_button {
                 { add_button(button, &send) }
+            }
+            if let Some(button) = ring.pin_button.as_ref().filter(|_| !covered) {
+                { pin_button(button, &dispatch) }
             }
         </>
     }
@@ -129,7 +135,26 @@ fn add_button(
     }
 }
 
-fn on_activate(send: &Callback<KeysMessage>, message: KeysMessage) -> Callback<KeyboardEvent> {
+fn pin_button(
+    PinButton { label, area, is_open }: &PinButton,
+    dispatch: &Callback<Message>,
+) -> Html {
+    let toggle = || Message::Bar(BarMessage::TogglePinRow);
+    let rect = |class: &'static str, width: f64, height: f64| {
+        let [x, y, width, height] =
+            [-width / 2.0, -height / 2.0, width, height].map(|it| it.to_string());
+        html! { <rect {class} {x} {y} {width} {height} rx="8" /> }
+    };
+    html! {
+        <g class="to-pin-row" role="button" tabindex="0" aria-label={label.clone()} aria-expanded={is_open.to_string()} transform={area.middle().translate()}
+            onclick={dispatch.reform(move |_: MouseEvent| toggle())} onkeydown={on_activate(dispatch, toggle())}>
+            { rect("hit", area.width.max(MIN_TARGET), MIN_TARGET) }
+            { rect("frame", area.width + 8.0, area.height + 4.0) }
+        </g>
+    }
+}
+
+fn on_activate<M: Clone + 'static>(send: &Callback<M>, message: M) -> Callback<KeyboardEvent> {
     let send = send.clone();
     Callback::from(move |event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Enter" | " ") {

@@ -2,7 +2,6 @@
 
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::view::what_if::WhatIfView;
-use yew::prelude::*;
 
 /// The number of failing cases that keep their Watch button.
 const MAX_WATCHED: usize = 2;
@@ -28,13 +27,4 @@ pub(super) fn view(full: &WhatIfView, lang: Lang) -> WhatIfView {
         plot.targets.iter_mut().for_each(|dot| dot.class += " static");
     }
     view
-}
-
-pub(super) fn toggle(is_expanded: &UseStateHandle<bool>, lang: Lang) -> Html {
-    let state = is_expanded.clone();
-    html! {
-        <button class="btn all-options" aria-expanded={is_expanded.to_string()} onclick={move |_| state.set(!*state)}>
-            { word(lang, "picture-report-options") }
-        </button>
-    }
 }

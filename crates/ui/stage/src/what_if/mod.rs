@@ -14,7 +14,7 @@ use slotlab_protocol::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{ChoiceSelect, button, buttons};
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::internal::{CopyStatus, ManualPage, use_copy_status};
+use slotlab_ui_kit::internal::{CopyStatus, ManualPage, TopicCard, use_copy_status};
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
@@ -35,7 +35,8 @@ pub struct WhatIfProps {
 #[component]
 pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Html {
     let details = use_node_ref();
-    let is_expanded = use_state(|| false);
+    let is_open = use_state(|| false);
+    let host_requests = use_host_requests(&details);
     let copied = use_copy_status();
     let on_msg = &*use_memo(on_msg.clone(), |on_msg| {
         let copied = copied.setter();
@@ -45,7 +46,7 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
         })
     });
     let Some(view) = &**view else { return Html::from("") };
-    let (lang, is_full) = (*lang, *is_expanded || !view.is_collapsible);
+    let (lang, is_full) = (*lang, *is_open || !view.is_collapsible);
     let collapsed = (!is_full).then(|| collapsed::view(view, lang));
     let view = collapsed.as_ref().unwrap_or(view);
     let group = |(index, group)| {
@@ -56,28 +57,35 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
             </>
         }
     };
+    // Only a report has its options under Details. The fields of the other tools are their question.
+    let has_form = view.question.is_some();
+    let label = html! {
+        if is_full { <div class="questions"><ChoiceSelect label={word(lang, "what-if-tools")} choices={view.tools.clone()} {on_msg} /></div> }
+    };
+    let title = view.question.as_ref().unwrap_or(&view.title).clone();
+    let actions = actions(view, lang, on_msg);
     html! {
-        <section class="lead what-if" aria-label={word(lang, "topic-what-if")}>
-            { for task.iter().filter(|it| !it.is_empty()).map(|task| html! { <p class="task">{ task }</p> }) }
-            if view.is_collapsible { { collapsed::toggle(&is_expanded, lang) } }
-            if is_full { <div class="questions"><ChoiceSelect label={word(lang, "what-if-tools")} choices={view.tools.clone()} {on_msg} /></div> }
-            <h2 id="what-if-title" tabindex="-1" aria-live="polite">{ view.question.as_ref().unwrap_or(&view.title) }</h2>
-            <div>if view.question.is_none() { { qualifiers(view) } }</div>
-            <p class="sec intro">{ &view.intro }</p>
-            if is_full { { assumptions(view, &details, lang, on_msg) } }
-            { controls(view, &details, lang, on_msg) }
-            { status(view) }
-            <div aria-live="polite">if view.question.as_ref().is_some_and(|it| *it != view.title) { <h2>{ &view.title }</h2> }</div>
-            <div>if view.question.is_some() { { qualifiers(view) } }</div>
-            <div>{ for view.applied.iter().map(|it| card(it, &view.applied_warnings, &view.applied_script, lang, on_msg)) }</div>
-            <div>{ for view.groups.iter().enumerate().map(group) }</div>
-            <div class="plot">{ for view.plot.iter().map(|it| plot(it, lang, on_msg)) }</div>
-            <div class="plot">{ for view.table.iter().map(table) }</div>
-            if !view.story.is_empty() { <ol class="found">{ for view.story.iter().map(|(at, step)| html! { <li><b>{ at }</b>{ " " }<span>{ step }</span></li> }) }</ol> }
-            <div>{ for view.notes.iter().map(|note| html! { <p class="note">{ note }</p> }) }</div>
-            { buttons(&view.buttons, on_msg) }
-            <p role="status" class="feedback">{ copied.message("what-if-copied").map_or_else(|| view.feedback.clone(), |id| word(lang, id)) }</p>
-            if is_full { { ManualPage::Check.link(lang) } }
+        <section class="lead has-card" aria-label={word(lang, "topic-what-if")}>
+            <>{ for task.iter().filter(|it| !it.is_empty()).map(|task| html! { <p class="task">{ task }</p> }) }</>
+            <TopicCard class="what-if" {label} title_id="what-if-title" {title} is_open={is_open.clone()} {actions} {lang}>
+                <div>if !has_form { { qualifiers(view) } }</div>
+                if *is_open || has_form || view.groups.is_empty() && view.plot.is_none() && view.story.is_empty() { <p class="sec intro">{ &view.intro }</p> }
+                if *is_open { { assumptions(view, &details, lang, on_msg) } }
+                if *is_open || has_form || view.groups.is_empty() { <div class="controls">{ fields::all(&view.fields, on_msg) }</div> }
+                if view.offers_hosts { { declare_hosts(&is_open, &host_requests, lang) } }
+                { status(view) }
+                <div aria-live="polite">if view.question.as_ref().is_some_and(|it| *it != view.title) { <h2>{ &view.title }</h2> }</div>
+                <div>if has_form { { qualifiers(view) } }</div>
+                <div>{ for view.applied.iter().map(|it| card(it, &view.applied_warnings, &view.applied_script, lang, on_msg)) }</div>
+                <div>{ for view.groups.iter().enumerate().map(group) }</div>
+                <div class="plot">{ for view.plot.iter().map(|it| plot(it, lang, on_msg)) }</div>
+                <div class="plot">{ for view.table.iter().map(table) }</div>
+                if !view.story.is_empty() { <ol class="found">{ for view.story.iter().map(|(at, step)| html! { <li><b>{ at }</b>{ " " }<span>{ step }</span></li> }) }</ol> }
+                <div>{ for view.notes.iter().map(|note| html! { <p class="note">{ note }</p> }) }</div>
+                { buttons(&view.buttons, on_msg) }
+                <p role="status" class="feedback">{ copied.message("what-if-copied").map_or_else(|| view.feedback.clone(), |id| word(lang, id)) }</p>
+                if *is_open { { ManualPage::Check.link(lang) } }
+            </TopicCard>
         </section>
     }
 }
@@ -86,30 +94,43 @@ fn qualifiers(view: &WhatIfView) -> Html {
     html! { <>{ for view.details.iter().map(|line| html! { <p class="qualifier">{ line }</p> }) }</> }
 }
 
-/// The option fields and action buttons. `details` is the element with the assumptions.
-fn controls(view: &WhatIfView, details: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let details = details.clone();
-    let show_hosts = move |_: MouseEvent| {
-        if let Some(details) = details.cast::<web_sys::Element>() {
+fn actions(view: &WhatIfView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            if view.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty()) {
+                <button class="btn pri" onclick={|_| browser::focus_on(".what-if .proposed h3")}>{ word(lang, "what-if-show-fix") }</button>
+            }
+            <>{ for view.run.iter().map(|it| button(it, on_msg)) }</>
+        </>
+    }
+}
+
+/// The button that leads to the field for hosts, among the assumptions under Details.
+fn declare_hosts(
+    is_open: &UseStateHandle<bool>,
+    requests: &UseStateHandle<u32>,
+    lang: Lang,
+) -> Html {
+    let (is_open, requests) = (is_open.clone(), requests.clone());
+    let onclick = move |_: MouseEvent| {
+        is_open.set(true);
+        requests.set(*requests + 1);
+    };
+    html! { <p><button class="btn" {onclick}>{ word(lang, "what-if-declare-hosts") }</button></p> }
+}
+
+/// Opens the assumptions in `details` and focuses the field for hosts, whenever the returned number rises.
+#[hook]
+fn use_host_requests(details: &NodeRef) -> UseStateHandle<u32> {
+    let (requests, details) = (use_state(|| 0), details.clone());
+    use_effect_with(*requests, move |count| {
+        if let Some(details) = details.cast::<web_sys::Element>().filter(|_| 0 < *count) {
             // This fails only for an invalid attribute name.
             _ = details.set_attribute("open", "");
+            browser::focus("what-if-field-host");
         }
-        browser::focus("what-if-field-host");
-    };
-    html! {
-        <div class="controls">
-            { fields::all(&view.fields, on_msg) }
-            <span>
-                if view.offers_hosts { <button class="btn" onclick={show_hosts}>{ word(lang, "what-if-declare-hosts") }</button> }
-            </span>
-            <span>
-                if view.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty()) {
-                    <button class="btn pri" onclick={|_| browser::focus_on(".what-if .proposed h3")}>{ word(lang, "what-if-show-fix") }</button>
-                }
-            </span>
-            { for view.run.iter().map(|it| button(it, on_msg)) }
-        </div>
-    }
+    });
+    requests
 }
 
 /// A summary of the settings that the results depend on, which expands into their fields.

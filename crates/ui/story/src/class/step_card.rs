@@ -9,7 +9,7 @@ use crate::browser;
 use crate::challenge_links::ChallengeLinks;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
-use slotlab_protocol::i18n::{Lang, word};
+use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::internal::lesson_controls::LessonControlsView;
 use slotlab_protocol::internal::presentation::SlideContent;
 use slotlab_protocol::msg::Msg;
@@ -80,6 +80,7 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                         <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
                     }
                     if shows_task { { task(props, screen, &play) } }
+                    { play::mistake(play.mistake.as_ref(), *lang, on_msg) }
                     if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &class.body, *lang, on_msg) } }
                     <ChallengeLinks {on_msg} />
                     <div class="after" id="after">{ pieces(&class.after) }</div>
@@ -94,7 +95,6 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                 </div>
                 // Outside the scrolling text, so that the event stays visible without pushing the goals out of view.
                 if matches!(class.body, TaskView::Work { solved: false, .. }) { { props.event.clone() } }
-                { play::mistake(play.mistake.as_ref(), *lang, on_msg) }
                 if let TaskView::Ask { question, choices } = &class.body {
                     { question::open(question, choices, |it| Msg::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
                 }
@@ -219,32 +219,44 @@ fn checks(goals: &[CheckView], rules: &[CheckView], id: Option<&'static str>, la
     if goals.is_empty() && rules.is_empty() {
         return html! {};
     }
+    // A small window shows only the first goal that is not reached, with its number.
+    let current = goals.iter().position(|it| !it.holds).unwrap_or(goals.len().saturating_sub(1));
+    let args = [("nth", (current + 1).into()), ("of", goals.len().into())];
+    let goal = |(index, it)| {
+        check(it, true, (index == current).then(|| text(lang, "play-goal-of", &args)))
+    };
     html! {
         <div class="checks" {id} tabindex={id.map(|_| "-1")}>
             if !goals.is_empty() {
                 <h3>{ word(lang, "lesson-must") }</h3>
-                <ul>{ for goals.iter().map(|one| check(one, true)) }</ul>
+                <ul>{ for goals.iter().enumerate().map(goal) }</ul>
             }
             if !rules.is_empty() {
                 <h3>{ word(lang, "lesson-stay") }</h3>
-                <ul id="rules" tabindex="-1">{ for rules.iter().map(|one| check(one, false)) }</ul>
+                <ul id="rules" tabindex="-1">{ for rules.iter().map(|one| check(one, false, None)) }</ul>
             }
         </div>
     }
 }
 
-fn check(check: &CheckView, is_goal: bool) -> Html {
+/// `position` is that of the current goal.
+fn check(check: &CheckView, is_goal: bool, position: Option<String>) -> Html {
     let icon = match (check.holds, is_goal) {
         (true, _) => Some(Icon::Check),
         (false, true) => None,
         (false, false) => Some(Icon::Cross),
     };
-    let class = classes!(check.holds.then_some("holds"), (!is_goal).then_some("rule"));
+    let class = classes!(
+        check.holds.then_some("holds"),
+        (!is_goal).then_some("rule"),
+        position.as_ref().map(|_| "is-current")
+    );
     html! {
         <li {class}>
             <span class="n">if let Some(icon) = icon { <IconView {icon} /> }</span>
             <span><RichText text={check.text.clone()} /></span>
             <small>{ &check.says }</small>
+            if let Some(position) = position { <span class="goal-position" aria-hidden="true">{ position }</span> }
             if !check.miss.is_empty() { <span class="miss">{ &check.miss }</span> }
         </li>
     }

@@ -206,7 +206,7 @@ fn story(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>
             } else if let Some(view) = hashing {
                 <HashSteps view={view.clone()} lang={*lang} {on_msg} />
             } else if let Some(view) = &*context.application {
-                { application::panel(view, *lang, on_msg, dispatch) }
+                <application::ApplicationCard view={view.clone()} sides={Html::default()} lang={*lang} {on_msg} />
             } else if telling.is_some() {
                 <NarrationView {telling} lang={*lang} on_msg={on_msg.clone()} />
                 { for props.pace.map(|pace| pace_buttons(pace, context.playground.is_none(), *lang, on_msg)) }

@@ -90,6 +90,8 @@ fn comparison(lang: Lang, progress: &MoveProgress<'_>, hue: String) -> Option<Co
         text(lang, "nodes-modulo-fixed", &args)
     } else if slot_count(planned) < even_share * 9 / 10 {
         word(lang, "nodes-modulo-partial")
+    } else if before.max(after).is_multiple_of(before.min(after).max(1)) {
+        text(lang, "nodes-modulo-multiple", &args)
     } else {
         String::new()
     };

@@ -6,6 +6,8 @@ mod wording;
 
 use super::request::Verb;
 use crate::app::Session;
+use crate::app::session::screen::pin_row_gives_way;
+use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
@@ -26,8 +28,10 @@ pub(crate) struct RingLabel {
     pub(crate) key: Vec<u8>,
     pub(crate) is_selected: bool,
     pub(crate) tone: Tone,
-    /// A second line, if only the master has the value.
+    /// A second line, if only the master has the value or the label stands for the key's row.
     pub(crate) detail: Option<String>,
+    /// If a press on the label opens the key's row, whether that is open.
+    pub(crate) opens_row: Option<bool>,
 }
 
 fn shown(session: &Session) -> &[Vec<u8>] {
@@ -35,7 +39,17 @@ fn shown(session: &Session) -> &[Vec<u8>] {
 }
 
 pub(crate) fn ring_labels(session: &Session, run: &Run, members: &Members) -> Vec<RingLabel> {
-    shown(session).iter().map(|key| ring_label(session, run, members, key)).collect()
+    let keys = shown(session).iter().cloned().chain(presented_key(session, run));
+    keys.map(|key| ring_label(session, run, members, &key)).collect()
+}
+
+/// The key of the last command in a presented step without pins, so that a class sees where it went.
+fn presented_key(session: &Session, run: &Run) -> Option<Vec<u8>> {
+    session.class.presented().filter(|_| session.pins.keys.is_empty())?;
+    let (history, begin) = (run.world().history(), session.class.at.as_ref()?.begin()?.at);
+    let last = history.numbered(history.end().checked_sub(1)?)?;
+    let key = last.keys().into_iter().next();
+    Some(key.filter(|_| is_typed(last) && begin < last.started_at)?.to_vec())
 }
 
 #[inline(never)]
@@ -47,16 +61,23 @@ fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Ri
         let args = [("value", value.into()), ("who", run.name_of(master.node).into())];
         Some(text(lang, "pin-only-on", &args))
     });
+    let is_selected = session.pins.selected() == Some(key);
+    let opens_row =
+        (is_selected && pin_row_gives_way(session)).then_some(session.playground.shows_pin_row);
+    let value = || Some(wording::summary(lang, copies.first()?.value?));
+    let detail = detail.or_else(|| opens_row.and_then(|_| value()));
     RingLabel {
         key: key.to_vec(),
-        is_selected: session.pins.selected() == Some(key),
+        is_selected,
+        opens_row,
         tone: copies.iter().map(|it| wording::state(it.state).1).max().unwrap_or_default(),
         detail,
     }
 }
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<PinsView> {
-    let key = shown(session).get(session.pins.selected)?;
+    let is_closed = pin_row_gives_way(session) && !session.playground.shows_pin_row;
+    let key = shown(session).get(session.pins.selected).filter(|_| !is_closed)?;
     Some(strip(session, session.run.as_ref()?, members, key))
 }
 

@@ -12,6 +12,8 @@ use crate::app::simulation::run::forecast::FutureRole;
 
 /// The maximum radius of the ring, in pixels.
 const MAX_RING_RADIUS: f64 = 420.0;
+/// The radius at which the ring, with its band, is 260 pixels across, so that keys and labels can be told apart.
+const READABLE_RADIUS: f64 = 125.0;
 /// A stage narrower than this many pixels is a phone or a small embed.
 const MIN_WIDE: f64 = 600.0;
 /// A stage lower than this many pixels has no room for replicas above the ring.
@@ -105,7 +107,9 @@ impl<'a> Placement<'a> {
             Density::Ticks => (92.0, (height * 0.2).min(68.0)),
         };
         let within_labels = (width / 2.0 - beside).min(height / 2.0 - above);
-        (height * 0.4).min(width * 0.31).min(within_labels).clamp(24.0, MAX_RING_RADIUS)
+        // A small stage gives up margin to keep the ring readable.
+        let small = (height * 0.43).min(width * 0.36).min(READABLE_RADIUS);
+        (height * 0.4).min(width * 0.31).max(small).min(within_labels).clamp(24.0, MAX_RING_RADIUS)
     }
 
     fn ring(&self, radius: f64) -> Ring {

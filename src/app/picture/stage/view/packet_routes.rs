@@ -44,8 +44,8 @@ impl PacketRouter<'_> {
         }
         // A chord that grazes a wall may still cross it twice. It is then bent more, or the other way.
         let middle = from.toward(to, 0.5);
-        let others =
-            [3.0, 6.0, -2.0].map(|pull| Chord::new(from, to, middle.toward(self.center, pull)));
+        let others = [3.0, 6.0, -2.0, 0.0, -5.0, 10.0]
+            .map(|pull| Chord::new(from, to, middle.toward(self.center, pull)));
         let mut ways = [plain].into_iter().chain(others).map(|chord| self.along_walls(chord));
         ways.find(|way| self.crossings(way) <= self.walls.len())
             .unwrap_or_else(|| self.along_walls(plain))

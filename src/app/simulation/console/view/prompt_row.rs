@@ -90,10 +90,16 @@ pub(super) fn draw(session: &Session) -> PromptView {
 fn room(session: &Session, lines: &[ConsoleLine]) -> usize {
     const ROOM_IN_LESSON: usize = 200;
     let is_hidden = |run: &Run| session.nodes_panel.hides_output(run);
+    // The output of a finished command leaves the row once the user has done something else.
+    let is_outdated = |run: &Run| {
+        let acted = run.timeline().actions_played().last().map(|(at, _)| *at);
+        session.prompt_suggestion().is_none() && lines.last().is_some_and(|it| Some(it.at) < acted)
+    };
     match session.class.at.as_ref().and_then(|at| at.begin()) {
         Some(begin) if lines.iter().all(|line| line.at <= begin.at) => 0,
         Some(_) => ROOM_IN_LESSON,
         None if session.screen().has_bar() && session.run.iter().any(is_hidden) => 0,
+        None if session.screen().has_bar() && session.run.iter().any(is_outdated) => 0,
         None => LINES_ABOVE_PROMPT,
     }
 }

@@ -188,14 +188,10 @@ fn button_to_copy(lang: Lang, address: String) -> Choice {
     Choice { on: true, ..link(lang, "what-if-copy-link", Msg::Copy(address)) }
 }
 
-/// The width of the text column, as in `www/css/what-if.css`.
+/// The width of the card's text, as in `www/css/layout.css` and `www/css/card.css`.
 fn column_width(session: &Session) -> f64 {
     let (stage, window) = (session.page.stage.0, session.page.window.0);
-    let width = if window - stage < 100.0 {
-        stage - 36.0
-    } else {
-        (stage * 1.25).min(window - stage) - 84.0
-    };
+    let width = if window - stage < 100.0 { stage - 24.0 } else { window - stage - 84.0 };
     width.clamp(260.0, 760.0).floor()
 }
 

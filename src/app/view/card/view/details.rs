@@ -2,6 +2,7 @@
 //! tab's lists.
 
 use super::source::{Draft, Source};
+use crate::app::simulation::run::operations::Kind;
 use crate::app::view::summary_card;
 use crate::i18n::word;
 use crate::protocol::internal::Message;
@@ -37,6 +38,13 @@ pub(super) fn draw(
         details.paragraphs.push(rich::text(lang, "hint-other-side", &[]));
     }
     details.figures = story.and_then(|it| summary_card::of(session, it));
+    // The figures of an operation begin with the sentence that its card has already.
+    let operation = shown.story.and_then(|it| source.run.operations().get(it));
+    match operation.map(|it| &it.kind).zip(details.figures.as_mut()) {
+        Some((Kind::Join(_), figures)) => figures.began.clear(),
+        Some((Kind::Migration(_), _)) => details.paragraphs.clear(),
+        None => {}
+    }
     details.actions.extend(details.figures.iter().flat_map(|it| actions(source, it)));
     let screen = session.screen();
     details.has_faults = screen.sections.has(Section::Restore);

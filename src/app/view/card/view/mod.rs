@@ -98,7 +98,7 @@ fn describe(source: &Source<'_>, Candidate { subject, status, .. }: Candidate) -
         Subject::Action(index) => results::action(source, index),
         Subject::Start => Some(results::start(source)),
     }?;
-    draft.status = status;
+    (draft.status, draft.card.is_running) = (status, status == Status::Running);
     if subject != Subject::Start {
         let id = if status == Status::Ended { "card-label-result" } else { "card-label-now" };
         draft.card.label = word(source.lang, id);

@@ -77,6 +77,7 @@ fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
 /// first.
 fn shortened(source: &Source<'_>, mut draft: Draft) -> Draft {
     let (session, pace) = (source.session, source.session.class.pace());
+    let is_working = session.class.at.iter().any(|at| at.stage == PartPhase::Work);
     draft.shorten();
     let card = &mut draft.card;
     let is_told = match card.kind {
@@ -97,7 +98,9 @@ fn shortened(source: &Source<'_>, mut draft: Draft) -> Draft {
         _ => true,
     });
     card.actions.retain(|it| !it.style.is_main());
-    if pace == Some(Pace::Step) && matches!(session.side_card(), Some(NarrationItem::Chapter(..))) {
+    let can_skip =
+        pace == Some(Pace::Step) || pace == Some(Pace::Slow) && card.is_running && is_working;
+    if can_skip && matches!(session.side_card(), Some(NarrationItem::Chapter(..))) {
         draft.add(source.button("lesson-skip-ahead", Msg::Continue), ActionStyle::Main);
     }
     draft

@@ -17,7 +17,7 @@ use crate::i18n::{text, word};
 use crate::primitives::Slot;
 use crate::primitives::order::Arrange;
 use crate::primitives::slot::hash_tag;
-use crate::protocol::internal::data::{Column, DataRing, KeyMark, KeyScale};
+use crate::protocol::internal::data::{Column, DataRing, KeyMark, KeyScale, PinButton};
 
 const BADGE_HEIGHT: f64 = 24.0;
 /// The radius of the circle around a selected key.
@@ -172,7 +172,13 @@ impl Callouts<'_> {
         };
         let mut lines = vec![self.name(key, tone)];
         lines.extend(detail.map(|(text, tone)| LabelLine::new(text, Typeface::Small, tone)));
+        let count = self.labels.len();
         self.place(target, if is_spike { BADGE_HEIGHT / 2.0 } else { SELECTION }, lines, true);
+        if let Some(is_open) = pin.and_then(|it| it.opens_row) {
+            let area = self.labels.get(count).map_or(square(target, SELECTION), |it| it.area);
+            let label = text(self.source.lang, "pin-open-row", &[("key", argument(key).into())]);
+            self.ring.pin_button = Some(PinButton { label, area, is_open });
+        }
     }
 
     fn spike(&mut self) {

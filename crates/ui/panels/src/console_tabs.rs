@@ -1,0 +1,34 @@
+//! The tabs of the panel above the prompt: the console, the two logs and the files.
+
+use slotlab_protocol::i18n::{Lang, word};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::{ConsoleTab, Panel};
+use slotlab_ui_kit::internal::use_context_parts;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ConsoleTabsProps {
+    /// The open tab; `None` for the files.
+    pub(crate) open: Option<ConsoleTab>,
+    pub(crate) lang: Lang,
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+#[component]
+pub(crate) fn ConsoleTabs(ConsoleTabsProps { open, lang, on_msg }: &ConsoleTabsProps) -> Html {
+    let screen = use_context_parts().screen;
+    let tab = |tab: Option<ConsoleTab>, label: String| {
+        let onclick = on_msg.reform(move |_| tab.map_or(Msg::Show(Panel::Files), Msg::Console));
+        html! { <button role="tab" aria-selected={(*open == tab).to_string()} {onclick}>{ label }</button> }
+    };
+    html! {
+        <div role="tablist" class="tablist" aria-label={word(*lang, "console")}>
+            if open.is_some() || screen.has_prompt {
+                { tab(Some(ConsoleTab::Cli), word(*lang, "console")) }
+                { tab(Some(ConsoleTab::Log), word(*lang, "console-log")) }
+                { tab(Some(ConsoleTab::Compose), "docker compose".into()) }
+            }
+            if open.is_none() || screen.has_files { { tab(None, word(*lang, "files")) } }
+        </div>
+    }
+}
