@@ -7,7 +7,7 @@ import { findBrowser } from './tests/browser/programs.mjs';
 /** The modules of tests/browser that are not test files. */
 const helpers = [
   'clock', 'course-tasks', 'downloads', 'drivers', 'elsewhere', 'entrances', 'hand', 'hand-in', 'harness', 'learner', 'lesson-screen', 'look',
-  'lost-write', 'matrix', 'next-release', 'patient', 'programs', 'server', 'site', 'spare-replica', 'summary-reporter', 'tab-controls',
+  'lost-write', 'matrix', 'next-release', 'patient', 'programs', 'room', 'server', 'site', 'spare-replica', 'summary-reporter', 'tab-controls',
 ];
 
 export default defineConfig({

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { address, test } from './harness.mjs';
-import { button, ready, say } from './learner.mjs';
+import { button, ready, say, toggleDetails } from './learner.mjs';
 import { embedScript, html, serve } from './site.mjs';
 
 const released = (name) => readFileSync(new URL(`../released/d2e998d6/${name}`, import.meta.url), 'utf8').trim();
@@ -86,6 +86,7 @@ test('a refused copy is not called copied, and its text is downloaded', async ({
   };
   const page = await open({ path: '?client=lettuce:6.8', init: refuse });
   await ready(page);
+  await toggleDetails(page);
   const snippet = page.locator('.client-snippet');
   const [download] = await Promise.all([page.waitForEvent('download'), button(snippet, 'Copy').click()]);
   expect(readFileSync(await download.path(), 'utf8')).toContain('127.0.0.1:7001');

@@ -2,7 +2,7 @@
 
 import { expect } from '@playwright/test';
 import { patience, screenshot, test } from './harness.mjs';
-import { ready, traffic } from './learner.mjs';
+import { ready, toggleDetails, traffic } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -12,6 +12,7 @@ test('six steps fix Lettuce, and a reload brings the replay back', async ({ open
   await traffic(page, 'Client settings');
   await page.getByRole('combobox', { name: 'Client library' }).selectOption({ label: 'Lettuce 6.8' });
   await page.getByRole('button', { name: 'Kill 7001' }).click();
+  await toggleDetails(page);
   await page.getByRole('combobox', { name: 'RedisURI.timeout' }).selectOption({ label: '1 s' });
   await page.getByRole('combobox', { name: 'enablePeriodicRefresh' }).selectOption({ label: '5 s' });
   const runs = page.locator('.compared-run');

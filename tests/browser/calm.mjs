@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { becomes, desktop, laptop, patience, phone, screenshot, test } from './harness.mjs';
-import { button, card, controlTab, details, press, ready, story, topic } from './learner.mjs';
+import { button, card, controlTab, details, press, ready, story, toggleDetails, topic } from './learner.mjs';
 import { faults } from './look.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -126,10 +126,10 @@ for (const [name, viewport] of Object.entries({ laptop, phone })) {
     for (const action of ['Kill 7001', 'Freeze 7001', 'Freeze 7001 for 3 s']) await expect(button(page, action)).toBeInViewport({ ratio: 0.99 });
     await button(page, 'Kill 7001').click();
     const option = page.getByRole('combobox', { name: 'RedisURI.timeout' });
+    await toggleDetails(page);
     await option.selectOption({ label: '1 s' });
     await page.locator('.replay[aria-busy=false]').waitFor();
-    if (viewport === phone) await button(page, 'Options').click();
-    for (const control of [option, button(page, 'Copy')]) await expect(control).toBeInViewport({ ratio: 0.99 });
+    for (const part of [option, page.locator('.replay-chart')]) await expect(part).toBeInViewport({ ratio: 0.9 });
     await screenshot(page, `calm-${name}-options`);
     await button(page, 'Watch the replay').click();
     await expect(page.locator('.diagram-svg')).toBeInViewport({ ratio: 0.95 });

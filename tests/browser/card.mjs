@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, screenshot, test } from './harness.mjs';
 import { button, card, controlTab, more, nodeIs, press, ready, writePinned } from './learner.mjs';
+import { expectRoom } from './room.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 const DEVICES = {
@@ -53,6 +54,7 @@ for (const [name, options] of Object.entries(DEVICES)) {
     await shows(page, '.is-chapter:has(.client-side)');
     await writePinned(page, 'paid');
     await shows(page, '.is-loss');
+    await expectRoom(page, 'a lost write with a pin');
     await screenshot(page, `card-loss-${name}`);
     await control(3);
     await nodeIs(page, '7001', 'replica');
@@ -62,6 +64,7 @@ for (const [name, options] of Object.entries(DEVICES)) {
     await shows(page, '.is-summary');
     for (const master of ['7003', '7005']) await press(page, master, 'k');
     await shows(page, '.is-diagnosis:has(.result.is-passing)');
+    await expectRoom(page, 'an outage');
     await screenshot(page, `card-diagnosis-${name}`);
   });
 }

@@ -5,6 +5,7 @@ import { fastForward } from './clock.mjs';
 import { patience } from './harness.mjs';
 import { button, controlTab, node, nodeIs, readPinned, writePinned } from './learner.mjs';
 import { outOfView } from './lesson-screen.mjs';
+import { expectRoom } from './room.mjs';
 
 const expect = strictExpect.configure({ timeout: patience });
 
@@ -16,11 +17,11 @@ async function type(page, field, text) {
   await page.setViewportSize({ ...size, height: size.height / 2 });
   await field.fill(text);
   await expect(field).toBeInViewport({ ratio: 0.99 });
-  await expect.poll(() => outOfView(page, '.task-brief .prose'), `${page.url()}: the task above a keyboard`).toEqual([]);
+  await expect.poll(() => outOfView(page, '.mistake p, .class:not(:has(.mistake p)) .task-brief .prose'), `${page.url()}: the task above a keyboard`).toEqual([]);
   await page.setViewportSize(size);
 }
 
-async function submit(page, name, values = {}) {
+export async function submit(page, name, values = {}) {
   for (const [id, value] of Object.entries(values)) {
     const field = page.locator(`#input-${id}`);
     const isChoice = await field.evaluate((element) => element.tagName === 'SELECT');
@@ -29,12 +30,12 @@ async function submit(page, name, values = {}) {
   await page.locator(`#submit-${name}`).click();
 }
 
-async function fromMenu(page, name, ...items) {
+export async function fromMenu(page, name, ...items) {
   await node(page, name).click();
   for (const item of items) await button(page, item).last().click();
 }
 
-async function fail(page, fault, target) {
+export async function fail(page, fault, target) {
   const kind = button(page, new RegExp(`^(${fault})$`));
   await button(page, /^(Fail a node|노드 장애)…$/).click();
   await button(page.locator('.fault-picker'), new RegExp(`^${target} `)).click();
@@ -42,7 +43,7 @@ async function fail(page, fault, target) {
   await kind.waitFor({ state: 'detached' });
 }
 
-const designItem = (page, name) => page.locator(`#design-${name}`);
+export const designItem = (page, name) => page.locator(`#design-${name}`);
 const CUT_REPLICATION = /^(Cut replication|복제 끊기)/;
 const KILL = /^(Kill|강제 종료)/;
 
@@ -89,6 +90,15 @@ async function payWhileCutOff(page) {
   await writePinned(page, 'paid');
   await reach(page, 1);
   await page.locator('#step-play').click();
+}
+
+/** Adds a node to each of these hosts of a design. Ports up to 7003 are masters. */
+export async function addNodes(page, firstPort, hosts) {
+  for (const [nth, host] of hosts.entries()) {
+    await designItem(page, firstPort + nth <= 7003 ? 'master' : 'replica').click();
+    await page.locator(`[data-host="${host}"] .design-drop`).click();
+    await designItem(page, firstPort + nth).waitFor();
+  }
 }
 
 /** By the name of the step. */
@@ -164,7 +174,11 @@ export const tasks = {
   },
   'shop-failover.timeout': async (page) => {
     await fromMenu(page, '7002', KILL);
-    await reach(page, 1);
+    await page.locator('.step-event.is-running').waitFor();
+    await expectRoom(page, 'during a failover');
+    await fastForward(page, () => page.locator('.mistake p').waitFor({ timeout: 3 * patience }));
+    await expect(page.locator('#input-seconds')).toHaveValue('15');
+    await expectRoom(page, 'after a mistake');
     await submit(page, 'kill', { seconds: '3' });
   },
   'shop-failover.rank': async (page) => {
@@ -172,6 +186,7 @@ export const tasks = {
     await writePinned(page, 'paid');
     await reach(page, 1);
     await fromMenu(page, '7002', KILL);
+    await expectRoom(page, 'with a pin and a dead master');
     await page.locator('#step-play').click();
   },
   'shop-failover.no-majority': async (page) => {
@@ -195,11 +210,7 @@ export const tasks = {
     await chooseTraffic(page, /Topology refresh|토폴로지 갱신/);
   },
   'shop-design.bad-day': async (page) => {
-    for (const [nth, host] of [0, 1, 2, 1, 2, 0].entries()) {
-      await designItem(page, nth < 3 ? 'master' : 'replica').click();
-      await page.locator(`[data-host="${host}"] .design-drop`).click();
-      await designItem(page, 7001 + nth).waitFor();
-    }
+    await addNodes(page, 7001, [0, 1, 2, 1, 2, 0]);
     await designItem(page, 'test').click();
   },
   'shop-design.break': async (page) => {

@@ -7,6 +7,7 @@ import { tasks } from './course-tasks.mjs';
 import { address, listen, patience, phone, screenshot, test } from './harness.mjs';
 import { MAX_CONTROLS, controls, outOfView, skipToResult } from './lesson-screen.mjs';
 import { bePatient } from './patient.mjs';
+import { expectRoom } from './room.mjs';
 
 test.use({ realTime: true });
 
@@ -80,9 +81,10 @@ async function reopen(closed, complaints) {
 const learners = [
   { name: 'a laptop in English', resume: 'Continue chapter 4', end: 'You built this cluster', viewport: laptop, locale: 'en-US' },
   { name: 'a phone in Korean', resume: '4장 이어서 하기', end: '직접 만든 클러스터', viewport: phone, locale: 'ko-KR', hasTouch: true },
+  { name: "the size of Moodle's frame", resume: 'Continue chapter 4', end: 'You built this cluster', viewport: { width: 650, height: 500 }, locale: 'en-US', checksRoom: false },
 ];
 
-for (const { name, resume, end, ...device } of learners) {
+for (const { name, resume, end, checksRoom = true, ...device } of learners) {
   test(`the course is finished on ${name}, with a reload in each chapter and a closed tab`, async ({ open }) => {
     test.slow();
     const [complaints, forms] = [[], new Set()];
@@ -103,7 +105,9 @@ for (const { name, resume, end, ...device } of learners) {
         if (await page.locator('#lesson-input').count()) forms.add(step);
         expect.soft(await outOfView(page), `${at}: cut off`).toEqual([]);
         if (!tasks[names.get(step)]) expect.soft((await controls(page)).length, at).toBeLessThanOrEqual(MAX_CONTROLS);
-        if (phase !== 'selected') await screenshot(page, `course-${device.locale}-${step}-${phase}`);
+        if (phase === 'selected' || !checksRoom) return;
+        await screenshot(page, `course-${device.locale}-${step}-${phase}`);
+        await expectRoom(page, at);
       });
     }
     await expect(page.locator('.course-ending h3')).toContainText(end);
@@ -118,6 +122,7 @@ for (const { name, resume, end, ...device } of learners) {
     expect(complaints).toEqual([]);
   });
 
+  if (!checksRoom) continue;
   test(`the Learn page opens any chapter on ${name}, and Back, Forward and a reload find the step`, async ({ open }) => {
     const page = await open({ ...firstVisit, ...device, path: '?course' });
     await expect(page.locator('.learn-top > .pri')).toBeInViewport({ ratio: 1 });
@@ -125,9 +130,11 @@ for (const { name, resume, end, ...device } of learners) {
     await expectStep(page, '4.1');
     await finishStep(page, '4.1', async () => {});
     await expectStep(page, '4.2');
-    for (const [move, step] of [['goBack', '4.1'], ['goForward', '4.2'], ['reload', '4.2'], ['goBack', '4.1']]) {
+    await page.goBack();
+    await expect(page.locator('.learn-top')).toBeVisible();
+    for (const move of ['goForward', 'reload']) {
       await page[move]();
-      await expectStep(page, step);
+      await expectStep(page, '4.2');
     }
     await page.goBack();
     await expect(page.locator('.learn-chapter.is-current .learn-number')).toHaveText('4');
@@ -135,7 +142,6 @@ for (const { name, resume, end, ...device } of learners) {
     await page.keyboard.type('beginner');
     await expect(page.locator('.learn-found .learn-link')).toBeInViewport({ ratio: 1 });
     await page.locator('.learn-found .learn-link').click();
-    // Back has restored 4.1 with its answer, so the course continues after it.
     await expectStep(page, '4.2');
     await page.locator('.previous').click();
     await expectStep(page, '4.1');

@@ -1,7 +1,7 @@
 // The topic "Hashing steps": the steps, the address, and the key list.
 
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { controlTab, more, panel, topic } from './learner.mjs';
+import { controlTab, more, panel, toggleDetails, topic } from './learner.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const slot = (page, number) => page.locator('#hash-slot', { hasText: new RegExp(`^${number}$`) }).waitFor();
@@ -13,6 +13,7 @@ test('a key is hashed as it is typed, and the address brings it back', async ({ 
   await page.getByLabel('Key 1', { exact: true }).fill('');
   await page.keyboard.type('foo{bar}&');
   await slot(page, 5061);
+  await toggleDetails(page);
   await page.locator('.bytes button').first().click();
   await page.getByText('CRC16 up to byte 1: 0x4CE4').waitFor();
   await page.reload();
@@ -46,6 +47,7 @@ test('a list of keys shows its distribution and is written to the cluster', asyn
 
 test('on a phone in Korean the steps and the list fit the width', async ({ open }) => {
   const page = await open({ viewport: phone, locale: 'ko-KR', path: '?topic=hash&key=%EC%82%AC%EC%9A%A9%EC%9E%90:1' });
+  await toggleDetails(page);
   await page.getByText('한 글자는 3바이트입니다').waitFor();
   const fits = (selector) => page.locator(selector).evaluate((it) => it.scrollWidth <= it.clientWidth);
   check(await fits('.lead'), 'the steps are too wide');

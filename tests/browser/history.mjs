@@ -3,7 +3,7 @@
 import { expect as base } from '@playwright/test';
 import { fastForward } from './clock.mjs';
 import { patience, screenshot, test } from './harness.mjs';
-import { button, card, controlTab, ready, story, topic, view } from './learner.mjs';
+import { button, card, controlTab, more, ready, story, topic, view } from './learner.mjs';
 
 const expect = base.configure({ timeout: patience });
 
@@ -54,4 +54,29 @@ test('the address of a step wins over the step that the tab had open', async ({ 
   await expect(page.locator('#lesson-title')).toHaveText('Finish the migration');
   await page.goto(new URL('?course=1.2', page.url()).href);
   await expect(page.locator('#lesson-title')).toHaveText('The server dies');
+});
+
+test('Back leads from a step to the Learn page, and from there to the playground with its work', async ({ open }) => {
+  const page = await open();
+  const backToPlayground = async () => {
+    await page.goBack();
+    await expect(page.locator('.learn-top')).toBeVisible();
+    await page.goBack();
+    await expect(page.locator('.state')).toContainText('300 keys');
+    await expect(page.locator('.dialog, .class')).toHaveCount(0);
+  };
+  await page.locator('.main-action').click();
+  await expect(page.locator('.state')).toContainText('300 keys');
+  await test.step('from the Learn page', async () => {
+    await more(page, 'Learn');
+    await page.locator('.learn-top > .pri').click();
+    await button(page, 'Skip for now').click();
+    await expect(page.locator('.card-label')).toContainText('Step 2');
+    await backToPlayground();
+  });
+  await test.step('from a link', async () => {
+    await page.goto(new URL('?course=shop-slots.grow', page.url()).href);
+    await page.locator('#lesson-title').waitFor();
+    await backToPlayground();
+  });
 });

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect as strictExpect } from '@playwright/test';
 import { patience, phone, screenshot, test } from './harness.mjs';
 import { button, teacherTab, tickExercise } from './learner.mjs';
+import { expectRoom } from './room.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {{ answers: string[], command: string }} Work */
@@ -43,6 +44,7 @@ async function doHomework(page, name, given) {
   await page.keyboard.press('Enter');
   if (!given.command) await page.locator('.solved').waitFor();
   else await expect(page.locator('body')).toContainText(/mset[^]*(OK|CROSSSLOT)/);
+  if (!given.command && !given.answers) await expectRoom(page, 'after a typed command');
   await page.getByTitle('Back to the assignment').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Hand in', exact: true }).click();
   const link = await page.getByLabel('Link to hand in').inputValue();
@@ -80,13 +82,13 @@ async function handOut(teacher) {
 test('individual homework comes back as scores and feedback, and a copied answer fails', async ({ open }) => {
   const teacher = await open();
   const path = await handOut(teacher);
-  /** @type {(name: string, given?: Partial<Work>) => ReturnType<typeof doHomework>} */
-  const student = async (name, given = {}) => doHomework(await open({ path, reducedMotion: 'reduce' }), name, given);
-  const alpha = await student('Alpha One');
+  /** @type {(name: string, given?: Partial<Work>, device?: object) => ReturnType<typeof doHomework>} */
+  const student = async (name, given = {}, device = {}) => doHomework(await open({ path, reducedMotion: 'reduce', ...device }), name, given);
+  const alpha = await student('Alpha One', {}, { viewport: phone });
   const all = [
     alpha,
     await student('Beta Two', alpha),
-    await student('가나다'.normalize('NFD')),
+    await student('가나다'.normalize('NFD'), {}, { viewport: { width: 650, height: 500 } }),
     await student('Delta Four 20260004', { command: 'mset a 1 b 2' }),
     await student('Echo Five', { answers: ['cart', 'cart'] }),
   ];

@@ -43,7 +43,7 @@ test('pinned keys are written and read in a wide and a narrow strip, and survive
     const page = await open({ viewport, path: '?keys=user:1..9&pin=order:pen' });
     const [strip, reply] = ['.pin-strip', '.pin-reply'].map((it) => page.locator(it));
     await pin(page, 'order:hat');
-    await soon(strip.locator('.pin-key:visible')).toHaveCount(viewport === phone ? 1 : 2);
+    await soon(strip.locator('.pin-key:visible')).toHaveCount(1);
     await writePinned(page, '<b>unpaid');
     await soon(reply).toContainText('7001 MOVED → 7002 replied OK');
     await readPinned(page, '7005');

@@ -20,6 +20,9 @@ export async function details(page) {
   await page.locator('.card-details').waitFor({ state: 'attached' });
 }
 
+/** Opens or closes the Details of a topic's card or of the node panel. */
+export const toggleDetails = (page) => page.locator('#app :is(.topic-card, .insp) .to-details:visible').click();
+
 /** The cluster is there, whole, and waits. */
 export const ready = (page) => node(page, '7001').waitFor({ state: 'attached' });
 
@@ -42,9 +45,29 @@ export async function press(page, name, key) {
   await page.keyboard.press(/^[a-z[\]]$/i.test(key) ? `Alt+${key}` : key);
 }
 
-export async function speed(page, name) {
-  await page.locator('.speed > button').click();
-  await page.getByRole('menuitemradio', { name, exact: true }).click();
+/** The button Play or Pause, which a small window has in its header. */
+export const playButton = (page) => page.locator('#app :is(.transport .play, .header-clock .ib):visible');
+
+/** Does something with the timeline. A small window opens it meanwhile, with the clock in the header. */
+export async function withTimeline(page, act) {
+  const isClosed = await page.locator('#app .to-timeline[aria-expanded=false]').isVisible();
+  if (isClosed) await page.locator('#app .to-timeline').click();
+  await act();
+  if (isClosed) await page.locator('#app .to-timeline').click();
+}
+
+export function speed(page, name) {
+  return withTimeline(page, async () => {
+    await page.locator('.speed > button').click();
+    await page.getByRole('menuitemradio', { name, exact: true }).click();
+  });
+}
+
+/** Opens or closes the console's panel. A small window has its prompt under More. */
+export async function toggleConsole(page) {
+  const row = page.locator('#app .prompt-row');
+  if (1 < (await row.boundingBox()).height) await row.locator('.type .ib').click();
+  else await more(page, /^(Console|콘솔)$/);
 }
 
 /**
@@ -61,7 +84,7 @@ export async function failOver(page) {
 /** Opens a tab of the console's panel. */
 export async function tab(page, name) {
   if (await page.locator('.panel-con').count() === 0) {
-    await page.locator('.type .ib').click();
+    await toggleConsole(page);
   }
   await page.locator('.panel-con').getByRole('tab', { name }).click();
 }
@@ -124,6 +147,11 @@ export async function topic(page, name) {
  * @param {string} name
  */
 export async function view(page, name) {
+  await page.locator('#app .views').waitFor({ state: 'attached' });
+  if (!await page.locator('#app .views').isVisible()) {
+    await more(page, name);
+    return;
+  }
   await page.locator('.views [aria-haspopup]').click();
   await page.locator('.view-options').getByText(name, { exact: true }).click();
 }
@@ -187,17 +215,9 @@ export async function pin(page, name) {
   await page.locator('.pin-key.selected .pin-name', { hasText: name }).waitFor();
 }
 
-/** Opens a menu that only the narrow strip has. False in a wide one. @param {Page} page @param {string} menu */
-async function openIfNarrow(page, menu) {
-  await page.locator('.pin-strip').waitFor();
-  const isNarrow = await page.locator('.pin-narrow').isVisible();
-  if (isNarrow) await page.locator(`${menu} > button`).click();
-  return isNarrow;
-}
-
 /** Writes to the selected pinned key. The reply appears in `.pin-reply`. @param {Page} page @param {string} value */
 export async function writePinned(page, value) {
-  await openIfNarrow(page, '.pin-write');
+  await page.locator('.pin-write > button').click();
   await page.locator('.pin-strip input:visible').fill(value);
   await page.locator('.pin-strip input + button:visible').click();
 }
@@ -206,18 +226,13 @@ export async function writePinned(page, value) {
 export async function readPinned(page, replica) {
   await page.locator('.pin-strip').waitFor();
   // Without replicas there is nothing to choose.
-  const plain = page.locator('.pin-narrow > button:visible');
+  const plain = page.locator('.pin-actions > button');
   if (await plain.count()) {
     await plain.click();
     return;
   }
-  const isNarrow = await openIfNarrow(page, '.pin-read');
-  const copies = page.locator(isNarrow ? '.pin-read .dropdown-items' : '.pin-key.selected ul');
-  const copy = copies.getByRole('button', { name: replica }).first();
-  await copy.click();
-  if (isNarrow) return;
-  await copy.and(page.locator('[aria-pressed=true]')).waitFor();
-  await page.locator('.pin-wide > button').last().click();
+  await page.locator('.pin-read > button').click();
+  await page.locator('.pin-read .dropdown-items').getByRole('button', { name: replica }).first().click();
 }
 
 /** Opens a lesson through the search of the Learn page, which is open. */

@@ -7,12 +7,12 @@ import { MAX_CONTROLS, controls } from './lesson-screen.mjs';
 const expect = strictExpect.configure({ timeout: patience });
 const laptop = { pace: null, returning: false, viewport: { width: 1280, height: 720 }, locale: 'en-US' };
 
-test('a report in a lesson keeps its other controls behind All options', async ({ open }) => {
+test('a report in a lesson keeps its other controls under Details', async ({ open }) => {
   const page = await open({ ...laptop, path: '?course=8.2' });
   await page.locator('.do button').click();
   await expect(page.locator('.cases .watch')).toHaveCount(2);
   expect((await controls(page)).length).toBeLessThanOrEqual(MAX_CONTROLS);
-  const toggle = page.getByRole('button', { name: 'All options' });
+  const toggle = page.locator('.what-if .to-details');
   await toggle.press('Enter');
   await expect(toggle).toHaveAttribute('aria-expanded', 'true');
   await expect(toggle).toBeFocused();

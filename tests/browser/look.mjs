@@ -21,11 +21,11 @@ export const faults = (page) => page.evaluate(() => {
   };
 
   /** Boxes that one scrolls sideways: files and raw output, whose lines are never broken, and rows of tabs. */
-  const sideways = '.ed, .files, .raw, .raw .text, .con .body, .diagram-scroll';
+  const sideways = '.ed, .files, .raw, .raw .text, .tablist, .con .body, .diagram-scroll';
 
-  /** A small window scrolls as one page. */
+  /** A very low window scrolls as one page. */
   const pageScrolls = getComputedStyle(document.documentElement).overflowY === 'auto'
-    && (innerHeight < 600 || Boolean(document.querySelector('.application')));
+    && (innerHeight < 480 || Boolean(document.querySelector('.application')));
 
   /** Where a point of an element is: `there`, `cut` off for good, or out of sight: scrolled, or only spoken. */
   const whereIs = (it, x, y) => {

@@ -1,8 +1,8 @@
 // One journey, unchanged, in everything that configures the screen.
 
 import { expect as baseExpect } from '@playwright/test';
-import { laptop, patience, screenshot, test } from './harness.mjs';
-import { button, controlTab, nodeIs } from './learner.mjs';
+import { laptop, patience, phone, screenshot, test } from './harness.mjs';
+import { button, controlTab, nodeIs, toggleConsole, withTimeline } from './learner.mjs';
 import { faults } from './look.mjs';
 import { loseWrite } from './lost-write.mjs';
 import { embedScript, html, serve } from './site.mjs';
@@ -59,18 +59,18 @@ for (const viewport of [laptop, { width: 390, height: 664 }]) {
   });
 }
 
-test('in a frame of 300 pixels a tab opens its panel over the picture, and More opens the timeline and the console', async ({ open }) => {
+test('in a frame of 300 pixels a tab opens its panel over the picture, the clock opens the timeline, and More the console', async ({ open }) => {
   const page = await open({ path: '?embed&tabs=keys,failures', viewport: { width: 360, height: 300 } });
-  await expect(page.getByRole('tab', { name: 'Nodes' })).toBeDisabled();
+  await expect(page.getByRole('tab', { name: 'Nodes' })).toHaveCount(0);
   const failNode = button(page, 'Fail a node…');
   await controlTab(page, 'failures');
   await expect(failNode).toBeInViewport({ ratio: 0.99 });
   await page.locator('#tab-failures').click();
   await expect(failNode).toBeHidden();
   await expect.poll(() => faults(page)).toEqual([]);
-  await page.locator('.to-more').click();
-  await button(page, 'Timeline and console').click();
-  for (const part of ['.track', '#cli', '.control-bar']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.9 });
+  await withTimeline(page, () => expect(page.locator('.track')).toBeInViewport({ ratio: 0.9 }));
+  await toggleConsole(page);
+  for (const part of ['#cli', '.control-bar']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.9 });
 });
 
 test('time passes in a low window that is scrolled down', async ({ open }) => {

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { failOver, inFocus, node, ready, view } from './learner.mjs';
+import { failOver, inFocus, node, ready, toggleConsole, view } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -58,7 +58,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 1024, height: 768
     // Each step changes one panel; together they pass through all eight combinations.
     for (const [step, key] of ['[', ']', '[', 'console', '[', ']', '['].entries()) {
       await page.locator('#stage').focus();
-      await (key === 'console' ? page.locator('.type .ib').click() : page.keyboard.press(`Alt+${key}`));
+      await (key === 'console' ? toggleConsole(page) : page.keyboard.press(`Alt+${key}`));
       await page.locator('[data-awaits]').waitFor({ state: 'detached' });
       const isClear = await becomes(async () => (await coveredNodes(page)).length === 0);
       await screenshot(page, `panels-${viewport.width}-${step}`);

@@ -2,7 +2,7 @@
 // except on the clock in the two scenes that pause a playing cluster.
 
 import { address, becomes, check, patience } from '../../../tests/browser/harness.mjs';
-import { button, controlTab, details, node, ready, story, tab, teacherTab, topic, view } from '../../../tests/browser/learner.mjs';
+import { button, controlTab, details, node, ready, story, tab, teacherTab, toggleDetails, topic, view } from '../../../tests/browser/learner.mjs';
 import { embedScript, html, runBlock, serve } from '../../../tests/browser/site.mjs';
 import { encodePng } from './palette.mjs';
 import { Recorder } from './recorder.mjs';
@@ -65,6 +65,7 @@ export const SCENES = {
   async 'hashing.png'(page) {
     await page.goto(`${address}?topic=hash&key=user:1`);
     await page.locator('#hash-slot').waitFor();
+    await toggleDetails(page);
     return screenshot(page);
   },
 
@@ -134,6 +135,7 @@ export const SCENES = {
     await button(page, 'Try your client library').click();
     await page.getByRole('combobox', { name: 'Client library' }).selectOption({ label: 'Lettuce 6.8' });
     await page.getByText('Your application has not.').first().waitFor();
+    await toggleDetails(page);
     await button(page, 'Pause (Space)').click();
     return screenshot(page);
   },
