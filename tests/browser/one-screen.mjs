@@ -1,7 +1,7 @@
 // One journey, unchanged, in everything that configures the screen.
 
 import { expect as baseExpect } from '@playwright/test';
-import { laptop, patience, phone, screenshot, test } from './harness.mjs';
+import { laptop, patience, screenshot, test } from './harness.mjs';
 import { button, controlTab, nodeIs, toggleConsole, withTimeline } from './learner.mjs';
 import { faults } from './look.mjs';
 import { loseWrite } from './lost-write.mjs';
