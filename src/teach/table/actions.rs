@@ -6,12 +6,16 @@ use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::model::Fact;
 use crate::model::fact::ReplicaWhy;
+use crate::model::message::Flags;
+use crate::model::spec::ContainerIx;
+use crate::node::Node;
 use crate::primitives::Time;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{ClockChange, Entry, Life, Who};
 use crate::teach::ask::predicate::ExpressionType::Number;
 use crate::teach::ask::predicate::{Predicate, of_history, present_only, word};
 use crate::teach::check_context::{CheckContext, number};
+use std::collections::BTreeSet;
 
 pub(super) const ROWS: &[Predicate] = &[
     word(
@@ -25,8 +29,8 @@ pub(super) const ROWS: &[Predicate] = &[
         "unrepaired_faults",
         &[],
         Number,
-        "How many of those faults the learner has not ended.",
-        |s, _| number(unrepaired_faults(&interventions(s))),
+        "How many of those faults are still in force. Those that keep the same node down count once.",
+        |s, _| number(unrepaired_faults(s)),
     ),
     present_only(word(
         "network_rules",
@@ -109,22 +113,65 @@ fn interventions<'a>(seen: &CheckContext<'a>) -> Vec<&'a SimAction> {
     all.into_iter().map(|(_, action)| action).collect()
 }
 
-fn unrepaired_faults(all: &[&SimAction]) -> usize {
-    let faults = all.iter().enumerate().filter(|(_, it)| !is_repair(it));
-    faults.filter(|(index, it)| !is_repaired(it, &all[index + 1..])).count()
+/// Counts each fault that is still in force. Faults that keep the same node down count once.
+fn unrepaired_faults(seen: &CheckContext<'_>) -> usize {
+    let all = interventions(seen);
+    let (mut count, mut down, mut skewed) = (0, BTreeSet::new(), BTreeSet::new());
+    for (index, fault) in all.iter().enumerate().filter(|(_, it)| !is_repair(it)) {
+        let later = &all[index + 1..];
+        count += usize::from(match fault {
+            SimAction::Rule(rule) => {
+                !later.contains(&&SimAction::Lift(rule.clone()))
+                    && !later.contains(&&SimAction::Heal)
+            }
+            SimAction::Clock { node, .. } => {
+                seen.world.clock_error(*node) != 0 && skewed.insert(*node)
+            }
+            _ => {
+                let before = down.len();
+                down.extend(nodes_out(seen, fault, later));
+                before < down.len()
+            }
+        });
+    }
+    count
 }
 
-/// Whether the `later` actions end a fault. One that nothing can end, such as a wiped disk, always counts.
-fn is_repaired(fault: &SimAction, later: &[&SimAction]) -> bool {
+/// The nodes that a fault still keeps out of the cluster. A node without its disk never returns as itself.
+fn nodes_out(seen: &CheckContext<'_>, fault: &SimAction, later: &[&SimAction]) -> Vec<ContainerIx> {
     use SimAction::*;
-    let has = |repair: SimAction| later.contains(&&repair);
+    let is_ended = |ix: ContainerIx| {
+        later.contains(&&Start(ix))
+            || later.contains(&&Restart(ix))
+            || matches!(fault, Pause(_)) && later.contains(&&Resume(ix))
+    };
+    let is_back = |ix: &ContainerIx| {
+        let id = seen.world.node(*ix).map(|it| it.cluster().myself());
+        let doubts = |node: &Node| {
+            let peer = id
+                .and_then(|id| node.cluster().find(&id))
+                .map(|it| node.cluster().peer(it).flags());
+            peer.is_none_or(|it| it.has(Flags::PFAIL) || it.has(Flags::FAIL))
+        };
+        id.is_some() && seen.world.nodes().any(|(other, node)| other != *ix && !doubts(node))
+    };
     match fault {
-        Kill(ix) | KillProcess(ix) | Crash(ix) | Terminate(ix) | Stop(ix) => has(Start(*ix)),
-        Pause(ix) => has(Resume(*ix)) || has(Start(*ix)),
-        LosePower(all) => all.iter().all(|ix| has(Start(*ix))),
-        Rule(rule) => has(Lift(rule.clone())) || has(Heal),
-        Clock { node, .. } => has(Clock { node: *node, change: ClockChange::Right }),
-        _ => false,
+        Kill(ix)
+        | KillProcess(ix)
+        | Crash(ix)
+        | Terminate(ix)
+        | Stop(ix)
+        | Pause(ix)
+        | Remove { node: ix, volumes: false } => {
+            [*ix].into_iter().filter(|it| !is_ended(*it)).collect()
+        }
+        LosePower(all) => all.iter().copied().filter(|it| !is_ended(*it)).collect(),
+        Restart(ix) => [*ix].into_iter().filter(|it| seen.world.node(*it).is_none()).collect(),
+        NewAddress(it) => {
+            it.nodes.iter().copied().filter(|ix| !it.keeps_disk || !is_back(ix)).collect()
+        }
+        LoseDisk(ix) | Remove { node: ix, .. } => vec![*ix],
+        _ => Vec::new(),
     }
 }
 

@@ -70,7 +70,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("ring", "0bf5db11 89111e0d"),
     ("rolling", "df59ffaf 20954140"),
     ("shop-design", "309d05bf 8ed7bf4c"),
-    ("shop-failover", "36693424"),
+    ("shop-failover", "36693424 d475e3a0"),
     ("shop-hashing", "f78f4bf8"),
     ("shop-placement", "9c942efd"),
     ("shop-redirects", "ea20b03a"),

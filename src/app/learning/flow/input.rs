@@ -33,10 +33,28 @@ pub(crate) fn update(session: &mut Session, message: LessonInputMessage) {
 /// Runs after every message. Keeps the form's state in step with the open part.
 pub(crate) fn follow(session: &mut Session) {
     let open = session.class.at.as_ref().and_then(|_| OpenForm::of(&session.class, &session.run));
-    match open.filter(|it| it.is_shown()) {
+    let open = open.filter(|it| it.is_shown());
+    let is_replay = open.is_some_and(|it| it.form.is_replay());
+    match open {
         Some(open) => session.lesson_input.sync(open),
         None => session.lesson_input = LessonInput::default(),
     }
+    if is_replay {
+        show_settings_in_force(session);
+    }
+}
+
+/// Resets the choices of a replay's form after an action, an Undo or a reload. Until then they keep what was chosen.
+#[inline(never)]
+fn show_settings_in_force(session: &mut Session) -> Option<()> {
+    let timeline = session.run.as_ref()?.timeline();
+    let now = Some((timeline.current_branch(), timeline.actions_played().len()));
+    if std::mem::replace(&mut session.lesson_input.checked_at, now) != now {
+        for (field, text) in open(session).ok()?.outdated_choices() {
+            set_text(session, field, text).ok()?;
+        }
+    }
+    Some(())
 }
 
 #[inline(never)]

@@ -7,8 +7,10 @@ use crate::app::simulation::run::Run;
 use crate::internal::key_set::keys_per_slot;
 use crate::primitives::Slot;
 use crate::teach::LessonError;
-use crate::teach::input::{Field, FieldKind, FieldValue, InputForm};
+use crate::teach::data_line::DataLine;
+use crate::teach::input::{Field, FieldKind, FieldValue, FilledLine, InputForm};
 use crate::teach::part_view::{Detail, PartView};
+use crate::timeline::BranchId;
 
 #[derive(Debug, Default)]
 pub(crate) struct LessonInput {
@@ -24,6 +26,8 @@ pub(crate) struct LessonInput {
     key_field: Option<usize>,
     /// The error from the last submission of the form.
     error: Option<String>,
+    /// The branch and the number of its actions when the fields last showed the settings in force.
+    pub(crate) checked_at: Option<(BranchId, usize)>,
 }
 
 /// The form of the open part.
@@ -73,6 +77,39 @@ impl<'a> OpenForm<'a> {
             }
             None => field.initial.clone(),
         }
+    }
+
+    /// The choices of a replay's form that differ from the servers' settings, each with the option that is in force.
+    #[inline(never)]
+    pub(crate) fn outdated_choices(self) -> Vec<(String, String)> {
+        let Some(button) = self.form.buttons.iter().find(|it| it.replays) else {
+            return Vec::new();
+        };
+        let is_in_force = |index: usize, option: &str| {
+            let value = |nth: usize| match nth == index {
+                true => Ok(FieldValue::Trusted(option.into())),
+                false => self.value(&self.form.fields[nth]),
+            };
+            let lines = self.form.fill(button, &value).unwrap_or_default();
+            let holds = lines.iter().filter_map(|line| {
+                let FilledLine::Data(DataLine::ConfigAll(words)) = line else { return None };
+                let [name, value] =
+                    [words.first()?, words.get(1)?].map(|it| String::from_utf8_lossy(it));
+                Some(
+                    self.run
+                        .world()
+                        .nodes()
+                        .all(|(_, it)| it.config().get(&name).as_deref() == Some(&*value)),
+                )
+            });
+            holds.reduce(|a, b| a && b).unwrap_or(false)
+        };
+        let outdated = |(index, field): (usize, &Field)| {
+            let mut options = field.options().iter().map(|(_, value)| value);
+            let in_force = options.find(|it| is_in_force(index, it))?;
+            (!is_in_force(index, &self.text(field))).then(|| (field.name.clone(), in_force.clone()))
+        };
+        self.form.fields.iter().enumerate().filter_map(outdated).collect()
     }
 
     pub(crate) fn value(self, field: &Field) -> Result<FieldValue, LessonError> {

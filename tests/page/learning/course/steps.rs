@@ -10,6 +10,7 @@ use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::failures::FailuresMessage;
 use slotlab::protocol::internal::keys::KeysMessage;
 use slotlab::protocol::internal::lesson_controls::LessonControlsView;
+use slotlab::protocol::internal::lesson_input::LessonInputMessage;
 use slotlab::protocol::internal::nodes::{NodesMessage, Role};
 use slotlab::protocol::internal::pins::PinsMessage;
 use slotlab::protocol::msg::course::CourseMsg;
@@ -218,4 +219,43 @@ fn restore_all_starts_the_count_of_failures_again() {
     tab.dispatch(panel.restore_all.message.expect("Restore all"));
     tab.run(&["wait 10 s", "kill 7001 7004", "wait 20 s"]);
     assert_eq!(tab.phase(), PartPhase::Solved);
+}
+
+#[test]
+fn only_faults_in_force_count_as_failures() {
+    let earlier: [&[&str]; 3] = [
+        &["restart 7004 7006", "wait 20 s"],
+        &["clock-ahead 7004", "wait 1 s", "clock-back 7004", "wait 20 s"],
+        &["kill 7004", "wait 1 s", "lose-power host-2", "wait 1 s", "start 7002", "wait 20 s"],
+    ];
+    for lines in earlier {
+        let mut tab = Tab::at("course=shop-design.break");
+        tab.run(lines);
+        let pair = if lines[0] == "kill 7004" { "kill 7001" } else { "kill 7002 7005" };
+        tab.run(&[pair, "wait 20 s"]);
+        let body = view::of(&tab.session).class.map(|it| it.body);
+        assert_eq!(tab.phase(), PartPhase::Solved, "{lines:?}: {body:?}");
+    }
+}
+
+#[test]
+fn the_timeout_field_returns_to_the_value_in_force() {
+    let shown = |tab: &Tab| {
+        page::view(&tab.session).lesson_input.map(|it| it.rows[0].fields[0].text.clone())
+    };
+    let mut tab = Tab::at("course=shop-failover.timeout");
+    tab.kill("7002");
+    tab.dispatch(Message::LessonInput(LessonInputMessage::Type("seconds".into(), "3".into())));
+    assert_eq!(shown(&tab).as_deref(), Some("3"));
+    tab.dispatch(Message::LessonInput(LessonInputMessage::Submit("kill".into())));
+    assert_eq!(shown(&tab).as_deref(), Some("3"));
+    tab.send(Msg::Undo);
+    assert_eq!(shown(&tab).as_deref(), Some("15"));
+}
+
+#[test]
+fn a_quick_failover_without_the_hat_does_not_solve_the_step() {
+    let mut tab = Tab::at("course=shop-failover.timeout");
+    tab.run(&["submit kill seconds=3", "start 7002", "wait 12 s", "kill 7002", "wait 10 s"]);
+    assert_eq!(tab.phase(), PartPhase::Work);
 }
