@@ -46,7 +46,7 @@ test('a link with an encoded separator opens its run, which keeps its pins on a 
   for (const comeBack of [() => page.reload(), () => page.goto(address)]) {
     await comeBack();
     await expect(page.locator('.pin-strip')).toContainText('harbour');
-    await expect(page.locator('.pin-strip')).toContainText('user:7');
+    await expect(page.locator('.stage-svg .labels', { hasText: 'user:7' })).toBeAttached();
   }
 });
 
@@ -54,8 +54,8 @@ test('a link keeps its options if their separators are encoded too', async ({ op
   for (const path of [LINK.replaceAll('=', '%3D'), LINK.replace('#', '%23'), `?${encodeURIComponent(`lang=en&${decodeURI(LINK.slice(1))}`)}`]) {
     const page = await open({ path });
     await say(page, 'get harbour', '"busan"');
-    await expect(page.locator('.pin-strip')).toContainText('user:7');
-    await expect(page.locator('.pin-strip')).not.toContainText('run');
+    await page.locator('.pin-name > button').click();
+    await expect(page.locator('.pin-other')).toHaveText('user:7');
     await page.close();
   }
 });

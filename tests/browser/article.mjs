@@ -57,7 +57,7 @@ test('on a slide a lab waits for its turn, and keys and wheel stay the deck’s'
   await page.keyboard.press('ArrowRight');
   check(await page.locator('output').textContent() === '2', 'the lab took the keys');
   // Elsewhere, the timeline zooms by the wheel.
-  const other = await article(open, `${script}<slotlab-lab script="set a 1"></slotlab-lab><svg height="2000"></svg>`);
+  const other = await article(open, `${script}<slotlab-lab script="set a 1" height="620"></slotlab-lab><svg height="2000"></svg>`);
   for (const [deck, target] of [[page, lab.locator('.lesson-text')], [other, labs(other, 1)[0].locator('.track')]]) {
     await target.hover();
     const before = await deck.evaluate(() => scrollY);

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { button, controlTab, inFocus, node, ready, say, tab } from './learner.mjs';
+import { button, controlTab, inFocus, node, ready, say, tab, toggleDetails } from './learner.mjs';
 
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
 const planned = (page, name) => page.getByRole('button', { name: `${name}:` });
@@ -60,6 +60,7 @@ test('a pasted transcript is explained on a phone in Korean', async ({ open }) =
   await page.locator('#create-output').fill(readFileSync(new URL('../testdata/create/tutorial.txt', import.meta.url), 'utf8'));
   await button(page, '설명 보기').tap();
   await page.locator('.step-bar select').selectOption({ label: '4 안티 어피니티' });
+  await toggleDetails(page);
   await page.getByText('그 사이의 교환은 알 수 없습니다').waitFor();
   await screenshot(page, 'create-steps-phone');
 });

@@ -114,8 +114,7 @@ test('in every topic the text is left of the picture, or below it in a narrow wi
     for (const [viewport, left] of [[desktop, 440], [laptop, 400], [{ width: 639, height: 900 }, 0]]) {
       await page.setViewportSize(viewport);
       const [text, stage] = [await page.locator('.lead').boundingBox(), await page.locator('#stage').boundingBox()];
-      const width = left && name === 'what-if' ? Math.round(0.5 * viewport.width) : left;
-      expect([text.x, Math.round(stage.x), stage.y + stage.height <= text.y], name).toEqual([0, width, left === 0]);
+      expect([text.x, Math.round(stage.x), stage.y + stage.height <= text.y], name).toEqual([0, left, left === 0]);
     }
   }
 });
@@ -128,8 +127,10 @@ for (const [name, viewport] of Object.entries({ laptop, phone })) {
     const option = page.getByRole('combobox', { name: 'RedisURI.timeout' });
     await toggleDetails(page);
     await option.selectOption({ label: '1 s' });
-    await page.locator('.replay[aria-busy=false]').waitFor();
-    for (const part of [option, page.locator('.replay-chart')]) await expect(part).toBeInViewport({ ratio: 0.9 });
+    await page.locator('.replay[aria-busy=false]').waitFor({ state: 'attached' });
+    await expect(option).toBeInViewport({ ratio: 0.9 });
+    if (viewport === phone) await toggleDetails(page);
+    await expect(page.locator('.replay-chart')).toBeInViewport({ ratio: 0.9 });
     await screenshot(page, `calm-${name}-options`);
     await button(page, 'Watch the replay').click();
     await expect(page.locator('.diagram-svg')).toBeInViewport({ ratio: 0.95 });

@@ -1,7 +1,7 @@
 // The console: the cursor is where one types, Ctrl-C ends what runs, and a long answer reads well.
 
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { speed } from './learner.mjs';
+import { speed, toggleConsole } from './learner.mjs';
 
 const prompt = '#cli';
 const focused = (page) => page.evaluate(() => document.activeElement?.id);
@@ -115,7 +115,7 @@ test('a thousand lines scroll, and stay where one reads until one types again', 
 
 test('on a phone the letters are large enough not to zoom, and keys that are missing are there', async ({ open }) => {
   const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
-  await page.locator('.type .ib').tap();
+  await toggleConsole(page);
   await page.locator(prompt).tap();
   const size = await page.locator(prompt).evaluate((node) => getComputedStyle(node).fontSize);
   check(parseFloat(size) >= 16, size);

@@ -73,7 +73,8 @@ test('in small windows an answer has its command, and the card stays readable', 
   await failOver(page);
   await page.setViewportSize(phone);
   await screenshot(page, 'card-on-phone');
-  const { width } = await page.locator('.timings dt').first().boundingBox();
+  await details(page);
+  const { width } = await page.locator('.figures dt').first().boundingBox();
   check(width > 100, `a row has ${width} px for its words`);
 });
 

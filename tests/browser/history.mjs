@@ -67,6 +67,13 @@ test('Back leads from a step to the Learn page, and from there to the playground
   };
   await page.locator('.main-action').click();
   await expect(page.locator('.state')).toContainText('300 keys');
+  await test.step('without a step', async () => {
+    await more(page, 'Learn');
+    await page.locator('.learn-top').waitFor();
+    await page.goBack();
+    await expect(page.locator('.learn-top')).toBeHidden();
+    await expect(page.locator('.state')).toContainText('300 keys');
+  });
   await test.step('from the Learn page', async () => {
     await more(page, 'Learn');
     await page.locator('.learn-top > .pri').click();

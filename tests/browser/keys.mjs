@@ -28,6 +28,7 @@ test('keys are previewed, added, found, edited and deleted by keyboard', async (
   await soon(status(page)).toContainText('slot 16012');
   await page.keyboard.press('Enter');
   const strip = page.locator('.pin-strip');
+  await button(strip, 'Write…').press('Enter');
   await strip.getByLabel('Value').fill('hello');
   await page.keyboard.press('Enter');
   await soon(strip.locator('li code')).toHaveText(['hello', 'hello']);

@@ -66,7 +66,8 @@ export function speed(page, name) {
 /** Opens or closes the console's panel. A small window has its prompt under More. */
 export async function toggleConsole(page) {
   const row = page.locator('#app .prompt-row');
-  if (1 < (await row.boundingBox()).height) await row.locator('.type .ib').click();
+  const isInView = await row.evaluate((it) => it.checkVisibility() && getComputedStyle(it).transitionDelay === '0s');
+  if (isInView) await row.locator('.type .ib').click();
   else await more(page, /^(Console|콘솔)$/);
 }
 

@@ -55,7 +55,7 @@ for (const viewport of [laptop, { width: 390, height: 664 }]) {
     const page = await open({ path: '?course=shop-slots.grow', viewport });
     await button(page, 'Add a master').click();
     await page.locator('.is-working .step-event', { hasText: 'joined' }).waitFor();
-    for (const part of ['#checks li', '.step-event h3']) await expect(page.locator(part).first()).toBeInViewport({ ratio: 0.95 });
+    for (const part of ['#checks .is-current', '.step-event h3']) await expect(page.locator(part).first()).toBeInViewport({ ratio: 0.95 });
   });
 }
 

@@ -19,7 +19,7 @@ const VIEW_TIMEOUT_MS = 15_000;
 
 /** Runs in the page. Names the box that would have to scroll to show an element, unless that is a list, a page, or content that the user opened. */
 function hiddenBy([element]) {
-  const scrollable = `.dialog, .menu, .dropdown-items, .is-open, .step-details, .insp, .key-list, .rail, .panel-con, .answer, .fault-picker,
+  const scrollable = `.dialog, .menu, .labs-list, .dropdown-items, .is-open, .step-details, .insp, .key-list, .rail, .panel-con, .answer, .fault-picker,
     .diagram-scroll, .hints, .design-results, .topic-card .card-body, .builder, .replay, .slide`;
   if (!element?.closest('.app') || element.closest(scrollable)) return '';
   const { left, top, width, height } = element.getBoundingClientRect();

@@ -2,7 +2,7 @@
 
 import { expect } from '@playwright/test';
 import { check, laptop, phone, screenshot, test } from './harness.mjs';
-import { button, clock, controlTab, details, inFocus, node, nodeIs, press, ready, speed, tab } from './learner.mjs';
+import { button, clock, controlTab, details, inFocus, node, nodeIs, playButton, press, ready, speed, tab } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -211,7 +211,8 @@ test('the wheel and the lens zoom the timeline; a click on it goes to that momen
 test('on a phone everything is reachable: speed, play, files with Boot, labs, sharing; and Tab stays inside', async ({ open }) => {
   const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
   await ready(page);
-  await page.locator('.transport .play').tap({ trial: true });
+  await playButton(page).tap({ trial: true });
+  await page.locator('.to-timeline').tap();
   await page.locator('.speed > button').tap();
   await page.getByRole('menuitemradio', { name: '0.1×' }).tap();
   const more = page.locator('.to-more');

@@ -62,7 +62,7 @@ test('on a phone in Korean all three questions fit the width', async ({ open }) 
   const page = await open({ path: REPORT, viewport: phone, locale: 'ko-KR', hasTouch: true });
   const fits = async (name) => {
     await screenshot(page, `what-if-phone-${name}`);
-    check(await page.locator('.what-if').evaluate((it) => it.scrollWidth <= it.clientWidth), `${name} is too wide`);
+    check(await page.locator('.what-if .card-body').evaluate((it) => it.scrollWidth <= it.clientWidth), `${name} is too wide`);
   };
   const questions = page.locator('.what-if .questions select');
   await page.locator('.fix button').first().waitFor();
@@ -114,6 +114,6 @@ test('a button leads from an error in the hosts to their field', async ({ open }
 test('an embedded page opens on the comparison that its article names', async ({ open }) => {
   const page = await open({ path: '?embed&lab=three-hosts&topic=what-if&tool=compare&vary=latency&values=1,50&seeds=2', viewport: phone });
   await page.getByRole('button', { name: /^50.*, seed 1: / }).first().waitFor();
-  check(await page.locator('.what-if').evaluate((it) => it.scrollWidth <= it.clientWidth), 'the comparison is too wide');
+  check(await page.locator('.what-if .card-body').evaluate((it) => it.scrollWidth <= it.clientWidth), 'the comparison is too wide');
   await screenshot(page, 'what-if-embed');
 });

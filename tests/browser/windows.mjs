@@ -1,7 +1,7 @@
 // Every window: nothing is covered, cut off or too small to read, and nothing moves by itself.
 
 import { check, desktop, evidence, laptop, phone, screenshot, test } from './harness.mjs';
-import { node, press, ready, say, told, topic } from './learner.mjs';
+import { node, press, ready, say, toggleConsole, told, topic } from './learner.mjs';
 import { faults } from './look.mjs';
 import { inMatrix } from './matrix.mjs';
 
@@ -43,7 +43,7 @@ const openings = {
   files: ['[', 'Alt+['], node: [']', 'Alt+]'], card: ['Enter', 'Escape'], line: ['l', 'Escape'], help: ['?', 'Escape'],
 };
 /** The same with a press. */
-const presses = { labs: '#labs', more: '.to-more', views: '.views .btn', speeds: '.speed > button', console: '.type .ib' };
+const presses = { labs: '#labs', more: '.to-more', views: '.views .btn', speeds: '.speed > button' };
 
 for (const [language, locale] of [['en', 'en-US'], ['ko', 'ko-KR']]) {
   test(`in every window all controls can be pressed and all words read, also after a kill: ${language}`, async ({ open }) => {
@@ -72,8 +72,11 @@ for (const [language, locale] of [['en', 'en-US'], ['ko', 'ko-KR']]) {
         if (!await page.locator(button).isVisible()) continue;
         await page.locator(button).click();
         await look(name);
-        await (name === 'console' ? page.locator(button).click() : page.keyboard.press('Escape'));
+        await page.keyboard.press('Escape');
       }
+      await toggleConsole(page);
+      await look('console');
+      await toggleConsole(page);
     });
   });
 

@@ -51,8 +51,8 @@ fn HeaderClock(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     html! {
         <div class="header-clock">
             <button class="ib" aria-label={word(lang, id)} title={word(lang, id)} onclick={on_msg.reform(|_| Msg::TogglePlay)}><IconView {icon} class="solid" /></button>
-            <button class={classes!("to-timeline", parts.moment.past.then_some("is-past"))} aria-label={word(lang, "timeline")} title={word(lang, "timeline")}
-                aria-expanded={parts.bar.shows_timeline.to_string()} onclick={toggle}>{ &parts.moment.clock }</button>
+            <button class={classes!("to-timeline", parts.moment.past.then_some("is-past"))} title={word(lang, "timeline")}
+                aria-expanded={parts.bar.shows_timeline.to_string()} onclick={toggle}><span class="vh">{ word(lang, "timeline") }{ " " }</span>{ &parts.moment.clock }</button>
         </div>
     }
 }

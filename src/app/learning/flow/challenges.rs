@@ -106,6 +106,8 @@ fn follow_dialog(session: &mut Session) {
     let asks_for_outline = class.course_state.is_addressed || class.came.is_some();
     if !was_open && is_challenge && state.screen.is_none() && !asks_for_outline {
         course_steps::on_course(session, CourseMsg::Challenges);
+    } else if !was_open && state.screen.is_none() && !asks_for_outline {
+        course_steps::add_history_entry(session);
     }
 }
 

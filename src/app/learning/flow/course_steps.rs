@@ -32,6 +32,15 @@ pub(crate) fn close_addressed(session: &mut Session) {
     }
 }
 
+/// Gives a Learn page that was just opened its own entry in the browser's history, so that Back closes it.
+pub(super) fn add_history_entry(session: &mut Session) {
+    let state = &mut session.class.course_state;
+    if session.article.is_none() && state.pending.is_none() && session.opening.is_none() {
+        state.is_addressed = true;
+        session.effects.push(Effect::Address(HistoryUpdate::Step, session.shelf.open().lab.0));
+    }
+}
+
 fn open_screen(session: &mut Session, screen: ChallengeScreen) {
     session.show_dialog(Some(Dialog::Lessons));
     session.challenges.screen = Some(screen);

@@ -41,6 +41,7 @@ requests-stopped = Stopped
 requests-not-loaded = Slot map not loaded yet
 requests-loaded-once = Loaded at startup
 requests-loaded = Loaded at { $time }
+requests-reload-in = Next reload in { $count } s
 requests-next-reload = Next reload: { $time }
 requests-no-reload = No periodic reload
 

@@ -35,6 +35,7 @@ requests-stopped = 중지됨
 requests-not-loaded = 슬롯 맵을 아직 읽지 않음
 requests-loaded-once = 시작할 때 읽음
 requests-loaded = { $time }에 읽음
+requests-reload-in = { $count }초 뒤 갱신
 requests-next-reload = 다음 갱신: { $time }
 requests-no-reload = 주기적 갱신 없음
 

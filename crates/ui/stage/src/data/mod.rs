@@ -150,6 +150,7 @@ fn pin_button(
             onclick={dispatch.reform(move |_: MouseEvent| toggle())} onkeydown={on_activate(dispatch, toggle())}>
             { rect("hit", area.width.max(MIN_TARGET), MIN_TARGET) }
             { rect("frame", area.width + 8.0, area.height + 4.0) }
+            <g transform={Point { x: area.width / 2.0 + 8.0, y: 0.0 }.translate()}><circle r="8" /><path d={if *is_open { "M-3 1.5l3-3 3 3" } else { "M-3-1.5l3 3 3-3" }} /></g>
         </g>
     }
 }

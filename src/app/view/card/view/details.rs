@@ -38,12 +38,10 @@ pub(super) fn draw(
         details.paragraphs.push(rich::text(lang, "hint-other-side", &[]));
     }
     details.figures = story.and_then(|it| summary_card::of(session, it));
-    // The figures of an operation begin with the sentence that its card has already.
+    // The figures of a join begin with the sentence that its card has already.
     let operation = shown.story.and_then(|it| source.run.operations().get(it));
-    match operation.map(|it| &it.kind).zip(details.figures.as_mut()) {
-        Some((Kind::Join(_), figures)) => figures.began.clear(),
-        Some((Kind::Migration(_), _)) => details.paragraphs.clear(),
-        None => {}
+    if operation.is_some_and(|it| matches!(it.kind, Kind::Join(_))) {
+        details.figures.iter_mut().for_each(|it| it.began.clear());
     }
     details.actions.extend(details.figures.iter().flat_map(|it| actions(source, it)));
     let screen = session.screen();

@@ -77,7 +77,14 @@ pub(super) fn notes(scene: &Scene) -> [String; 2] {
             if scene.state.is_question_open {
                 return [loaded, String::new()];
             }
-            let next = client.next_reload.map(|at| scene.timed("requests-next-reload", at));
+            // A lesson's clock starts again at each failure, so the time would not match it.
+            let next = client.next_reload.map(|at| match scene.cluster.frame.is_lesson {
+                true => {
+                    let seconds = at.0.saturating_sub(scene.world.now().0).div_ceil(1_000_000);
+                    scene.counted("requests-reload-in", seconds as usize)
+                }
+                false => scene.timed("requests-next-reload", at),
+            });
             return [loaded, next.unwrap_or_else(|| scene.word("requests-no-reload"))];
         }
         (None, Some(it)) if matches!(it.kind, ClientKind::External | ClientKind::Load) => {
