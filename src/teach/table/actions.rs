@@ -165,7 +165,12 @@ fn nodes_out(seen: &CheckContext<'_>, fault: &SimAction, later: &[&SimAction]) -
         | Remove { node: ix, volumes: false } => {
             [*ix].into_iter().filter(|it| !is_ended(*it)).collect()
         }
-        LosePower(all) => all.iter().copied().filter(|it| !is_ended(*it)).collect(),
+        // A host can have containers that have never run.
+        LosePower(all) => all
+            .iter()
+            .copied()
+            .filter(|it| !is_ended(*it) && seen.world.node_id(*it).is_some())
+            .collect(),
         Restart(ix) => [*ix].into_iter().filter(|it| seen.world.node(*it).is_none()).collect(),
         NewAddress(it) => {
             it.nodes.iter().copied().filter(|ix| !it.keeps_disk || !is_back(ix)).collect()
