@@ -16,7 +16,8 @@ pub fn arc(center: Point, radius: f64, from: f64, to: f64) -> String {
             "M{0}A{r:.1} {r:.1} 0 0 1 {1}A{r:.1} {r:.1} 0 0 1 {0}",
             a.svg(),
             b.svg(),
-            r = radius
+            // The ends are rounded. SVG enlarges a radius that is too small for them, but a larger one gives a lens.
+            r = radius - 0.1
         );
     }
     let large = u8::from(to - from > 180.0);
