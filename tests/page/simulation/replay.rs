@@ -200,3 +200,17 @@ fn with_a_library_the_first_replay_tries_stricter_options() {
     assert_has(&shown(&tab).runs[1].setting, "enablePeriodicRefresh");
     assert!(downtimes(&tab, APPLICATION)[1] < 20.0);
 }
+
+#[test]
+fn a_replay_without_full_coverage_keeps_the_other_masters_serving() {
+    let mut tab = failed_over(Tab::new());
+    let shown = replay(&mut tab, "full-coverage:no");
+    assert!(
+        shown.notes.is_empty() && format!("{shown:?}").contains("cluster-require-full-coverage no")
+    );
+    tab.send(ReplayMsg::Keep.into());
+    let services = tab.session.run.as_ref().expect("it runs").timeline().services();
+    let least =
+        services.iter().skip_while(|it| it.1.served() < 16_384).map(|it| it.1.served()).min();
+    assert_eq!(least, Some(16_384 - 5_462));
+}

@@ -50,3 +50,4 @@ card-other-remedies =
        *[other] { $count } others
     }
 card-refusal = Nothing has changed
+card-full-coverage = The healthy masters now stop serving too, because [full coverage](full-coverage) requires a working master for the slots of { $of }.

@@ -38,3 +38,4 @@ card-trying = 복사본에서 해결 방법을 시험하는 중…
 card-watch = 보기
 card-other-remedies = 다른 방법 { $count }개
 card-refusal = 바뀐 것이 없습니다
+card-full-coverage = [전체 커버리지](full-coverage) 설정 때문에, { $of }의 슬롯을 맡을 마스터가 생길 때까지 정상인 마스터도 요청을 거부합니다.

@@ -13,6 +13,11 @@ use std::fmt;
 use std::ops::RangeInclusive;
 
 const NODE_TIMEOUTS_MS: RangeInclusive<u64> = 100..=600_000;
+pub(super) const FULL_COVERAGE: &str = "cluster-require-full-coverage";
+
+pub(super) const fn yes_or_no(is_on: bool) -> &'static str {
+    if is_on { "yes" } else { "no" }
+}
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Change {
@@ -20,6 +25,8 @@ pub(crate) enum Change {
     Client(ClientConfig),
     NodeTimeout(Millis),
     Server(Profile),
+    /// `cluster-require-full-coverage`
+    FullCoverage(bool),
     /// The application runs on the other side of the partition.
     OtherSide,
 }
@@ -44,6 +51,7 @@ impl Change {
             ("server", name) => {
                 name.parse().map(Change::Server).map_err(|_| server_version::unknown(lang, name))
             }
+            ("full-coverage", value @ ("yes" | "no")) => Ok(Change::FullCoverage(value == "yes")),
             ("other-side", "") => Ok(Change::OtherSide),
             _ => Err(unknown()),
         }
@@ -65,6 +73,10 @@ impl Change {
                 _ = configure(&mut spec, &[(NODE_TIMEOUT.into(), timeout.0.to_string())]);
                 spec
             }
+            Change::FullCoverage(is_on) => {
+                _ = configure(&mut spec, &[(FULL_COVERAGE.into(), yes_or_no(*is_on).into())]);
+                spec
+            }
             Change::Client(_) | Change::OtherSide => spec,
         }
     }
@@ -74,6 +86,7 @@ impl Change {
         match self {
             Change::Server(profile) => config.profile() == *profile,
             Change::NodeTimeout(timeout) => config.cluster_node_timeout == *timeout,
+            Change::FullCoverage(is_on) => config.require_full_coverage == *is_on,
             Change::Client(_) | Change::OtherSide => true,
         }
     }
@@ -85,6 +98,7 @@ impl fmt::Display for Change {
             Change::Client(config) => write!(f, "client:{}", config.to_string().replace(' ', ",")),
             Change::NodeTimeout(timeout) => write!(f, "node-timeout:{}", timeout.0),
             Change::Server(profile) => write!(f, "server:{}", profile.name()),
+            Change::FullCoverage(is_on) => write!(f, "full-coverage:{}", yes_or_no(*is_on)),
             Change::OtherSide => f.write_str("other-side"),
         }
     }

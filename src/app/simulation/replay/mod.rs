@@ -81,6 +81,10 @@ pub(crate) fn compare_options(
             (SERVER, format!("{},{}", server.profile().name(), new.name()), own)
         }
         (Change::Client(new), old) => ("client", format!("{old},{new}"), None),
+        (Change::FullCoverage(new), _) => {
+            let values = [server.require_full_coverage, *new].map(change::yes_or_no);
+            (change::FULL_COVERAGE, values.join(","), own)
+        }
         (Change::OtherSide, _) => return None,
     };
     let case = format!("{}:node:{}", fault.name(), original.name_of(incident.node));

@@ -49,7 +49,7 @@ impl Script {
         match change {
             Change::Client(config) => script.set_client(run, incident, config),
             Change::OtherSide => script.switch_side(run, incident),
-            Change::NodeTimeout(_) | Change::Server(_) => {}
+            Change::NodeTimeout(_) | Change::Server(_) | Change::FullCoverage(_) => {}
         }
         script
     }

@@ -15,6 +15,7 @@ replay-kind-settings = Client settings
 replay-kind-library = Client library
 replay-kind-timeout = Node timeout
 replay-kind-server = Server version
+replay-kind-coverage = Full coverage
 replay-kind-side = Client’s side
 replay-staged = Run to show
 replay-computing = Simulating…
@@ -31,7 +32,7 @@ replay-client-action = Opening, closing or input of a client
 replay-unchanged = The change did not reach { $list }, because commands in the run started or configured them.
 replay-no-incident = There is no failure to replay. Kill, freeze or cut off a node first.
 replay-no-sides = The client can change sides only in a network partition.
-replay-unknown = Cannot replay with “{ $name }”. Use client:LIBRARY, node-timeout:MILLISECONDS (100 to 600000), server:VERSION or other-side.
+replay-unknown = Cannot replay with “{ $name }”. Use client:LIBRARY, node-timeout:MILLISECONDS (100 to 600000), server:VERSION, full-coverage:no or other-side.
 replay-errors = { $count ->
     [one] { $count } error
    *[other] { $count } errors

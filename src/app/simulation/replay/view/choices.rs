@@ -2,6 +2,7 @@
 
 use crate::app::simulation::application::view::wording;
 use crate::app::simulation::replay::change::Change;
+use crate::app::simulation::replay::change::{FULL_COVERAGE, yes_or_no};
 use crate::app::simulation::replay::script::is_behind;
 use crate::app::simulation::replay::server_config;
 use crate::app::simulation::run::Run;
@@ -52,6 +53,7 @@ impl Choices<'_> {
             Change::Client(_) => "replay-kind-library",
             Change::NodeTimeout(_) => "replay-kind-timeout",
             Change::Server(_) => "replay-kind-server",
+            Change::FullCoverage(_) => "replay-kind-coverage",
             Change::OtherSide => "replay-kind-side",
         }
     }
@@ -67,6 +69,7 @@ impl Choices<'_> {
             library.map(ClientConfig::new).map(Change::Client),
             Some(other_timeout(self.original)),
             Profile::ALL.iter().copied().rfind(|it| *it != self.profile()).map(Change::Server),
+            server_config(self.original).map(|it| Change::FullCoverage(!it.require_full_coverage)),
             (self.incident.fault == Fault::CutOff).then_some(Change::OtherSide),
         ];
         let choice = |first: &Change| Choice {
@@ -86,7 +89,7 @@ impl Choices<'_> {
                 NODE_TIMEOUTS_S.map(Millis::from_s).map(Change::NodeTimeout).into()
             }
             Change::Server(_) => Profile::ALL.iter().copied().map(Change::Server).collect(),
-            Change::Client(_) | Change::OtherSide => return Vec::new(),
+            Change::Client(_) | Change::FullCoverage(_) | Change::OtherSide => return Vec::new(),
         };
         if !all.contains(self.change) {
             all.push(self.change.clone());
@@ -104,6 +107,10 @@ impl Choices<'_> {
         let own = match (self.change, self.client()) {
             (Change::NodeTimeout(_), _) => wording::setting(self.lang, node_timeout(self.original)),
             (Change::Server(_), _) => server_version::label(self.profile()),
+            (Change::FullCoverage(_), _) => {
+                let is_on = server_config(self.original).is_some_and(|it| it.require_full_coverage);
+                self.name(&Change::FullCoverage(is_on))
+            }
             (_, None) => word(self.lang, "replay-no-application"),
             (Change::Client(_), Some(own)) => wording::client(self.lang, &own),
             (Change::OtherSide, Some(_)) => self.side(is_behind(self.original, self.incident)),
@@ -121,6 +128,7 @@ impl Choices<'_> {
             Change::Client(config) => wording::client(self.lang, config),
             Change::NodeTimeout(timeout) => wording::setting(self.lang, *timeout),
             Change::Server(profile) => server_version::label(*profile),
+            Change::FullCoverage(is_on) => format!("{FULL_COVERAGE} {}", yes_or_no(*is_on)),
             Change::OtherSide => self.side(!is_behind(self.original, self.incident)),
         }
     }

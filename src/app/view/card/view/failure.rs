@@ -1,6 +1,6 @@
 //! The cards of a failure: its chapters, its outcome, a partition and lost writes.
 
-use super::sentences::join;
+use super::sentences::{join, split_off};
 use super::source::{Draft, Source, button_of};
 use crate::app::numbers::{count_args, grouped};
 use crate::app::simulation::application::view::panel::replay_button;
@@ -50,10 +50,25 @@ pub(super) fn chapter(
     if chapter.kind == ChapterKind::Silence {
         describe_unaware_master(source, &story, &mut draft);
     }
+    if chapter.kind == ChapterKind::Agreed && !story.slots.is_empty() {
+        explain_full_coverage(source, &story, &mut draft);
+    }
     describe_restart(source, &story, chapter.kind, &mut draft);
     draft.story = Some(index);
     add_partition_controls(source, &mut draft);
     Some(draft)
+}
+
+/// Says why the healthy masters stop serving, in place of the details of the agreement.
+fn explain_full_coverage(source: &Source<'_>, story: &Story, draft: &mut Draft) {
+    let world = source.run.world();
+    let others = world.service().owners().into_iter().filter(|it| *it != story.of);
+    if others.filter_map(|it| world.node(it)).any(|it| it.config().require_full_coverage) {
+        draft.paragraphs.push(split_off(&mut draft.card.text, 1));
+        let args = [("of", source.run.name_of(story.of).into())];
+        draft.card.text.0.push(RichPiece::Text(" ".into()));
+        draft.card.text.0.extend(rich::text(source.lang, "card-full-coverage", &args).0);
+    }
 }
 
 /// The node's current fault. An unreachable node can also be frozen or killed later, which starts no new story.
