@@ -90,7 +90,7 @@ fn a_replica_has_a_count_only_while_it_differs() {
     assert_figures(&mut tab, COUNTS);
     tab.send(Msg::Isolate(tab.node("7004")));
     add(&mut tab, "score");
-    assert_has(&texts(&tab), "96 keys\nmaster");
+    assert_has(&texts(&tab), "96 keys\nwaited");
     assert_has(&texts(&tab), "95 keys\ncut off");
 }
 
@@ -102,7 +102,7 @@ fn a_master_that_took_the_slots_of_a_removed_one_is_not_new() {
     tab.say("redis-cli -p 7001 cluster reset hard");
     tab.kill("7001");
     assert_has(&texts(&tab), "196 keys\nmaster · 10,923 slots");
-    assert!(!texts(&tab).contains("new master"));
+    assert!(!texts(&tab).contains("promoted"));
 }
 
 #[test]

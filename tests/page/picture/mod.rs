@@ -5,3 +5,4 @@ pub(crate) mod geometry;
 mod room;
 pub(crate) mod stage;
 pub(crate) mod views;
+mod waiting;

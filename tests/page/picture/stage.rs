@@ -140,7 +140,7 @@ fn a_promoted_replica_inherits_the_colour_and_the_slots() {
     let after = stage(&session);
     assert_eq!(hue(&after, "7004"), hue(&before, "7001"));
     assert_eq!(disc(&after, "7004").at, disc(&before, "7001").at, "7004 stands on its slots");
-    assert!(says(&after, "new master"), "{:?}", after.labels);
+    assert!(says(&after, "promoted"), "{:?}", after.labels);
     assert!(says(&after, "score"), "the key is not marked: {:?}", after.labels);
     session.update(Msg::Act(Action::Start(first)));
     seek(&mut session, 45);

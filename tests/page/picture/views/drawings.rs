@@ -97,8 +97,8 @@ fn a_promoted_replica_is_called_new_for_a_minute() {
     for (millis, is_new) in [(20_000, true), (60_000, false)] {
         tab.navigate(NavigationMsg::View(StageKind::Ring));
         tab.skip(millis);
-        assert_eq!(tab.labels().contains(&"new master".into()), is_new);
-        assert_eq!(format!("{:?}", tab.show(StageKind::Requests)).contains("new master"), is_new);
+        assert_eq!(tab.labels().contains(&"promoted".into()), is_new);
+        assert_eq!(format!("{:?}", tab.show(StageKind::Requests)).contains("promoted"), is_new);
     }
 }
 

@@ -182,7 +182,7 @@ fn a_write_behind_a_partition_is_never_drawn_as_replicated() {
     tab.skip(20_000);
     assert_complete(&mut tab);
     for part in
-        ["reaches only 7002", "7002: user:1 \"new\", differs", "7005: user:1 \"old\"", "new master"]
+        ["reaches only 7002", "7002: user:1 \"new\", differs", "7005: user:1 \"old\"", "promoted"]
     {
         assert_has(&picture(&tab), part);
     }

@@ -56,7 +56,7 @@ fn role_labels(run: &Run, view: &View, cluster: &Cluster, findings: &mut Finding
         let holds = words.iter().all(|word| match *word {
             "replica" => own.has("slave"),
             "master" => own.has("master"),
-            "new master" => own.has("master") && run.log().iter().any(is_promotion),
+            "promoted" => own.has("master") && run.log().iter().any(is_promotion),
             "old master" => own.has("master") && !cluster.owners.contains(&Some(ix)),
             "not a member" => {
                 cluster.tables[&ix].iter().filter(|it| !it.has("handshake")).count() == 1

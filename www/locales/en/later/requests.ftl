@@ -189,7 +189,7 @@ requests-with-replicas = { $count ->
        *[other] replicas
     } { $names }
 requests-old-master = old master
-requests-new-master = new master
+requests-new-master = promoted
 requests-since = since { $time }
 requests-no-process = No process, so no MOVED
 requests-unknown-node = an unknown node

@@ -26,3 +26,4 @@ pub mod ring;
 pub mod scene;
 pub(crate) mod slot_labels;
 mod votes;
+mod waiting;

@@ -29,6 +29,8 @@ pub(crate) struct NodeDetails {
     /// What a lesson says about it.
     pub(super) fact: Option<String>,
     pub(super) is_promoted: bool,
+    /// How long it has waited for a reply, or waits before its election.
+    pub(super) timer: Option<String>,
 }
 
 /// The inputs of the node labels. Methods identify a node by its index in the scene's members.
@@ -89,7 +91,16 @@ impl LabelSource<'_> {
     pub(super) fn text(&self, node: usize) -> NodeText {
         let (lang, details) = (self.scene.lang, (self.details)(node));
         let (state, badge) = (self.state(node, &details), self.badge(node));
-        let (figure, detail) = self.figure_and_detail(node, &details, state.is_some());
+        // A node that takes requests keeps its share of them beside its state.
+        let is_out =
+            state.is_some_and(|(_, tone)| tone == "bad") || !self.scene.members.0[node].answers();
+        let (figure, detail) = self.figure_and_detail(node, &details, is_out);
+        // A timer says more than a state that is no fault.
+        let timer = details
+            .timer
+            .clone()
+            .filter(|_| state.is_none_or(|it| it.1 != "bad" && it.0 != "cut-off"));
+        let state = timer.map(|it| (it, "wrn")).or(state.map(|(id, tone)| (word(lang, id), tone)));
         let has_slots = 0 < self.slots(node);
         let is_large = !is_narrow(self.scene.size) && self.scene.layout.density() == Density::Named;
         let (title, second) = match (is_large, has_slots && badge.is_none()) {
@@ -103,7 +114,7 @@ impl LabelSource<'_> {
             has_slots,
             badge,
             figure: figure.map(|it| LabelLine::new(it, title, "")),
-            state: state.map(|(id, tone)| LabelLine::new(word(lang, id), second, tone)),
+            state: state.map(|(text, tone)| LabelLine::new(text, second, tone)),
             detail: detail.map(|it| LabelLine::new(it, second, "sec light")),
             fact: details.fact.map(|it| LabelLine::new(it, Typeface::SmallBold, "")),
         }
@@ -113,7 +124,7 @@ impl LabelSource<'_> {
         &self,
         node: usize,
         details: &NodeDetails,
-        has_state: bool,
+        is_out: bool,
     ) -> (Option<String>, Option<String>) {
         let (lang, role, count) = (self.scene.lang, self.role(node), self.slots(node));
         if let Some(it) = self.scene.members.0[node].candidate {
@@ -123,7 +134,7 @@ impl LabelSource<'_> {
         }
         let slots =
             (0 < count && !self.hides_counts).then(|| text(lang, "data-slots", &count_args(count)));
-        match (details.share.filter(|_| !has_state), details.keys.clone()) {
+        match (details.share.filter(|_| !is_out), details.keys.clone()) {
             (Some(share), _) if self.names_roles() => {
                 (Some(text(lang, "data-share", &count_args(u32::from(share)))), role)
             }

@@ -8,3 +8,4 @@ pub(crate) mod observers;
 pub(crate) mod open_slots;
 pub(crate) mod server_state;
 pub(crate) mod slot_owners;
+pub(crate) mod timers;

@@ -12,6 +12,9 @@ use crate::protocol::view::diagram::Shape;
 /// The width of a mark and the space after it, in pixels.
 const INDENT: f64 = 16.0;
 
+/// The menu of views lies over the upper right corner of a large stage.
+const MENU_HEIGHT: f64 = 40.0;
+
 pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayout) -> Vec<Shape> {
     let entries = entries(ring);
     let ((stage_width, stage_height), is_small) = (source.scene.size, source.is_small());
@@ -29,7 +32,7 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
             (margin, bottom - 28.0),
             (right, bottom - 56.0),
             (margin, margin),
-            (right, margin),
+            (right, margin + if is_small { 0.0 } else { MENU_HEIGHT }),
         ];
         let area = corners
             .into_iter()

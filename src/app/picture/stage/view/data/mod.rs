@@ -19,8 +19,9 @@ use super::label_layout::{Area, LabelLayout};
 use super::layout::Ring;
 use super::lesson_ring::RingOptions;
 use super::node_text::LabelSource;
+use super::node_text::NodeDetails;
 use super::scene::Scene;
-use super::{node_labels, ring};
+use super::{node_labels, ring, waiting};
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::protocol::internal::bar::{ControlTab, Section};
@@ -44,16 +45,25 @@ pub(super) fn draw(
     options.apply(scene, &mut stage);
     // Without the client's sign, a line from it would begin nowhere.
     stage.rails.retain(|rail| !scene.client.name.is_empty() || rail.ends.0 != scene.client.at);
+    let timers = if options.hides_keys { Vec::new() } else { waiting::timers(run, scene) };
+    let mut waits = waiting::arcs(scene, &timers);
+    let timer_of =
+        |node| timers.iter().find(|it| it.0 == node).map(|it| waiting::label(scene, it.1));
     let labels = LabelSource {
         scene,
         runs: &source.runs,
         part: options.part,
         hides_counts: options.hides_keys,
         fullest: node_counts::fullest(&source).filter(|_| !options.hides_keys),
-        details: &|node| node_counts::details(&source, options, node),
+        details: &|node| NodeDetails {
+            timer: timer_of(node),
+            ..node_counts::details(&source, options, node)
+        },
     };
     node_labels::draw(&labels, &mut stage, &mut layout);
     let mut ring = draw_inside(session, &source, options, &mut stage, &mut layout);
+    waits.extend(waiting::pings(scene, &timers, &mut stage, &mut layout));
+    ring.foreground.splice(..0, waits);
     if !labels.hides(Detail::Slots) {
         ring.background.extend(shards::hollow_arcs(&source));
         ring.background.extend(shards::planned_slots(&source, &mut stage, &mut layout));
