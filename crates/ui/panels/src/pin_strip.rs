@@ -62,7 +62,7 @@ impl Strip<'_> {
                         { for key.menu.iter().map(|it| self.button(it, "")) }
                     </Dropdown>
                 }
-                <ul>{ for key.rows.iter().map(|it| row(it)) }</ul>
+                <ul>{ for key.rows.iter().map(row) }</ul>
             </div>
         }
     }

@@ -86,9 +86,12 @@ impl<'a> OpenForm<'a> {
             return Vec::new();
         };
         let is_in_force = |index: usize, option: &str| {
-            let value = |nth: usize| match nth == index {
-                true => Ok(FieldValue::Trusted(option.into())),
-                false => self.value(&self.form.fields[nth]),
+            let value = |nth: usize| {
+                if nth == index {
+                    Ok(FieldValue::Trusted(option.into()))
+                } else {
+                    self.value(&self.form.fields[nth])
+                }
             };
             let lines = self.form.fill(button, &value).unwrap_or_default();
             let holds = lines.iter().filter_map(|line| {

@@ -29,11 +29,10 @@ pub(super) fn timers(run: &Run, scene: &Scene<'_>) -> Vec<(usize, Timer)> {
     };
     let drawn = all.filter(|it| !peers.is_empty() && scene.layout.host[*it] == *it);
     let timers = drawn.filter_map(|node| Some((node, timers::of(run, members, node, &peers)?)));
-    match is_large {
-        true => {
-            timers.max_by_key(|(_, it)| (it.elapsed < it.total, it.elapsed)).into_iter().collect()
-        }
-        false => timers.collect(),
+    if is_large {
+        timers.max_by_key(|(_, it)| (it.elapsed < it.total, it.elapsed)).into_iter().collect()
+    } else {
+        timers.collect()
     }
 }
 

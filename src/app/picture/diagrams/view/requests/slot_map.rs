@@ -78,12 +78,13 @@ pub(super) fn notes(scene: &Scene) -> [String; 2] {
                 return [loaded, String::new()];
             }
             // A lesson's clock starts again at each failure, so the time would not match it.
-            let next = client.next_reload.map(|at| match scene.cluster.frame.is_lesson {
-                true => {
+            let next = client.next_reload.map(|at| {
+                if scene.cluster.frame.is_lesson {
                     let seconds = at.0.saturating_sub(scene.world.now().0).div_ceil(1_000_000);
                     scene.counted("requests-reload-in", seconds as usize)
+                } else {
+                    scene.timed("requests-next-reload", at)
                 }
-                false => scene.timed("requests-next-reload", at),
             });
             return [loaded, next.unwrap_or_else(|| scene.word("requests-no-reload"))];
         }
