@@ -143,22 +143,22 @@ pub(crate) fn controls_give_way(session: &Session) -> bool {
         && session.drawing.is_none()
 }
 
-/// Whether the window is too low for the row of the pinned key, so that the key's label on the ring opens it. A step
-/// that offers to write or read the key keeps the row.
-pub(crate) fn pin_row_gives_way(session: &Session) -> bool {
-    /// The least height, in pixels, for the ring with the row below it, while the column is beside them.
-    const MIN_HEIGHT_BESIDE: f64 = 440.0;
-    let needed = if session.page.is_tight() { MIN_HEIGHT_FOR_ROWS } else { MIN_HEIGHT_BESIDE };
-    let screen = session.screen();
-    session.page.window.1 < needed
-        && session.stage_kind() == StageKind::Ring
-        && session.class.part_view().is_none_or(|part| part.picture.is_none())
-        && !session.navigation.is_text
-        && !screen.is_framed
-        && (screen.follows_run || !session.can_send_to_pin())
-}
-
 impl Session {
+    /// Whether the window is too low for the row of the pinned key, so that the key's label on the ring opens it. A step
+    /// that offers to write or read the key keeps the row.
+    pub(crate) fn pin_row_gives_way(&self) -> bool {
+        /// The least height, in pixels, for the ring with the row below it, while the column is beside them.
+        const MIN_HEIGHT_BESIDE: f64 = 440.0;
+        let needed = if self.page.is_tight() { MIN_HEIGHT_FOR_ROWS } else { MIN_HEIGHT_BESIDE };
+        let screen = self.screen();
+        self.page.window.1 < needed
+            && self.stage_kind() == StageKind::Ring
+            && self.class.part_view().is_none_or(|part| part.picture.is_none())
+            && !self.navigation.is_text
+            && !screen.is_framed
+            && (screen.follows_run || !self.can_send_to_pin())
+    }
+
     /// Whether the column is about the cluster, and not about a topic or the client settings.
     pub(crate) fn shows_cluster(&self) -> bool {
         self.navigation.topic == Topic::Failover && !self.shows_application()

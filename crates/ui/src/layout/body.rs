@@ -117,12 +117,13 @@ fn column(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
 #[component]
 fn CardColumn(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     let onclick = use_focus_kept();
+    let role = if shows_bar(parts) { "tabpanel" } else { "group" };
     let has_card = parts.main_card.iter().any(|it| it.placement == CardPlacement::Column);
     html! {
         <div class="lead has-card" tabindex="-1" {onclick}>
             if parts.screen.follows_run { <Banners parts={parts.clone()} {on_msg} /> }
             if let Some(tab) = parts.bar.open {
-                <div id={PANEL_ID} class="tab-panel" role={if shows_bar(parts) { "tabpanel" } else { "group" }} aria-label={word(parts.outline.lang, tab.label())}>{ controls(tab, parts, on_msg) }</div>
+                <div id={PANEL_ID} class="tab-panel" {role} aria-label={word(parts.outline.lang, tab.label())}>{ controls(tab, parts, on_msg) }</div>
             }
             if parts.replay.is_some() {
                 { replay(parts, on_msg) }

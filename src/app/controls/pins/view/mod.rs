@@ -6,7 +6,6 @@ mod wording;
 
 use super::request::Verb;
 use crate::app::Session;
-use crate::app::session::screen::pin_row_gives_way;
 use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
@@ -63,7 +62,7 @@ fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Ri
     });
     let is_selected = session.pins.selected() == Some(key);
     let opens_row =
-        (is_selected && pin_row_gives_way(session)).then_some(session.playground.shows_pin_row);
+        (is_selected && session.pin_row_gives_way()).then_some(session.playground.shows_pin_row);
     let value = || Some(wording::summary(lang, copies.first()?.value?));
     let detail = detail.or_else(|| opens_row.and_then(|_| value()));
     RingLabel {
@@ -76,7 +75,7 @@ fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Ri
 }
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<PinsView> {
-    let is_closed = pin_row_gives_way(session) && !session.playground.shows_pin_row;
+    let is_closed = session.pin_row_gives_way() && !session.playground.shows_pin_row;
     let key = shown(session).get(session.pins.selected).filter(|_| !is_closed)?;
     Some(strip(session, session.run.as_ref()?, members, key))
 }
