@@ -24,8 +24,7 @@ export const faults = (page) => page.evaluate(() => {
   const sideways = '.ed, .files, .raw, .raw .text, .tablist, .con .body, .diagram-scroll';
 
   /** A very low window scrolls as one page. */
-  const pageScrolls = getComputedStyle(document.documentElement).overflowY === 'auto'
-    && (innerHeight < 480 || Boolean(document.querySelector('.application')));
+  const pageScrolls = getComputedStyle(document.documentElement).overflowY === 'auto' && innerHeight < 480;
 
   /** Where a point of an element is: `there`, `cut` off for good, or out of sight: scrolled, or only spoken. */
   const whereIs = (it, x, y) => {
@@ -35,7 +34,7 @@ export const faults = (page) => page.evaluate(() => {
       // A browser rounds to whole pixels: what ends within one of a column's edge goes with what is scrolled away.
       const edge = /auto|scroll/.test(overflowY) ? 1 : 0;
       const [beside, beyond] = [x < left || right <= x, y < top + edge || bottom - edge <= y];
-      if (right - left <= 1) return 'unseen';
+      if (right - left <= 1 || (bottom === top && box.matches('.prompt-row'))) return 'unseen';
       if ((beside && overflowX !== 'visible') || (beyond && overflowY !== 'visible')) {
         // A column that scrolls down could be scrolled sideways, too, but nobody looks there.
         const scrolls = beside ? box.matches(sideways) : /auto|scroll/.test(overflowY);
