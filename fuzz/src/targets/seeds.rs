@@ -34,8 +34,11 @@ pub(super) fn yaml(root: &Path) -> Inputs {
 
 pub(super) fn env(root: &Path) -> Inputs {
     pieces(
-        &[texts(root, "tests/testdata", ".env"), texts(root, "tests/engine/nonsense", "lines.txt")]
-            .concat(),
+        &[
+            texts(root, "tests/testdata", ".env"),
+            texts(root, "tests/engine/random_input", "lines.txt"),
+        ]
+        .concat(),
         3,
     )
 }
@@ -50,7 +53,7 @@ pub(super) fn conf(root: &Path) -> Inputs {
 pub(super) fn scripts(root: &Path) -> Inputs {
     let all = texts(root, "tests/testdata/shell", ".txt").concat().replace("\n> ", "\n");
     let scripts = all.split("\n$ ").filter_map(|case| case.split("\n  ").next());
-    [inputs(scripts), pieces(&texts(root, "tests/engine/nonsense", "script.txt"), 1)].concat()
+    [inputs(scripts), pieces(&texts(root, "tests/engine/random_input", "script.txt"), 1)].concat()
 }
 
 pub(super) fn typed_lines(root: &Path) -> Inputs {
