@@ -118,7 +118,7 @@ export const SCENES = {
   async 'article.png'(page) {
     await page.setViewportSize({ width: 820, height: 700 });
     await openArticle(page, ARTICLE);
-    await ready(page.frameLocator('iframe'));
+    await page.frameLocator('iframe').getByRole('heading', { name: 'Added 300 keys' }).waitFor();
     return screenshot(page);
   },
 
