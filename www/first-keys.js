@@ -41,9 +41,9 @@ function pathOf(program, index, center) {
  * Draws the program's parsed keys. xtask/src/build/first/draw.mjs has marked the ring and each master's count.
  * @param {SVGSVGElement} stage @param {Program} program @param {SlotRange[]} owners
  * @param {Map<string, number>} counts The keys of each master.
- * @param {{ keys: (count: number) => string, inSlots: string }} texts
+ * @param {(count: number) => string} keysText
  */
-export function drawKeys(stage, program, owners, counts, texts) {
+export function drawKeys(stage, program, owners, counts, keysText) {
   const band = /** @type {SVGElement} */ (stage.querySelector('.band'));
   const { x, y, radius } = JSON.parse(band.dataset.circle ?? '');
   for (const { first, last } of [...owners].sort((a, b) => a.first - b.first)) program.push_range(first, last);
@@ -59,12 +59,9 @@ export function drawKeys(stage, program, owners, counts, texts) {
     path.setAttribute('d', marks.filter((index) => isOwn(program.mark_slot(index))).map((index) => pathOf(program, index, { x, y })).join(''));
     path.dataset.count = String(count);
     band.before(path);
-    label.textContent = texts.keys(count);
+    label.textContent = keysText(count);
   }
-  const total = stage.querySelector('.key-total');
-  total?.replaceChildren(texts.keys(countKeys(stage)));
-  // A small ring has no second line.
-  stage.querySelector('.key-total + .sec')?.replaceChildren(texts.inSlots);
+  stage.querySelectorAll('.ring-title + .sec, .ring-title').forEach((line) => line.remove());
 }
 
 /** @param {Element} within */

@@ -76,7 +76,7 @@ function drawAdded(program, screen) {
   const counts = text !== stage.dataset.added && parse(program, text) && keysByMaster(program, owners);
   if (!counts) return;
   stage.dataset.added = text;
-  drawKeys(stage, program, owners, counts, { keys: (count) => counted('data-keys', count), inSlots: message('data-in-slots') });
+  drawKeys(stage, program, owners, counts, (count) => counted('data-keys', count));
 }
 
 /** @param {HTMLElement} screen @param {Promise<WebAssembly.Module>} module */

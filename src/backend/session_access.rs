@@ -7,10 +7,12 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::view::animation::{self, PictureFrames, PictureOptions};
 use crate::app::view::frame::Moment;
 use crate::app::view::{self, View};
+use crate::client::CachedRange;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::card::Card;
 use crate::protocol::internal::data::DataView;
 use crate::protocol::internal::nodes::MigrationView;
+use crate::sim::Place;
 
 /// Handles any message, as `Session::update` does a released one.
 pub fn dispatch(session: &mut Session, message: Message) {
@@ -52,4 +54,10 @@ pub fn reel(
     look: PictureOptions,
 ) -> Result<(PictureFrames, Vec<DataView>), String> {
     animation::with_data(recording, look)
+}
+
+/// Where the client in the centre of the ring runs, and its cached slot map.
+pub fn drawn_client(session: &Session) -> Option<(Place, Vec<CachedRange>)> {
+    let client = session.current_client(session.run.as_ref()?);
+    Some((client.place, client.map))
 }

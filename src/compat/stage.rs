@@ -14,7 +14,7 @@ use crate::protocol::internal::data::{DataView, KeyScale};
 /// Draws the stage, and returns the areas that later labels have to avoid.
 pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
     let runs = &slot_owners::runs(scene.members, scene.service);
-    let (mut stage, mut layout) = drawing::unlabelled(scene, runs);
+    let (mut stage, mut layout) = drawing::unlabelled(scene, runs, crate::sim::Place::Host, &[]);
     stage.tools = super::toolbar::of_scene(scene);
     let details = &|_| NodeDetails::default();
     let labels =

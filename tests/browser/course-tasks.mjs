@@ -145,13 +145,13 @@ export const tasks = {
     await moveSelectedKey(page);
     await expect(page.locator('.pin-key.selected ul')).toContainText('7003');
     await readPinned(page);
-    await expect(page.locator('.pin-reply')).toContainText('MOVED');
+    await expect(page.locator('.stage')).toContainText('MOVED');
   },
   'shop-redirects.key-by-key': async (page) => {
     const moves = page.locator('.before .do button');
     await moves.nth(0).click();
     await readPinned(page);
-    await expect(page.locator('.pin-reply')).toContainText('ASK');
+    await expect(page.locator('.stage')).toContainText('ASK');
     await moves.nth(1).click();
     await moves.nth(2).click();
   },

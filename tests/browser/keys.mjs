@@ -2,7 +2,7 @@
 
 import { expect } from '@playwright/test';
 import { laptop, patience, phone, test } from './harness.mjs';
-import { button, controlTab, pin, readPinned, ready, writePinned } from './learner.mjs';
+import { button, controlTab, hops, pin, readPinned, ready, writePinned } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -42,13 +42,13 @@ test('keys are previewed, added, found, edited and deleted by keyboard', async (
 test('pinned keys are written and read in a wide and a narrow strip, and survive a reload', async ({ open }) => {
   for (const viewport of [laptop, phone]) {
     const page = await open({ viewport, path: '?keys=user:1..9&pin=order:pen' });
-    const [strip, reply] = ['.pin-strip', '.pin-reply'].map((it) => page.locator(it));
+    const strip = page.locator('.pin-strip');
     await pin(page, 'order:hat');
     await soon(strip.locator('.pin-key:visible')).toHaveCount(1);
     await writePinned(page, '<b>unpaid');
-    await soon(reply).toContainText('7001 MOVED → 7002 replied OK');
+    await soon(hops(page)).toContainText(['SET', 'MOVED', 'SET', 'OK', 'copy']);
     await readPinned(page, '7005');
-    await soon(reply).toContainText('7005 replied <b>unpaid');
+    await soon(hops(page)).toContainText(['GET', '<b>unpaid']);
     await page.reload();
     await soon(page.locator('.stage-svg')).toContainText('order:hat');
     await controlTab(page, 'failures');

@@ -216,7 +216,10 @@ export async function pin(page, name) {
   await page.locator('.pin-key.selected .pin-name', { hasText: name }).waitFor();
 }
 
-/** Writes to the selected pinned key. The reply appears in `.pin-reply`. @param {Page} page @param {string} value */
+/** The labels of the hops on the ring. @param {Page} page */
+export const hops = (page) => page.locator('.stage-svg .hop-text');
+
+/** Writes to the selected pinned key. The reply appears among the `hops`. @param {Page} page @param {string} value */
 export async function writePinned(page, value) {
   await page.locator('.pin-write > button').click();
   await page.locator('.pin-strip input:visible').fill(value);

@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { patience } from './harness.mjs';
-import { button, controlTab, nodeIs, pin, readPinned, writePinned } from './learner.mjs';
+import { button, controlTab, hops, nodeIs, pin, readPinned, writePinned } from './learner.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 
@@ -11,10 +11,10 @@ const expect = baseExpect.configure({ timeout: patience });
  * @param {import('@playwright/test').Page} screen Or a frame.
  */
 export async function loseWrite(screen) {
-  const [reply, strip] = [screen.locator('.pin-reply'), screen.locator('.pin-strip')];
+  const strip = screen.locator('.pin-strip');
   await screen.locator('#app #add-keys').fill('user:1..30');
   await screen.locator('#add-keys + button').click();
-  await expect(screen.locator('.stage-svg')).toContainText('30');
+  await expect(screen.locator('#app .state')).toContainText('30 keys');
   await pin(screen, 'order:pen');
   await writePinned(screen, 'unpaid');
   await expect(strip.locator('.pin-replica')).toContainText('unpaid');
@@ -31,7 +31,7 @@ export async function loseWrite(screen) {
   // The cut moves the focus, which would close the field for the value.
   await expect(screen.locator('#failures-panel')).toBeFocused();
   await writePinned(screen, 'paid');
-  await expect(reply).toContainText(/ paid.*OK/);
+  await expect(hops(screen)).toContainText(['SET', 'OK']);
   await nodeIs(screen, '7004', 'master');
 
   await button(screen, 'Restore all').click();
@@ -39,7 +39,7 @@ export async function loseWrite(screen) {
   // The old master answers CLUSTERDOWN until it has heard from the others.
   await expect(async () => {
     await readPinned(screen);
-    await expect(reply).toContainText(/7004.*unpaid/, { timeout: 2000 });
+    await expect(hops(screen)).toContainText(['unpaid'], { timeout: 4000 });
   }).toPass({ timeout: patience });
   await expect(strip.locator('del').first()).toHaveText('paid');
 }

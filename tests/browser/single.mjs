@@ -141,7 +141,7 @@ test('the zip on a static server runs the embed and the live block of the instal
   const frame = page.frameLocator('slotlab-lab iframe');
   await frame.locator('.unwanted .btn').click();
   await frame.locator('#app .main-action').click();
-  await expect(frame.locator('#app .key-total')).toHaveText('300 keys');
+  await expect(frame.locator('#app .state')).toContainText('300 keys');
   expect((await runBlock(page.locator('.slotlab-block'))).join()).toContain('OK');
 
   // A zip cannot contain itself.

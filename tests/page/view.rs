@@ -6,8 +6,10 @@ use slotlab::internal::page::card_with_details;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::internal::card::{Block, Card, CardKind};
+use slotlab::protocol::internal::data::DrawnHop;
 use slotlab::protocol::internal::learn::{LearnLink, LearnView, LinkState};
 use slotlab::protocol::internal::node_menu::MenuItem;
+use slotlab::protocol::msg::requests::RequestsMsg;
 use slotlab::protocol::view::story_card::StoryCard;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::{Msg, Session};
@@ -98,4 +100,19 @@ pub(crate) fn lesson_state(session: &mut Session, id: &str) -> Option<LinkState>
 #[track_caller]
 pub(crate) fn found(session: &Session) -> Vec<String> {
     learn(session).found.iter().flatten().filter_map(lesson_id).collect()
+}
+
+/// The hops on the ring, each after the nodes at its end.
+pub(crate) fn hops(session: &Session) -> String {
+    let run = session.run.as_ref().expect("it runs");
+    let hops = of(session).data.ring.into_iter().flat_map(|it| it.client.hops);
+    let words = |hop: DrawnHop| {
+        hop.nodes.iter().map(|it| run.name_of(*it)).chain([hop.text]).collect::<Vec<_>>().join(" ")
+    };
+    hops.map(words).collect::<Vec<_>>().join(", ")
+}
+
+/// The message that ends the drawing of a request at once.
+pub(crate) fn finish_hops() -> Msg {
+    RequestsMsg::Present.into()
 }

@@ -22,7 +22,8 @@ pub(super) fn update(session: &mut Session, message: CardMessage) {
     }
 }
 
-/// Runs before every message. Pressing a control closes Details, so that the card can show the result.
+/// Runs before every message. Pressing a control closes Details and finishes the drawing of a request, so that the card
+/// can show the result.
 pub(super) fn before(session: &mut Session, message: &Message) {
     let is_press = match message {
         Message::Nodes(NodesMessage::Sort(_)) => false,
@@ -54,8 +55,10 @@ pub(super) fn before(session: &mut Session, message: &Message) {
         _ => false,
     };
     if is_press {
+        session.navigation.requests.finish_drawing();
         session.notice.take_if(|it| it.is_refusal());
         let is_tour_requested = matches!(message, Message::Basic(Msg::Steps(true)));
-        session.card_state = CardState { shows_details: false, is_tour_requested };
+        session.card_state =
+            CardState { shows_details: false, is_tour_requested, applied_remedy: None };
     }
 }

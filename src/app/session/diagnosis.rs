@@ -9,6 +9,7 @@ use crate::app::effects::Effect;
 use crate::app::labs::opening::{Opening, RecordingOrigin};
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::run::Run;
+use crate::i18n::Lang;
 use crate::internal::diagnosis::{Cause, Waiting};
 use crate::primitives::Millis;
 use crate::protocol::internal::Message;
@@ -152,7 +153,11 @@ fn press(session: &mut Session, id: u32, message: DiagnosisMessage) {
     };
     let actions = remedy.actions().to_vec();
     if matches!(message, DiagnosisMessage::Apply(_)) {
-        return apply(session, actions);
+        let titles = Lang::ALL.map(|lang| remedy.title(lang, &|ix| run.name_of(ix)));
+        apply(session, actions);
+        session.card_state.applied_remedy =
+            session.run.as_ref().map(|it| (it.world().now(), titles));
+        return;
     }
     let mut recording = run.timeline().recording();
     let start = recording.at;

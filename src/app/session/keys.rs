@@ -4,6 +4,9 @@ use crate::app::Session;
 use crate::app::controls::keys::address::KeysRequest;
 use crate::app::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::app::effects::Effect;
+use crate::app::simulation::client_side;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::branch_switch::RunMark;
 use crate::internal::key_workload::AddProgress;
 use crate::primitives::Millis;
 use crate::protocol::article::Article;
@@ -54,6 +57,20 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
         KeysMessage::TopologyRefresh(is_on) => {
             _ = crate::app::learning::flow::topology_refresh::set(session, is_on)
         }
+    }
+}
+
+/// Keeps the traffic on the client's side of a partition, after a message that has changed the run or that side.
+pub(super) fn follow_client_side(
+    session: &mut Session,
+    before: Option<&RunMark>,
+    moves_client: bool,
+) {
+    let is_own = |run: &&Run| session.class.at.is_none() && actions::traffic(run).is_some();
+    let Some((run, before)) = session.run.as_ref().filter(is_own).zip(before) else { return };
+    if moves_client || run.change_since(before).is_some_and(|it| it.0.is_some()) {
+        let beside = client_side::node_beside(run, session.foreground());
+        actions::move_traffic(&mut session.context(), beside);
     }
 }
 

@@ -56,7 +56,7 @@ fn send(session: &mut Session, key: Option<Vec<u8>>, verb: Verb) {
         if verb == Verb::Write { session.can_write_pin() } else { session.can_send_to_pin() };
     if let Some(request) = key.filter(|_| is_allowed).and_then(|it| session.pin_request(&it, verb))
     {
-        session.pins.sent = request.send(&mut session.context());
+        request.send(&mut session.context());
     }
 }
 

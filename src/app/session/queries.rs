@@ -24,6 +24,7 @@ use crate::app::simulation::application;
 use crate::app::simulation::client_side;
 use crate::app::simulation::console::shell::suggest::Suggestion;
 use crate::app::simulation::console::terminal::Foreground;
+use crate::app::simulation::current_client::CurrentClient;
 use crate::app::simulation::ids::RunRef;
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::partition::Cut;
@@ -166,6 +167,10 @@ impl Session {
     /// The console's foreground program: that of the server chosen last, or else the one last used in the run.
     pub fn foreground(&self) -> Option<Foreground> {
         self.prompt().foreground()
+    }
+    /// The client in the centre of the ring.
+    pub(crate) fn current_client(&self, run: &Run) -> CurrentClient {
+        CurrentClient::of(run, &self.navigation.requests, self.foreground())
     }
     /// The node that the console sends commands to.
     pub fn asked(&self) -> Option<ContainerIx> {

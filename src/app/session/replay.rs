@@ -276,7 +276,13 @@ pub(super) fn advance(session: &mut Session) {
         session.playback_handler().recall();
         session.playback.play();
         let run = session.run.as_ref();
-        session.navigation.sync(run, &session.playback, &session.page, &session.class);
+        session.navigation.sync(
+            run,
+            &session.playback,
+            &session.page,
+            &session.class,
+            session.pins.selected().is_some(),
+        );
         session.navigation.requests.update(RequestsMsg::FollowApplication, run);
     }
 }

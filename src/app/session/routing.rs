@@ -49,6 +49,7 @@ impl Session {
         // A refusal concerns the previous press, so a new press dismisses it.
         self.notice.take_if(|it| before.is_some() && it.is_refusal());
         let seeks = matches!(msg, Message::Basic(Msg::Seek(_)));
+        let moves_client = matches!(msg, Message::Basic(Msg::ClientBehind(_)));
         let (panels, files) = (self.side_panels(), self.bench.revision());
         failures::close_list_on_menu(self, &msg);
         card::before(self, &msg);
@@ -56,6 +57,7 @@ impl Session {
         self.route(msg);
         // On a phone the files and the console share the same space.
         self.page.open.console &= had_files || !self.page.open.files || !self.page.is_tight();
+        keys::follow_client_side(self, before.as_ref(), moves_client);
         let before = self.run_queue(before);
         self.follow_shell_edits();
         self.follow_changes(&panels, files);
@@ -89,7 +91,13 @@ impl Session {
             diagnosis::sync(self);
         }
         self.console().update_fallback_node(is_frame);
-        self.navigation.sync(self.run.as_ref(), &self.playback, &self.page, &self.class);
+        self.navigation.sync(
+            self.run.as_ref(),
+            &self.playback,
+            &self.page,
+            &self.class,
+            self.pins.selected().is_some(),
+        );
     }
 
     /// A panel that has just opened comes to the front, and edited hosts apply without a restart.

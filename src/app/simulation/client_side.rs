@@ -17,9 +17,19 @@ pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
 
 /// The latest partition, if it has two sides between which nothing passes.
 pub(crate) fn partition(run: &Run) -> Option<Cut> {
-    let is_split =
-        |cut: &Cut| cut.scope == Scope::Others && cut.harm == Some(PartitionEffect::Stop);
     Cut::latest(run.world().rules()).filter(is_split)
+}
+
+/// Whether this container is on the far side of a partition from the host.
+pub(crate) fn is_cut_off(run: &Run, container: ContainerIx) -> bool {
+    run.world()
+        .rules()
+        .filter_map(Cut::of)
+        .any(|cut| is_split(&cut) && cut.behind.contains(&container))
+}
+
+fn is_split(cut: &Cut) -> bool {
+    cut.scope == Scope::Others && cut.harm == Some(PartitionEffect::Stop)
 }
 
 /// The time at which the user created this partition.

@@ -3,6 +3,7 @@
 pub(crate) mod application;
 pub(crate) mod client_side;
 pub(crate) mod console;
+pub(crate) mod current_client;
 pub(crate) mod explanation;
 pub mod ids;
 pub(crate) mod narration;

@@ -11,7 +11,6 @@ use crate::app::picture::stage::view::packets::VisiblePacket;
 use crate::app::picture::stage::view::packets::captions::Speech;
 use crate::app::picture::stage::view::packets::filter::PacketFilter;
 use crate::app::simulation::playback::view::{buttons, magnifier};
-use crate::app::simulation::run::operations::sample::running_manager;
 use crate::app::simulation::run::{GHOST_US, IMPORTANT_GHOST_US, Run};
 use crate::i18n::{Arg, Lang, text, word};
 use crate::model::message::MessageKind;
@@ -48,8 +47,6 @@ pub(crate) fn draw(
 struct StagePositions<'a> {
     run: &'a Run,
     stage: &'a Stage,
-    /// Whether `redis-cli --cluster` runs on a stage that has no room for the client's sign.
-    hides_client: bool,
 }
 
 impl StagePositions<'_> {
@@ -58,7 +55,7 @@ impl StagePositions<'_> {
     }
     /// Whether `place` is a server that a lesson leaves out, or a hidden client.
     fn is_hidden(&self, place: Place) -> bool {
-        if self.hides_client && !self.is_server(place) {
+        if self.stage.client.name.is_empty() && !self.is_server(place) {
             return true;
         }
         let seats = &self.stage.seats;
@@ -71,7 +68,9 @@ impl StagePositions<'_> {
             Place::Host => None,
             Place::Container(ix) => self.stage.seats.iter().find(|(server, ..)| *server == ix),
         };
-        seat.map_or((self.stage.client.at, 2.0), |&(_, at, radius)| (at, radius))
+        seat.map_or((self.stage.client.at, self.stage.client.frame[2] / 2.0), |&(_, at, radius)| {
+            (at, radius)
+        })
     }
 }
 
@@ -85,12 +84,12 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     if !session.playback.playing && session.class.at.as_ref().is_some_and(|at| is_still(at.stage)) {
         return Packets::default();
     }
-    let hides_client = stage.client.name.is_empty() && running_manager(run.world()).is_some();
-    let map = StagePositions { run, stage, hides_client };
+    let map = StagePositions { run, stage };
     let now = run.world().now();
     let wall = session.playback.wall;
     let flying = run.world().packets();
     let filter = PacketFilter::new(session, run);
+    // While paused, any packet can be dropped or delayed.
     let flying = flying.iter().filter(|(note, _)| !session.playback.playing || filter.shows(note));
     let flying = flying.filter_map(|(note, _)| visible_packet(&map, note, now)).collect();
     let ghosts =

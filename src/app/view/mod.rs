@@ -35,12 +35,15 @@ use crate::app::simulation::console;
 use crate::app::simulation::explanation;
 use crate::app::simulation::narration::view::caption;
 use crate::app::simulation::playback::view::{buttons, timeline};
+use crate::app::simulation::requests::index::is_typed;
+use crate::app::simulation::requests::wording::RequestText;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::{application, replay};
 use crate::app::tools::what_if;
 use crate::app::{Notice, Session};
 use crate::i18n::word;
 use crate::protocol::internal::ViewChanges;
+use crate::protocol::internal::card::{Block, CardKind};
 use crate::protocol::{Packed, view};
 
 macro_rules! define_view {
@@ -162,11 +165,23 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
         (back.label, back.msg) = (word(lang, "down-back"), Some(msg));
     }
     view.console.height = playground::console_height(session);
-    top_bar::count_keys(&mut view.top, &view.data.status);
+    top_bar::count_keys(&mut view.top, &view.data, &session.page);
     view.action_marks = keys::view::marks::draw(session, &mut view.timeline);
     view.main_card = card::view::draw(session, members, view, session.card_state.shows_details);
     if let (Some(card), Some(panel)) = (&view.main_card, &mut view.keys_panel) {
         keys::view::omit_failures_on(card, panel);
+    }
+    let is_announced = view
+        .main_card
+        .as_ref()
+        .is_some_and(|it| it.kind == CardKind::Request || matches!(it.block, Some(Block::Hops(_))));
+    if let (Some(run), Some(pins)) =
+        (session.run.as_ref().filter(|_| !is_announced), &mut view.pins)
+    {
+        let request = RequestText::of(lang, run, &session.navigation.requests)
+            .filter(|it| is_typed(it.operation));
+        pins.announcement =
+            request.map(|it| it.result()).map(|[title, _]| title).unwrap_or_default();
     }
     view.hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
     if view.desk.is_some() {

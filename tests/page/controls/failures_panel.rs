@@ -36,7 +36,7 @@ fn button(tab: &Tab, label: &str) -> Button {
 }
 
 #[track_caller]
-fn press(tab: &mut Tab, labels: &[&str]) {
+pub(crate) fn press(tab: &mut Tab, labels: &[&str]) {
     for label in labels {
         let button = button(tab, label);
         tab.dispatch(button.message.expect(&button.reason));

@@ -37,6 +37,7 @@ fn delete(tab: &mut Tab) -> String {
     let selected = pins::strip(tab).keys.into_iter().filter(|it| it.is_selected);
     let button = selected.flat_map(|it| it.menu).find(|it| it.label == "Delete").expect("Delete");
     tab.dispatch(button.message.expect("it is enabled"));
+    tab.send(crate::view::finish_hops());
     button.commands.concat()
 }
 

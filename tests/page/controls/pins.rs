@@ -1,6 +1,7 @@
 //! Pinned keys. `order:pen` is in slot 3558 of 7001, and `order:hat` in slot 6299 of 7002.
 
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::failures::FailuresMessage;
 use slotlab::protocol::internal::keys::KeysMessage;
@@ -22,10 +23,11 @@ pub(crate) fn pin(tab: &mut Tab, key: impl Into<Vec<u8>>) {
     tab.dispatch(Message::Keys(KeysMessage::Select(key.into())));
 }
 
-/// Returns the reply.
+/// Returns the hops, once they are drawn.
 pub(crate) fn send(tab: &mut Tab, message: PinsMessage) -> String {
     tab.dispatch(Message::Pins(message));
-    strip(tab).reply
+    tab.send(view::finish_hops());
+    view::hops(&tab.session)
 }
 
 pub(crate) fn write(tab: &mut Tab, value: &str) -> String {
@@ -52,7 +54,7 @@ pub(crate) fn rows(tab: &Tab) -> Vec<String> {
 fn unpaid() -> Tab {
     let mut tab = Tab::at("pin=order:pen");
     assert_eq!(rows(&tab), ["7001 (nil)", "7004 (nil)"]);
-    assert_eq!(write(&mut tab, "unpaid"), "7001 replied OK");
+    assert_eq!(write(&mut tab, "unpaid"), "7001 SET order:pen, 7001 OK, 7004 copy");
     assert_eq!(rows(&tab), ["7001 unpaid", "7004 unpaid"]);
     tab
 }
@@ -67,7 +69,7 @@ fn a_write_on_a_cut_off_master_is_marked_as_lost_until_the_key_is_written_again(
     pin(&mut tab, "order:hat");
     tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
     assert_eq!(names(&tab), ["order:pen", "order:hat"]);
-    assert_eq!(write(&mut tab, "paid"), "7001 replied OK");
+    assert_eq!(write(&mut tab, "paid"), "7001 SET order:pen, 7001 OK, 7004 no copy");
     assert_eq!(rows(&tab), ["7001 paid", "7004 unpaid stale"]);
     assert_has(&format!("{:?}", tab.view().stage.labels), "paid on 7001 only");
     tab.skip(15_000);
@@ -75,7 +77,7 @@ fn a_write_on_a_cut_off_master_is_marked_as_lost_until_the_key_is_written_again(
     tab.send(Msg::Act(Action::Heal));
     tab.skip(20_000);
     assert_eq!(rows(&tab), ["7004 unpaid paid lost", "7001 unpaid"]);
-    assert_eq!(send(&mut tab, PinsMessage::Read(None)), "7004 replied unpaid");
+    assert_has(&send(&mut tab, PinsMessage::Read(None)), r#"7004 "unpaid""#);
     write(&mut tab, "paid");
     assert_eq!(rows(&tab), ["7004 paid", "7001 paid"]);
 }
@@ -88,14 +90,17 @@ fn a_lagging_replica_returns_its_old_value_and_a_stopped_master_has_an_unknown_o
     write(&mut tab, "paid");
     send(&mut tab, PinsMessage::Select("order:pen".into(), Some(replica)));
     tab.dispatch(strip(&tab).read.and_then(|it| it.message).expect("Read"));
-    let PinsView { command, reply, .. } = strip(&tab);
-    assert_eq!([command, reply], ["READONLY; GET order:pen", "7004 replied unpaid"]);
+    tab.send(view::finish_hops());
+    assert_eq!(view::hops(&tab.session), r#"7004 GET order:pen, 7004 stale: "unpaid""#);
     pin(&mut tab, "{order:pen}:receipt");
     write(&mut tab, "sent");
     assert_eq!(rows(&tab), ["7001 sent", "7004 (nil) missing"]);
     tab.kill("7001");
     assert_eq!(rows(&tab), ["7001 ? unknown", "7004 (nil) missing"]);
-    assert_has(&send(&mut tab, PinsMessage::Read(None)), "MOVED → No reply from 7001");
+    assert_has(
+        &send(&mut tab, PinsMessage::Read(None)),
+        "MOVED → 7001, 7001 connect, 7001 no connection",
+    );
 }
 
 #[test]
@@ -106,7 +111,10 @@ fn a_key_in_a_migrating_slot_is_shown_and_read_where_it_is() {
     assert_eq!(rows(&tab), ["7001 unpaid", "7004 unpaid"]);
     tab.say("redis-cli -p 7001 migrate 127.0.0.1 7002 order:pen 0 5000");
     assert_eq!(rows(&tab), ["7002 unpaid", "7001 (nil) moved", "7005 unpaid"]);
-    assert_eq!(send(&mut tab, PinsMessage::Read(None)), "7001 ASK → 7002 replied unpaid");
+    assert_eq!(
+        send(&mut tab, PinsMessage::Read(None)),
+        r#"7001 GET order:pen, 7001 ASK → 7002, 7002 ASKING + GET, 7002 "unpaid""#
+    );
     tab.kill("7002");
     assert_eq!(rows(&tab), ["7002 ? unknown", "7001 (nil) moved", "7005 unpaid"]);
 }
@@ -127,13 +135,14 @@ fn other_types_and_long_or_binary_values_are_summarized() {
     for (line, value, reply) in [
         ("rpush order:pen a b", "list of 2", r#"["a", "b"]"#),
         ("hset order:pen a b", "hash of 1", r#"["a", "b"]"#),
-        (r#"set order:pen "\xff\x00""#, "binary, 2 B", "binary, 2 B"),
-        ("set order:pen abcdefghijklmnopqrstuvwxyz", "abcdefgh… 26 B", "26 B"),
+        (r#"set order:pen "\xff\x00""#, "binary, 2 B", r#""\xff\x00""#),
+        ("set order:pen abcdefghijklmnopqrstuvwxyz", "abcdefgh… 26 B", "abcdefghijklm"),
         ("set order:pen (nil)", r#""(nil)""#, r#""(nil)""#),
         ("set order:pen soon px 1", "(nil)", "(nil)"),
     ] {
         send(&mut tab, PinsMessage::Delete("order:pen".into()));
         tab.say(line);
+        tab.send(view::finish_hops());
         assert_eq!(rows(&tab), [format!("7001 {value}"), format!("7004 {value}")]);
         assert_has(&send(&mut tab, PinsMessage::Read(None)), reply);
         assert_eq!(strip(&tab).write.and_then(|it| it.message).is_some(), line.starts_with("set"));
@@ -178,7 +187,7 @@ fn pins_are_in_the_address_and_the_shared_link_and_stay_with_their_lab() {
 }
 
 #[test]
-fn no_name_on_a_small_ring_reads_as_a_part_of_the_total() {
+fn a_tag_on_a_small_ring_never_stands_alone() {
     let mut tab = Tab::at("keys=user:1..300 {shop}:1..40");
     tab.skip(2_000);
     for height in [230.0, 260.0, 290.0, 320.0] {
@@ -186,10 +195,6 @@ fn no_name_on_a_small_ring_reads_as_a_part_of_the_total() {
         let labels = tab.view().stage.labels;
         assert!(labels.iter().all(|it| it.lines.last().is_none_or(|it| it.text != "{shop}")));
     }
-    let has_total = |tab: &Tab| format!("{:?}", tab.view().data.ring).contains("key-total");
-    assert!(has_total(&tab));
-    pin(&mut tab, "user:46");
-    assert!(!has_total(&tab));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use crate::controls::pins;
 use crate::session::card::{card, press};
 use crate::tab::{Tab, assert_has};
+use crate::view;
 use slotlab::i18n::Lang;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab, Section};
@@ -146,12 +147,13 @@ fn a_step_without_a_chapter_ahead_passes_one_second() {
 fn a_write_on_a_cut_off_master_shows_its_reply_until_it_is_undone() {
     let mut tab = enter(Tab::new(), "controls: failures-panel", UNSOLVED);
     tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
-    assert_eq!(pins::write(&mut tab, "paid"), "7001 replied OK");
+    assert_has(&pins::write(&mut tab, "paid"), "7001 OK");
     tab.skip(10_000);
     let strip = pins::strip(&tab);
-    assert_eq!((strip.write, strip.read, &*strip.reply), (None, None, "7001 replied OK"));
+    assert_eq!((strip.write, strip.read), (None, None));
+    assert_has(&view::hops(&tab.session), "7001 OK");
     tab.send(Msg::Undo);
-    assert_eq!(pins::strip(&tab).reply, "");
+    assert_eq!(view::hops(&tab.session), "");
 }
 
 #[test]
@@ -165,6 +167,6 @@ fn a_part_sets_pins_and_its_controls_decide_what_they_allow() {
         pins::pin(&mut tab, "c");
         assert_eq!(pins::names(&tab).len() == 3, can_pin, "{controls}");
         assert_eq!(pins::strip(&tab).write.is_some(), can_write, "{controls}");
-        assert_eq!(pins::write(&mut tab, "paid").ends_with("OK"), can_write, "{controls}");
+        assert_eq!(pins::write(&mut tab, "paid").contains("OK"), can_write, "{controls}");
     }
 }

@@ -193,7 +193,10 @@ fn a_crowded_slot_is_a_numbered_spike() {
         (spikes, ring(&tab).dots.len(), drawn(&tab, KeyMark::Served)),
         (vec![(3808, 40)], 300, 340)
     );
-    assert_has(&texts(&tab), "40\n340 keys");
+    assert_eq!(
+        (texts(&tab).lines().next(), tab.view().top.detail.as_str()),
+        (Some("40"), "340 keys served")
+    );
     assert_has(&texts(&tab), "{shop}\nall in slot 3808");
     assert_has(&headline(&tab), "One slot holds 40 keys.");
 }
@@ -269,10 +272,10 @@ fn without_a_majority_keys_and_the_last_arc_are_hollow_in_every_view() {
     assert_eq!(tab.view().data.totals, KeyTotals { served: 0, unavailable: 300, lost: 0 });
     assert_eq!(
         (drawn(&tab, KeyMark::Unavailable), &*tab.view().data.status),
-        (300, "no key is served")
+        (300, "300 keys unavailable")
     );
     for part in
-        ["300 unavailable\n0 lost", "had 95 keys\ndown", "104 keys\nnot serving", "a copy exists"]
+        ["300 unavailable: a copy exists\n0 lost", "had 95 keys\ndown", "104 keys\nnot serving"]
     {
         assert_has(&texts(&tab), part);
     }
@@ -306,7 +309,7 @@ fn a_key_that_only_a_replaced_master_has_is_not_called_safe() {
     tab.say("redis-cli -p 7004 cluster failover takeover");
     tab.skip(10_000);
     assert_has(&headline(&tab), "1 key is missing from its master.");
-    assert_has(&texts(&tab), "1 unavailable\nnot on the master");
+    assert_has(&texts(&tab), "1 unavailable: a copy exists");
 }
 
 /// A cluster that saves nothing, with 300 keys.
@@ -341,9 +344,9 @@ fn a_large_cluster_has_a_tick_for_each_shard_and_at_most_eight_labels() {
 }
 
 #[test]
-fn a_phone_draws_no_packets_to_the_hidden_client_of_a_rebalance() {
+fn a_ring_without_room_for_the_client_draws_no_packets_to_it() {
     let mut tab = Tab::new();
-    tab.session.page.stage = PHONES[1];
+    tab.session.page.stage = (200.0, 140.0);
     let argv = ["--cluster", "rebalance", "127.0.0.1:7001"].map(String::from).into();
     tab.send(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin: None }));
     if tab.view().transport.playing {

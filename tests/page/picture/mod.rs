@@ -1,5 +1,6 @@
 //! Tests of the ring and the other views.
 
+mod client;
 pub(crate) mod data;
 pub(crate) mod geometry;
 mod room;

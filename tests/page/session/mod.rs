@@ -6,4 +6,5 @@ pub(crate) mod history;
 pub(crate) mod journeys;
 pub(crate) mod playground;
 pub(crate) mod protocol;
+mod results;
 pub(crate) mod step_card;

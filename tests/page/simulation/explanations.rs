@@ -89,11 +89,13 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
     tab.send(Msg::ClientBehind(true));
     tab.send(Msg::Partition(PartitionMsg::Cut));
     let stage = tab.view().stage;
-    assert_eq!(
-        stage.disc_at(stage.client.at).map(|disc| &*disc.name),
-        Some("7001"),
-        "the client is drawn there"
-    );
+    let surrounded: Vec<_> = stage.walls[0]
+        .rounds
+        .iter()
+        .filter_map(|it| stage.disc_at(it.0))
+        .map(|it| &*it.name)
+        .collect();
+    assert_eq!(surrounded, ["7001"], "the outline is around the client's side");
     let write = tab.view().hints.write.expect("a write is offered");
     tab.send(write.msg.expect("it works"));
     tab.play(1);

@@ -42,6 +42,23 @@ card-write-lost =
     .dropped = { $old } is now a replica, and has dropped its own copy.
 
 card-traffic-off = The traffic has stopped
+card-all-down = No server is running
+    .says = No node is left to serve, suspect or vote. Start the servers again.
+card-all-back = All { $count } servers are running again
+    .says = They were down together, so none could suspect another, and no role has changed.
+card-remedy = Applied: { $remedy }
+    .healthy = The cluster is healthy again.
+    .pending = The cluster has not recovered yet.
+card-replica-moved = { $who } is now a replica of { $master }
+    .says = It replaces its data with a copy from { $master }.
+card-replica-migrated = { $who } migrated to { $master }
+    .says = { $master } had no replica, so a spare replica moved there by itself.
+card-without-replica = { $others ->
+    [0] { $who } now has no replica.
+    [one] { $who } and one other master now have no replica.
+   *[other] { $who } and { $others } other masters now have no replica.
+}
+mark-replica-moved = replica moved
 card-trying = Trying remedies on a copy…
 card-watch = Watch
 card-other-remedies =

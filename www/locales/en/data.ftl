@@ -13,11 +13,20 @@ data-served = { $number } { $count ->
     [one] key
    *[other] keys
 } served
-data-none-served = no key is served
 data-unavailable = { $number } unavailable
 data-lost = { $number } lost
-data-missing = not on the master
-data-in-slots = in 16,384 slots
+data-keys-lost = { $number } { $count ->
+    [one] key
+   *[other] keys
+} lost
+data-keys-unavailable = { $number } { $count ->
+        [one] key
+       *[other] keys
+    } unavailable
+    .own = { $number } { $count ->
+        [one] key
+       *[other] keys
+    } unavailable to this client
 data-add = Add { $number } keys
 data-spoken = On the ring: { $states }. Press to list them.
 data-scale = full bar: { $number }
@@ -50,6 +59,9 @@ data-legend-unavailable = unavailable: a copy exists
     .short = unavailable
 data-legend-lost = lost: no copy is left
     .short = lost
+data-legend-out-of-reach = unavailable to this client
+    .short = unavailable
+data-legend-counted = { $number } { $state }
 data-legend-stayed = key that stayed
     .short = stayed
 data-legend-moved = key that moved with its slot

@@ -112,6 +112,36 @@ client-says = redis-cli: your commands come from here. The prompt below is conne
 way-no-port = redis-cli cannot reach { $who }: its announced address is unreachable.
 way-cut = redis-cli cannot reach { $who }: a network rule blocks it.
 client-asked = redis-cli: your last command: { $line } → { $reply }
+client-application = App
+    .says = { $name }: the application’s client.
+    .mapped = { $name }: the application’s client. The small ring is its cached slot map.
+client-stale-map = its map still
+    .rest = says { $who }
+    .says = The map still names { $who } for slots that have another owner.
+stream-fails = { $share }% fail
+    .says = { $share }% of its requests fail at { $who }.
+hop-label-waiting = { $command }: no reply yet
+    .short = waiting…
+hop-label-wait = WAIT: no reply yet
+    .short = WAIT…
+hop-label-stale = stale: { $response }
+    .short = stale
+hop-label-confirmed = { $count } { $count ->
+        [one] replica has
+       *[other] replicas have
+    } it
+    .short = { $count } confirmed
+hop-label-connect = connect
+hop-label-unsent = not sent
+hop-label-not-connected = no connection
+hop-label-no-reply = no reply
+hop-label-large-reply = large reply
+hop-label-give-up = call fails
+hop-label-late-write = applied late
+hop-label-copy = copy
+hop-label-no-copy = no copy
+hop-label-lost = write lost
+out-of-reach = out of reach
 
 ## Rules of the network
 

@@ -4,7 +4,7 @@
 ## The state of the cluster, for clients
 
 state-ok = Cluster ok
-state-for-clients = The cluster as a client on your machine sees it now
+state-for-clients = What the client in the picture gets from the cluster now
 state-all-served = all slots served
 state-cut-off =
     { $count ->
@@ -19,6 +19,12 @@ state-nodes-down =
     }
 state-held = Writes paused
 state-down = Cluster down
+state-split = Network split
+state-stale-map = Stale map
+state-for-this-client = { $count } { $count ->
+    [one] slot
+   *[other] slots
+} unavailable to this client
 state-none-served = no slot served
 state-silent =
     { $count ->

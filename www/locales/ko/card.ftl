@@ -34,6 +34,22 @@ card-write-lost = 성공 응답을 받은 쓰기가 유실됐습니다
     .dropped = { JOSA($old, "은", "는") } 레플리카가 되면서 자기 사본도 버렸습니다.
 
 card-traffic-off = 트래픽을 멈췄습니다
+card-all-down = 실행 중인 서버가 없습니다
+    .says = 요청을 처리하거나 장애를 의심하거나 투표할 노드가 하나도 없습니다. 서버를 다시 시작하세요.
+card-all-back = 서버 { $count }개가 모두 다시 실행 중입니다
+    .says = 함께 멈췄기 때문에 서로를 의심할 수 없었고, 역할도 바뀌지 않았습니다.
+card-remedy = 적용함: { $remedy }
+    .healthy = 클러스터가 다시 정상입니다.
+    .pending = 클러스터가 아직 복구되지 않았습니다.
+card-replica-moved = { JOSA($who, "은", "는") } 이제 { $master }의 레플리카입니다
+    .says = 가지고 있던 데이터를 { $master }의 사본으로 바꿉니다.
+card-replica-migrated = { JOSA($who, "이", "가") } { JOSA($master, "으로", "로") } 옮겨 갔습니다
+    .says = { $master }에 레플리카가 없어서, 남는 레플리카가 스스로 옮겨 갔습니다.
+card-without-replica = { $others ->
+    [0] 이제 { $who }에는 레플리카가 없습니다.
+   *[other] 이제 { $who } 외 마스터 { $others }개에는 레플리카가 없습니다.
+}
+mark-replica-moved = 레플리카 이동
 card-trying = 복사본에서 해결 방법을 시험하는 중…
 card-watch = 보기
 card-other-remedies = 다른 방법 { $count }개

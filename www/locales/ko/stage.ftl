@@ -111,6 +111,33 @@ client-says = redis-cli: 명령을 보내는 클라이언트입니다. 아래 �
 way-no-port = redis-cli가 { $who }에 연결할 수 없습니다. 이 서버가 알리는 주소로는 접속할 수 없습니다.
 way-cut = redis-cli가 { $who }에 연결할 수 없습니다. 네트워크 규칙이 차단합니다.
 client-asked = redis-cli: 마지막 명령: { $line } → { $reply }
+client-application = 앱
+    .says = { $name }: 애플리케이션의 클라이언트입니다.
+    .mapped = { $name }: 애플리케이션의 클라이언트입니다. 작은 링은 캐시된 슬롯 맵입니다.
+client-stale-map = 맵에는 아직
+    .rest = { $who }
+    .says = 담당이 바뀐 슬롯이 맵에는 아직 { JOSA($who, "으로", "로") } 적혀 있습니다.
+stream-fails = { $share }% 실패
+    .says = 요청의 { $share }%가 { $who }에서 실패합니다.
+hop-label-waiting = { $command }: 응답 대기 중
+    .short = 대기 중…
+hop-label-wait = WAIT: 응답 대기 중
+    .short = WAIT…
+hop-label-stale = 예전 값: { $response }
+    .short = 예전 값
+hop-label-confirmed = 레플리카 { $count }개 확인
+    .short = { $count }개 확인
+hop-label-connect = 연결 시도
+hop-label-unsent = 전송 전
+hop-label-not-connected = 연결 실패
+hop-label-no-reply = 응답 없음
+hop-label-large-reply = 큰 응답
+hop-label-give-up = 호출 실패
+hop-label-late-write = 뒤늦게 적용
+hop-label-copy = 복제
+hop-label-no-copy = 사본 없음
+hop-label-lost = 쓰기 유실
+out-of-reach = 닿지 않음
 
 ## 네트워크 규칙
 

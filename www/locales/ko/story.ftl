@@ -4,13 +4,16 @@
 ## 클라이언트가 보는 클러스터 상태
 
 state-ok = 클러스터 정상
-state-for-clients = 지금 내 컴퓨터의 클라이언트가 보는 클러스터 상태
+state-for-clients = 그림 속 클라이언트가 지금 보는 클러스터 상태
 state-all-served = 모든 슬롯 응답
 state-cut-off = 노드 { $count }개 격리
 state-nodes-away = 노드 { $count }개 꺼짐·격리
 state-nodes-down = 노드 { $count }개 꺼짐
 state-held = 쓰기 대기 중
 state-down = 클러스터 중단
+state-split = 네트워크 분리
+state-stale-map = 오래된 맵
+state-for-this-client = 이 클라이언트는 슬롯 { $count }개 접근 불가
 state-none-served = 응답하는 슬롯 없음
 state-silent = 슬롯 { $count }개 응답 없음
 state-refused = 슬롯 { $count }개 요청 거부

@@ -41,12 +41,10 @@ export const SCENES = {
     await recorder.press(button(page, 'Add 300'));
     await recorder.playUntil(page.getByRole('heading', { name: 'Added 300 keys' }));
     await recorder.hold(1500);
-    await controlTab(page, 'nodes');
-    await recorder.press(button(page, 'Add a master'));
-    await recorder.playUntil(story(page), 4, 250);
-    await recorder.press(button(page.locator('.tab-buttons'), 'Rebalance'));
-    await recorder.playUntil(page.getByText('Keys that had to move'), 3, 200);
-    await recorder.hold(2500);
+    await page.locator('#cli').fill('set order:hat paid');
+    await page.locator('#cli').press('Enter');
+    await recorder.playUntil(page.locator('.stage-svg:has(.hop-text):not(:has(.hop-travel))'), 2, 200);
+    await recorder.hold(3000);
     await node(page, '7001').press('Enter');
     await recorder.press(button(page, 'Kill'));
     await recorder.playUntil(page.locator('.key-dots.unavailable'));

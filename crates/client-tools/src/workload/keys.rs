@@ -8,8 +8,11 @@ pub(crate) mod spec;
 pub(crate) mod traffic;
 
 use super::application::{ApplicationEffect, FIRST_RNG_STREAM, PAUSE_TIMER};
+use crate::client::CachedRange;
 use crate::client::machine::pipeline::CallEnd;
-use crate::client::machine::{CallId, ClientEffect, ClientInput, ClusterClient, SendPurpose};
+use crate::client::machine::{
+    CallId, ClientEffect, ClientInput, ClusterClient, NodeLookup, SendPurpose,
+};
 use crate::client::presets::built_in;
 use crate::key_set::KeySet;
 use crate::model::ContainerIx;
@@ -103,6 +106,11 @@ impl KeyProcess {
         if let Some(index) = self.seeds.iter().position(|seed| *seed == node) {
             self.client.seeds[index] = address.into();
         }
+    }
+
+    /// Its cached slot map.
+    pub fn cached_map(&self, node_at: NodeLookup<'_>) -> Vec<CachedRange> {
+        self.client.cached_map(node_at)
     }
 
     /// Its progress, if it adds keys.

@@ -12,7 +12,8 @@ macro_rules! files {
     ($tag:literal first) => {
         files!($tag: "facts" "remarks" "ui" "story" "labs" "director" "stage"
             "controls" "shell" "terms" "notes" "steps" "lessons" "topics" "course"
-            "bar" "card" "compat" "data" "keys" "nodes" "failures" "traffic" "hashing" "operations" "diagnosis" "remedies")
+            "bar" "card" "compat" "data" "keys" "nodes" "failures" "traffic" "hashing" "hops"
+            "operations" "diagnosis" "remedies")
     };
     ($tag:literal later) => {
         files!($tag: "later/class" "later/grade" "later/embed" "later/embed-source"

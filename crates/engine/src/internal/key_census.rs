@@ -2,4 +2,4 @@
 
 pub use crate::sim::history::expected_keys::SlotMove;
 pub use crate::sim::key_census::status::{KeyCounts, KeyDetails, KeyState, KeyStatus, NodeKeys};
-pub use crate::sim::key_census::{KeyCensus, find_key, migrated_keys};
+pub use crate::sim::key_census::{KeyCensus, Viewpoint, find_key, migrated_keys};

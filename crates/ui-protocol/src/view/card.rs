@@ -6,6 +6,7 @@ pub use crate::msg::card::CardMessage;
 use super::button::Button;
 use super::diagnosis::RemedyRow;
 use super::nodes_panel::Comparison;
+use super::pins::Tone;
 use crate::page::NarrationPace;
 use crate::view::narration::Voter;
 use crate::view::rich::Rich;
@@ -70,6 +71,8 @@ pub enum CardKind {
     Move,
     Partition,
     LostWrites,
+    /// A command on a key.
+    Request,
     Keys,
     Traffic,
     /// Any other change that the user has made.
@@ -96,6 +99,7 @@ impl CardKind {
             CardKind::Move => "is-move",
             CardKind::Partition => "is-partition",
             CardKind::LostWrites => "is-loss",
+            CardKind::Request => "is-request",
             CardKind::Keys => "is-keys",
             CardKind::Traffic => "is-traffic",
             CardKind::Change => "is-change",
@@ -111,6 +115,8 @@ pub enum Block {
     /// Up to three labels with their durations.
     Timings(Vec<(String, String)>),
     Voters(Vec<Voter>),
+    /// The hops of a request, in their order. A press selects that moment.
+    Hops(Vec<(Button, Tone)>),
     Comparison(Comparison),
     Remedy(RemedyRow),
     /// Nodes or keys to choose from.

@@ -1,4 +1,4 @@
-//! The view data of the client sign: the label on the stage where commands start and replies arrive.
+//! The view data of the client sign: the disc in the centre of the ring, where commands start and replies arrive.
 
 use crate::view::curve::Point;
 use serde::{Deserialize, Serialize};

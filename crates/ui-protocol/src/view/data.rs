@@ -13,6 +13,8 @@ pub struct DataView {
     pub headline: Option<Headline>,
     /// Such as "300 keys served"; empty without keys.
     pub status: String,
+    /// Whether the drawn client gets other keys than one on the host with a current slot map.
+    pub is_own_view: bool,
     pub totals: KeyTotals,
     pub nodes: Vec<NodeData>,
     pub ring: Option<DataRing>,
@@ -103,14 +105,74 @@ pub struct DataRing {
     pub paths: Vec<KeyPath>,
     /// Hollow arcs and the scale.
     pub background: Vec<Shape>,
-    /// Totals, callout lines and the legend.
+    /// Timers, callout lines and the legend.
     pub foreground: Vec<Shape>,
     pub transfers: Vec<Transfer>,
+    pub client: ClientDrawing,
     pub boundaries: Vec<Boundary>,
     pub add_button: Option<AddButton>,
     pub pin_button: Option<PinButton>,
     /// The summary for a screen reader.
     pub spoken: String,
+}
+
+/// What the client in the centre knows and sends.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct ClientDrawing {
+    /// The small ring of its cached slot map.
+    pub map: Vec<Shape>,
+    pub streams: Vec<StreamBand>,
+    /// Whether the marks on the streams move.
+    pub is_flowing: bool,
+    /// The hops of the latest request, as far as they have been drawn.
+    pub hops: Vec<DrawnHop>,
+    /// The last hop, while it is on its way.
+    pub travel: Option<Travel>,
+    /// The hops as sentences, for a screen reader.
+    pub spoken: String,
+}
+
+/// The served or the failed attempts on one node. It runs from the client along the x axis.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct StreamBand {
+    pub node: ContainerIx,
+    pub is_failing: bool,
+    #[serde(with = "token")]
+    pub hue: Token,
+    pub transform: String,
+    pub length: f64,
+    pub width: f64,
+    /// The path of its arrowheads or crosses, which repeat every [`StreamBand::PITCH`] pixels.
+    pub marks: String,
+}
+
+impl StreamBand {
+    /// The style sheet moves the marks by the same distance.
+    pub const PITCH: f64 = 16.0;
+}
+
+/// A numbered hop.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct DrawnHop {
+    /// The nodes at which its arrows end, or from which a reply comes.
+    pub nodes: Vec<ContainerIx>,
+    /// Its text in full, such as `MOVED → 7002`. The label may have less.
+    pub text: String,
+    pub arrows: Vec<Shape>,
+    pub label: Vec<Shape>,
+    pub label_area: Option<Area>,
+}
+
+/// A label that moves along a hop.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Travel {
+    /// The numbers of the request and of the hop. Other numbers restart the animation.
+    pub id: (u64, usize),
+    pub paths: Vec<(Point, Point)>,
+    /// The label, around the origin.
+    pub shapes: Vec<Shape>,
+    pub is_slow: bool,
+    pub is_fast: bool,
 }
 
 /// The label of the pinned key, where it opens and closes the key's row.
@@ -177,7 +239,7 @@ pub struct Transfer {
     pub path: String,
 }
 
-/// The button in the centre of an empty ring.
+/// The button inside an empty ring.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct AddButton {
     pub label: String,

@@ -21,10 +21,8 @@ pub struct PinsView {
     pub read: Option<Button>,
     /// The copies that a narrow strip offers to read from.
     pub read_choices: Vec<Button>,
-    /// The last command for the selected key; empty if there is none.
-    pub command: String,
-    /// Its redirects and its reply.
-    pub reply: String,
+    /// The result of the last request for a screen reader, unless the card announces it.
+    pub announcement: String,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -49,7 +49,7 @@ pub fn Header(props: &HeaderProps) -> Html {
         <header class="top">
             <div class="brand"><Logo /><h1 class="name">{ say("brand") }</h1>{ place.clone() }</div>
             if options.has_status {
-                <p class={classes!("state", top.tone)} role="group" title={say("state-for-clients")}>
+                <p class={classes!("state", top.tone, (!top.detail.is_empty()).then_some("has-detail"))} role="group" title={say("state-for-clients")}>
                     <IconView icon={icon(top.tone)} /><span>{ &top.state }</span><i>{ &top.detail }</i><DiagnosisButton {on_msg} />
                 </p>
             }

@@ -31,7 +31,7 @@ pub fn PinStrip(PinStripProps { lang, on_msg }: &PinStripProps) -> Html {
             <div>
                 { for view.keys.iter().filter(|it| it.is_selected).map(|it| strip.key(it)) }
                 { strip.actions() }
-                <p class="pin-reply" role="status"><code class="vh">{ &view.command }</code>{ " " }<span title={view.reply.clone()}>{ &view.reply }</span></p>
+                <p class="vh" role="status">{ &view.announcement }</p>
             </div>
         </section>
     }

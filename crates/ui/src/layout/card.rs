@@ -6,6 +6,7 @@ use crate::browser;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::card::{
     ActionStyle, Block, CARD_ID, Card, CardAction, CardKind, CardMessage,
 };
@@ -127,6 +128,14 @@ pub(super) fn event(
     }
 }
 
+fn hop(button: &Button, tone: &'static str, dispatch: &Callback<Message>) -> Html {
+    let (message, dispatch) = (button.message.clone(), dispatch.clone());
+    let onclick = move |_| message.iter().for_each(|it| dispatch.emit(it.clone()));
+    html! {
+        <li class={tone}><button type="button" aria-pressed={button.is_on.to_string()} {onclick}><span>{ &button.label }</span></button></li>
+    }
+}
+
 fn block(
     block: &Block,
     parts: &Parts,
@@ -140,6 +149,9 @@ fn block(
             <dl class="timings">{ for rows.iter().map(|(label, time)| html! { <div><dt>{ label }</dt><dd>{ time }</dd></div> }) }</dl>
         },
         Block::Voters(voters) => story::voters(voters, lang),
+        Block::Hops(hops) => html! {
+            <ol class="hop-list">{ for hops.iter().map(|(it, tone)| hop(it, tone.class(), dispatch)) }</ol>
+        },
         Block::Comparison(view) => panels::comparison(view),
         Block::Remedy(row) => story::remedy(row, Html::default()),
         Block::Choices(buttons) => html! {

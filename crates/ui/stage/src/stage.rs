@@ -237,9 +237,7 @@ fn rail_view(rail: &ReplicationRail) -> Html {
 fn wall_view(wall: &Wall) -> Html {
     html! {
         <>
-            <path class="wall-under" d={wall.path.clone()} />
             <path class={wall.class} d={wall.path.clone()} />
-            <path class={classes!("ties", wall.class)} d={wall.path.clone()} />
             { for wall.arrows.iter().map(|arrow| {
                 let class = classes!("way", (!arrow.open).then_some("shut"));
                 html! {
@@ -259,15 +257,13 @@ fn wall_view(wall: &Wall) -> Html {
     }
 }
 
-/// Draws the client as a small prompt at the lower edge.
+/// Draws the client as a disc with its name.
 fn client_view(client: &ClientSign) -> Html {
     let [x, y, width, height] = client.frame;
     html! {
         <g class={classes!("client", client.cut.as_ref().map(|_| "cut"))} transform={format!("translate({x:.1} {y:.1})")}>
-            <rect class="hit" x="-6" y="-10" width={(width + 12.0).to_string()} height={(height + 14.0).to_string()} />
-            <rect class="card" width={width.to_string()} height={height.to_string()} rx="12" />
-            <path class="prompt" d="M11 8l4 4-4 4" />
-            <text class="t12 mono sec mid" x={(width / 2.0 + 6.0).to_string()} y="16">{ &client.name }</text>
+            <rect class="card" width={width.to_string()} height={height.to_string()} rx={(height / 2.0).to_string()} />
+            <text class="t12 b mid" x={(width / 2.0).to_string()} y={(height / 2.0 + 4.0).to_string()}>{ &client.name }</text>
         </g>
     }
 }

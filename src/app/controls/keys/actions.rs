@@ -3,6 +3,7 @@
 use crate::app::context::Context;
 use crate::app::controls::cluster_commands::comment;
 use crate::app::numbers::{count_args, grouped};
+use crate::app::simulation::client_side;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text};
 use crate::internal::key_set::{KeySet, KeySetError, MAX_BULK_BYTES, MAX_BULK_KEYS, display_name};
@@ -45,6 +46,20 @@ pub(crate) fn set_traffic(context: &mut Context<'_>, wanted: Option<Traffic>) {
     let (is_on, action) = (wanted.is_some(), traffic_action(run, wanted));
     let is_done = context.act(action).is_some();
     context.playback.play_if(is_done && is_on);
+}
+
+/// Restarts the traffic beside the node that the client is cut off with, or back where workloads usually run.
+pub(crate) fn move_traffic(context: &mut Context<'_>, beside: Option<ContainerIx>) -> Option<()> {
+    let run = context.run.as_ref()?;
+    let (now_at, (usual, mut access)) = (workloads::traffic_client(run.world())?.0, access(run));
+    // Where the host reaches no server, the traffic stays in whichever container it has started in.
+    let is_cut_off = matches!(now_at, Place::Container(ix) if client_side::is_cut_off(run, ix));
+    let at = beside
+        .map_or(if usual == Place::Host || is_cut_off { usual } else { now_at }, Place::Container);
+    access.seeds.splice(..0, beside);
+    let action =
+        (at != now_at).then(|| SetTraffic { traffic: traffic(run).cloned(), access }.action(at))?;
+    context.act(action).map(drop)
 }
 
 pub(crate) fn add_action(run: &Run, keys: KeySet) -> Action {

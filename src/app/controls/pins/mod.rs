@@ -37,7 +37,6 @@ pub(crate) struct Pins {
     pub(crate) typed_value: Option<String>,
     /// Whether Write also sends `WAIT`.
     pub(crate) waits_for_replica: bool,
-    pub(crate) sent: Option<request::Sent>,
     /// The pins that the URL requests, kept until its run has opened.
     pub(crate) requested: Option<Vec<Vec<u8>>>,
     scope: Scope,
@@ -76,7 +75,7 @@ impl Pins {
     }
 
     pub(crate) fn set(&mut self, keys: Vec<Vec<u8>>) {
-        (self.keys, self.selected, self.replica, self.sent) = (keys, 0, None, None);
+        (self.keys, self.selected, self.replica) = (keys, 0, None);
     }
 
     pub(crate) fn enter(&mut self, scope: Scope) {

@@ -7,10 +7,10 @@ use crate::app::simulation::run::Run;
 use crate::internal::key_set::display_name;
 use crate::model::spec::ContainerIx;
 use crate::primitives::quote::for_shell;
-use crate::primitives::{Millis, Reply, Slot, Time};
-use crate::sim::history::{ClientKind, Operation};
+use crate::primitives::{Millis, Slot};
+use crate::sim::Place;
+use crate::sim::history::ClientKind;
 use crate::sim::service::SlotAnswer;
-use crate::sim::{Action, ClientId, Place};
 use crate::teach::data_line::Words;
 
 /// The time in which a healthy replica receives a write. It is simulated after each reply, so that a paused page does
@@ -38,22 +38,14 @@ pub(crate) struct Origin {
 
 #[derive(Debug)]
 pub(crate) struct Request {
-    pub(super) key: Vec<u8>,
     /// The node that the client connects to.
-    pub(super) node: ContainerIx,
-    pub(super) commands: Vec<Words>,
+    node: ContainerIx,
+    commands: Vec<Words>,
     place: Place,
     /// Whether playback resumes after the reply, as it does for a write to a master that is cut off.
     resumes_time: bool,
     /// How long to wait for the reply before playback starts.
     timeout: Millis,
-}
-
-#[derive(Debug)]
-pub(crate) struct Sent {
-    pub(super) request: Request,
-    pub(super) client: ClientId,
-    action: (Time, Action),
 }
 
 impl Request {
@@ -75,7 +67,6 @@ impl Request {
         let node = replica.or(beside).or(prompt.filter(answers));
         let readonly = replica.filter(|_| access.is_cluster).map(|_| vec!["READONLY".into()]);
         Some(Request {
-            key: key.to_vec(),
             node: node.or(access.seeds.first().copied())?,
             commands: readonly.into_iter().chain([command(run, key, verb, value)]).collect(),
             place: beside.map_or(outside, Place::Container),
@@ -107,17 +98,17 @@ impl Request {
     }
 
     /// Sends the request and waits briefly for the reply. If none arrives, playback starts.
-    pub(crate) fn send(self, cx: &mut Context<'_>) -> Option<Sent> {
+    pub(crate) fn send(self, cx: &mut Context<'_>) -> Option<()> {
         let run = cx.run.as_ref()?;
         let (at, job) =
             (run.world().now(), requests::job(run, self.place, self.node, true, &self.commands));
-        let client = cx.act(job.clone())?.client?;
+        let client = cx.act(job)?.client?;
         wait_until(cx, |world| {
             let limit = if is_running(world, client) { self.timeout } else { REPLICATION_TIME };
             at + limit <= world.now()
         });
         cx.playback.play_if(self.resumes_time || is_running(cx.run.as_ref()?.world(), client));
-        Some(Sent { request: self, client, action: (at, job) })
+        Some(())
     }
 }
 
@@ -158,30 +149,4 @@ fn command(run: &Run, key: &[u8], verb: Verb, value: &str) -> Words {
         (Verb::Read(_), _) => ("GET", &[]),
     };
     [name.into(), key.to_vec()].into_iter().chain(arguments.iter().map(|&it| it.into())).collect()
-}
-
-impl Sent {
-    /// Whether the request is in the run's past. False after an Undo or a rewind.
-    pub(super) fn has_happened(&self, run: &Run) -> bool {
-        run.timeline().actions_played().contains(&self.action)
-    }
-
-    /// How many replicas its `WAIT` has reported.
-    pub(super) fn confirmations(&self, run: &Run) -> Option<i64> {
-        let all = run.world().history().operations().rev();
-        let mut own = all
-            .take_while(|it| self.action.0 <= it.started_at)
-            .filter(|it| it.client == self.client);
-        match own.find(|it| it.command[0].eq_ignore_ascii_case(b"wait"))?.reply()? {
-            Reply::Int(count) => Some(*count),
-            _ => None,
-        }
-    }
-
-    /// The command on the key, once the client has begun it.
-    pub(super) fn operation<'a>(&self, run: &'a Run) -> Option<&'a Operation> {
-        let all = run.world().history().operations().rev();
-        all.take_while(|it| self.action.0 <= it.started_at)
-            .find(|it| it.client == self.client && it.slot().is_some())
-    }
 }

@@ -2,6 +2,8 @@
 
 use crate::app::effects::{BrowserState, Effects};
 use crate::app::simulation::run::Run;
+use crate::i18n::Lang;
+use crate::primitives::Time;
 use crate::protocol::internal::bar::ControlTab;
 
 /// The storage key of the open tab. `www/first.js` reads this key and `ALL_TOOLS_KEY` too.
@@ -95,4 +97,6 @@ pub(crate) struct CardState {
     pub(crate) shows_details: bool,
     /// Whether the tour was asked for, which puts it above the last result.
     pub(crate) is_tour_requested: bool,
+    /// If the last press applied a remedy: the time of its last action, and its title in each language.
+    pub(crate) applied_remedy: Option<(Time, [String; Lang::ALL.len()])>,
 }

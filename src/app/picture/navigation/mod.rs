@@ -120,24 +120,29 @@ impl Navigation {
             [Detail::Replicas, Detail::Replication].iter().any(|it| current.hides(*it));
         self.requests.only.clone_from(&current.only);
     }
-    /// Brings a lesson's picture and the view Requests up to date with the run.
+    /// Brings a lesson's picture and the followed request up to date with the run.
     pub(crate) fn sync(
         &mut self,
         run: Option<&Run>,
         playback: &Playback,
         page: &Page,
         class: &Lessons,
+        has_pins: bool,
     ) {
         if let Some(run) = run.filter(|_| class.at.is_some())
             && let Some(views) = self.picture.sync(run, class)
         {
             self.show_part(views);
         }
-        match run.filter(|_| self.view() == StageKind::Requests) {
+        match run {
             Some(run) => {
-                let may_animate = !page.still && !self.is_text;
-                let clock =
-                    Clock { wall: playback.wall, is_running: playback.playing, may_animate };
+                let draws_hops = matches!(self.view(), StageKind::Ring | StageKind::Requests);
+                let clock = Clock {
+                    wall: playback.wall,
+                    is_running: playback.playing,
+                    may_animate: draws_hops && !page.still && !self.is_text,
+                    ring_needs_world: (self.view() != StageKind::Requests).then_some(has_pins),
+                };
                 let part = class.at.as_ref();
                 self.requests.index.since = part.and_then(|it| it.begin()).map(|it| it.at);
                 self.requests.is_question_open =

@@ -36,6 +36,10 @@ impl Run {
         let left = |client| index.ended(client, log.len()) == Some(0);
         self.branch_data().terminals.foreground(self.world(), log.last()?.id, left)
     }
+    /// Whether the user has started this client in the console.
+    pub(crate) fn is_terminal(&self, client: ClientId) -> bool {
+        self.branch_data().terminals.get(client).is_some()
+    }
     /// The most recently started console program that is running and not waiting for input.
     pub fn busy(&self) -> Option<ClientId> {
         let busy = self.world().clients().filter(|view| {

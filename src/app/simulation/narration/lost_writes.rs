@@ -7,7 +7,7 @@ use crate::primitives::order::Arrange;
 use crate::sim::history::{ClientKind, Loss, Operation};
 use crate::sim::{Action, What};
 
-/// The writes that were lost since the last fault, and those that a replaced master still has.
+/// The writes that were lost during the last incident, and those that a replaced master still has.
 pub(crate) struct LostWrites<'a> {
     /// The lost writes, with the user's own first. There is at least one.
     pub(crate) writes: Vec<&'a Operation>,
@@ -24,7 +24,13 @@ impl LostWrites<'_> {
         let world = run.world();
         let last = world.history().lost_writes().next_back()?.loss()?;
         let major = until(run.index().at_least(Weight::Major), run.log().len()).iter().rev();
-        let last_fault = major.map(|index| &run.log()[*index]).find(|entry| is_fault(&entry.what));
+        let actions = major
+            .map(|index| &run.log()[*index])
+            .filter(|entry| matches!(entry.what, What::Action(_)));
+        // Faults with no repair between them form one incident.
+        let incident =
+            actions.skip_while(|it| !is_fault(&it.what)).take_while(|it| is_fault(&it.what));
+        let last_fault = incident.last();
         let is_held =
             |write: &Operation| write.node().is_some_and(|ix| world.node_has_write(ix, write));
         let is_recent = |write: &Operation| last_fault.map(|entry| entry.at) <= write.lost_at();

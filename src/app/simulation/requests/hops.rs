@@ -1,5 +1,5 @@
-//! Converts an operation from the history into the few hops that the Requests view draws. Equal retries are merged into
-//! one hop with a count.
+//! Converts an operation from the history into the few hops that the ring and the Requests view draw. Equal retries are
+//! merged into one hop with a count.
 
 use crate::app::simulation::run::Run;
 use crate::client::WaitReason;
@@ -34,6 +34,9 @@ pub(crate) enum HopKind {
     Replicate,
     NotReplicated,
     Lost,
+    /// The `WAIT` that follows the write. It is an operation of its own.
+    Wait,
+    WaitReply,
 }
 
 impl HopKind {
@@ -71,6 +74,45 @@ impl Hop {
         Hop { kind, at, node, attempt, count: 1, replicas: Vec::new() }
     }
 
+    /// The id of its message, which has the attributes `name`, `note` and `says`.
+    pub(crate) fn message(&self, operation: &Operation, has_map: bool) -> &'static str {
+        let was_applied =
+            operation.attempts.get(self.attempt).is_some_and(|it| it.applied.is_some());
+        let is_mapped = self.node.is_some() && operation.mapped_node() == self.node;
+        match self.kind {
+            HopKind::Send => match self.previous_error(operation) {
+                Some("ASK") => "hop-asking",
+                Some("MOVED") => "hop-redirected",
+                _ if 0 < self.attempt => "hop-retry",
+                _ if operation.slot().is_none() => "hop-keyless",
+                _ if is_mapped && has_map => "hop-mapped",
+                _ => "hop-send",
+            },
+            HopKind::Connect => "hop-connect",
+            HopKind::Unsent => "hop-unsent",
+            HopKind::Moved => "hop-moved",
+            HopKind::Ask => "hop-ask",
+            HopKind::Reply if was_applied => "hop-written",
+            HopKind::Reply if self.previous_error(operation) == Some("ASK") => "hop-asked-reply",
+            HopKind::Reply => "hop-reply",
+            HopKind::Error => "hop-error",
+            HopKind::ConnectionFailed => "hop-not-connected",
+            HopKind::NoReply => "hop-no-reply",
+            HopKind::GiveUp => "hop-give-up",
+            HopKind::LateWrite => "hop-late-write",
+            HopKind::Replicate => "hop-replicate",
+            HopKind::NotReplicated => "hop-not-replicated",
+            HopKind::Lost => "hop-lost",
+            HopKind::Wait => "hop-wait",
+            HopKind::WaitReply => "hop-wait-reply",
+        }
+    }
+
+    /// The error code that the attempt before this hop's attempt received.
+    pub(crate) fn previous_error<'a>(&self, operation: &'a Operation) -> Option<&'a str> {
+        operation.attempts.get(self.attempt.checked_sub(1)?)?.error_code()
+    }
+
     /// The cluster at this hop.
     pub(super) fn world(&self, run: &Run, operation: &Operation) -> Option<World> {
         let write = execution(operation, self.attempt);
@@ -102,6 +144,29 @@ pub(crate) fn of(world: &World, operation: &Operation, copies: &[ContainerIx]) -
     hops.extend(others);
     hops.arrange_by(|hop| hop.at);
     hops
+}
+
+/// Adds what the ring has room for: the replicas that lack a write which others have, and the `WAIT` after it.
+pub(super) fn add_details(
+    world: &World,
+    operation: &Operation,
+    wait: Option<&Operation>,
+    hops: &mut Vec<Hop>,
+) {
+    if let Some(index) = hops.iter().position(|it| it.kind == HopKind::Replicate) {
+        let copy = hops[index].clone();
+        let replicas =
+            copy.node.map(|it| replicas_of(world, it, &execution(operation, copy.attempt)));
+        if let Some(replicas) = replicas.filter(|it| !it.is_empty()) {
+            hops.insert(index + 1, Hop { kind: HopKind::NotReplicated, replicas, ..copy });
+        }
+    }
+    if let Some(attempt) = wait.and_then(|it| it.attempts.last()) {
+        let hop = |kind, at| Hop::new(kind, at, attempt.node, operation.attempts.len());
+        hops.push(hop(HopKind::Wait, attempt.started_at));
+        hops.extend(attempt.response.as_ref().map(|it| hop(HopKind::WaitReply, it.0)));
+        hops.arrange_by(|hop| hop.at);
+    }
 }
 
 fn response_kind(attempt: &Attempt) -> Option<HopKind> {

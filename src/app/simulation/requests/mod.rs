@@ -1,12 +1,16 @@
-//! The state of the view Requests: the followed request, the selected hop and the open list.
+//! The state of the ring and of the view Requests: the followed request, the selected hop and the open list.
 //!
 //! Selecting a hop replays a copy of the world up to it. The playhead stays where it is, so that looking back never
-//! makes the next command start a branch. The drawing is in `diagrams::view::requests`.
+//! makes the next command start a branch. The drawing is in `stage::view::client` and
+//! `diagrams::view::requests`.
 
 pub(crate) mod hops;
 pub(crate) mod index;
+pub(crate) mod latest;
 pub(crate) mod list;
+mod on_ring;
 pub(crate) mod text;
+pub(crate) mod wording;
 
 use crate::app::simulation::run::Run;
 use crate::model::spec::ContainerIx;
@@ -33,13 +37,16 @@ pub(crate) struct Clock {
     pub(crate) is_running: bool,
     /// Whether hops may begin to play by themselves.
     pub(crate) may_animate: bool,
+    /// Set outside the view Requests: whether the picture shows anything of the cluster at a hop's own time.
+    pub(crate) ring_needs_world: Option<bool>,
 }
 
 /// A hop, and the cluster at its time.
 #[derive(Debug)]
 struct Selection {
     hop: usize,
-    world: World,
+    /// `None` where the playhead's cluster will do.
+    world: Option<World>,
     /// The wall time at which the next hop follows, while they play.
     next_at: Option<u64>,
 }
@@ -67,6 +74,7 @@ pub(crate) struct Requests {
     seen: Option<HistoryMark>,
     /// The wall time of the last typed command.
     typed_at: Option<u64>,
+    pace: on_ring::Pace,
 }
 
 impl Requests {
@@ -89,6 +97,14 @@ impl Requests {
     pub(crate) fn hops(&self, run: &Run) -> Vec<Hop> {
         let Some(operation) = self.operation(run) else { return Vec::new() };
         let mut hops = hops::of(run.world(), operation, &self.copies);
+        if self.is_on_ring() {
+            hops::add_details(
+                run.world(),
+                operation,
+                latest::wait_after(run.world(), operation),
+                &mut hops,
+            );
+        }
         hops.retain(|hop| hop.kind != HopKind::Lost || !self.is_question_open);
         let is_shown = |node: &ContainerIx| {
             !self.hides_replication
@@ -106,7 +122,7 @@ impl Requests {
 
     /// The cluster at the selected hop, or else at the playhead.
     pub(crate) fn world<'a>(&'a self, run: &'a Run) -> &'a World {
-        self.selection.as_ref().map_or(run.world(), |it| &it.world)
+        self.selection.as_ref().and_then(|it| it.world.as_ref()).unwrap_or(run.world())
     }
 
     /// The selected hop, and whether the hops play.
@@ -126,21 +142,35 @@ impl Requests {
         }
     }
 
-    /// Reads the new operations, chooses the one to follow, and advances its hops.
-    #[inline(never)]
+    /// Chooses the request to follow, and advances its hops.
     pub(crate) fn sync(&mut self, run: &Run, clock: Clock) {
-        let (mark, was_running) = (run.timeline().mark(), self.clock.is_running);
+        if clock.ring_needs_world.is_some() != self.is_on_ring() {
+            self.close();
+        }
+        let (mark, earlier) = (run.timeline().mark(), std::mem::replace(&mut self.clock, clock));
         let before = self.seen.replace(mark);
-        self.clock = clock;
+        // After an action or a seek, drop the selection so that the user sees the result.
+        let has_moved = before.is_some_and(|before| {
+            let has_sought = before.at < mark.at && !clock.is_running && !earlier.is_running;
+            before.played != mark.played || mark.at < before.at || has_sought
+        });
+        if self.is_on_ring() {
+            self.sync_ring(run, before.is_none(), has_moved);
+        } else {
+            self.sync_view(run, before.is_none(), has_moved);
+        }
+        if self.selection.is_some() {
+            self.advance(run);
+        }
+    }
+
+    #[inline(never)]
+    fn sync_view(&mut self, run: &Run, is_first: bool, has_moved: bool) {
+        let clock = self.clock;
         if self.index.rewind(run) {
             (self.followed, self.list) = (None, None);
         }
         let typed = self.index.read(run);
-        // After an action or a seek, drop the selection so that the user sees the result.
-        let has_moved = before.is_some_and(|before| {
-            let has_sought = before.at < mark.at && !clock.is_running && !was_running;
-            before.played != mark.played || mark.at < before.at || has_sought
-        });
         if has_moved || self.operation(run).is_none() || 0 < typed && !self.is_pinned {
             (self.selection, self.is_pinned) = (None, false);
         }
@@ -152,12 +182,11 @@ impl Requests {
             let previous = self.typed_at.replace(clock.wall);
             let is_single =
                 typed == 1 && previous.is_none_or(|at| at + TYPING_GAP_US <= clock.wall);
-            let is_new = before.is_some() && self.operation(run).is_some_and(is_typed);
+            let is_new = !is_first && self.operation(run).is_some_and(is_typed);
             if is_single && is_new && clock.may_animate && !self.is_pinned {
                 self.select(run, 0, true);
             }
         }
-        self.advance(run);
     }
 
     #[inline(never)]
@@ -227,13 +256,24 @@ impl Requests {
     fn select(&mut self, run: &Run, hop: usize, plays: bool) {
         let hops = self.hops(run);
         let hop = hop.min(hops.len().saturating_sub(1));
-        let world = hops.get(hop).zip(self.operation(run)).and_then(|(it, of)| it.world(run, of));
-        let next_at = plays.then_some(self.clock.wall + HOP_US);
-        self.selection = world.map(|world| Box::new(Selection { hop, world, next_at }));
+        let Some((selected, operation)) = hops.get(hop).zip(self.operation(run)) else {
+            self.selection = None;
+            return;
+        };
+        // On the ring, a replica has the write only when the copy has arrived.
+        let is_copying = plays && self.is_on_ring() && selected.kind == HopKind::Replicate;
+        let shown = if is_copying { &hops[hop.saturating_sub(1)] } else { selected };
+        let needs_world = self.clock.ring_needs_world != Some(false) || !is_typed(operation);
+        let world = needs_world.then(|| shown.world(run, operation)).flatten();
+        let duration = if self.is_on_ring() { self.pace.duration_us(selected) } else { HOP_US };
+        let next_at = plays.then_some(self.clock.wall + duration);
+        self.selection = (world.is_some() || self.is_on_ring())
+            .then(|| Box::new(Selection { hop, world, next_at }));
     }
 
     /// Moves to the next hop when it is due. After the last hop the present is shown again, unless the user chose the
     /// request.
+    #[inline(never)]
     fn advance(&mut self, run: &Run) {
         let Some(Selection { hop, next_at: Some(at), .. }) = self.selection.as_deref() else {
             return;

@@ -2,7 +2,7 @@
 
 use super::Run;
 use super::operations::Kind;
-use crate::internal::key_census::{KeyCensus, KeyDetails, KeyStatus, find_key};
+use crate::internal::key_census::{KeyCensus, KeyDetails, KeyStatus, Viewpoint, find_key};
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Slot, Time};
 use crate::timeline::BranchId;
@@ -11,9 +11,15 @@ use std::sync::{Arc, Mutex, PoisonError};
 /// Identifies a state of the run: the branch, the time, and the numbers of events and actions so far.
 pub(crate) type Position = (BranchId, Time, u64, usize);
 
-/// The last key census, which is updated incrementally.
+/// The last key census for a client on the host, and the last one for another client. Both are updated incrementally.
 #[derive(Debug, Default)]
-pub(super) struct CensusCache(Mutex<(Option<Position>, Arc<KeyCensus>)>);
+pub(super) struct CensusCache([Mutex<CachedCensus>; 2]);
+
+#[derive(Debug, Default)]
+struct CachedCensus {
+    of: Option<(Position, Option<Viewpoint>)>,
+    census: Arc<KeyCensus>,
+}
 
 /// The existing keys that have changed shard in the latest migration or rebalance, finished or not.
 #[derive(Clone, Debug, Default)]
@@ -67,12 +73,21 @@ impl Run {
 
     /// The counts of keys. A caller that keeps them until the next frame makes that frame copy them.
     pub(crate) fn key_census(&self) -> Arc<KeyCensus> {
-        let (position, world) = (self.position(), self.world());
-        let mut cache = self.census.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if cache.0.replace(position) != Some(position) {
-            Arc::make_mut(&mut cache.1).update(world);
+        self.key_census_from(None)
+    }
+
+    /// The counts of keys for a client that does not get what one on the host gets.
+    pub(crate) fn key_census_from(&self, viewpoint: Option<&Viewpoint>) -> Arc<KeyCensus> {
+        let cache = &self.census.0[usize::from(viewpoint.is_some())];
+        let mut cache = cache.lock().unwrap_or_else(PoisonError::into_inner);
+        let wanted = Some((self.position(), viewpoint.cloned()));
+        if cache.of != wanted {
+            cache.of = wanted;
+            let census = Arc::make_mut(&mut cache.census);
+            census.set_viewpoint(viewpoint.cloned());
+            census.update(self.world());
         }
-        cache.1.clone()
+        cache.census.clone()
     }
 
     /// At most `limit` keys of the slots `first..=last`, by slot and name, the lost ones included.

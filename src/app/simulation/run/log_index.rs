@@ -9,12 +9,13 @@ use crate::app::simulation::console::terminal::is_manager;
 use crate::internal::action::{ScriptMode, SimAction};
 use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
+use crate::model::fact::ReplicaWhy;
 use crate::model::spec::ContainerIx;
 use crate::model::{Fact, Spec};
 use crate::sim::docker::{ComposeUp, refusal};
 use crate::sim::entry::Cause;
 use crate::sim::{Action, ClientId, Entry, Life, Place, What, Who};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A line that Docker shows after `docker compose up -d`.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -66,6 +67,9 @@ pub struct Index {
     writes: Vec<usize>,
     key_workloads: Vec<usize>,
     membership: Vec<usize>,
+    /// The servers that have had a master.
+    replicas: BTreeSet<ContainerIx>,
+    replica_moves: Vec<usize>,
 }
 
 /// The prefix of an ascending list of log positions that lies before `end`.
@@ -90,6 +94,8 @@ impl Index {
             writes: Vec::new(),
             key_workloads: Vec::new(),
             membership: Vec::new(),
+            replicas: BTreeSet::new(),
+            replica_moves: Vec::new(),
         }
     }
     /// The entries of at least this weight. `Quiet` entries are never included.
@@ -130,6 +136,10 @@ impl Index {
     /// The results of adding keys, and the changes of the traffic.
     pub(crate) fn key_workloads(&self) -> &[usize] {
         &self.key_workloads
+    }
+    /// The entries in which a replica was told to follow another master, or migrated to one.
+    pub(crate) fn replica_moves(&self) -> &[usize] {
+        &self.replica_moves
     }
     /// The entries in which a node forgot or met another, starting with the first in which one was forgotten.
     pub(super) fn membership(&self) -> &[usize] {
@@ -174,6 +184,16 @@ impl Index {
         match entry.fact() {
             Some(Fact::NodeJoined { .. }) if self.membership.is_empty() => {}
             Some(Fact::NodeJoined { .. } | Fact::Forgotten { .. }) => self.membership.push(place),
+            _ => {}
+        }
+        match (entry.who, entry.fact()) {
+            (Who::Container(ix), Some(Fact::SyncStarted { .. })) => _ = self.replicas.insert(ix),
+            (
+                Who::Container(ix),
+                Some(Fact::BecameReplica { why: ReplicaWhy::Told | ReplicaWhy::Migrated, .. }),
+            ) if self.replicas.contains(&ix) => {
+                self.replica_moves.push(place);
+            }
             _ => {}
         }
         if self.up.handle_entry(spec, entry) {

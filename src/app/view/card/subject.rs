@@ -1,11 +1,13 @@
 //! Ranks the possible subjects of the card for the displayed moment: running changes first, then the rest, newest
 //! first.
 
+use crate::app::Session;
 use crate::app::controls::keys::actions;
 use crate::app::simulation::client_side;
 use crate::app::simulation::narration::lost_writes::{LostWrites, is_fault};
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::playback::auto_speed::Director;
+use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::Weight;
 use crate::app::simulation::run::log_index::until;
@@ -40,6 +42,12 @@ pub(crate) enum Subject {
     LostWrites,
     Removal(ContainerIx),
     Partition,
+    /// The request that the ring draws.
+    Request,
+    /// The remedy that the last press has applied.
+    Remedy,
+    /// The entry at this index of the log, in which a replica got another master.
+    ReplicaMove(usize),
     Keys,
     Traffic,
     /// The action at this index of the log.
@@ -65,9 +73,23 @@ pub(crate) struct Candidate {
 }
 
 /// The candidates, best first. The list is never empty: its last entry is [`Subject::Start`].
-pub(crate) fn ranked(run: &Run, director: &Director) -> Vec<Candidate> {
+pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
     // Of two with the same time, the one that is listed first wins.
-    let mut all = stories(run, director);
+    let ended = |subject, at| Candidate { subject, status: Status::Ended, at };
+    let request = session.navigation.requests.drawn(run).filter(|it| is_typed(it));
+    let remedy = session.card_state.applied_remedy.as_ref().filter(|it| it.0 <= run.world().now());
+    let moved = until(run.index().replica_moves(), run.log().len())
+        .last()
+        .filter(|it| run.zero() < run.log()[**it].at);
+    let mut all = Vec::from_iter(request.map(|it| ended(Subject::Request, it.started_at)));
+    let stories = stories(run, &session.playback.director);
+    // A remedy outranks the migrations that it consists of.
+    let operations = stories.iter().filter(|it| matches!(it.subject, Subject::Operation { .. }));
+    all.extend(
+        remedy.map(|it| ended(Subject::Remedy, operations.map(|it| it.at).fold(it.0, Time::max))),
+    );
+    all.extend(stories);
+    all.extend(moved.map(|it| ended(Subject::ReplicaMove(*it), run.log()[*it].at)));
     all.extend(removal(run));
     all.extend(workloads(run));
     all.extend(partition(run));
@@ -154,13 +176,11 @@ pub(crate) fn known_story(run: &Run, story: usize) -> Option<Story> {
     run.stories().all().nth(story)?.until(run.world().now())
 }
 
-/// The candidate for recently lost writes. It outranks the failover that lost them and the repairs after it.
+/// The candidate for recently lost writes. It outranks the results of the failures around it, and the repairs.
 fn lost_writes(run: &Run, others: &[Candidate]) -> Option<Candidate> {
     let lost = LostWrites::recent(run)?;
     let is_related = |it: &&Candidate| match it.subject {
-        Subject::Chapter { story, .. } | Subject::Outcome { story } => {
-            run.stories().all().nth(story).is_some_and(|it| it.of == lost.last.node)
-        }
+        Subject::Chapter { .. } | Subject::Outcome { .. } | Subject::Remedy => true,
         Subject::Action(index) => !is_fault(&run.log()[index].what),
         _ => false,
     };

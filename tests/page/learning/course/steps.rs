@@ -14,6 +14,8 @@ use slotlab::protocol::internal::lesson_input::LessonInputMessage;
 use slotlab::protocol::internal::nodes::{NodesMessage, Role};
 use slotlab::protocol::internal::pins::PinsMessage;
 use slotlab::protocol::msg::course::CourseMsg;
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::StageKind;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::sim::Action;
@@ -38,10 +40,12 @@ impl Tab {
     fn idle(&mut self, seconds: u64) {
         self.browser.wait(&mut self.session, seconds);
     }
-    /// Presses Write or Read, and returns the reply.
+    /// Presses Write or Read, and returns the hops.
     fn pin(&mut self, message: PinsMessage) -> String {
+        self.send(Msg::Navigate(NavigationMsg::View(StageKind::Ring)));
         self.dispatch(Message::Pins(message));
-        page::view(&self.session).pins.expect("keys are pinned").reply
+        self.dispatch(view::finish_hops().into());
+        view::hops(&self.session)
     }
     /// Whether the step is solved, with its result and its rule.
     fn result(&self) -> String {
@@ -125,16 +129,22 @@ fn a_drained_master_is_removed_although_the_rebalance_goes_on_and_fails() {
 #[test]
 fn the_client_learns_from_moved_but_not_from_ask() {
     let mut tab = Tab::at("course=shop-redirects.stale-map");
-    assert_eq!(tab.pin(PinsMessage::Read(None)), "7002 replied unpaid");
+    assert_eq!(tab.pin(PinsMessage::Read(None)), r#"7002 GET order:hat, 7002 "unpaid""#);
     tab.dispatch(Message::Pins(PinsMessage::Move(b"order:hat".into())));
     tab.dispatch(Message::Nodes(NodesMessage::SubmitForm));
-    assert_eq!(tab.pin(PinsMessage::Read(None)), "7002 MOVED → 7003 replied unpaid");
+    assert_eq!(
+        tab.pin(PinsMessage::Read(None)),
+        r#"7002 GET order:hat, 7002 MOVED → 7003, 7003 GET, 7003 "unpaid""#
+    );
     assert_eq!(tab.phase(), PartPhase::Solved);
-    assert_eq!(tab.pin(PinsMessage::Read(None)), "7003 replied unpaid");
+    assert_eq!(tab.pin(PinsMessage::Read(None)), r#"7003 GET order:hat, 7003 "unpaid""#);
     tab.send(CourseMsg::Step(3, 2));
     tab.run(&["send to 7002 migrate 127.0.0.1 7003 order:hat 0 5000"]);
     for _ in 0..2 {
-        assert_eq!(tab.pin(PinsMessage::Read(None)), "7002 ASK → 7003 replied unpaid");
+        assert_eq!(
+            tab.pin(PinsMessage::Read(None)),
+            r#"7002 GET order:hat, 7002 ASK → 7003, 7003 ASKING + GET, 7003 "unpaid""#
+        );
     }
 }
 
@@ -144,7 +154,7 @@ fn a_read_right_after_restore_all_finds_the_payment_lost() {
     tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.server("7001"))));
     tab.pin(PinsMessage::Write);
     tab.run(&["wait 12 s", "heal"]);
-    assert_eq!(tab.pin(PinsMessage::Read(None)), "7004 replied unpaid");
+    assert_eq!(tab.pin(PinsMessage::Read(None)), r#"7004 GET order:pen, 7004 "unpaid""#);
     tab.run(&["wait 5 s"]);
     assert_eq!(tab.phase(), PartPhase::Solved);
 }
@@ -154,11 +164,17 @@ fn wait_reports_an_uncopied_payment_while_time_waits_for_play() {
     let mut tab = Tab::at("course=shop-writes.remedies");
     tab.dispatch(Message::Keys(KeysMessage::Wait(true)));
     let mut tab = tab.reloaded();
-    assert_eq!(tab.pin(PinsMessage::Write), "7001 replied OK · WAIT: 1");
+    assert_eq!(
+        tab.pin(PinsMessage::Write),
+        "7001 SET order:pen, 7001 OK, 7004 copy, 7001 WAIT, 7001 1 replica has it"
+    );
     tab.dispatch(Message::Pins(PinsMessage::TypeValue("refunded".into())));
     tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.server("7001"))));
     tab.idle(30);
-    assert_eq!(tab.pin(PinsMessage::Write), "7001 replied OK · WAIT: 0");
+    assert_eq!(
+        tab.pin(PinsMessage::Write),
+        "7001 SET order:pen, 7001 OK, 7004 no copy, 7001 WAIT, 7001 0 replicas have it"
+    );
     tab.idle(30);
     assert!(tab.controls().awaits_play && tab.phase() == PartPhase::Work);
     tab.send(Msg::TogglePlay);
@@ -258,4 +274,14 @@ fn a_quick_failover_without_the_hat_does_not_solve_the_step() {
     let mut tab = Tab::at("course=shop-failover.timeout");
     tab.run(&["submit kill seconds=3", "start 7002", "wait 12 s", "kill 7002", "wait 10 s"]);
     assert_eq!(tab.phase(), PartPhase::Work);
+}
+
+#[test]
+fn a_replica_that_is_not_elected_despite_a_majority_gets_its_reason() {
+    let mut tab = Tab::at("course=shop-failover.no-majority");
+    tab.run(&["send to 7004 cluster failover takeover", "wait 10 s"]);
+    assert_has(
+        &format!("{:?}", view::of(&tab.session).lesson_controls),
+        "7005 has been without its master for too long",
+    );
 }

@@ -5,7 +5,7 @@ use super::keys::KeyChecks;
 use super::probe::Cluster;
 use super::step::Step;
 use super::writes::{self, EverLost, Write};
-use super::{card, counts, status};
+use super::{card, client, counts, status};
 use crate::tab::Tab;
 use crate::view;
 use slotlab::protocol::page::Topic;
@@ -58,7 +58,12 @@ impl Journey {
         self.keys.begin_step(step);
         self.checks_only_keys |= matches!(step, Step::Use(_));
         for _ in 0..MAX_CHAPTERS {
+            let before = self.tab.world().clone();
             step.take(&mut self.tab, self.findings.step);
+            self.tab.send(view::finish_hops());
+            if matches!(step, Step::Set(_)) {
+                client::check_first_reply(&self.tab, &before, &mut self.findings);
+            }
             self.check();
             if step != Step::Summary
                 || !matches!(self.tab.session.side_card(), Some(NarrationItem::Chapter(..)))
@@ -80,7 +85,13 @@ impl Journey {
         }
         let run = self.tab.session.run.as_ref().expect("it runs");
         let cluster = Cluster::observe(run.world(), run.shown_servers());
-        self.keys.check(run, &view.data, &cluster, &mut self.findings);
+        if view.data.is_own_view {
+            client::check_own_view(&self.tab, &view, &cluster, &mut self.findings);
+        } else {
+            self.keys.check(run, &view.data, &cluster, &mut self.findings);
+        }
+        client::check_copies(run, &view, &cluster, &mut self.findings);
+        client::check_timers(run, &view, &cluster, &mut self.findings);
         status::check_nodes(run, &view, &cluster, &mut self.findings);
         self.has_hidden_node |= run.shown_servers().len() < run.world().spec().servers().count();
         super::pins::check(&self.tab, &cluster, &mut self.findings);

@@ -8,6 +8,7 @@
 //! and roles.
 
 mod card;
+mod client;
 mod controls;
 mod counts;
 mod findings;

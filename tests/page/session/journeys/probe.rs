@@ -36,6 +36,8 @@ pub(super) struct NodeLine {
     pub(super) id: String,
     pub(super) flags: String,
     pub(super) master: String,
+    /// In Unix ms, or 0 if no ping is unanswered.
+    pub(super) ping_sent: u64,
     epoch: u64,
     slots: Vec<RangeInclusive<usize>>,
 }
@@ -125,6 +127,26 @@ impl Cluster {
         replies.0
     }
 
+    /// Pipes commands into `redis-cli` at `place`, in a fresh copy. It follows no redirect.
+    pub(super) fn ask_from(
+        &self,
+        place: Place,
+        server: ContainerIx,
+        commands: &[String],
+    ) -> Vec<Reply> {
+        let mut world = self.copy.clone();
+        let to = world.door_from(place, server);
+        let argv = ["-h".into(), to.ip().to_string(), "-p".into(), to.port().to_string()].into();
+        let job = Action::RunJob { at: place, argv, stdin: Some(commands.join("\n") + "\n") };
+        let Some(client) = world.apply(&job, &mut ()).ok().and_then(|it| it.client) else {
+            return Vec::new();
+        };
+        let deadline = world.now().plus_micros(TIMEOUT_US);
+        while world.clients().any(|it| it.id == client) && world.step_event(deadline, &mut ()) {}
+        let own = world.history().operations().filter(|it| it.client == client && !it.is_auxiliary);
+        own.filter_map(|it| it.reply().cloned()).collect()
+    }
+
     fn ask_within(&self, timeout_us: u64, server: ContainerIx, commands: &[String]) -> Vec<Reply> {
         let mut world = self.copy.clone();
         let client = world.open(server);
@@ -181,6 +203,7 @@ impl NodeLine {
             id: fields[0].into(),
             flags: fields[2].into(),
             master: fields[3].into(),
+            ping_sent: fields[4].parse().expect("a time"),
             epoch: fields[6].parse().expect("an epoch"),
             slots: fields[8..].iter().filter_map(range).collect(),
         }
@@ -220,7 +243,7 @@ pub(super) fn slot_of(key: &str) -> usize {
     Slot::of(key.as_bytes()).number().into()
 }
 
-fn key_in(slots: RangeInclusive<usize>) -> String {
+pub(super) fn key_in(slots: RangeInclusive<usize>) -> String {
     let mut keys = (0..u32::MAX).map(|number| format!("probe:{number}"));
     keys.find(|key| slots.contains(&slot_of(key))).expect("every slot has a key")
 }

@@ -10,7 +10,9 @@ use slotlab::session::run::Run;
 use slotlab::sim::{ContainerState, Entry, Verdict, Who};
 
 pub(super) fn check(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
-    header(view, cluster, findings);
+    if !view.data.is_own_view {
+        header(view, cluster, findings);
+    }
     for disc in &view.stage.discs {
         suspicion(run, disc, cluster, findings);
     }
@@ -83,7 +85,7 @@ fn header(view: &View, cluster: &Cluster, findings: &mut Findings) {
 }
 
 fn nodes_down(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
-    let detail = &view.top.detail;
+    let detail = view.top.detail.split(" · ").next().unwrap_or_default();
     let Some(shown) = number_before(detail, "node").filter(|_| detail.ends_with("down")) else {
         return;
     };

@@ -36,7 +36,7 @@ function markRing() {
     const box = element.getBoundingClientRect();
     return [box.x + box.width / 2, box.y + box.height / 2];
   };
-  const labels = [...document.querySelectorAll('.stage .labels text.b:not(.key-total, .sec)')];
+  const labels = [...document.querySelectorAll('.stage .labels text.b:not(.ring-title, .sec)')];
   // The page uses the same elements for other labels at another size.
   document.querySelectorAll('[data-master]').forEach((label) => label.removeAttribute('data-master'));
   for (const master of document.querySelectorAll('.stage .node.master')) {

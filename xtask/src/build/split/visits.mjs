@@ -118,14 +118,15 @@ async function tour(page, { hasTouch }) {
   await press(page, '.to-details', '.to-details');
   await enter(page, '#cli', 'set score 42', hasTouch ? 'set 이름 철수' : 'SET cart "two apples"');
   if (!hasTouch) await enter(page, '#add-keys', '{user:1}:1..100', 'user:1..200');
-  await page.locator('.stage-svg text', { hasText: /\b30\d\b/ }).first().waitFor();
+  await page.locator('#app .state', { hasText: /\b30\d\b/ }).waitFor();
   await hover(page, '[data-node]', '.client', '.key-dots', '.add-section .btn');
   await press(page, '.main-action.danger');
   await page.waitForFunction(followStory, { skips: Boolean(hasTouch), terms: 3 }, { polling: 200 });
   await hover(page, '.track');
   await press(page, '#tab-keys', '#tab-failures', '.tour-close');
-  await enter(page, '#cli', 'get user:3', 'get nothing');
   await press(page, '.to-details', 'dl .link', '.to-details');
+  await enter(page, '#cli', 'get user:3', 'get nothing');
+  await press(page, '.hop-list button', '.to-details', '.to-details');
   await page.locator('[data-node]').first().click();
   await page.keyboard.press('Escape');
 }

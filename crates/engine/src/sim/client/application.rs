@@ -260,6 +260,7 @@ impl World {
                 self.event_queue.add(self.now + after, Event::ProgramWakes { client, turn });
             }
             ClientEffect::Routed(call, address) => {
+                self.sample_request(client, call, &address);
                 let operation = self.application_mut(client)?.operation(call)?;
                 self.record_mapped_node(operation, self.node_at(client, &address));
             }

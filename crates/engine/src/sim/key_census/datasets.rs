@@ -1,8 +1,10 @@
 //! Collects the inputs of a key census: every node's memory and files, and the node that a client would ask for each
 //! slot.
 
+use super::Viewpoint;
 use super::status::NodeKeys;
 use crate::data::Keyspace;
+use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::dataset::Saved;
@@ -27,12 +29,12 @@ pub(super) struct Dataset<'a> {
 }
 
 /// The datasets that have keys, by ascending node.
-pub(super) fn datasets(world: &World) -> Vec<Dataset<'_>> {
+pub(super) fn datasets<'a>(world: &'a World, viewpoint: Option<&Viewpoint>) -> Vec<Dataset<'a>> {
     let mut all = Vec::new();
     for ix in world.container_ixs() {
         if let Some(node) = world.node(ix).filter(|node| !node.keyspace().is_empty()) {
             let is_independent = world.is_independent(ix);
-            let is_readable = is_readable(world, ix, node);
+            let is_readable = is_readable(world, viewpoint, ix, node);
             let storage = Storage::Memory { is_readable, is_independent };
             all.push(Dataset { node: ix, storage, keys: node.keyspace() });
         }
@@ -53,11 +55,11 @@ fn files(world: &World, ix: ContainerIx) -> [Option<&Saved>; 2] {
     disk.map_or([None; 2], |disk| [disk.aof.as_ref(), disk.rdb.as_ref()])
 }
 
-/// Whether it is a master that executes a read from the host.
-fn is_readable(world: &World, ix: ContainerIx, node: &Node) -> bool {
+/// Whether it is a master that executes a read from the client.
+fn is_readable(world: &World, viewpoint: Option<&Viewpoint>, ix: ContainerIx, node: &Node) -> bool {
     let is_reached = || {
         matches!(
-            world.answer_of(ix),
+            world.answer_from(viewpoint.map_or(Place::Host, |it| it.place), ix),
             SlotAnswer::Served | SlotAnswer::HELD | SlotAnswer::Refused(_)
         )
     };
@@ -90,8 +92,14 @@ pub(super) struct Routes {
 }
 
 impl Routes {
-    pub(super) fn of(world: &World) -> Routes {
-        let mut routes = Routes { owners: world.slot_owners().collect(), ..Routes::default() };
+    pub(super) fn of(world: &World, viewpoint: Option<&Viewpoint>) -> Routes {
+        let owners = match viewpoint {
+            Some(it) => {
+                it.service.spans.iter().map(|span| (span.first, span.last, span.owner)).collect()
+            }
+            None => world.slot_owners().collect(),
+        };
+        let mut routes = Routes { owners, ..Routes::default() };
         for (ix, node) in world.nodes() {
             for (slot, peer) in node.cluster().all_migrating() {
                 let accepts = |target: &Node| {
@@ -101,7 +109,7 @@ impl Routes {
                 if routes.owner(slot) == Some(ix)
                     && let Some(target) = world.had_id(node.cluster().peer(peer).id())
                     && world.node(target).is_some_and(accepts)
-                    && is_readable(world, ix, node)
+                    && is_readable(world, viewpoint, ix, node)
                 {
                     routes.ask_targets.insert(slot, target);
                 }

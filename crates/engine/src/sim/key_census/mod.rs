@@ -15,9 +15,11 @@ use super::history::expected_keys::SlotMove;
 use crate::data::internal::KeyspaceExt;
 use crate::data::internal::key_tracking::SlotSummary;
 use crate::data::internal::slot_table::{PAGE_SLOTS, PAGES, SlotTable, page_slots};
+use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Gather;
 use crate::primitives::{Slot, SlotSet};
+use crate::sim::service::Service;
 use bytes::Bytes;
 use datasets::{Dataset, Routes, Storage, datasets, node_keys};
 use slot_keys::{SlotCensus, SlotKeys, Validity};
@@ -26,9 +28,19 @@ use std::collections::BTreeMap;
 use std::mem::replace;
 use std::sync::Arc;
 
+/// A client that gets other answers than one on the host with a current slot map.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Viewpoint {
+    /// Where it runs.
+    pub place: Place,
+    /// For each slot, the node at which its commands end up, and that node's answer.
+    pub service: Service,
+}
+
 /// The counts of keys at one moment. The default has none.
 #[derive(Clone, Debug, Default)]
 pub struct KeyCensus {
+    viewpoint: Option<Viewpoint>,
     inputs: Inputs,
     slots: SlotTable<SlotCensus>,
     /// The total counts of each page of `slots`, and the period for which they are valid.
@@ -51,13 +63,13 @@ struct Inputs {
 }
 
 impl Inputs {
-    fn of(world: &World, datasets: &[Dataset<'_>]) -> Inputs {
+    fn of(world: &World, viewpoint: Option<&Viewpoint>, datasets: &[Dataset<'_>]) -> Inputs {
         let independent = datasets
             .iter()
             .filter(|it| matches!(it.storage, Storage::Memory { is_independent: true, .. }));
         let claim = |it: &Dataset<'_>| Some(world.node(it.node)?.cluster().me().slots().clone());
         Inputs {
-            routes: Routes::of(world),
+            routes: Routes::of(world, viewpoint),
             expected: world.expected_keys.summaries.clone(),
             moves: world.expected_keys.moves.clone(),
             datasets: datasets
@@ -94,11 +106,17 @@ impl KeyCensus {
         census
     }
 
+    /// Makes the next updates count what this client can read.
+    pub fn set_viewpoint(&mut self, viewpoint: Option<Viewpoint>) {
+        self.viewpoint = viewpoint;
+    }
+
     /// Updates the census to match `world`, which need not follow from the previous one. Returns how many slots it
     /// recounted.
     pub fn update(&mut self, world: &World) -> usize {
-        let datasets = datasets(world);
-        let old = replace(&mut self.inputs, Inputs::of(world, &datasets));
+        let viewpoint = self.viewpoint.as_ref();
+        let datasets = datasets(world, viewpoint);
+        let old = replace(&mut self.inputs, Inputs::of(world, viewpoint, &datasets));
         // One bit for each slot.
         let mut dirty = [0_u64; PAGES];
         let bit = |slot: Slot| 1_u64 << (slot.index() % PAGE_SLOTS);
@@ -175,7 +193,7 @@ impl KeyCensus {
 
     /// At most `limit` keys of the slots `first..=last`, by slot and name. `world` is that of the last update.
     pub fn list(&self, world: &World, first: Slot, last: Slot, limit: usize) -> Vec<KeyStatus> {
-        let (datasets, mut keys) = (datasets(world), Vec::new());
+        let (datasets, mut keys) = (datasets(world, self.viewpoint.as_ref()), Vec::new());
         for page in self.used_pages(first, last) {
             let datasets = with_page(&datasets, page);
             for slot in page_slots(page)
@@ -235,9 +253,10 @@ impl KeyCensus {
 
 /// Looks for a key on all nodes. None if it was never written, was deleted or evicted, or has expired.
 pub fn find_key(world: &World, name: &[u8]) -> Option<KeyDetails> {
-    let (slot, datasets) = (Slot::of(name), datasets(world));
+    let (slot, datasets) = (Slot::of(name), datasets(world, None));
     let datasets = with_page(&datasets, slot.index() / PAGE_SLOTS);
-    SlotKeys::new(world, &Routes::of(world), &datasets, slot).details(&Bytes::copy_from_slice(name))
+    SlotKeys::new(world, &Routes::of(world, None), &datasets, slot)
+        .details(&Bytes::copy_from_slice(name))
 }
 
 /// How many keys the latest migrations of these slots took to `target`, without those deleted since.

@@ -9,7 +9,7 @@ use std::ops::{Add, AddAssign};
 /// What has become of a key that was written, and has not been deleted, evicted or expired.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum KeyState {
-    /// A client on the host with a current slot map can read it.
+    /// The client can read it. Unless the census has a viewpoint, that is one on the host with a current slot map.
     Served,
     /// That client cannot read it, but a copy exists in memory or on disk.
     Unavailable,

@@ -1,6 +1,7 @@
 //! Draws the stored Redis keys on the ring. They come from a context, because the stage's released properties have no
 //! field for them.
 
+mod client;
 mod motion;
 
 use crate::browser::point_on;
@@ -39,7 +40,7 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
     let Some(ring) = &data.ring else { return Html::from("") };
     let path = |it: &KeyPath| {
         html! {
-            <path key={format!("{} {}", it.hue, it.mark.class())} class={classes!("key-mark", "key-dots", it.mark.class(), it.hue)}
+            <path key={format!("{} {}", it.hue, it.mark.class())} class={classes!("key-mark", "key-dots", it.mark.class(), it.hue, (!ring.client.hops.is_empty()).then_some("dimmed"))}
                 data-count={it.count.to_string()} d={it.path.clone()} />
         }
     };
@@ -49,7 +50,11 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
                 <>{ for ring.background.iter().map(shape) }</>
                 <>{ for ring.paths.iter().map(path) }</>
                 <KeyMotion data={&data} />
+                { client::streams(&ring.client) }
             </g>
+            if !ring.client.spoken.is_empty() {
+                <path class="hit labels request" d={format!("M{}m-1-1h2v2h-2z", ring.center.svg())} role="img" aria-label={ring.client.spoken.clone()} />
+            }
             if 0 < data.totals.total() {
                 if can_find && !covered {
                     <KeyArea data={&data} send={&send} />
@@ -67,11 +72,12 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
     }
 }
 
-/// The key labels above the nodes: totals, callouts and the legend.
+/// What lies above the nodes: timers, callouts, the legend and the hops of a request.
 #[component]
 pub(crate) fn KeyLabels() -> Html {
     let data = use_context_parts().data;
-    non_empty(data.ring.iter().flat_map(|ring| &ring.foreground).map(shape).collect())
+    let Some(ring) = &data.ring else { return Html::from("") };
+    html! { <>{ non_empty(ring.foreground.iter().map(shape).collect()) }{ client::hops(&ring.client) }</> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,4 +1,4 @@
-//! The timeline's marks for added keys and changes of the traffic.
+//! The timeline's marks for added keys, changes of the traffic and moved replicas.
 
 use crate::app::Session;
 use crate::app::numbers::count_args;
@@ -8,6 +8,8 @@ use crate::i18n::{Lang, text, word};
 use crate::internal::action::SimAction;
 use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
+use crate::model::Fact;
+use crate::primitives::order::Arrange;
 use crate::sim::Entry;
 use slotlab_protocol::internal::action_marks::ActionMark;
 use slotlab_protocol::view::timeline::TimelineView;
@@ -20,7 +22,9 @@ pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<Action
     let Some(run) = &session.run else { return Vec::new() };
     let lang = session.page.lang;
     let log = if session.is_watching_prediction() { run.log() } else { run.timeline().whole_log() };
-    let entries = run.index().key_workloads().iter().filter_map(|place| log.get(*place));
+    let mut places = [run.index().key_workloads(), run.index().replica_moves()].concat();
+    places.arrange(Ord::cmp);
+    let entries = places.into_iter().filter_map(|place| log.get(place));
     let (mut marks, mut free_from) = (Vec::<ActionMark>::new(), 0.0);
     let mut traffic_mark: Option<usize> = None;
     for entry in entries {
@@ -70,6 +74,7 @@ fn label(lang: Lang, entry: &Entry) -> Option<String> {
             };
             Some(word(lang, id))
         }
+        EntryKind::Fact(Fact::BecameReplica { .. }) => Some(word(lang, "mark-replica-moved")),
         _ => None,
     }
 }

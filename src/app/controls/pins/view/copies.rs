@@ -1,9 +1,10 @@
 //! Finds the state of a key on each node that has it or should have it. The keyspace is read directly, so looking
 //! neither expires a key nor counts as an access.
 
+use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
-use crate::internal::key_census::KeyState;
+use crate::internal::key_census::{KeyState, find_key};
 use crate::model::spec::ContainerIx;
 use crate::node::keyspace::Value;
 use crate::primitives::{Slot, Time};
@@ -41,14 +42,20 @@ pub(super) struct Copies<'a> {
 }
 
 impl<'a> Copies<'a> {
-    pub(super) fn of(run: &'a Run, members: &Members, key: &[u8]) -> Copies<'a> {
-        let (world, slot) = (run.world(), Slot::of(key));
+    /// The copies after the hops that have arrived on the ring.
+    pub(super) fn of(
+        session: &'a Session,
+        run: &'a Run,
+        members: &Members,
+        key: &[u8],
+    ) -> Copies<'a> {
+        let (world, slot) = (session.navigation.requests.arrived_world(run), Slot::of(key));
         let owner = world.service().of(slot).owner;
         let has_key = |ix: ContainerIx| value(world, ix, key).is_some();
         let holder = migration_target(world, members, owner, key).or(owner);
         let lost_write = lost_write(world, key);
         let is_lost = lost_write.is_some()
-            || run.find_key(key).is_some_and(|it| it.status.state == KeyState::Lost);
+            || find_key(world, key).is_some_and(|it| it.status.state == KeyState::Lost);
         let mut all = Vec::new();
         for member in &members.0 {
             let (node, master) = (member.ix, members.master_of(member).map(|it| &members.0[it]));

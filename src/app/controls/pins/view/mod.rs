@@ -53,7 +53,7 @@ fn presented_key(session: &Session, run: &Run) -> Option<Vec<u8>> {
 
 #[inline(never)]
 fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> RingLabel {
-    let (lang, copies) = (session.page.lang, Copies::of(run, members, key).all);
+    let (lang, copies) = (session.page.lang, Copies::of(session, run, members, key).all);
     let detail = copies.split_first().and_then(|(master, others)| {
         let lag = others.iter().all(|it| matches!(it.state, CopyState::Stale | CopyState::Missing));
         let value = wording::summary(lang, master.value.filter(|_| lag && !others.is_empty())?);
@@ -99,15 +99,13 @@ fn strip(session: &Session, run: &Run, members: &Members, selected: &[u8]) -> Pi
     let keys: Vec<_> = pins.keys.iter().map(key_view).collect();
     let read_choices = read_choices(session, selected, &keys[pins.selected].rows);
     let read = read_choices.iter().find(|it| it.is_on).or(read_choices.first());
-    let sent = pins.sent.as_ref().filter(|it| it.request.key == selected && it.has_happened(run));
     PinsView {
         keys,
         value: pins.value().to_owned(),
         write: session.can_write_pin().then(|| write_button(session, run, selected)),
         read: read.map(|it| Button { label: word(lang, "pin-read"), ..it.clone() }),
         read_choices,
-        command: sent.map(wording::commands).unwrap_or_default(),
-        reply: sent.map(|it| wording::reply(lang, run, it)).unwrap_or_default(),
+        announcement: String::new(),
     }
 }
 

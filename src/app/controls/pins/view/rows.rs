@@ -11,7 +11,8 @@ use crate::protocol::internal::pins::{CopyNode, CopyRow};
 use crate::protocol::view::hashing::MasterTag;
 
 pub(super) fn draw(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Vec<CopyRow> {
-    let (lang, pins, copies) = (session.page.lang, &session.pins, Copies::of(run, members, key));
+    let (lang, pins, copies) =
+        (session.page.lang, &session.pins, Copies::of(session, run, members, key));
     let shards = slot_owners::shard_numbers(run, members, &run.world().service());
     let replica = copies.all.iter().find(|it| it.is_replica && Some(it.node) == pins.replica);
     let selected = replica.or(copies.all.first()).filter(|_| pins.selected() == Some(key));
@@ -27,13 +28,24 @@ pub(super) fn draw(session: &Session, run: &Run, members: &Members, key: &[u8]) 
             row.is_replica
                 && copy.is_replica
                 && *state == copy.state
-                && have_same_value(run.world(), [row.nodes[0].ix, copy.node], key)
+                && have_same_value(
+                    session.navigation.requests.arrived_world(run),
+                    [row.nodes[0].ix, copy.node],
+                    key,
+                )
         });
         if let Some((_, row)) = equal {
             row.nodes.push(node);
             continue;
         }
         let (state, tone) = wording::state(copy.state);
+        let state = state.map(|id| {
+            if session.navigation.requests.is_copying_to(run, copy.node) {
+                "pin-on-its-way"
+            } else {
+                id
+            }
+        });
         let lost_write = copies.lost_write.filter(|_| copy.state == CopyState::Lost);
         let row = CopyRow {
             nodes: vec![node],

@@ -1,22 +1,16 @@
-//! A pinned key's values, states and replies as short texts.
+//! A pinned key's values and states as short texts.
 
 use super::copies::CopyState;
-use crate::app::controls::cluster_commands::is_running;
-use crate::app::controls::pins::request::Sent;
 use crate::app::numbers::grouped;
 use crate::app::simulation::requests::text as cli;
-use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text};
 use crate::node::keyspace::Value;
-use crate::primitives::{Argv, Reply};
 use crate::protocol::internal::pins::Tone;
-use crate::sim::history::{Attempt, Operation, Response};
+use crate::sim::history::Operation;
 
 /// A longer string is summarized by its beginning and its size.
 const MAX_CHARS: usize = 24;
 const SUMMARY_CHARS: usize = 8;
-/// The maximum number of attempts listed. Only the last ones are shown, since redirects can loop.
-const MAX_ATTEMPTS: usize = 3;
 
 /// The id of a state's text, and its tone.
 pub(super) fn state(state: CopyState) -> (Option<&'static str>, Tone) {
@@ -60,34 +54,4 @@ pub(super) fn written(lang: Lang, write: &Operation) -> String {
         [name, _, value, ..] if name.eq_ignore_ascii_case(b"set") => string(lang, value),
         _ => cli::command_name(&write.command),
     }
-}
-
-pub(super) fn commands(sent: &Sent) -> String {
-    let all = sent.request.commands.iter().map(|it| cli::command(&Argv::new(it.clone())));
-    all.collect::<Vec<_>>().join("; ")
-}
-
-pub(super) fn reply(lang: Lang, run: &Run, sent: &Sent) -> String {
-    let attempts = sent.operation(run).map_or(&[][..], |it| &it.attempts);
-    let name = |it: &Attempt| it.node.map_or_else(|| "?".into(), |ix| run.name_of(ix));
-    let (id, value) = match attempts.last().and_then(|it| Some(&it.response.as_ref()?.1)) {
-        Some(Response::Reply(Reply::Bulk(value))) => ("pin-replied", string(lang, value)),
-        Some(Response::Reply(reply)) => ("pin-replied", cli::reply(reply)),
-        Some(Response::LargeReply) => ("pin-large-reply", String::new()),
-        None if is_running(run.world(), sent.client) => ("pin-waiting", String::new()),
-        _ => ("pin-no-reply", String::new()),
-    };
-    let who = attempts.last().map_or_else(|| run.name_of(sent.request.node), name);
-    let mut last = text(lang, id, &[("who", who.into()), ("reply", value.into())]);
-    if let Some(count) = sent.confirmations(run) {
-        last = text(
-            lang,
-            "pin-confirmations",
-            &[("reply", last.into()), ("count", count.to_string().into())],
-        );
-    }
-    let earlier = attempts.iter().rev().take(MAX_ATTEMPTS).skip(1);
-    earlier
-        .filter_map(|it| Some((name(it), it.error_code()?)))
-        .fold(last, |rest, (who, code)| format!("{who} {code} → {rest}"))
 }

@@ -5,13 +5,15 @@ use super::label_layout::LabelLayout;
 use super::layout::Layout;
 use super::lesson_ring::RingOptions;
 use super::scene::Scene;
-use super::{client_sign, current_roles, data, lesson_ring};
+use super::{client, current_roles, data, lesson_ring};
 use crate::app::Session;
-use crate::app::picture::stage::view::last_command;
+use crate::app::simulation::current_client::CurrentClient;
+use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
 use crate::protocol::internal::data::DataView;
+use crate::sim::Service;
 
 /// Returns the stage, the areas that its labels occupy, and the key data.
 pub(crate) fn draw(session: &Session, members: &Members) -> (Stage, LabelLayout, DataView) {
@@ -20,15 +22,20 @@ pub(crate) fn draw(session: &Session, members: &Members) -> (Stage, LabelLayout,
         let stage = Stage { width: size.0, height: size.1, ..Stage::default() };
         return (stage, LabelLayout::default(), DataView::default());
     };
-    let service = run.world().service();
+    let current = session.current_client(run);
+    let service = service_on_ring(run, &current);
     let shards = slot_owners::shard_numbers(run, members, &service);
     let parts =
         &lesson_ring::roles(session, members, current_roles::of(run, members, &service, &shards));
     let mut layout = Layout::new(size.0, size.1, parts, &[]);
-    if let Some(node) = members.0.iter().position(|it| Some(it.ix) == session.unfolded) {
-        layout = layout.unfolded(node);
+    let involved = client::request_nodes(session, run);
+    for ix in session.unfolded.iter().chain(&involved) {
+        if let Some(node) = members.0.iter().position(|it| it.ix == *ix) {
+            layout = layout.unfolded(node);
+        }
     }
-    let client = client_sign::in_corner(last_command::client(session, &layout), size, &layout);
+    let options = RingOptions::of(session, run);
+    let client = client::sign(session, &current, &layout, &options);
     let scene = Scene {
         members,
         parts,
@@ -46,10 +53,22 @@ pub(crate) fn draw(session: &Session, members: &Members) -> (Stage, LabelLayout,
         writing: session.is_writing(),
         lang: session.page.lang,
     };
-    let options = RingOptions::of(session, run);
-    let draw = |scene: &Scene<'_>| data::draw(session, run, scene, &options);
+    let draw = |scene: &Scene<'_>| data::draw(session, run, (scene, &current), &options, &involved);
     match options.part {
         Some(part) => lesson_ring::draw_shown_nodes(&scene, part, draw),
         None => draw(&scene),
     }
+}
+
+/// The owners and their answers. For a client behind a partition the outline shows whom it reaches, so the arcs show
+/// only whether their masters serve.
+fn service_on_ring(run: &Run, client: &CurrentClient) -> Service {
+    let mut service = run.world().service();
+    if !client.is_behind_partition() {
+        return service;
+    }
+    for span in &mut service.spans {
+        span.answer = span.owner.map_or(span.answer, |it| run.world().answer_beside(it));
+    }
+    Service::new(service.spans, service.cut_off)
 }

@@ -24,19 +24,11 @@ pub(crate) fn of(
             largest[owner] = Some(span);
         }
     }
-    // A new master's largest range changes with every slot that it receives.
-    let is_filling = |node: usize| {
-        forecast[node] == FutureRole::Joined && run.busy().is_some() && {
-            !(0..forecast.len()).any(|other| other != node && shards[other] == shards[node])
-        }
-    };
     let role = |node: usize| {
         let is_master = |other: &usize| largest[*other].is_some() && shards[*other] == shards[node];
         let has_left = members.0[node].is_alone() && 0 < service.served();
         match (largest[node], (0..forecast.len()).find(is_master)) {
-            (Some(OwnedSlots { first, last, .. }), _) if !is_filling(node) => {
-                FutureRole::Master { first, last }
-            }
+            (Some(OwnedSlots { first, last, .. }), _) => FutureRole::Master { first, last },
             (None, Some(master)) if !has_left && shards[node].is_some() => {
                 FutureRole::ReplicaOf(master)
             }

@@ -54,7 +54,26 @@ impl Chord {
         let middle = from.toward(to, 0.5).toward(center, 0.18);
         let side = Point { x: from.y - to.y, y: to.x - from.x };
         let bend = Point { x: middle.x + side.x * 0.08, y: middle.y + side.y * 0.08 };
+        Chord::through(from, bend, to).around(center)
+    }
+    pub(crate) fn through(from: Point, bend: Point, to: Point) -> Chord {
         Chord { from, bend, to }
+    }
+    /// The curve bent outwards as far as it takes to pass the client in `center`.
+    pub(crate) fn around(self, center: Point) -> Chord {
+        let clear = 0.36 * self.from.distance(center).min(self.to.distance(center));
+        let middle = self.at(0.5);
+        let distance = middle.distance(center);
+        if clear <= distance || distance < 0.1 {
+            return self;
+        }
+        // The middle of the curve moves half as far as its control point.
+        let by = 2.0 * (clear / distance - 1.0);
+        let bend = Point {
+            x: self.bend.x + (middle.x - center.x) * by,
+            y: self.bend.y + (middle.y - center.y) * by,
+        };
+        Chord { bend, ..self }
     }
     /// The curve shortened at both ends by these distances, to leave out the parts under the nodes' discs.
     #[must_use]

@@ -111,7 +111,7 @@ impl LabelLayout {
         self.place_where(words, spots, &|_| true)
     }
     /// Like `place`, among the areas that `fits` accepts.
-    pub(super) fn place_where(
+    pub(crate) fn place_where(
         &mut self,
         words: &LabelWords,
         spots: &[LabelSpot],

@@ -4,7 +4,6 @@
 use crate::app::Session;
 use crate::app::picture::stage::view::client_sign;
 use crate::app::picture::stage::view::layout::Layout;
-use crate::app::simulation::client_side;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::i18n::{text, word};
@@ -18,10 +17,7 @@ use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
 pub fn client(session: &Session, layout: &Layout) -> ClientSign {
     let Some(run) = session.run.as_ref() else { return ClientSign::default() };
     let lang = session.page.lang;
-    let client = match node_of_client(session, run).and_then(|place| layout.seats.get(place)) {
-        Some(seat) => client_sign::below(session.page.stage, *seat, "redis-cli"),
-        None => client_sign::draw(session.page.stage, layout, "redis-cli"),
-    };
+    let client = client_sign::draw(session.page.stage, layout, "redis-cli");
     let log = run.log();
     let Some((place, who, line)) = typed(run).next() else {
         let says = match session.asked() {
@@ -35,14 +31,6 @@ pub fn client(session: &Session, layout: &Layout) -> ClientSign {
     let reply = after.filter_map(|entry| printed(entry, Who::Client(who))).next();
     let args = [("line", line.into()), ("reply", reply.unwrap_or_default().into())];
     ClientSign { says: text(lang, "client-asked", &args), ..client }
-}
-
-/// The index of the node beside which the client runs, if it is behind a partition.
-fn node_of_client(session: &Session, run: &Run) -> Option<usize> {
-    let cut = client_side::partition(run)
-        .filter(|cut| client_side::is_behind(run, cut, session.foreground()))?;
-    let node = client_side::entry_node(run, &cut, true)?;
-    run.shown_servers().iter().position(|ix| *ix == node)
 }
 
 /// The typed lines, newest first, each with its log index and its client.

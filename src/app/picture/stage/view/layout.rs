@@ -185,9 +185,35 @@ impl<'a> Placement<'a> {
         }
     }
 
+    /// The ring does not shrink for a node without slots, so one that the stage's edge pushes onto it moves sideways.
+    fn clear_of_band(&self, ring: &Ring, seats: &[Seat], node: usize) -> Seat {
+        let seat = seats[node];
+        let is_off_band = |it: &Seat| {
+            ring.radius + ring.band / 2.0 + it.radius + 2.0 < it.at.distance(ring.center)
+        };
+        let is_free = |it: &Seat| {
+            let mut others = seats.iter().enumerate().filter(|(index, _)| *index != node);
+            is_off_band(it)
+                && others
+                    .all(|(_, other)| it.radius + other.radius + GAP < it.at.distance(other.at))
+        };
+        let turned = |turn: i32| {
+            let angle = seat.angle + f64::from(if turn % 2 == 0 { turn } else { -turn }) * 1.5;
+            self.inside(Seat {
+                at: ring.center.polar(angle, ring.radius + ring.out),
+                angle,
+                ..seat
+            })
+        };
+        if is_off_band(&seat) { seat } else { (1..120).map(turned).find(is_free).unwrap_or(seat) }
+    }
+
     fn layout(self, ring: Ring) -> Layout {
         let mut seats: Vec<Seat> =
             self.host.iter().map(|host| self.inside(self.seat(&ring, *host))).collect();
+        for node in (0..seats.len()).filter(|it| self.parts[*it] == FutureRole::Joined) {
+            seats[node] = self.clear_of_band(&ring, &seats, node);
+        }
         let own = (0..seats.len()).filter(|node| self.host[*node] == *node);
         let scale = disc_scale(&own.map(|node| seats[node]).collect::<Vec<_>>());
         seats.iter_mut().for_each(|seat| seat.radius *= scale);

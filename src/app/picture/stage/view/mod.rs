@@ -1,5 +1,6 @@
 //! View data for the stage: geometry, labels and packets.
 
+mod client;
 pub mod client_sign;
 pub(crate) mod contour;
 pub(crate) mod current;

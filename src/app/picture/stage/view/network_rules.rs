@@ -1,10 +1,10 @@
-//! Draws the network rules: a wall between two groups of nodes, or a crossed line between two nodes.
+//! Draws the network rules: an outline around the client's side of a partition, or a crossed line between two nodes.
 //!
-//! Every rule is drawn, regardless of its origin. A wall stays as far from both groups as it can, so it crosses no
-//! node, and it shows which direction is open.
+//! Every rule is drawn, regardless of its origin. An outline crosses no node, and it shows which direction is open.
 
 pub use slotlab_protocol::view::wall::{Arrow, Wall};
 
+use super::client_sign;
 use super::contour;
 use super::geometry::Point;
 use super::label_layout::{Anchor, LabelLayout, LabelLine, LabelSpot, LabelWords};
@@ -21,19 +21,42 @@ use crate::sim::{Place, Rule};
 struct Partition {
     /// Whether each server is on the smaller side.
     inside: Vec<bool>,
+    /// Whether the client is on the smaller side; `None` if it reaches both.
+    has_client: Option<bool>,
     harm: WallKind,
     /// Whether it affects traffic that leaves the smaller side. `into` is for traffic that enters it.
     out: bool,
     into: bool,
 }
 
+impl Partition {
+    fn is_complete(&self) -> bool {
+        self.harm == WallKind::Stops && self.out && self.into
+    }
+
+    /// Whether the outline surrounds the smaller side.
+    fn surrounds_inside(&self) -> bool {
+        self.has_client != Some(false)
+    }
+
+    fn says(&self, scene: &Scene<'_>) -> String {
+        let side: Vec<usize> = (0..self.inside.len()).filter(|it| self.inside[*it]).collect();
+        let way = match (self.out, self.into) {
+            (true, false) => "out",
+            (false, true) => "in",
+            _ => "both",
+        };
+        says(scene, &side, self.harm, way)
+    }
+}
+
 /// Builds the walls and their labels for all rules.
-pub(crate) fn draw(scene: &Scene<'_>, taken: &mut LabelLayout) -> Vec<Wall> {
+pub(crate) fn draw(scene: &Scene<'_>, client: Place, taken: &mut LabelLayout) -> Vec<Wall> {
     let mut partitions: Vec<Partition> = Vec::new();
     let mut walls = Vec::new();
     for rule in &scene.cuts.rules {
         let Some(harm) = rule_effect(rule) else { continue };
-        match partition(&scene.cuts.servers, rule, harm) {
+        match partition(&scene.cuts.servers, rule, harm, client) {
             Some(new) => {
                 let same = |old: &&mut Partition| old.inside == new.inside && old.harm == new.harm;
                 match partitions.iter_mut().find(same) {
@@ -44,12 +67,21 @@ pub(crate) fn draw(scene: &Scene<'_>, taken: &mut LabelLayout) -> Vec<Wall> {
             None => walls.push(crossed(scene, rule, harm, taken)),
         }
     }
-    walls.extend(partitions.iter().filter_map(|partition| wall(scene, partition, taken)));
+    // All that block both directions share one outline, around the nodes that the client still reaches.
+    let (complete, partial): (Vec<_>, Vec<_>) =
+        partitions.iter().partition(|it| it.is_complete() && it.has_client.is_some());
+    walls.extend(wall(scene, &complete, taken));
+    walls.extend(partial.into_iter().filter_map(|it| wall(scene, &[it], taken)));
     walls
 }
 
 /// The partition that a rule makes, if it separates some servers from all the others.
-fn partition(servers: &[ContainerIx], rule: &Rule, harm: WallKind) -> Option<Partition> {
+fn partition(
+    servers: &[ContainerIx],
+    rule: &Rule,
+    harm: WallKind,
+    client: Place,
+) -> Option<Partition> {
     let side = |group: &crate::sim::Group| -> Vec<bool> {
         servers.iter().map(|&ix| group.has(Place::Container(ix))).collect()
     };
@@ -70,7 +102,13 @@ fn partition(servers: &[ContainerIx], rule: &Rule, harm: WallKind) -> Option<Par
     let leaves = count(&from) < count(&to) || count(&from) == count(&to) && !from[0];
     let (inside, out, into) =
         if leaves { (from, true, rule.both_ways) } else { (to, rule.both_ways, true) };
-    (0 < count(&inside)).then_some(Partition { inside, harm, out, into })
+    let has_client = match servers.iter().position(|it| Place::Container(*it) == client) {
+        Some(server) => Some(inside[server]),
+        None => {
+            (rule.from.has(client) != rule.to.has(client)).then(|| rule.from.has(client) == leaves)
+        }
+    };
+    (0 < count(&inside)).then_some(Partition { inside, has_client, harm, out, into })
 }
 
 /// The most pairs of nodes that one rule is drawn between.
@@ -142,8 +180,18 @@ fn says(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> String 
     text(scene.lang, id, &args)
 }
 
-fn wall(scene: &Scene<'_>, partition: &Partition, taken: &mut LabelLayout) -> Option<Wall> {
-    let boundary = PartitionBoundary::new(scene.layout, &partition.inside, scene.size);
+#[inline(never)]
+fn wall(scene: &Scene<'_>, partitions: &[&Partition], taken: &mut LabelLayout) -> Option<Wall> {
+    let partition = partitions.first()?;
+    // Servers that share a seat are on the side of the one that is drawn there.
+    let drawn = |node: usize| {
+        Some(scene.layout.host[node]).filter(|it| *it < scene.layout.seats.len()).unwrap_or(node)
+    };
+    let is_surrounded =
+        |node: usize| partitions.iter().all(|it| it.inside[drawn(node)] == it.surrounds_inside());
+    let surrounded: Vec<bool> = (0..partition.inside.len()).map(is_surrounded).collect();
+    let client = partition.has_client.map(|_| client_sign::radius(scene.client) + 6.0);
+    let boundary = PartitionBoundary::new(scene.layout, &surrounded, client, scene.size);
     let longest = boundary.lines.first()?;
     for pair in boundary.lines.iter().flat_map(|line| line.windows(2)) {
         taken.avoid(pair[0], pair[1]);
@@ -156,16 +204,7 @@ fn wall(scene: &Scene<'_>, partition: &Partition, taken: &mut LabelLayout) -> Op
         crosses: Vec::new(),
         arrows: Vec::new(),
         labels: Vec::new(),
-        says: {
-            let inside = |place: &usize| partition.inside[*place];
-            let side: Vec<usize> = (0..partition.inside.len()).filter(inside).collect();
-            let way = match (partition.out, partition.into) {
-                (true, false) => "out",
-                (false, true) => "in",
-                _ => "both",
-            };
-            says(scene, &side, partition.harm, way)
-        },
+        says: partitions.iter().map(|it| it.says(scene)).collect::<Vec<_>>().join(" "),
         tip_at: scene.tip_at(longest[longest.len() / 2], 8.0),
     };
     signs(scene, partition, &boundary, taken, &mut wall);
@@ -181,7 +220,7 @@ fn signs(
     wall: &mut Wall,
 ) {
     let lang = scene.lang;
-    if partition.harm == WallKind::Stops && partition.out && partition.into {
+    if partition.is_complete() {
         return;
     }
     let mut spots = places(scene, boundary);
@@ -196,7 +235,8 @@ fn signs(
     ] {
         let Some((at, inner)) = spots.next() else { return };
         let (start, end) = (at.toward(inner, 1.0), at.toward(inner, -1.0));
-        let (start, end) = if outward { (start, end) } else { (end, start) };
+        let (start, end) =
+            if outward == partition.surrounds_inside() { (start, end) } else { (end, start) };
         let end = if stopped { at.step_to(start, 8.0) } else { end };
         let turn = (end.y - start.y).atan2(end.x - start.x).to_degrees();
         wall.arrows.push(Arrow {

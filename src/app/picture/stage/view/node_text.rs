@@ -29,6 +29,8 @@ pub(crate) struct NodeDetails {
     /// What a lesson says about it.
     pub(super) fact: Option<String>,
     pub(super) is_promoted: bool,
+    /// Whether it is a master on the other side of a partition from the client.
+    pub(super) is_out_of_reach: bool,
     /// How long it has waited for a reply, or waits before its election.
     pub(super) timer: Option<String>,
 }
@@ -201,6 +203,7 @@ impl LabelSource<'_> {
             _ if member.candidate.is_some() => ("candidate", ""),
             (_, Some(SlotAnswer::Silent(Silence::NoPort))) => ("no-port", "bad"),
             _ if scene.is_cut_off(node) => ("cut-off", "wrn"),
+            (_, Some(_)) if details.is_out_of_reach => ("out-of-reach", "wrn"),
             (_, Some(SlotAnswer::HELD)) => ("master-holds", "wrn"),
             (_, Some(answer)) if answer.is_read_only() => ("master-read-only", "bad"),
             (_, Some(SlotAnswer::Refused(_))) => ("data-not-serving", "bad"),

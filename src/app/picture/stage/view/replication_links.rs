@@ -3,6 +3,7 @@
 
 pub use slotlab_protocol::view::rails::{ReplicationRail, Stem};
 
+use super::client_sign;
 use super::geometry::Point;
 use super::layout::Seat;
 use super::node_angles::angle_of;
@@ -56,19 +57,21 @@ pub(crate) fn unreachable_master_links(
 ) -> Vec<ReplicationRail> {
     let lost = |run: &OwnedSlots| match run.answer {
         SlotAnswer::Silent(Silence::NoPort) => Some((run.owner?, "way-no-port")),
-        SlotAnswer::Silent(Silence::Cut) => Some((run.owner?, "way-cut")),
+        // A partition's outline shows whom the client reaches.
+        SlotAnswer::Silent(Silence::Cut) if !scene.is_cut_off(run.owner?) => {
+            Some((run.owner?, "way-cut"))
+        }
         SlotAnswer::Served
         | SlotAnswer::Silent(_)
         | SlotAnswer::Refused(_)
         | SlotAnswer::Unowned => None,
     };
     let mut masters: Vec<(usize, &str)> = runs.iter().filter_map(lost).collect();
-    // The slots' answers are those of a client outside the partition.
-    masters.retain(|_| scene.layout.seats.iter().all(|seat| seat.at != scene.client.at));
     masters.arrange(Ord::cmp);
     masters.dedup();
     let way = |(place, why): (usize, &str)| {
-        let (seat, from) = (scene.layout.seats[place], scene.client.at);
+        let seat = scene.layout.seats[place];
+        let from = scene.client.at.step_to(seat.at, client_sign::radius(scene.client) + 4.0);
         let to = seat.at.step_to(from, seat.radius + 8.0);
         let cut = from.toward(to, 0.5);
         let args = [("who", Arg::from(scene.members.0[place].name.as_str()))];

@@ -1,6 +1,7 @@
 //! The votes of an election as arrows that stay on the ring, so that a lesson's result shows who decided.
 
 use super::drawing::Stage;
+use super::geometry::Chord;
 use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
 use super::replication_links::Stem;
 use crate::app::picture::diagrams::view::canvas::arrow_path;
@@ -44,11 +45,11 @@ impl Election {
         for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| seat(*ix)) {
             // They cross the ring at the candidate's angle, where its failed master is not in the way.
             let bend = stage.ring.center.toward(to, 0.25);
-            let (start, tip) =
-                (from.step_to(bend, from_radius + 6.0), to.step_to(bend, radius + 10.0));
-            let at = |share| start.toward(bend, share).toward(bend.toward(tip, share), share);
-            let head = arrow_path(tip.step_to(bend, 8.0), tip);
-            let path = format!("M{}Q{} {}{head}", start.svg(), bend.svg(), tip.svg());
+            let curve = Chord::through(from, bend, to)
+                .around(stage.ring.center)
+                .trimmed(from_radius + 6.0, radius + 10.0);
+            let (at, tip) = (|share| curve.at(share), curve.at(1.0));
+            let path = curve.path() + &arrow_path(tip.step_to(at(0.9), 8.0), tip);
             stage.stems.push(Stem { hue: "vote-arrow", path, ends: (from, to) });
             let args = [
                 ("voter", run.name_of(voter).into()),

@@ -35,7 +35,8 @@ pub(super) fn draw(session: &Session) -> PromptView {
             ..PromptView::default()
         };
     };
-    let mut screen = terminal_tab::last(session, run);
+    let mut screen =
+        terminal_tab::pressed(session, run).unwrap_or_else(|| terminal_tab::last(session, run));
     // A program's question is shown as the prompt, not above it.
     let question =
         screen.lines.pop_if(|_| screen.open && !has_ended(run, front)).map(|line| line.text());

@@ -9,6 +9,8 @@ use crate::app::Session;
 use crate::app::simulation::console::shell::ShellReply;
 use crate::app::simulation::console::shell::notes::localize;
 use crate::app::simulation::console::shell::pipe_filters::Filter;
+use crate::app::simulation::requests::index::is_typed;
+use crate::app::simulation::requests::{latest, text};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::cli::args::ReplyFormat;
@@ -25,7 +27,34 @@ const MAX_ENTRIES: usize = 3 * MAX_LINES;
 /// The tab's last lines.
 pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let places = on_screen(session, run);
-    read(&session.page, run, &places[first_of_last(places.len(), MAX_ENTRIES)..]).lines
+    let mut lines =
+        read(&session.page, run, &places[first_of_last(places.len(), MAX_ENTRIES)..]).lines;
+    lines.extend(pressed(session, run).into_iter().flat_map(|it| it.lines));
+    lines
+}
+
+/// The request on the ring and its reply, if a button has sent it. The reply is here before the drawing has ended.
+pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
+    let request = session
+        .navigation
+        .requests
+        .drawn(run)
+        .filter(|it| is_typed(it) && !run.is_terminal(it.client))?;
+    let mut screen = Screen::default();
+    for operation in [request].into_iter().chain(latest::wait_after(run.world(), request)) {
+        let (attempt, at) = (operation.attempts.last()?, operation.started_at);
+        let prompt = format!("{}> ", attempt.node.map(|it| run.name_of(it)).unwrap_or_default());
+        screen.lines.push(ConsoleLine {
+            prompt,
+            ..line(run, at, text::command(&operation.command), "cmd")
+        });
+        let reply = attempt.reply().map(|it| {
+            String::from_utf8_lossy(&format(it, ReplyFormat::Standard, false)).into_owned()
+        });
+        let printed = reply.or_else(|| text::response(attempt)).unwrap_or_default();
+        screen.lines.extend(printed.lines().take(MAX_LINES).map(|it| line(run, at, it, class(it))));
+    }
+    Some(screen)
 }
 
 /// The last typed line and its output.

@@ -3,8 +3,10 @@
 //! Examples: `Cluster ok, all slots served`; `5461 slots silent, 7001 does not answer`; `Cluster down, no slot served`.
 //! A node's own view is ignored, because an isolated replica may consider the whole cluster down.
 
+use crate::app::simulation::current_client::Obstacle;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Arg, Lang, text, word};
+use crate::internal::key_census::Viewpoint;
 use crate::model::spec::{Container, ContainerIx, Program};
 use crate::primitives::Slot;
 use crate::primitives::order::Arrange;
@@ -32,6 +34,28 @@ pub fn of(lang: Lang, run: &Run) -> PillState {
         return PillState { tone: "pill idle", title: word(lang, "state-forming"), detail };
     }
     describe(lang, run.world(), &service, run.shown_servers(), &name)
+}
+
+/// The state for a client that may be behind a partition, or have a stale slot map.
+pub(crate) fn for_client(
+    lang: Lang,
+    run: &Run,
+    own_view: Option<&(Obstacle, Viewpoint)>,
+) -> PillState {
+    let Some((obstacle, Viewpoint { service, .. })) = own_view else { return of(lang, run) };
+    let plain = describe(lang, run.world(), service, run.shown_servers(), &|ix| run.name_of(ix));
+    let missing = u32::from(Slot::COUNT) - service.up();
+    if missing == 0 {
+        return plain;
+    }
+    let id = if *obstacle == Obstacle::Partition { "state-split" } else { "state-stale-map" };
+    let is_read_only = service.count(SlotAnswer::is_read_only) == missing;
+    let detail = if is_read_only {
+        plain.title
+    } else {
+        text(lang, "state-for-this-client", &[("count", u64::from(missing).into())])
+    };
+    PillState { tone: plain.tone, title: word(lang, id), detail }
 }
 
 /// Whether a new cluster's slots have owners that still wait for each other.

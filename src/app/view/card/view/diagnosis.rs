@@ -24,6 +24,11 @@ fn open(source: &Source<'_>) -> Option<Draft> {
     let title = Wording { lang, name: &|ix| run.name_of(ix) }.title(diagnosis.causes().next()?);
     let says = join([card.findings.first()?.cause.clone(), card.waiting.clone()]);
     let mut draft = Draft::new(CardKind::Diagnosis, title, Rich::of(&says));
+    // Votes explain nothing while no server runs.
+    if run.world().nodes().next().is_none() {
+        draft.card.title = word(lang, "card-all-down");
+        draft.card.text = Rich::of(&word(lang, "card-all-down.says"));
+    }
     draft.card.label.clone_from(&view.title);
     if let Some(remedies) = &card.remedies {
         add_remedy(source, remedies, &mut draft);

@@ -1,5 +1,6 @@
 //! The cards of a failure: its chapters, its outcome, a partition and lost writes.
 
+use super::results::headline;
 use super::sentences::{join, split_off};
 use super::source::{Draft, Source, button_of};
 use crate::app::numbers::{count_args, grouped};
@@ -54,6 +55,7 @@ pub(super) fn chapter(
         explain_full_coverage(source, &story, &mut draft);
     }
     describe_restart(source, &story, chapter.kind, &mut draft);
+    describe_total_outage(source, &story, &mut draft);
     draft.story = Some(index);
     add_partition_controls(source, &mut draft);
     Some(draft)
@@ -149,6 +151,7 @@ pub(super) fn outcome(source: &Source<'_>, index: usize) -> Option<Draft> {
             )
         }
     });
+    describe_total_outage(source, &story, &mut draft);
     // In a lesson, finding the remedy may be the task.
     let offers_help = source.session.screen().follows_run;
     if let Some(help) =
@@ -160,6 +163,31 @@ pub(super) fn outcome(source: &Source<'_>, index: usize) -> Option<Draft> {
     draft.story = Some(index);
     add_partition_controls(source, &mut draft);
     Some(draft)
+}
+
+/// Describes servers that all stopped at once and are back. None was left to notice, so no single node's story fits.
+fn describe_total_outage(source: &Source<'_>, story: &Story, draft: &mut Draft) {
+    let (run, world) = (source.run, source.run.world());
+    let stopped = |node: &ContainerIx| {
+        run.stories().all().any(|it| {
+            it.of == *node
+                && it.began == story.began
+                && matches!(it.fault, Fault::Died | Fault::Stopped)
+        })
+    };
+    let servers = run.shown_servers();
+    let is_total = 1 < servers.len() && servers.iter().all(stopped);
+    if is_total
+        && servers.iter().all(|it| world.node(*it).is_some())
+        && !matches!(story.outcome, StoryOutcome::TookOver { .. })
+    {
+        draft.card.title = text(source.lang, "card-all-back", &[("count", servers.len().into())]);
+        let [lead, _] = headline(source);
+        let has_loss = 0 < run.key_census().total().lost;
+        draft.card.text = Rich::of(&join(
+            [word(source.lang, "card-all-back.says")].into_iter().chain(has_loss.then_some(lead)),
+        ));
+    }
 }
 
 fn took_over(source: &Source<'_>, teller: &Teller<'_>, story: &Story, by: ContainerIx) -> Draft {
@@ -244,7 +272,7 @@ pub(super) fn partition(source: &Source<'_>) -> Option<Draft> {
     Some(draft)
 }
 
-fn add_replay(source: &Source<'_>, draft: &mut Draft) {
+pub(super) fn add_replay(source: &Source<'_>, draft: &mut Draft) {
     let is_offered = source.session.screen().offers(ControlTab::Keys, Section::Links);
     if let Some(choice) = replay_button(source.session).filter(|_| is_offered) {
         draft.add(button_of(&choice), ActionStyle::Plain);
@@ -253,7 +281,7 @@ fn add_replay(source: &Source<'_>, draft: &mut Draft) {
 
 /// Adds the partition's controls. While the network is split, the choice of the client's side replaces votes and
 /// timings.
-fn add_partition_controls(source: &Source<'_>, draft: &mut Draft) {
+pub(super) fn add_partition_controls(source: &Source<'_>, draft: &mut Draft) {
     let hints = &source.view.hints;
     if !hints.sides.is_empty() {
         draft.card.block = Some(Block::ClientSide);

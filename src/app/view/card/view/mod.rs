@@ -6,6 +6,7 @@ mod diagnosis;
 mod editors;
 mod failure;
 mod operation;
+mod request;
 mod results;
 mod sentences;
 mod source;
@@ -51,7 +52,7 @@ pub(crate) fn draw(
     if let Some(opened) = results::refusal(&source).or_else(|| editors::draw(&source)) {
         return Some(finish(session, view, opened));
     }
-    let candidates = subject::ranked(run, &session.playback.director);
+    let candidates = subject::ranked(session, run);
     if !session.screen().follows_run {
         return step::draw(&source, &candidates).map(|it| finish(session, view, it));
     }
@@ -65,7 +66,12 @@ pub(crate) fn draw(
     draft.shorten();
     if shows_details {
         // An older result may no longer be true.
-        let others = outranked.into_iter().chain(drafts.filter(|it| it.status != Status::Ended));
+        let is_request = candidates[0].subject == Subject::Request;
+        let (ended, others): (Vec<_>, Vec<_>) = drafts.partition(|it| it.status == Status::Ended);
+        let others = outranked.into_iter().chain(others);
+        // A request often tests what a failure has left, so its Details keep the figures of that failure.
+        draft.story =
+            draft.story.or_else(|| ended.iter().find_map(|it| it.story).filter(|_| is_request));
         draft.card.details = Some(details::draw(&source, &draft, others));
     }
     Some(finish(session, view, draft))
@@ -93,6 +99,9 @@ fn describe(source: &Source<'_>, Candidate { subject, status, .. }: Candidate) -
         Subject::LostWrites => failure::lost_writes(source),
         Subject::Partition => failure::partition(source),
         Subject::Removal(node) => Some(results::removal(source, node)),
+        Subject::Request => request::draw(source),
+        Subject::Remedy => results::remedy(source),
+        Subject::ReplicaMove(index) => results::replica_move(source, index),
         Subject::Keys => results::keys(source),
         Subject::Traffic => Some(results::traffic(source)),
         Subject::Action(index) => results::action(source, index),
@@ -132,7 +141,7 @@ fn has_just_acted(session: &Session) -> bool {
 }
 
 fn finish(session: &Session, view: &View, draft: Draft) -> Card {
-    let Draft { mut card, has_live_counts, .. } = draft;
+    let Draft { mut card, has_live_counts, spoken, .. } = draft;
     card.actions.truncate(MAX_ACTIONS);
     let (branch, confirmation) = undo::view::beside_run(session, &view.undo);
     card.notes.extend(
@@ -149,9 +158,10 @@ fn finish(session: &Session, view: &View, draft: Draft) -> Card {
     let is_brisk = card.kind == CardKind::Chapter
         && session.playback.playing
         && session.playback.director.is_brisk();
-    let mut parts = vec![sentences::with_full_stop(&card.title)];
+    let [title, says] = spoken.unwrap_or_else(|| [card.title.clone(), card.text.to_text()]);
+    let mut parts = vec![sentences::with_full_stop(&title)];
     if !has_live_counts && !is_brisk {
-        parts.push(card.text.to_text());
+        parts.push(says);
         match &card.block {
             Some(Block::Remedy(it)) => parts.push(format!("{}: {}.", it.title, it.label)),
             Some(Block::Paragraph(it)) => parts.push(it.clone()),

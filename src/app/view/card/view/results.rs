@@ -13,6 +13,8 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::{Notice, Session};
 use crate::i18n::{text, word};
 use crate::internal::key_set::KeySet;
+use crate::model::Fact;
+use crate::model::fact::ReplicaWhy;
 use crate::model::spec::ContainerIx;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::{ControlTab, PanelPlacement, Section};
@@ -22,9 +24,10 @@ use crate::protocol::internal::keys::KeysMessage;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Panels;
 use crate::protocol::view::rich::{self, Rich};
+use crate::sim::Who;
 
 /// The most important fact about the keys, in two sentences.
-fn headline(source: &Source<'_>) -> [String; 2] {
+pub(super) fn headline(source: &Source<'_>) -> [String; 2] {
     let headline = source.view.data.headline.clone();
     headline.map(|it| [it.lead, it.rest]).unwrap_or_default()
 }
@@ -60,6 +63,47 @@ pub(super) fn removal(source: &Source<'_>, node: ContainerIx) -> Draft {
     let args = [("who", source.run.name_of(node).into())];
     let says = rich::text(source.lang, "nodes-removed", &args);
     Draft::new(CardKind::Change, text(source.lang, "nodes-you-removed", &args), says)
+}
+
+#[inline(never)]
+pub(super) fn remedy(source: &Source<'_>) -> Option<Draft> {
+    let (lang, (_, titles)) = (source.lang, source.session.card_state.applied_remedy.as_ref()?);
+    let title = text(lang, "card-remedy", &[("remedy", titles[lang as usize].as_str().into())]);
+    let id = if source.run.diagnosis().is_healthy() {
+        "card-remedy.healthy"
+    } else {
+        "card-remedy.pending"
+    };
+    Some(Draft::new(CardKind::Change, title, Rich::of(&word(lang, id))))
+}
+
+/// A replica that has got another master, and the masters that have no replica now.
+#[inline(never)]
+pub(super) fn replica_move(source: &Source<'_>, index: usize) -> Option<Draft> {
+    let (run, lang, entry) = (source.run, source.lang, &source.run.log()[index]);
+    let (Who::Container(replica), Some(Fact::BecameReplica { master, why })) =
+        (entry.who, entry.fact())
+    else {
+        return None;
+    };
+    let args = [
+        ("who", run.name_of(replica).into()),
+        ("master", run.name_of(run.world().had_id(*master)?).into()),
+    ];
+    let id =
+        if *why == ReplicaWhy::Migrated { "card-replica-migrated" } else { "card-replica-moved" };
+    let alone =
+        run.world().service().owners().into_iter().filter(|it| run.replica_of(*it).is_none());
+    let alone: Vec<_> = alone.map(|it| run.name_of(it)).collect();
+    let warning = alone.first().map(|first| {
+        text(
+            lang,
+            "card-without-replica",
+            &[("who", first.as_str().into()), ("others", (alone.len() - 1).into())],
+        )
+    });
+    let says = join([text(lang, &format!("{id}.says"), &args)].into_iter().chain(warning));
+    Some(Draft::new(CardKind::Change, text(lang, id, &args), Rich::of(&says)))
 }
 
 pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {

@@ -39,6 +39,8 @@ pub(super) struct Draft {
     pub(super) paragraphs: Vec<Rich>,
     /// Whether the text has counts that change while time runs.
     pub(super) has_live_counts: bool,
+    /// The title and the text that a screen reader hears, if they differ from those that are shown.
+    pub(super) spoken: Option<[String; 2]>,
 }
 
 impl Default for Draft {
@@ -56,6 +58,7 @@ impl Draft {
             story: None,
             paragraphs: Vec::new(),
             has_live_counts: false,
+            spoken: None,
         }
     }
 

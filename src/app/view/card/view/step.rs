@@ -10,6 +10,7 @@ use crate::app::view::card::subject::{Candidate, Subject};
 use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::card::{ActionStyle, Block, CardKind, CardPlacement};
 use crate::protocol::msg::Msg;
+use crate::protocol::page::StageKind;
 use crate::protocol::view::rich::Rich;
 use crate::teach::part_view::{Control, Pace};
 
@@ -64,7 +65,13 @@ fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
         // A form and the prompt show their own replies.
         Subject::Keys => source.session.sections().has(Section::AddKeys),
         Subject::Traffic => source.session.sections().has(Section::Traffic),
-        Subject::Removal(_) | Subject::Action(_) => {
+        // The ring and the Requests view draw a pin's request themselves.
+        Subject::Request => {
+            let (session, view) = (source.session, source.session.navigation.view());
+            session.pins.selected().is_some()
+                && !matches!(view, StageKind::Ring | StageKind::Requests)
+        }
+        Subject::Removal(_) | Subject::Action(_) | Subject::Remedy | Subject::ReplicaMove(_) => {
             let screen = source.session.screen();
             !is_watching && (screen.has_bar() || screen.has_node_menu) && !class.hides_replicas()
         }

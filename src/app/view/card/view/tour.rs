@@ -76,6 +76,16 @@ fn first_tour(
         }
         (TourStep::Watch(_) | TourStep::Done { .. }, _) => None,
         (_, CardKind::Start) => Some(step(source, tour, current)),
+        // The tour goes on below the request's title and hops.
+        (_, CardKind::Request) => {
+            let mut draft = step(source, tour, current);
+            draft.card.title.clone_from(&latest.card.title);
+            draft.card.block.clone_from(&latest.card.block);
+            draft.spoken =
+                latest.spoken.clone().map(|[title, _]| [title, draft.card.text.to_text()]);
+            draft.paragraphs.push(latest.card.text.clone());
+            Some(draft)
+        }
         (_, CardKind::Keys) if !has_failed_writes => {
             let mut draft = step(source, tour, current);
             draft.card.title.clone_from(&latest.card.title);
@@ -97,6 +107,7 @@ fn of_lab(
     let is_failure = latest.story.is_some_and(|it| source.run.operations().get(it).is_none());
     let is_expected = match latest.card.kind {
         CardKind::Start => true,
+        CardKind::Request => !tour.done,
         CardKind::Change => tour.goes_on,
         CardKind::Summary if tour.done => latest.status != Status::Ended,
         CardKind::Chapter | CardKind::Summary => tour.goes_on && is_failure,

@@ -108,7 +108,7 @@ impl World {
             if let Some(id) = application.operation(call) {
                 self.end_operation(id, Some(outcome));
             }
-            self.count_request(client, node);
+            self.count_request(client, call, node);
         }
         if self.key_process_mut(client)?.is_finished() {
             self.end_client(client, log);

@@ -3,19 +3,39 @@
 //! A real application knows its keys. The generator is given the existing keys directly, so that it needs no `SCAN`.
 
 use super::process::Process;
+use crate::client::CachedRange;
+use crate::client::NodeAddress;
+use crate::client::machine::CallId;
 use crate::data::{Keyspace, Value};
 use crate::internal::key_workload::{
     Access, KeyProcess, MAX_SAMPLED_KEYS, SampledKey, SetTraffic, Traffic,
 };
 use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
+use crate::primitives::{Millis, Time};
 use crate::sim::World;
+use crate::sim::client::ClientKind;
 use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The number of recent requests that are counted.
 pub const REQUEST_WINDOW: usize = 3000;
+
+/// How long single requests are kept after they began.
+pub const SAMPLE_PERIOD: Millis = Millis(1000);
+
+/// One request of the traffic.
+#[derive(Clone, Copy, Debug)]
+pub struct SampledRequest {
+    call: CallId,
+    /// When the client chose its node.
+    pub at: Time,
+    /// The node that served it, or else the one that the slot map named.
+    pub node: ContainerIx,
+    /// When it ended, and whether it was served. `None` while the client waits.
+    pub end: Option<(Time, bool)>,
+}
 
 /// Counts, by serving node, of the last [`REQUEST_WINDOW`] traffic requests.
 #[derive(Clone, Debug, Default)]
@@ -58,6 +78,8 @@ pub(in crate::sim) struct RunningTraffic {
     settings: Traffic,
     access: Access,
     counts: RequestCounts,
+    /// The requests of the last [`SAMPLE_PERIOD`], oldest first.
+    recent: VecDeque<SampledRequest>,
     /// The total number of keys on all running nodes when the last sample was taken.
     key_count: Option<usize>,
     samples: usize,
@@ -71,6 +93,21 @@ pub fn traffic(world: &World) -> Option<&Traffic> {
 /// The latest requests since the traffic was last set; `None` if it is off.
 pub fn request_counts(world: &World) -> Option<&RequestCounts> {
     world.clients.traffic.as_ref().map(|it| &it.counts)
+}
+
+/// The traffic's requests of the last [`SAMPLE_PERIOD`], oldest first.
+pub fn recent_requests(world: &World) -> impl Iterator<Item = &SampledRequest> {
+    let all = world.clients.traffic.iter().flat_map(|it| &it.recent);
+    all.filter(|it| world.now < it.at + SAMPLE_PERIOD)
+}
+
+/// Where the traffic's client runs, and its cached slot map; `None` if the traffic is off.
+pub fn traffic_client(world: &World) -> Option<(Place, Vec<CachedRange>)> {
+    let id = world.clients.traffic.as_ref()?.client;
+    let client = world.clients.all.get(&id)?;
+    let ClientKind::Application(application) = &client.kind else { return None };
+    let Process::Keys(process) = &application.process else { return None };
+    Some((client.place, process.cached_map(&|address| world.node_at(id, address))))
 }
 
 impl World {
@@ -92,15 +129,41 @@ impl World {
             settings,
             access,
             counts: RequestCounts::default(),
+            recent: VecDeque::new(),
             key_count: None,
             samples: 0,
         });
         Some(self.add_application(at, Process::Keys(Box::new(process)), trace))
     }
 
-    pub(super) fn count_request(&mut self, client: ClientId, node: Option<ContainerIx>) {
+    /// Adds a request to the sample, if `client` sends the traffic.
+    pub(super) fn sample_request(
+        &mut self,
+        client: ClientId,
+        call: CallId,
+        address: &NodeAddress,
+    ) -> Option<()> {
+        self.clients.traffic.as_ref().filter(|it| it.client == client)?;
+        let (at, node) = (self.now, self.node_at(client, address)?);
+        let recent = &mut self.clients.traffic.as_mut()?.recent;
+        while recent.pop_front_if(|it| it.at + SAMPLE_PERIOD <= at).is_some() {}
+        recent.push_back(SampledRequest { call, at, node, end: None });
+        Some(())
+    }
+
+    /// Counts a request that `node` has served, or that has failed.
+    pub(super) fn count_request(
+        &mut self,
+        client: ClientId,
+        call: CallId,
+        node: Option<ContainerIx>,
+    ) {
         if let Some(traffic) = self.clients.traffic.as_mut().filter(|it| it.client == client) {
             traffic.counts.push(node);
+            if let Some(request) = traffic.recent.iter_mut().rfind(|it| it.call == call) {
+                (request.node, request.end) =
+                    (node.unwrap_or(request.node), Some((self.now, node.is_some())));
+            }
         }
     }
 

@@ -16,42 +16,15 @@ fn attempt<'a>(scene: &Scene<'a>, index: usize) -> Option<&'a Attempt> {
 
 /// The error code that the attempt before this hop's attempt received.
 pub(super) fn previous_error<'a>(scene: &Scene<'a>, hop: &Hop) -> Option<&'a str> {
-    attempt(scene, hop.attempt.checked_sub(1)?)?.error_code()
+    hop.previous_error(scene.operation?)
 }
 
 /// The ID of the localised message for a hop. The message has the attributes `name`, `note` and `says`.
 fn message(scene: &Scene, hop: &Hop) -> &'static str {
-    let was_applied = attempt(scene, hop.attempt).is_some_and(|it| it.applied.is_some());
-    let is_mapped =
-        hop.node.is_some() && scene.operation.and_then(Operation::mapped_node) == hop.node;
-    match hop.kind {
-        HopKind::Send => match previous_error(scene, hop) {
-            _ if scene.hides(Detail::Slots) => "hop-send",
-            Some("ASK") => "hop-asking",
-            Some("MOVED") => "hop-redirected",
-            _ if 0 < hop.attempt => "hop-retry",
-            _ if scene.key.is_none() => "hop-keyless",
-            _ if is_mapped && scene.client.as_ref().is_some_and(|it| it.has_slot_map) => {
-                "hop-mapped"
-            }
-            _ => "hop-send",
-        },
-        HopKind::Connect => "hop-connect",
-        HopKind::Unsent => "hop-unsent",
-        HopKind::Moved => "hop-moved",
-        HopKind::Ask => "hop-ask",
-        HopKind::Reply if was_applied => "hop-written",
-        HopKind::Reply if previous_error(scene, hop) == Some("ASK") => "hop-asked-reply",
-        HopKind::Reply => "hop-reply",
-        HopKind::Error => "hop-error",
-        HopKind::ConnectionFailed => "hop-not-connected",
-        HopKind::NoReply => "hop-no-reply",
-        HopKind::GiveUp => "hop-give-up",
-        HopKind::LateWrite => "hop-late-write",
-        HopKind::Replicate => "hop-replicate",
-        HopKind::NotReplicated => "hop-not-replicated",
-        HopKind::Lost => "hop-lost",
-    }
+    let has_map = scene.client.as_ref().is_some_and(|it| it.has_slot_map);
+    let operation =
+        scene.operation.filter(|_| hop.kind != HopKind::Send || !scene.hides(Detail::Slots));
+    operation.map_or("hop-send", |it| hop.message(it, has_map))
 }
 
 /// Formats a hop's heading if `part` is empty, and otherwise that attribute of its message, such as `.says`.

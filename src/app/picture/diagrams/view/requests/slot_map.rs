@@ -2,7 +2,9 @@
 
 use super::scene::Scene;
 use super::shards::range;
+use crate::app::simulation::current_client::cached_map::{ComparedRange, compare};
 use crate::app::simulation::requests::index::is_typed;
+use crate::client::CachedRange;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
 use crate::primitives::order::Arrange;
@@ -23,27 +25,20 @@ pub(super) struct MapRow {
 /// Returns the comparison as rows. Empty if the client has no slot map.
 pub(super) fn rows(scene: &Scene) -> Vec<MapRow> {
     let map = scene.client.as_ref().map_or(&[][..], |client| &client.map);
-    let mut rows = Vec::new();
-    let mut next = Slot::new(0).filter(|_| !map.is_empty() && !scene.hides(Detail::Slots));
-    while let Some(first) = next {
-        let span = scene.service.of(first);
-        let ahead = map.get(map.partition_point(|it| it.last < first));
-        let cached = ahead.filter(|it| it.first <= first);
-        let end = cached.map(|it| it.last).or_else(|| Slot::new(ahead?.first.number() - 1));
-        let last = end.map_or(span.last, |end| end.min(span.last));
-        let name =
-            cached.map(|it| it.node.map_or_else(|| it.address.to_string(), |ix| scene.name(ix)));
-        rows.push(MapRow {
-            first,
-            slots: range(first, last),
-            cached: name.unwrap_or_else(|| "–".into()),
-            owner: span.owner,
-            is_stale: cached.map(|it| it.node) != span.owner.map(Some),
-            is_followed: scene.slot.is_some_and(|slot| (first..=last).contains(&slot)),
-        });
-        next = Slot::new(last.number() + 1);
+    if map.is_empty() || scene.hides(Detail::Slots) {
+        return Vec::new();
     }
-    rows
+    let name =
+        |it: &CachedRange| it.node.map_or_else(|| it.address.to_string(), |ix| scene.name(ix));
+    let row = |it: ComparedRange<'_>| MapRow {
+        first: it.first,
+        slots: range(it.first, it.last),
+        cached: it.cached.map_or_else(|| "–".into(), name),
+        owner: it.owner,
+        is_stale: it.is_stale(),
+        is_followed: scene.slot.is_some_and(|slot| (it.first..=it.last).contains(&slot)),
+    };
+    compare(map, &scene.service).into_iter().map(row).collect()
 }
 
 /// Truncates to `max` rows, preferring the followed and the stale ones. Returns a text that counts the removed rows.

@@ -1,4 +1,4 @@
-//! Text inside the ring: the pinned, hot and typed keys, the names of a few keys, spikes and the scale of bars.
+//! Text for keys on the ring: the pinned, hot and typed keys, the names of a few keys, spikes and the scale of bars.
 
 use super::columns::Columns;
 use super::source::{Source, slot};
@@ -9,6 +9,7 @@ use crate::app::picture::stage::view::geometry::Point;
 use crate::app::picture::stage::view::label_layout::{
     Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords,
 };
+use crate::app::picture::stage::view::layout::Ring;
 use crate::app::picture::stage::view::node_angles::angle_of;
 use crate::app::picture::stage::view::ring::{KeyTick, across};
 use crate::app::simulation::requests::text::argument;
@@ -173,7 +174,13 @@ impl Callouts<'_> {
         let mut lines = vec![self.name(key, tone)];
         lines.extend(detail.map(|(text, tone)| LabelLine::new(text, Typeface::Small, tone)));
         let count = self.labels.len();
-        self.place(target, if is_spike { BADGE_HEIGHT / 2.0 } else { SELECTION }, lines, true);
+        let gap = if is_spike { BADGE_HEIGHT / 2.0 } else { SELECTION };
+        if self
+            .place_outside(target, gap, &lines, pin.is_some_and(|it| it.opens_row.is_some()))
+            .is_none()
+        {
+            self.place(target, gap, lines, true);
+        }
         if let Some(is_open) = pin.and_then(|it| it.opens_row) {
             let area = self.labels.get(count).map_or(square(target, SELECTION), |it| it.area);
             let label = text(self.source.lang, "pin-open-row", &[("key", argument(key).into())]);
@@ -212,23 +219,65 @@ impl Callouts<'_> {
         inside.map(|at| LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }).collect()
     }
 
+    /// Places text outside the ring, where it leaves the inside to the client. A button needs room for its arrow.
+    fn place_outside(
+        &mut self,
+        target: Point,
+        gap: f64,
+        lines: &[LabelLine],
+        is_button: bool,
+    ) -> Option<()> {
+        let Ring { center, radius, band, .. } = self.source.scene.layout.ring;
+        let angle = (target.x - center.x).atan2(center.y - target.y).to_degrees();
+        let spot = |turn: f64, distance: f64| {
+            let (at, (sin, cos)) = (
+                center.polar(angle + turn, radius + band / 2.0 + distance),
+                (angle + turn).to_radians().sin_cos(),
+            );
+            let anchor = if sin.abs() < 0.25 {
+                Anchor::Middle
+            } else if 0.0 < sin {
+                Anchor::Start
+            } else {
+                Anchor::End
+            };
+            LabelSpot { at, anchor, down: (0.5 + cos).clamp(0.0, 1.0) }
+        };
+        let turns = [0.0, 6.0, -6.0, 12.0, -12.0, 18.0, -18.0, 26.0, -26.0, 34.0, -34.0];
+        let spots: Vec<_> =
+            turns.into_iter().flat_map(|turn| [7.0, 16.0, 28.0].map(|it| spot(turn, it))).collect();
+        let with_arrow =
+            |area: &Area| Area { width: area.width + if is_button { 16.0 } else { 0.0 }, ..*area };
+        let free = self.layout.clone();
+        let fits = |area: &Area| free.is_free(&with_arrow(area));
+        let words = LabelWords::new(lines.to_vec()).off_ring();
+        let placed = self.layout.place_where(&words, &spots, &fits)?;
+        self.layout.keep(with_arrow(&placed.area));
+        self.add(target, gap, placed);
+        Some(())
+    }
+
+    /// Adds a label with a line that ends `gap` before `target`.
+    fn add(&mut self, target: Point, gap: f64, label: Label) {
+        let end = label.area.grown(1.0).nearest(target);
+        if gap + 3.0 < end.distance(target) {
+            let class = format!("key-callout {}", label.lines[0].tone);
+            self.ring.foreground.push(line(&class, target.step_to(end, gap), end));
+            self.layout.avoid(target, end);
+        }
+        self.labels.push(label);
+    }
+
     /// Places text near `target`, with a line that ends `gap` before it. Required text may cover keys.
-    /// Other text keeps two lines, because a tag alone would read as a part of the total beside it.
+    /// Other text keeps two lines, because a tag alone would read as the name of a key.
     fn place(&mut self, target: Point, gap: f64, lines: Vec<LabelLine>, is_required: bool) {
         let spots = self.spots_near(target);
-        let class = format!("key-callout {}", lines[0].tone);
         let variants = std::iter::successors(Some(LabelWords::new(lines)), LabelWords::shorter);
         let variants: Vec<_> = variants.filter(|it| is_required || 1 < it.lines().len()).collect();
         let covering = variants.last().filter(|_| is_required).cloned();
         let mut attempts = variants.iter().map(LabelWords::off_ring).chain(covering);
-        let Some(placed) = attempts.find_map(|words| self.layout.place(&words, &spots)) else {
-            return;
-        };
-        let end = placed.area.grown(1.0).nearest(target);
-        if gap + 3.0 < end.distance(target) {
-            self.ring.foreground.push(line(&class, target.step_to(end, gap), end));
-            self.layout.avoid(target, end);
+        if let Some(placed) = attempts.find_map(|words| self.layout.place(&words, &spots)) {
+            self.add(target, gap, placed);
         }
-        self.labels.push(placed);
     }
 }

@@ -1,11 +1,10 @@
 //! The line above the ring: the most important fact about the keys at this moment.
 
 use super::callouts::fullest_spike;
-use super::source::{Source, share};
+use super::source::Source;
 use crate::app::numbers::{count_args, grouped};
 use crate::app::simulation::run::view::server_state::Member;
 use crate::i18n::{Arg, text};
-use crate::internal::traffic;
 use crate::primitives::Slot;
 use crate::protocol::internal::data::{DataRing, Headline, KeyScale};
 
@@ -78,15 +77,15 @@ fn still_flagged(source: &Source<'_>) -> Option<Sentence> {
 
 fn failed_requests(source: &Source<'_>) -> Option<Sentence> {
     /// A smaller percentage hardly changes the nodes' shares.
-    const MIN_SHARE: u32 = 10;
-    let counts = traffic::request_counts(source.run.world())?;
-    let share = (100 * counts.failed()).checked_div(counts.total())?;
+    const MIN_SHARE: u8 = 10;
+    let share = source.shares.as_ref()?.failed()?;
     (MIN_SHARE <= share).then(|| ("data-headline-failed", vec![("share", u64::from(share).into())]))
 }
 
 /// The unavailable keys of slots that are served, such as those written to a master that was then replaced.
-pub(super) fn missing_from_owner(source: &Source<'_>) -> u32 {
-    let served = source.scene.service.spans.iter().filter(|span| span.answer.is_up());
+fn missing_from_owner(source: &Source<'_>) -> u32 {
+    let service = source.client.viewpoint().map_or(source.scene.service, |it| &it.service);
+    let served = service.spans.iter().filter(|span| span.answer.is_up());
     served.map(|span| source.census.range(span.first, span.last).unavailable).sum()
 }
 
@@ -107,7 +106,7 @@ fn hot_shard(source: &Source<'_>) -> Option<Sentence> {
     });
     let shard: Vec<_> =
         replicas.map(|(member, _)| member.ix).chain([members.0[master].ix]).collect();
-    let share = share(source.run, &shard).filter(|it| MIN_SHARE <= *it)?;
+    let share = source.shares.as_ref()?.of_nodes(&shard).filter(|it| MIN_SHARE <= *it)?;
     let args = vec![
         ("node", members.0[master].name.as_str().into()),
         ("replicas", (shard.len() - 1).into()),

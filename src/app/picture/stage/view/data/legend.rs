@@ -2,10 +2,11 @@
 
 use super::marks;
 use super::source::Source;
+use crate::app::numbers::grouped;
 use crate::app::picture::diagrams::view::canvas::{at, label};
 use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
 use crate::app::text_width::{Typeface, width};
-use crate::i18n::word;
+use crate::i18n::{text, word};
 use crate::protocol::internal::data::{DataRing, KeyMark, KeyScale};
 use crate::protocol::view::diagram::Shape;
 
@@ -16,12 +17,31 @@ const INDENT: f64 = 16.0;
 const MENU_HEIGHT: f64 = 40.0;
 
 pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayout) -> Vec<Shape> {
-    let entries = entries(ring);
+    let (entries, keys) = (entries(source, ring), source.census.total());
+    // During a failure the legend counts the keys, because an embed or a lesson may have no header.
+    let count = |mark| match mark {
+        _ if keys.served == keys.total() => None,
+        KeyMark::Served => Some(keys.served - source.moved.total().min(keys.served)),
+        KeyMark::Unavailable => Some(keys.unavailable),
+        KeyMark::Lost => Some(keys.lost),
+        KeyMark::Moved | KeyMark::Preview => None,
+    };
     let ((stage_width, stage_height), is_small) = (source.scene.size, source.is_small());
     let (margin, row, size) = if is_small { (6.0, 15.0, 12.0) } else { (16.0, 20.0, 13.0) };
     let fitting = |suffix: &str| {
-        let texts: Vec<String> =
-            entries.iter().map(|(_, id)| word(source.lang, &format!("{id}{suffix}"))).collect();
+        let texts: Vec<String> = entries
+            .iter()
+            .map(|(mark, id)| {
+                let state = word(source.lang, &format!("{id}{suffix}"));
+                let args = |it: u32| {
+                    [("number", grouped(it as usize).into()), ("state", state.as_str().into())]
+                };
+                count(*mark).map_or_else(
+                    || state.clone(),
+                    |it| text(source.lang, "data-legend-counted", &args(it)),
+                )
+            })
+            .collect();
         let width = INDENT
             + texts.iter().map(|it| width(it, Typeface::Small)).reduce(f64::max)? * size / 12.0;
         let height = row * texts.len() as f64;
@@ -60,11 +80,14 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
 }
 
 /// The marks to explain, with their message ids. During a failure these are all three states.
-fn entries(ring: &DataRing) -> Vec<(KeyMark, &'static str)> {
+fn entries(source: &Source<'_>, ring: &DataRing) -> Vec<(KeyMark, &'static str)> {
     let has = |mark| ring.paths.iter().any(|it| it.mark == mark);
     let has_failure = has(KeyMark::Unavailable) || has(KeyMark::Lost);
     let id = |mark| match mark {
         KeyMark::Served if has_failure => Some("data-legend-served"),
+        KeyMark::Unavailable if source.client.own_view.is_some() => {
+            has_failure.then_some("data-legend-out-of-reach")
+        }
         KeyMark::Unavailable => has_failure.then_some("data-legend-unavailable"),
         KeyMark::Lost => has_failure.then_some("data-legend-lost"),
         _ if !has(mark) => None,

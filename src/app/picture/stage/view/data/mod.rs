@@ -3,8 +3,8 @@
 //! Its cost does not depend on the number of keys: it lists at most 600, and reads counts for the rest.
 
 mod callouts;
-mod center;
 mod columns;
+mod empty_ring;
 mod headline;
 mod legend;
 pub(crate) mod marks;
@@ -21,11 +21,13 @@ use super::lesson_ring::RingOptions;
 use super::node_text::LabelSource;
 use super::node_text::NodeDetails;
 use super::scene::Scene;
-use super::{node_labels, ring, waiting};
+use super::{client, node_labels, ring, waiting};
 use crate::app::Session;
+use crate::app::simulation::current_client::CurrentClient;
 use crate::app::simulation::run::Run;
+use crate::model::spec::ContainerIx;
 use crate::protocol::internal::bar::{ControlTab, Section};
-use crate::protocol::internal::data::{DataRing, DataView};
+use crate::protocol::internal::data::{ClientDrawing, DataRing, DataView};
 use crate::teach::part_view::Detail;
 use columns::Columns;
 use source::Source;
@@ -37,14 +39,13 @@ const CENTER_TEXT: (f64, f64) = (96.0, 20.0);
 pub(super) fn draw(
     session: &Session,
     run: &Run,
-    scene: &Scene<'_>,
+    (scene, current): (&Scene<'_>, &CurrentClient),
     options: &RingOptions<'_>,
+    involved: &[ContainerIx],
 ) -> (Stage, LabelLayout, DataView) {
-    let source = Source::new(session, run, scene, &options.named);
-    let (mut stage, mut layout) = drawing::unlabelled(scene, &source.runs);
+    let source = Source::new(session, run, scene, current, &options.named);
+    let (mut stage, mut layout) = drawing::unlabelled(scene, &source.runs, current.place, involved);
     options.apply(scene, &mut stage);
-    // Without the client's sign, a line from it would begin nowhere.
-    stage.rails.retain(|rail| !scene.client.name.is_empty() || rail.ends.0 != scene.client.at);
     let timers = if options.hides_keys { Vec::new() } else { waiting::timers(run, scene) };
     let mut waits = waiting::arcs(scene, &timers);
     let timer_of =
@@ -61,7 +62,8 @@ pub(super) fn draw(
         },
     };
     node_labels::draw(&labels, &mut stage, &mut layout);
-    let mut ring = draw_inside(session, &source, options, &mut stage, &mut layout);
+    let client = client::draw(session, run, (scene, current), &mut stage, &mut layout);
+    let mut ring = draw_inside(session, &source, options, client, &mut stage, &mut layout);
     waits.extend(waiting::pings(scene, &timers, &mut stage, &mut layout));
     ring.foreground.splice(..0, waits);
     if !labels.hides(Detail::Slots) {
@@ -77,29 +79,30 @@ pub(super) fn draw(
     let Ring { center, radius, band, .. } = stage.ring;
     layout.avoid_ring(center, radius - band / 2.0, radius + band / 2.0);
 
-    let mut data = DataView::default();
+    let mut data = DataView { is_own_view: current.own_view.is_some(), ..DataView::default() };
     if !options.hides_keys {
         let total = source.census.total();
         if !options.is_annotated() {
             data.headline = (!options.is_center_taken).then(|| headline::of(&source, &ring));
-            data.status = wording::status(source.lang, total);
+            data.status = wording::status(source.lang, total, data.is_own_view);
         }
         (data.totals, data.nodes) = (source::totals(total), source.nodes);
     }
     (stage, layout, DataView { ring: Some(ring), ..data })
 }
 
-/// The keys, their names, a lesson's votes, and the totals if the centre is free.
+/// The keys, their names, a lesson's votes, and what an empty ring says.
 fn draw_inside(
     session: &Session,
     source: &Source<'_>,
     options: &RingOptions<'_>,
+    client: ClientDrawing,
     stage: &mut Stage,
     layout: &mut LabelLayout,
 ) -> DataRing {
     let Ring { center, radius, band, .. } = stage.ring;
     let columns = if options.hides_keys { Columns::EMPTY } else { Columns::of(source) };
-    let mut ring = plot::draw(source, &columns);
+    let mut ring = DataRing { client, ..plot::draw(source, &columns) };
     if options.is_center_taken {
         let (width, height) = CENTER_TEXT;
         layout.keep(Area { x: center.x - width / 2.0, y: center.y - height / 2.0, width, height });
@@ -116,7 +119,7 @@ fn draw_inside(
         return ring;
     }
     if options.named.is_empty() && options.election.is_none() {
-        center::draw(session, source, &mut ring, layout);
+        empty_ring::draw(session, source, &mut ring, layout);
     }
     stage.labels.extend(callouts::draw(source, &mut ring, layout));
     stage.keys.extend(callouts::selected_tick(source));

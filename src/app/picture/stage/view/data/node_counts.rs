@@ -7,6 +7,7 @@ use crate::app::picture::stage::view::lesson_ring::RingOptions;
 use crate::app::picture::stage::view::node_facts::{NEW_MASTER, promoted_at};
 use crate::app::picture::stage::view::node_text::NodeDetails;
 use crate::i18n::word;
+use crate::sim::service::{Silence, SlotAnswer};
 
 /// The master with the most keys.
 pub(super) fn fullest(source: &Source<'_>) -> Option<usize> {
@@ -22,6 +23,9 @@ pub(super) fn details(source: &Source<'_>, options: &RingOptions<'_>, index: usi
         fact: options.fact(node.ix),
         is_promoted: has_slots
             && promoted_at(source.run, node.ix, now).is_some_and(|at| now < at + NEW_MASTER),
+        is_out_of_reach: source.client.is_behind_partition()
+            && source.run.world().answer_from(source.client.place, node.ix)
+                == SlotAnswer::Silent(Silence::Cut),
         ..NodeDetails::default()
     };
     // A lesson without keys is about slots, which the labels then count.

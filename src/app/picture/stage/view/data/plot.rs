@@ -99,7 +99,12 @@ impl Plot<'_> {
         let starts = [0].into_iter().chain(spikes.iter().map(|it| it.first + 1));
         let ends = spikes.iter().map(|it| it.first).chain([Slot::COUNT]);
         let list = |(start, end): (u16, u16)| {
-            self.source.run.list_keys(slot(start), slot(end - 1), limit as usize)
+            self.source.census.list(
+                self.source.run.world(),
+                slot(start),
+                slot(end - 1),
+                limit as usize,
+            )
         };
         starts.zip(ends).filter(|(start, end)| start < end && 0 < limit).flat_map(list).collect()
     }

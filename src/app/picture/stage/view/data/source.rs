@@ -4,6 +4,8 @@ use crate::app::Session;
 use crate::app::controls::pins::view::{RingLabel, ring_labels};
 use crate::app::picture::stage::view::scene::Scene;
 use crate::app::picture::stage::view::slot_labels::NamedSlot;
+use crate::app::simulation::current_client::CurrentClient;
+use crate::app::simulation::current_client::streams::Shares;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::keys::MovedKeys;
 use crate::app::simulation::run::view::server_state::Member;
@@ -23,7 +25,9 @@ pub(super) struct Source<'a> {
     pub(super) lang: Lang,
     pub(super) run: &'a Run,
     pub(super) scene: &'a Scene<'a>,
+    pub(super) client: &'a CurrentClient,
     named: &'a [NamedSlot],
+    pub(super) shares: Option<Shares>,
     pub(super) runs: Vec<OwnedSlots>,
     pub(super) census: Arc<KeyCensus>,
     pub(super) has_unknown_keys: bool,
@@ -41,9 +45,10 @@ impl<'a> Source<'a> {
         session: &'a Session,
         run: &'a Run,
         scene: &'a Scene<'a>,
+        client: &'a CurrentClient,
         named: &'a [NamedSlot],
     ) -> Source<'a> {
-        let census = run.key_census();
+        let (census, shares) = (run.key_census_from(client.viewpoint()), Shares::of(run.world()));
         let node = |member: &Member| {
             let keys = census.node(member.ix);
             NodeData {
@@ -51,7 +56,7 @@ impl<'a> Source<'a> {
                 name: member.name.clone(),
                 keys: keys.dbsize.map(u64::from),
                 had: keys.had.map(u64::from),
-                share: share(run, &[member.ix]),
+                share: shares.as_ref().and_then(|it| it.of_nodes(&[member.ix])),
             }
         };
         let begin = session.class.at.as_ref().and_then(|at| at.begin());
@@ -60,10 +65,12 @@ impl<'a> Source<'a> {
             lang: scene.lang,
             run,
             scene,
+            client,
             named,
             runs: slot_owners::runs(scene.members, scene.service),
             nodes: scene.members.0.iter().map(node).collect(),
             census,
+            shares,
             has_unknown_keys: run.has_unknown_keys(),
             moved: if is_setup { MovedKeys::default() } else { run.moved_keys() },
             preview: match session.lesson_input.preview() {
@@ -100,13 +107,6 @@ impl<'a> Source<'a> {
     pub(super) fn hue(&self, node: Option<usize>) -> &'static str {
         slot_owners::hue(node.and_then(|node| self.scene.shards[node]))
     }
-}
-
-/// The percentage of the recent requests that these nodes served; None without traffic.
-pub(super) fn share(run: &Run, nodes: &[ContainerIx]) -> Option<u8> {
-    let counts = traffic::request_counts(run.world())?;
-    let served: u32 = nodes.iter().map(|ix| counts.of(*ix)).sum();
-    (100 * served + counts.total() / 2).checked_div(counts.total()).map(|it| it as u8)
 }
 
 pub(super) fn totals(KeyCounts { served, unavailable, lost }: KeyCounts) -> KeyTotals {

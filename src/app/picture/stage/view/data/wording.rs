@@ -1,7 +1,7 @@
 //! Key counts as text, for the ring, the other views and their tables.
 
 use crate::app::numbers::count_args;
-use crate::i18n::{Lang, text, word};
+use crate::i18n::{Lang, text};
 use crate::internal::key_census::{KeyCounts, NodeKeys};
 
 /// A message with `$count` for its plural form and `$number` for its text.
@@ -21,13 +21,21 @@ pub(crate) fn problems(lang: Lang, keys: KeyCounts) -> Vec<String> {
     all.filter(|(_, count)| 0 < *count).map(|(id, count)| counted(lang, id, count)).collect()
 }
 
-/// The status text for the keys; empty if there are none.
-pub(crate) fn status(lang: Lang, keys: KeyCounts) -> String {
-    match keys.served {
-        0 if keys.total() == 0 => String::new(),
-        0 => word(lang, "data-none-served"),
-        _ => all_states(lang, keys),
-    }
+/// The status text for the keys; empty if there are none. `is_own` means that other clients get more of them.
+pub(super) fn status(lang: Lang, keys: KeyCounts, is_own: bool) -> String {
+    let lost = (0 < keys.lost).then(|| counted(lang, "data-lost", keys.lost));
+    let first = match (keys.served, keys.unavailable) {
+        (0, 0) => {
+            return lost.map(|_| counted(lang, "data-keys-lost", keys.lost)).unwrap_or_default();
+        }
+        (served, 0) => counted(lang, "data-served", served),
+        (_, count) => counted(
+            lang,
+            if is_own { "data-keys-unavailable.own" } else { "data-keys-unavailable" },
+            count,
+        ),
+    };
+    [first].into_iter().chain(lost).collect::<Vec<_>>().join(", ")
 }
 
 /// "205 keys served, 95 unavailable".

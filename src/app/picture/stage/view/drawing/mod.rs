@@ -16,18 +16,30 @@ use super::{geometry, network_rules, node, replication_links, ring};
 use crate::app::simulation::run::view::slot_owners;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
 use crate::i18n::{text, word};
+use crate::model::spec::ContainerIx;
+use crate::sim::Place;
 use crate::sim::service::SlotAnswer;
 
 /// Arcs, nodes, links and network rules, with no other text than that of the rules.
-pub(crate) fn unlabelled(scene: &Scene<'_>, runs: &[OwnedSlots]) -> (Stage, LabelLayout) {
+/// The client runs at `client`, and the nodes that are `involved` in its request keep their discs.
+pub(crate) fn unlabelled(
+    scene: &Scene<'_>,
+    runs: &[OwnedSlots],
+    client: Place,
+    involved: &[ContainerIx],
+) -> (Stage, LabelLayout) {
     let (ring, discs) = (scene.layout.ring, node::draw(scene, runs));
     let (mut rails, stems) =
         (replication_links::rails(scene), replication_links::stems(scene, runs));
-    rails.extend(replication_links::unreachable_master_links(scene, runs));
+    rails.extend(
+        replication_links::unreachable_master_links(scene, runs)
+            .into_iter()
+            .filter(|_| !scene.client.name.is_empty()),
+    );
     let mut layout = occupied(scene, &discs);
     rails.iter().for_each(|rail| layout.avoid(rail.ends.0, rail.ends.1));
     stems.iter().for_each(|stem| layout.avoid(stem.ends.0, stem.ends.1));
-    let walls = network_rules::draw(scene, &mut layout);
+    let walls = network_rules::draw(scene, client, &mut layout);
     let members = scene.members.0.iter().zip(&scene.layout.seats);
     let mut stage = Stage {
         width: scene.size.0,
@@ -48,15 +60,17 @@ pub(crate) fn unlabelled(scene: &Scene<'_>, runs: &[OwnedSlots]) -> (Stage, Labe
         ..Stage::default()
     };
     if scene.layout.density() == Density::Ticks {
-        add_ticks(scene, &mut stage);
+        add_ticks(scene, involved, &mut stage);
     }
     (stage, layout)
 }
 
-/// Draws each shard as a tick, unless it is selected or marked, or a node of it has failed.
-fn add_ticks(scene: &Scene<'_>, stage: &mut Stage) {
+/// Draws each shard as a tick, unless it is selected or marked, or a node of it has failed or is involved.
+fn add_ticks(scene: &Scene<'_>, involved: &[ContainerIx], stage: &mut Stage) {
     let (ring, members, seats) = (stage.ring, &scene.members.0, &scene.layout.seats);
-    let failed = (0..members.len()).filter(|it| !members[*it].answers() || scene.is_cut_off(*it));
+    let failed = (0..members.len()).filter(|it| {
+        !members[*it].answers() || scene.is_cut_off(*it) || involved.contains(&members[*it].ix)
+    });
     let failed: Vec<_> = failed.map(|node| seats[node].at).collect();
     for disc in stage.discs.iter_mut().filter(|it| {
         !it.selected

@@ -1,5 +1,5 @@
 //! Decides which packets the ring shows. Except in a narrated lesson, routine messages appear only in the Sequence
-//! view.
+//! view. A client's packets are drawn as hops and streams instead.
 
 use crate::app::Session;
 use crate::app::simulation::run::story_steps::Pace;
@@ -9,7 +9,7 @@ use crate::model::message::MessageKind;
 use crate::sim::{PacketKind, PacketNote, Place};
 use crate::teach::part_view;
 
-/// The most requests that are drawn one by one.
+/// More recent requests than this count as a bulk write.
 const MAX_REQUESTS: usize = 12;
 
 pub(crate) struct PacketFilter<'a> {
@@ -41,6 +41,7 @@ impl<'a> PacketFilter<'a> {
 
     pub(crate) fn shows(&self, note: &PacketNote) -> bool {
         match note.kind {
+            _ if !is_between_servers(self.run, note) => false,
             _ if self.shows_all || note.lost_at.is_some() => true,
             PacketKind::Bus(MessageKind::Ping | MessageKind::Pong) => self.is_narrated,
             PacketKind::Bus(MessageKind::Update) => self.is_narrated || !self.is_busy,
@@ -48,9 +49,7 @@ impl<'a> PacketFilter<'a> {
             PacketKind::Stream | PacketKind::Syn | PacketKind::SynAck | PacketKind::Fin => {
                 self.is_narrated
             }
-            PacketKind::Request | PacketKind::Reply => {
-                !self.is_busy && !is_between_servers(self.run, note)
-            }
+            PacketKind::Request | PacketKind::Reply => false,
         }
     }
 }

@@ -1,0 +1,76 @@
+//! Finds the request that the ring draws: the command on a key that the last press has sent.
+//!
+//! It depends only on the run, so a rewind, a reload and a shared link find the same one.
+
+use super::index::is_typed;
+use crate::app::simulation::run::Run;
+use crate::internal::traffic::traffic;
+use crate::primitives::{Millis, Time};
+use crate::sim::World;
+use crate::sim::history::{ClientKind, Operation, Outcome};
+
+/// The number of the latest operations that are searched.
+const RECENT: usize = 512;
+/// How long a request hides the streams of a running application.
+const SHOWN_OVER_STREAMS: Millis = Millis(6000);
+/// An application with a longer pause between its calls has hops instead of streams.
+const SLOW_INTERVAL: Millis = Millis(2000);
+
+fn recent(world: &World) -> impl Iterator<Item = &Operation> {
+    world.history().operations().rev().take(RECENT).filter(|it| !it.is_auxiliary)
+}
+
+fn is(operation: &Operation, name: &str) -> bool {
+    operation.command.first().is_some_and(|it| it.eq_ignore_ascii_case(name.as_bytes()))
+}
+
+/// Commands before `since` are the setup of a lesson or a lab.
+pub(super) fn find(run: &Run, since: Time) -> Option<&Operation> {
+    typed(run, since).or_else(|| single_call(run.world()))
+}
+
+fn typed(run: &Run, since: Time) -> Option<&Operation> {
+    let world = run.world();
+    let last = recent(world).find(|it| is_typed(it))?;
+    let acted = run.timeline().actions_played().last()?.0;
+    let has_streams = traffic(world).is_some() || world.clients().any(|it| it.writes);
+    let is_over = |ended: Time| {
+        last.started_at < acted && ended <= acted
+            || has_streams && ended + SHOWN_OVER_STREAMS <= world.now()
+    };
+    if last.kind != ClientKind::RedisCli || last.ended_at.is_some_and(is_over) {
+        return None;
+    }
+    let previous = || recent(world).find(|it| it.client == last.client && !is(it, "wait"));
+    let request = if is(last, "wait") { previous().filter(|it| it.is_write())? } else { last };
+    Some(request).filter(|it| since <= it.started_at && it.slot().is_some() && !is(it, "migrate"))
+}
+
+/// The last call of an application that makes too few of them for a stream.
+fn single_call(world: &World) -> Option<&Operation> {
+    let last = recent(world).find(|it| it.kind == ClientKind::Application)?;
+    let client = world.application(last.client).filter(|_| traffic(world).is_none())?;
+    let is_single =
+        client.is_finished || client.spec.count == Some(1) || SLOW_INTERVAL <= client.spec.interval;
+    is_single.then_some(last)
+}
+
+/// The last `WAIT` that the client sent after a write.
+pub(crate) fn wait_after<'a>(world: &'a World, write: &Operation) -> Option<&'a Operation> {
+    let later = world.history().operations().rev().take_while(|it| write.id < it.id);
+    later.take(RECENT).find(|it| it.client == write.client && is(it, "wait"))
+}
+
+/// Whether a replica answered this read without the last acknowledged write to its key.
+pub(crate) fn is_stale_read(world: &World, read: &Operation) -> bool {
+    let stale = || {
+        let (node, key) = (read.node()?, read.keys().into_iter().next()?);
+        world
+            .node(node)
+            .filter(|it| it.cluster().is_replica() && read.outcome == Outcome::Acknowledged)?;
+        let mut earlier = recent(world).filter(|it| it.id < read.id && it.lost_at().is_none());
+        let write = earlier.find(|it| 0 < it.times_applied() && it.keys().contains(&key))?;
+        Some(!world.node_has_write(node, write))
+    };
+    stale() == Some(true)
+}
