@@ -60,3 +60,17 @@ fn a_gif_moves_and_a_png_cannot() {
     assert!(gif.starts_with(b"GIF89a") && 10 < frames, "{frames} frames");
     assert!(String::from_utf8_lossy(&picture(&["--png", "--moves"]).stderr).contains("--gif"));
 }
+
+#[test]
+fn a_picture_has_the_finished_hops_of_the_last_request() {
+    let mut session = Session::start(&BrowserState::default(), Page::default());
+    session.update(Msg::Say("set order:hat paid".into()));
+    session.update(Msg::Nudge(1_000_000));
+    let link = session.recording().expect("it runs").to_link();
+    let output = Command::new(env!("CARGO_BIN_EXE_slotlab")).args(["picture", &link]).output();
+    let svg = String::from_utf8(output.expect("it runs").stdout).expect("SVG is text");
+    for part in [">redis-cli<", ">MOVED", ">OK<", ">copy<", ".hop.reply{"] {
+        assert!(svg.contains(part), "{part} is not in {svg}");
+    }
+    assert!(!svg.contains("hop-travel") && !svg.contains("var("), "{svg}");
+}

@@ -107,7 +107,10 @@ fn last_story(session: &Session) -> Option<usize> {
 
 fn shot(session: &Session) -> (PictureFrame, DataView) {
     let mut view = view::of(session);
-    view.data.ring.iter_mut().for_each(|ring| ring.boundaries.clear());
+    if let Some(ring) = &mut view.data.ring {
+        // A picture has no handles, and a hop that is on its way is drawn as if it had arrived.
+        (ring.boundaries, ring.client.travel) = (Vec::new(), None);
+    }
     let packets =
         crate::app::view::frame::draw(session, &view.stage, &view.taken, &view.timeline).packets;
     let (title, says) = match (chapter_text::current(session), summary_card::draw(session)) {

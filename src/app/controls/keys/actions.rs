@@ -10,7 +10,7 @@ use crate::internal::key_set::{KeySet, KeySetError, MAX_BULK_BYTES, MAX_BULK_KEY
 use crate::internal::key_workload::{
     Access, AddKeys, AddProgress, FailureCause, SampledKey, SetTraffic, Traffic, shell_line,
 };
-use crate::internal::traffic::{self as workloads, RequestCounts};
+use crate::internal::traffic as workloads;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Argv;
 use crate::primitives::order::Arrange;
@@ -78,10 +78,6 @@ pub(crate) fn progress(run: &Run) -> Option<&AddProgress> {
 
 pub(crate) fn traffic(run: &Run) -> Option<&Traffic> {
     workloads::traffic(run.world())
-}
-
-pub(crate) fn request_counts(run: &Run) -> Option<&RequestCounts> {
-    workloads::request_counts(run.world())
 }
 
 /// A shell line that writes the same keys.

@@ -146,8 +146,12 @@ impl Shares {
         )
     }
 
-    pub(crate) fn failed(&self) -> Option<u8> {
-        percent(self.total - self.served.iter().map(|it| it.1).sum::<u32>(), self.total)
+    pub(crate) fn total(&self) -> u32 {
+        self.total
+    }
+
+    pub(crate) fn failures(&self) -> u32 {
+        self.total - self.served.iter().map(|it| it.1).sum::<u32>()
     }
 }
 

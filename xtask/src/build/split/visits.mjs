@@ -117,8 +117,9 @@ async function tour(page, { hasTouch }) {
   await page.locator('.main-action.danger').waitFor();
   await press(page, '.to-details', '.to-details');
   await enter(page, '#cli', 'set score 42', hasTouch ? 'set 이름 철수' : 'SET cart "two apples"');
+  await press(page, '.hop-list button');
   if (!hasTouch) await enter(page, '#add-keys', '{user:1}:1..100', 'user:1..200');
-  await page.locator('#app .state', { hasText: /\b30\d\b/ }).waitFor();
+  await page.locator('#app .state i', { hasText: /\b30\d\b/ }).waitFor();
   await hover(page, '[data-node]', '.client', '.key-dots', '.add-section .btn');
   await press(page, '.main-action.danger');
   await page.waitForFunction(followStory, { skips: Boolean(hasTouch), terms: 3 }, { polling: 200 });
@@ -126,7 +127,7 @@ async function tour(page, { hasTouch }) {
   await press(page, '#tab-keys', '#tab-failures', '.tour-close');
   await press(page, '.to-details', 'dl .link', '.to-details');
   await enter(page, '#cli', 'get user:3', 'get nothing');
-  await press(page, '.hop-list button', '.to-details', '.to-details');
+  await press(page, '.to-details', '.to-details');
   await page.locator('[data-node]').first().click();
   await page.keyboard.press('Escape');
 }

@@ -4,6 +4,7 @@ use super::{button, counted};
 use crate::app::Session;
 use crate::app::controls::keys::actions;
 use crate::app::simulation::application::has_periodic_refresh;
+use crate::app::simulation::current_client::streams::Shares;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text, word};
@@ -80,10 +81,10 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
 }
 
 pub(crate) fn note(lang: Lang, run: &Run) -> String {
-    let Some(counts) = actions::request_counts(run) else { return String::new() };
+    let Some(counts) = Shares::of(run.world()) else { return String::new() };
     let sentences = [
         (0 < counts.total()).then(|| counted(lang, "traffic-note-window", counts.total())),
-        (0 < counts.failed()).then(|| counted(lang, "traffic-note-failed", counts.failed())),
+        (0 < counts.failures()).then(|| counted(lang, "traffic-note-failed", counts.failures())),
         Some(word(lang, "traffic-note-speed")),
     ];
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")

@@ -29,9 +29,14 @@ pub(crate) fn draw(session: &Session, members: &Members) -> (Stage, LabelLayout,
         &lesson_ring::roles(session, members, current_roles::of(run, members, &service, &shards));
     let mut layout = Layout::new(size.0, size.1, parts, &[]);
     let involved = client::request_nodes(session, run);
-    for ix in session.unfolded.iter().chain(&involved) {
-        if let Some(node) = members.0.iter().position(|it| it.ix == *ix) {
-            layout = layout.unfolded(node);
+    let index = |ix: &_| members.0.iter().position(|it| it.ix == *ix);
+    if let Some(node) = session.unfolded.as_ref().and_then(index) {
+        layout = layout.unfolded(node);
+    }
+    for node in involved.iter().filter_map(index) {
+        if layout.host[node] != node {
+            // The way from the client to the master stays free.
+            layout = layout.unfolded_aside(node, Some(1.5));
         }
     }
     let options = RingOptions::of(session, run);

@@ -276,7 +276,12 @@ impl Layout {
     /// Expands the shard of server `of` if it is drawn as one disc: its replicas are placed inside the ring, next to
     /// their master. No other node moves.
     #[must_use]
-    pub fn unfolded(mut self, of: usize) -> Layout {
+    pub fn unfolded(self, of: usize) -> Layout {
+        self.unfolded_aside(of, None)
+    }
+
+    /// Like `unfolded`. With `first`, a row begins that many places beside the master instead of being centred on it.
+    pub(super) fn unfolded_aside(mut self, of: usize, first: Option<f64>) -> Layout {
         /// The maximum number of replicas in a row.
         const SIDE_BY_SIDE: usize = 5;
         let Some(&master) = self.host.get(of) else { return self };
@@ -289,7 +294,7 @@ impl Layout {
             let deep = ring.band / 2.0 + radius + GAP + row as f64 * apart;
             let inner = (ring.radius - deep).max(radius);
             for (nth, &place) in replicas.iter().enumerate() {
-                let aside = nth as f64 - (replicas.len() - 1) as f64 / 2.0;
+                let aside = nth as f64 + first.unwrap_or(-((replicas.len() - 1) as f64) / 2.0);
                 let angle = seat.angle + aside * (apart / inner).to_degrees();
                 let at = ring.center.polar(angle, inner);
                 self.seats[place] = Seat { at, radius, angle, on_ring: false };

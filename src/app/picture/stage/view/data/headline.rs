@@ -3,6 +3,7 @@
 use super::callouts::fullest_spike;
 use super::source::Source;
 use crate::app::numbers::{count_args, grouped};
+use crate::app::simulation::current_client::streams::percent;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::i18n::{Arg, text};
 use crate::primitives::Slot;
@@ -78,7 +79,7 @@ fn still_flagged(source: &Source<'_>) -> Option<Sentence> {
 fn failed_requests(source: &Source<'_>) -> Option<Sentence> {
     /// A smaller percentage hardly changes the nodes' shares.
     const MIN_SHARE: u8 = 10;
-    let share = source.shares.as_ref()?.failed()?;
+    let share = source.shares.as_ref().and_then(|it| percent(it.failures(), it.total()))?;
     (MIN_SHARE <= share).then(|| ("data-headline-failed", vec![("share", u64::from(share).into())]))
 }
 
