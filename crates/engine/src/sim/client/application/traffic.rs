@@ -146,7 +146,7 @@ impl World {
         self.clients.traffic.as_ref().filter(|it| it.client == client)?;
         let (at, node) = (self.now, self.node_at(client, address)?);
         let recent = &mut self.clients.traffic.as_mut()?.recent;
-        while recent.pop_front_if(|it| it.at + SAMPLE_PERIOD <= at).is_some() {}
+        recent.drain(..recent.partition_point(|it| it.at + SAMPLE_PERIOD <= at));
         recent.push_back(SampledRequest { call, at, node, end: None });
         Some(())
     }
