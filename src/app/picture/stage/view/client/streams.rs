@@ -7,8 +7,10 @@ use crate::app::simulation::current_client::streams::{Stream, percent};
 use crate::app::simulation::run::view::slot_owners::hue;
 use crate::app::text_width::{Typeface, width};
 use crate::i18n::text;
+use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;
 use crate::protocol::internal::data::StreamBand;
+use crate::protocol::view::curve::Point;
 use std::cmp::Reverse;
 
 /// With more shards, only the failing and the busiest streams are drawn, and this many at most.
@@ -72,6 +74,17 @@ pub(super) fn draw(
                 .map(|it| (stream.node, it, line, whole)),
         );
     }
+    label_failures(source, failing, stage, layout);
+    bands
+}
+
+/// Names the share of each failing stream beside it. A stream is its node, that percentage, its line and its width.
+fn label_failures(
+    source: &Source<'_>,
+    failing: Vec<(ContainerIx, u8, (Point, Point), f64)>,
+    stage: &mut Stage,
+    layout: &mut LabelLayout,
+) {
     for (node, share, line, whole) in failing {
         let args = [("share", u64::from(share).into()), ("who", source.run.name_of(node).into())];
         let says = text(source.scene.lang, "stream-fails", &args);
@@ -84,7 +97,6 @@ pub(super) fn draw(
         ));
         stage.client.says += &format!(" {}", text(source.scene.lang, "stream-fails.says", &args));
     }
-    bands
 }
 
 fn chosen(source: &Source<'_>) -> Vec<Stream> {
