@@ -17,11 +17,12 @@ use crate::app::session::{diagnosis, newer_link};
 use crate::app::simulation::console::view::transcript;
 use crate::app::tools::builder::steps::Step;
 use crate::app::view::View;
-use crate::app::view::animation;
-use crate::app::view::frame;
+use crate::app::view::animation::{self, PictureFrames};
+use crate::app::view::{embed_figure, frame};
 use crate::app::{Session, view};
 use crate::export;
 use crate::i18n::Lang;
+use crate::protocol::internal::figure::{EmbedFormMessage, ReelDetails};
 use crate::protocol::internal::{EmbedWork, Message, Request, Update, ViewChanges};
 use crate::protocol::msg::Msg;
 use crate::protocol::{FrameCadence, Packed, UnloadEffects, UnloadUpdate, pack};
@@ -192,13 +193,10 @@ impl Backend {
                 return self.build_update(anew);
             }
             Request::Message(Message::Basic(Msg::Shoot { moves })) => {
-                let mut update = self.build_update(false);
-                let (reel, data) = animation::session_with_data(&self.session, moves).unzip();
-                update.changes.reel = Packed::of(&reel);
-                update.changes.reel_data = Packed::of(&data.unwrap_or_default());
-                // Forget that the frames were sent, so that the next view clears them.
-                (self.sent.reel, self.sent.reel_data) = Default::default();
-                return update;
+                return self.send_frames(animation::session_with_data(&self.session, moves));
+            }
+            Request::Message(Message::EmbedForm(EmbedFormMessage::SaveStill)) => {
+                return self.send_frames(embed_figure::still(&self.session));
             }
             Request::Message(msg) => self.session.dispatch(msg),
             Request::NodeKey { node, key } => {
@@ -221,6 +219,17 @@ impl Backend {
         }
         self.unsaved = UnsavedChange::Act;
         self.build_update(true)
+    }
+
+    /// An update with the frames of a picture to export.
+    fn send_frames(&mut self, frames: Option<(PictureFrames, ReelDetails)>) -> Update {
+        let mut update = self.build_update(false);
+        let (reel, details) = frames.unzip();
+        update.changes.reel = Packed::of(&reel);
+        update.changes.reel_data = Packed::of(&details.unwrap_or_default());
+        // Forget that the frames were sent, so that the next view clears them.
+        (self.sent.reel, self.sent.reel_data) = Default::default();
+        update
     }
 
     /// Advances the session by one frame. Returns whether more than the moment may have changed.
@@ -385,7 +394,7 @@ impl Backend {
         let view = view::of(session);
         let mut changes = view.pack();
         changes.reel = Packed::of(&None);
-        changes.reel_data = Packed::of(&Vec::new());
+        changes.reel_data = Packed::of(&ReelDetails::default());
         self.drawing_took = (self.gauges.wall)().saturating_sub(began);
         let edited = (session.bench.revision(), session.page.lang);
         if self.edited.replace(edited) != Some(edited) {

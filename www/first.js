@@ -35,6 +35,7 @@
   }
   const chosen = (name) => (framed && asked.get(name)) || kept[`slotlab.${name}`];
   root.toggleAttribute('data-framed', framed);
+  root.toggleAttribute('data-figure', framed && !['no', 'false', null].includes(asked.get('figure')));
   root.dataset.theme = chosen('theme') ?? (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
   const { lang } = root;
 

@@ -7,11 +7,14 @@ import { loader } from './host.js';
 /** Puts the picture that the address asks for in the place of `sign`, if there is one. */
 export async function show(sign, asked) {
   if (asked.has('sdk')) connect();
+  // A figure has a fixed height, and its still is in the article.
+  if (document.documentElement.hasAttribute('data-figure')) return;
   if (asked.get('height') === 'auto') followContent();
+  const isRing = ['ring', 'story', null].includes(asked.get('view'));
   const hasData = asked.has('traffic') || (asked.has('keys') && asked.get('topic') !== 'hash');
   if (asked.has('sketch')) {
     draw(sign, asked.get('sketch'));
-  } else if (!location.hash && !hasData && !['script', 'at', 'lesson', 'src', 'seed'].some((name) => asked.has(name))) {
+  } else if (isRing && !location.hash && !hasData && !['script', 'at', 'lesson', 'src', 'seed'].some((name) => asked.has(name))) {
     // A ready lab looks the same for everybody: this is markup of our own build, chosen by name.
     const posters = JSON.parse(await loader.text(new URL('./texts/posters.txt', import.meta.url), { background: true }));
     const poster = posters[`${document.documentElement.lang} ${asked.get('lab') ?? ''}`];

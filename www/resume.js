@@ -4,7 +4,7 @@ import { heldText, inTurn, press } from './ahead.js';
 import { loader } from './host.js';
 
 /** The options that prepare an embed's run. Its link already holds their result. */
-const SETUP_OPTIONS = ['script', 'at', 'keys', 'traffic', 'src'];
+const SETUP_OPTIONS = ['script', 'at', 'keys', 'traffic', 'src', 'pressed', 'position'];
 
 const isEmbed = new URLSearchParams(location.search).has('embed');
 const loadedUrl = location.href;
@@ -16,6 +16,8 @@ const storageKey = () => `slotlab-typed ${isEmbed ? location.search : ''}`;
 /** @type {Set<Field>} */
 const edited = new Set();
 let runLink = '';
+/** The options that repeat the presses in a figure. */
+let figureOptions = '';
 let hasUnlinkableWork = false;
 /** A command that has left the prompt and has no answer yet. */
 let pendingCommand = '';
@@ -33,7 +35,12 @@ export function noteWaiting(isWaiting) {
 
 /** @param {string} link The run of an embed, as `#run=…`. It is empty if the reader has done nothing. */
 export function rememberRun(link) {
-  [runLink, hasUnlinkableWork] = [link, false];
+  [runLink, figureOptions, hasUnlinkableWork] = [link, '', false];
+}
+
+/** @param {string} query */
+export function rememberOptions(query) {
+  [runLink, figureOptions, hasUnlinkableWork] = ['', query, false];
 }
 
 let resolveUnlinkable = () => {};
@@ -56,6 +63,7 @@ function updateEmbedAddress() {
   const options = url.searchParams;
   // A reader who has started the embed is not asked to start it again.
   if (options.get('start') !== 'preload' && !document.querySelector('#first.unwanted')) options.delete('start');
+  new URLSearchParams(figureOptions).forEach((value, name) => options.set(name, value));
   // The other topics do not show this run.
   if (runLink && (options.get('topic') || 'failover') === 'failover') {
     SETUP_OPTIONS.forEach((name) => options.delete(name));

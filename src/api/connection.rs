@@ -6,6 +6,7 @@
 
 pub(crate) mod article;
 pub(crate) mod block;
+mod figure;
 mod saved_work;
 
 use super::{ApiAnswer, ApiCommand, ApiEvent, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
@@ -15,6 +16,7 @@ use crate::app::lessons::PartPhase;
 use crate::app::lessons::resume::WorkRevision;
 use crate::app::lessons::view::first_steps;
 use crate::app::lessons::view::first_steps::StepStatus;
+use crate::app::session::figure::{follow_request, release_time};
 use crate::app::simulation::console;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::{Session, view};
@@ -25,6 +27,7 @@ use crate::protocol::msg::Msg;
 use crate::script::ScriptRequest;
 use article::{ArticleRequest, BlockRunner, RunBlockRequest};
 use block::{BlockCommand, RunningCommand};
+use figure::{PressRequest, WorkReply};
 use saved_work::{ResumeRequest, Resumed, SaveEvent};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -79,6 +82,8 @@ enum Order {
     Article(ArticleRequest),
     RunBlock(RunBlockRequest),
     Resume(ResumeRequest),
+    Press(PressRequest),
+    FigureWork,
 }
 
 #[derive(Deserialize)]
@@ -166,45 +171,52 @@ impl ArticleConnection {
             if let Some((id, command)) = &mut self.running {
                 let Some(reply) = command.poll(*id, session) else { return };
                 self.running = None;
+                follow_request(session);
                 self.send(&reply);
             }
             if let (Some(id), Some(blocks)) = (self.block_request, &mut self.blocks) {
                 let Some(reply) = blocks.poll_request(id, session) else { return };
                 self.block_request = None;
+                follow_request(session);
                 self.send(&reply);
             }
             let Some((id, order)) = self.waiting.pop_front() else { return };
-            if matches!(
-                order,
-                Order::Block(_) | Order::RunBlock(_) | Order::Api(ApiCommand::Run { .. })
-            ) {
-                self.work_before_request = session.embed_work();
+            if matches!(order, Order::Api(ApiCommand::Begin { .. }) | Order::Resume(_))
+                && is_loading_lessons(session)
+            {
+                return self.waiting.push_front((id, order));
             }
-            match order {
-                Order::Block(command) => match command.start(session) {
-                    Ok(command) => self.running = Some((id, command)),
-                    Err(error) => self.answer(id, ApiOutcome::Error { error }),
-                },
-                Order::Article(request) => self.open_article(id, request, session),
-                Order::RunBlock(request) => self.start_block(id, &request, session),
-                Order::Api(ApiCommand::Begin { .. }) | Order::Resume(_)
-                    if is_loading_lessons(session) =>
-                {
-                    self.waiting.push_front((id, order));
-                    return;
-                }
-                Order::Resume(request) => self.resume(id, request, session),
-                Order::Api(ApiCommand::Run { line }) => {
-                    session.update(Msg::Say(line));
-                    self.console_request = Some((id, session.playback.wall));
-                }
-                Order::Api(order) => {
-                    let outcome = execute_order(order, session)
-                        .unwrap_or_else(|error| ApiOutcome::Error { error });
-                    self.answer(id, outcome);
-                }
-            }
+            self.start(id, order, session);
         }
+    }
+
+    fn start(&mut self, id: u64, order: Order, session: &mut Session) {
+        match order {
+            Order::Block(_) | Order::RunBlock(_) | Order::Api(ApiCommand::Run { .. }) => {
+                self.work_before_request = session.embed_work();
+                follow_request(session);
+            }
+            Order::Api(ApiCommand::Act { .. } | ApiCommand::Undo) => _ = follow_request(session),
+            Order::Api(ApiCommand::Play | ApiCommand::Seek { .. }) => release_time(session),
+            _ => {}
+        }
+        let outcome = match order {
+            Order::Block(command) => match command.start(session) {
+                Ok(command) => return self.running = Some((id, command)),
+                Err(error) => Err(error),
+            },
+            Order::Article(request) => return self.open_article(id, request, session),
+            Order::RunBlock(request) => return self.start_block(id, &request, session),
+            Order::Resume(request) => return self.resume(id, request, session),
+            Order::FigureWork => return self.send(&WorkReply::of(id, session)),
+            Order::Press(request) => request.apply(session).map(|()| ApiOutcome::Done {}),
+            Order::Api(ApiCommand::Run { line }) => {
+                session.update(Msg::Say(line));
+                return self.console_request = Some((id, session.playback.wall));
+            }
+            Order::Api(order) => execute_order(order, session),
+        };
+        self.answer(id, outcome.unwrap_or_else(|error| ApiOutcome::Error { error }));
     }
 
     #[inline(never)]
@@ -311,6 +323,8 @@ fn read_request(text: &str) -> Result<(u64, Order), (u64, String)> {
         "article" => read_order(id, text, Order::Article),
         _ if MAX_REQUEST_BYTES < text.len() => released,
         "block" => read_order(id, text, Order::RunBlock),
+        "press" => read_order(id, text, Order::Press),
+        "figure" => Ok((id, Order::FigureWork)),
         "resume" => read_order(id, text, Order::Resume),
         "run" if released.is_err() => {
             from_json(text).map(|BlockRequest { line }| (id, Order::Block(line))).or(released)

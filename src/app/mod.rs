@@ -190,6 +190,9 @@ pub struct Session {
     pub embedding: Option<embed_options::Embedding>,
     /// The tabs that the user has chosen to leave out of that embed.
     pub(crate) omitted_embed_tabs: Tabs,
+    pub(crate) embed_form: embed_options::EmbedForm,
+    /// Set if this embed is a figure.
+    pub(crate) figure: Option<labs::sharing::figure::Figure>,
     /// The user's saved labs.
     pub shelf: LabStore,
     /// The deleted labs.

@@ -5,8 +5,9 @@
 use crate::internal::shell::Pattern;
 use std::collections::BTreeMap;
 
-static MARKER: Pattern =
-    Pattern::new(r"^\s*#\s*redis-cluster:?(?:\s*$|\s+(?:output\s+)?[\w-]+=|\s+output\s*$)");
+static MARKER: Pattern = Pattern::new(
+    r"^\s*#\s*redis-cluster:?(?:\s*$|\s+(?:(?:output|figure)\s+)?[\w-]+=|\s+(?:output|figure)\s*$)",
+);
 const DOUBLE_QUOTES: [char; 3] = ['"', '“', '”'];
 
 /// The options of a block, by name.
@@ -15,7 +16,7 @@ pub type BlockOptions = BTreeMap<String, String>;
 /// The first line of a live block.
 #[derive(Default, Debug)]
 pub struct Header {
-    /// The options. The bare word `output` is stored with an empty value.
+    /// The options. The bare words `output` and `figure` are stored with an empty value.
     pub options: BlockOptions,
     /// The first word that belongs to no option.
     pub stray_word: Option<String>,
@@ -35,7 +36,9 @@ impl Header {
                     header.options.insert(name.to_owned(), value.to_owned());
                     after = end;
                 }
-                None if word == "output" => _ = header.options.insert(word.into(), String::new()),
+                None if ["output", "figure"].contains(&word) => {
+                    _ = header.options.insert(word.into(), String::new())
+                }
                 _ => _ = header.stray_word.get_or_insert_with(|| word.to_owned()),
             }
             rest = after.trim_start();

@@ -13,6 +13,7 @@ pub(crate) mod header;
 mod host;
 pub(crate) mod pins;
 pub(crate) mod project;
+pub(crate) mod quoted;
 pub(crate) mod skipped;
 pub(crate) mod wait;
 

@@ -2,7 +2,9 @@
 
 use crate::app::Session;
 use crate::app::controls::nodes;
-use crate::app::session::diagnosis;
+use crate::app::session::block_command::is_redis;
+use crate::app::session::{diagnosis, figure};
+use crate::app::simulation::console::failure::{Failure, failures};
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::view::animation::{self, PictureFrames, PictureOptions};
 use crate::app::view::frame::Moment;
@@ -10,7 +12,7 @@ use crate::app::view::{self, View};
 use crate::client::CachedRange;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::card::Card;
-use crate::protocol::internal::data::DataView;
+use crate::protocol::internal::figure::ReelDetails;
 use crate::protocol::internal::nodes::MigrationView;
 use crate::sim::Place;
 
@@ -49,15 +51,37 @@ pub fn moment(session: &Session, view: &View) -> Moment {
 }
 
 /// The captured frames of a recording, and the keys in each. The error is a sentence for the user.
-pub fn reel(
-    recording: &str,
-    look: PictureOptions,
-) -> Result<(PictureFrames, Vec<DataView>), String> {
+pub fn reel(recording: &str, look: PictureOptions) -> Result<(PictureFrames, ReelDetails), String> {
     animation::with_data(recording, look)
+}
+
+/// The frames of the still of a figure that has not been pressed. `None` if the session is no figure.
+pub fn still(session: &mut Session) -> Option<(PictureFrames, ReelDetails)> {
+    animation::still(session, String::new())
+}
+
+/// Shows the end of what a figure is playing.
+pub fn skip_to_end(session: &mut Session) {
+    figure::skip_to_end(session);
+}
+
+/// The typed lines that neither the shell nor Redis could run, such as a misspelt fault.
+pub fn mistyped_lines(session: &Session) -> Vec<String> {
+    let failed = session.run.iter().flat_map(|run| failures(run, 0));
+    let is_mistyped = |(line, failure): &(&str, Failure<'_>)| match failure {
+        Failure::ExitStatus => true,
+        Failure::Rejected(_) => !line.split_whitespace().next().is_some_and(is_redis),
+    };
+    failed.filter(is_mistyped).map(|(line, _)| line.to_owned()).collect()
 }
 
 /// Where the client in the centre of the ring runs, and its cached slot map.
 pub fn drawn_client(session: &Session) -> Option<(Place, Vec<CachedRange>)> {
     let client = session.current_client(session.run.as_ref()?);
     Some((client.place, client.map))
+}
+
+/// The `<img>` of a figure's still, as the embed dialog writes it.
+pub fn still_image(source: &str, description: &str) -> String {
+    view::embed_snippets::still_image(source, description)
 }

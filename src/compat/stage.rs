@@ -9,7 +9,8 @@ use crate::app::picture::stage::view::{node_labels, ring, slot_labels};
 use crate::app::simulation::run::view::slot_owners;
 use crate::app::view::animation::{self, PictureFrames, PictureOptions};
 use crate::primitives::Slot;
-use crate::protocol::internal::data::{DataView, KeyScale};
+use crate::protocol::internal::data::KeyScale;
+use crate::protocol::internal::figure::ReelDetails;
 
 /// Draws the stage, and returns the areas that later labels have to avoid.
 pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
@@ -38,8 +39,8 @@ pub fn session_reel(session: &Session, moves: bool) -> Option<PictureFrames> {
     animation::session_with_data(session, moves).map(with_ticks)
 }
 
-fn with_ticks((mut reel, data): (PictureFrames, Vec<DataView>)) -> PictureFrames {
-    for (shot, data) in reel.shots.iter_mut().zip(data) {
+fn with_ticks((mut reel, details): (PictureFrames, ReelDetails)) -> PictureFrames {
+    for (shot, data) in reel.shots.iter_mut().zip(details.scenes.into_iter().map(|it| it.data)) {
         for dot in data.ring.iter().filter(|it| it.scale == KeyScale::Named).flat_map(|it| &it.dots)
         {
             let (name, slot) = (String::from_utf8_lossy(&dot.key).into_owned(), Slot::of(&dot.key));

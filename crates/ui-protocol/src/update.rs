@@ -34,6 +34,8 @@ pub enum EmbedWork {
     Nothing,
     /// This link reopens the run.
     Link(String),
+    /// These options, added to the query, repeat what the reader has pressed in a figure.
+    Options(String),
     /// No link holds the work, because it belongs to a lesson or has too many actions.
     Unlinkable,
 }
@@ -107,13 +109,15 @@ macro_rules! with_view_parts {
             data: $crate::internal::data::DataView,
             action_marks: Vec<$crate::internal::action_marks::ActionMark>,
             embed_tabs: Vec<$crate::internal::button::Button>,
+            embed_form: $crate::internal::figure::EmbedFormView,
+            figure: Option<$crate::internal::figure::FigureView>,
             partition_commands: Vec<String>,
             node_drag: $crate::internal::nodes::NodeDragView,
             node_menu: Option<$crate::internal::node_menu::NodeMenuView>,
             flagged_writes: view::writes::FlaggedWrites;
             rail: view::rail::FilesPanelView,
             reel: Option<view::reel::PictureFrames>,
-            reel_data: Vec<$crate::internal::data::DataView>,
+            reel_data: $crate::internal::figure::ReelDetails,
             moment: view::moment::Moment,
             packets: view::packets::Packets,
             traffic: view::packets::Traffic

@@ -271,6 +271,7 @@ impl App {
         }
         match &update.embed_work {
             Some(EmbedWork::Link(link)) => crate::connection::remember_run(link),
+            Some(EmbedWork::Options(query)) => crate::connection::remember_options(query),
             Some(EmbedWork::Nothing) => crate::connection::remember_run(""),
             Some(EmbedWork::Unlinkable) => crate::connection::note_unlinkable_work(),
             None => {}

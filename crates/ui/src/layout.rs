@@ -3,6 +3,7 @@
 mod bar;
 mod body;
 mod card;
+mod figure;
 mod header;
 mod presentation;
 mod step;
@@ -27,7 +28,7 @@ use crate::term::{self, Glossary};
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::internal::bar::PanelPlacement;
 use slotlab_protocol::internal::card::CardKind;
-use slotlab_protocol::internal::data::DataView;
+use slotlab_protocol::internal::figure::ReelDetails;
 use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{Dialog, Panels, Topic};
@@ -102,6 +103,9 @@ pub(super) fn with_glossary(ScreenProps { parts, on_msg, .. }: &ScreenProps, inn
 
 pub(super) fn layout(props: &ScreenProps) -> Html {
     let ScreenProps { parts, on_msg, .. } = props;
+    if parts.screen.is_figure {
+        return html! { <figure::FigureScreen parts={parts.clone()} acts={props.acts} places={props.places.clone()} {on_msg} /> };
+    }
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let class = classes!(
         classes(&parts.outline),
@@ -180,7 +184,7 @@ fn dialog(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html
         },
         Some(Dialog::Embed) => match &*parts.embed {
             Some(embed) => {
-                html! { <ContextProvider<Shared<Vec<DataView>>> context={&parts.reel_data}><EmbedDialog embed={embed.clone()} reel={&parts.reel} {lang} {on_msg} /></ContextProvider<Shared<Vec<DataView>>>> }
+                html! { <ContextProvider<Shared<ReelDetails>> context={&parts.reel_data}><EmbedDialog embed={embed.clone()} reel={&parts.reel} {lang} {on_msg} /></ContextProvider<Shared<ReelDetails>>> }
             }
             None => html! {},
         },

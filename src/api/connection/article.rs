@@ -7,6 +7,7 @@ use crate::app::Session;
 use crate::app::simulation::console::view::bytes_note;
 use crate::article::block::{BlockKind, push_block};
 use crate::article::project::Project;
+use crate::article::quoted::quoted_lines;
 use crate::article::wait::{Timing, sleep_us};
 use crate::article::{Command, ReadError, container_names, files, pins};
 use crate::primitives::Millis;
@@ -79,6 +80,8 @@ struct CommandResult {
     lines: Vec<String>,
     /// Notes with the decoded text of values that redis-cli printed as escaped bytes.
     notes: Vec<String>,
+    /// The indices of the lines that the article shows.
+    quoted: Vec<usize>,
     failed: bool,
     open: bool,
     waited: u64,
@@ -239,16 +242,18 @@ impl BlockRunner {
     #[inline(never)]
     pub(super) fn poll_request(&mut self, id: u64, session: &mut Session) -> Option<RunBlockReply> {
         let results = self.poll(session)?;
-        let commands =
-            self.commands.drain(..).zip(results).map(|(Command { prompt, text, .. }, result)| {
+        let commands = self.commands.drain(..).zip(results).map(
+            |(Command { prompt, text, output, .. }, result)| {
                 let (lines, failed, open, waited) = match result {
                     Ok(reply) => (reply.lines, reply.failed, reply.open, reply.waited),
                     Err(error) => (vec![error], true, false, 0),
                 };
                 let notes = lines.iter().filter_map(|it| bytes_note(session.page.lang, it));
                 let notes = notes.take(MAX_NOTES).collect();
-                CommandResult { prompt, text, lines, notes, failed, open, waited }
-            });
+                let quoted = quoted_lines(&output, &lines);
+                CommandResult { prompt, text, lines, notes, quoted, failed, open, waited }
+            },
+        );
         Some(RunBlockReply { id, commands: commands.collect() })
     }
 }

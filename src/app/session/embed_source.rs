@@ -1,5 +1,6 @@
 //! Replaces an embed's initial lab with the file that its article names in `src`.
 
+use crate::app::labs::sharing::article_script::REPLAY;
 use crate::app::simulation::server_version;
 use crate::app::{Notice, Session};
 use crate::compose::Files;
@@ -50,8 +51,10 @@ impl EmbedSource {
             }
         }
         session.open_screen(&address);
+        let is_replay = at == REPLAY;
         session.pending_article =
             session.article.clone().map(|article| Article { script, at, ..article });
+        super::figure::follow_source(session, is_replay);
         session.update(Msg::Frame { elapsed: 0 });
         session.notice = session.notice.take().or(address_error);
     }

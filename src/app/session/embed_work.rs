@@ -10,6 +10,9 @@ impl Session {
         if self.article.is_none() {
             return EmbedWork::Nothing;
         }
+        if let Some(query) = super::figure::work(self) {
+            return EmbedWork::Options(query);
+        }
         if self.lesson_visit().is_some() || self.class.assignment.is_some() {
             return EmbedWork::Unlinkable;
         }

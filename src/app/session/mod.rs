@@ -1,14 +1,17 @@
 //! The methods of [`Session`](super::Session): routing, and the operations that involve several features.
 
 pub(crate) mod article_pins;
+mod article_start;
 mod bar;
 pub(crate) mod block_command;
 mod card;
 pub(crate) mod diagnosis;
+mod dialogs;
 pub(crate) mod embed_source;
 mod embed_work;
 mod failures;
 mod features;
+pub(crate) mod figure;
 mod files;
 mod history;
 mod keys;

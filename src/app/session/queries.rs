@@ -315,7 +315,8 @@ impl Session {
 
     /// Whether the embedding article's lab is still being prepared.
     pub fn is_preparing_article(&self) -> bool {
-        self.pending_article.is_some() && (self.is_opening() || self.opening.is_none())
+        let is_pending = self.pending_article.is_some() || super::figure::is_preparing(self);
+        is_pending && (self.is_opening() || self.opening.is_none())
     }
 
     /// Whether the run on the page is a student's.

@@ -1,16 +1,13 @@
 //! Sends each message to the feature that handles it.
 
 use super::{
-    bar, card, diagnosis, failures, history, keys, navigation, nodes, pins, replay, teacher,
+    bar, card, diagnosis, failures, figure, history, keys, navigation, nodes, pins, replay, teacher,
 };
 use crate::app::Session;
 use crate::app::controls::handler::ControlsRequest;
 use crate::app::effects::Effect;
 use crate::app::labs::editor::FileChange;
 use crate::app::labs::opening::Opening;
-use crate::app::labs::pasted_cluster::PasteMsg;
-use crate::app::labs::sharing::embed_options::{EmbedMsg, Embedding};
-use crate::app::labs::sharing::recording::SharedMoment;
 use crate::app::learning::flow::{challenges, controls, design, input as lesson_input};
 use crate::app::learning::flow::{course_steps, feedback, screen};
 use crate::app::simulation::client_side;
@@ -67,6 +64,7 @@ impl Session {
         let is_same_run = !std::mem::take(&mut self.design.has_replaced_run);
         self.record_run_change(before.filter(|_| is_same_run));
         self.apply_pending_options();
+        figure::prepare(self);
         replay::follow_address(self);
         self.follow_what_if();
         nodes::follow(self);
@@ -98,6 +96,7 @@ impl Session {
             &self.class,
             self.pins.selected().is_some(),
         );
+        figure::limit_time(self);
     }
 
     /// A panel that has just opened comes to the front, and edited hosts apply without a restart.
@@ -124,6 +123,8 @@ impl Session {
             Message::ToggleEmbedTab(tab) => {
                 self.omitted_embed_tabs = self.omitted_embed_tabs.toggled(tab)
             }
+            Message::EmbedForm(msg) => self.on_embed_form(msg),
+            Message::Figure(msg) => figure::update(self, msg),
             Message::Keys(msg) => keys::update(self, msg),
             Message::Pins(msg) => pins::update(self, msg),
             Message::Nodes(msg) => nodes::update(self, msg),
@@ -217,7 +218,7 @@ impl Session {
             Msg::Fail(error) => self.opening = Some(Opening::Failed(error)),
             Msg::CloseOpening => self.close_opening(),
             Msg::Dialog(dialog) => self.show_dialog(dialog),
-            Msg::Embed(pick) => self.embedding.iter_mut().for_each(|own| own.pick(pick.clone())),
+            Msg::Embed(pick) => self.choose_for_embed(pick),
             // Nothing to do here: a separate session renders the animation (`app::view::animation`).
             Msg::Shoot { .. } => {}
             Msg::Save => self.save(),
@@ -463,30 +464,6 @@ impl Session {
                 self.on_build(BuildMsg::Steps(CreateStepsMsg::OfLab(line)));
             }
             question => self.question = question,
-        }
-    }
-
-    /// Opens a dialog, or closes the open one with `None`.
-    pub(crate) fn show_dialog(&mut self, dialog: Option<Dialog>) {
-        if dialog == Some(Dialog::Embed) {
-            let untouched = self.run.as_ref().is_some_and(|run| run.user_actions() == 0);
-            let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
-            chosen.first_sketch.take();
-            // When opened from a built-in lesson, preselect that lesson for the embed.
-            let is_ours =
-                |id: &&String| self.class.library().iter().any(|lesson| lesson.id == **id);
-            if let Some(id) = self.class.at.as_ref().map(|at| &at.id).filter(is_ours) {
-                chosen.pick(EmbedMsg::Lesson(id.clone()));
-            }
-        }
-        self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| SharedMoment {
-            link: self.recording().map(|recording| recording.to_short_link()).unwrap_or_default(),
-        });
-        self.page.update(Msg::Dialog(dialog));
-        (self.pasted, self.question) = (None, None);
-        self.shelf.listed &= dialog.is_none();
-        if dialog == Some(Dialog::Paste) {
-            self.paste_cluster(PasteMsg::Text(String::new()));
         }
     }
 

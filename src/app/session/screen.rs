@@ -16,6 +16,9 @@ use crate::teach::part_view::{Control, PartView, sections_of};
 pub(super) const MIN_HEIGHT_FOR_ROWS: f64 = 600.0;
 
 pub(super) fn options(session: &Session) -> ScreenOptions {
+    if session.figure.is_some() {
+        return ScreenOptions::figure();
+    }
     let mut options = ScreenOptions::new(session.article.as_ref());
     options.has_exits = !session.warnings.is_hosted;
     // A narrow frame has the menu under More, which is in the header.

@@ -6,14 +6,11 @@ use crate::app::classroom::draft::ExerciseDraft;
 use crate::app::controls::hashing::Hashing;
 use crate::app::controls::key_form;
 use crate::app::controls::keys::KeysPanel;
-use crate::app::controls::keys::actions::progress;
 use crate::app::controls::keys::address::KeysRequest;
 use crate::app::controls::pins::Pins;
 use crate::app::effects::{BrowserState, Effect, Effects, HistoryUpdate};
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
-use crate::app::labs::sharing::article_script;
-use crate::app::labs::sharing::article_script::{ANSWER_US, REPLAY, REPLAY_LEAD_IN_US};
 use crate::app::labs::storage::open_lab::Open;
 use crate::app::labs::storage::{Storage, last_moment};
 use crate::app::labs::store::LabStore;
@@ -21,8 +18,8 @@ use crate::app::labs::trash::Trash;
 use crate::app::labs::undo::history::UndoHistory;
 use crate::app::labs::undo::history::saved::Histories;
 use crate::app::learning::challenges::Challenges;
+use crate::app::lessons::Lessons;
 use crate::app::lessons::first_steps::Steps;
-use crate::app::lessons::{ClassMsg, Lessons};
 use crate::app::simulation::application::ApplicationPanel;
 use crate::app::simulation::console::fallback_node::FallbackNode;
 use crate::app::simulation::console::input::PanelAutoOpen;
@@ -41,15 +38,15 @@ use crate::compose::labs::LABS;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, labs};
 use crate::i18n::text;
-use crate::primitives::{Seed, Time, from_json};
+use crate::primitives::{Seed, from_json};
 use crate::protocol::article::Article;
+use crate::protocol::internal::figure::STILL_SIZES;
+use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
-use crate::protocol::msg::builder::CreateStepsMsg;
 use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{NarrationPace, Page, StageKind, Topic};
-use crate::teach::LessonLine;
 use std::collections::BTreeMap;
 
 impl Session {
@@ -108,6 +105,8 @@ impl Session {
             pending_article: None,
             embedding: None,
             omitted_embed_tabs: Default::default(),
+            embed_form: Default::default(),
+            figure: None,
             shelf: lab_store,
             bin: Trash::default(),
             storage: Storage::default(),
@@ -204,6 +203,9 @@ impl Session {
         }
         if !is_embedded || value("src").is_none() {
             self.open_screen(pairs);
+        }
+        if is_embedded {
+            super::figure::follow_address(self, pairs);
         }
         self.navigation.overrides_bookmark = self.navigation.was_requested && !is_embedded;
     }
@@ -377,6 +379,30 @@ impl Session {
         link: Option<&str>,
         stage: (f64, f64),
     ) -> Option<Session> {
+        self.for_address(article, link, stage, None)
+    }
+
+    /// The session of a figure with these options, once it is ready for its first press.
+    #[inline(never)]
+    pub(crate) fn for_figure(
+        &self,
+        options: &[(&str, String)],
+        link: Option<&str>,
+    ) -> Option<Session> {
+        let flags = [("embed", String::new()), ("figure", String::new())];
+        let pairs =
+            flags.iter().chain(options).map(|(name, value)| ((*name).into(), value.clone()));
+        let pairs: Vec<_> = pairs.collect();
+        self.for_address(&Article::read(&pairs)?, link, STILL_SIZES[0], Some(pairs))
+    }
+
+    fn for_address(
+        &self,
+        article: &Article,
+        link: Option<&str>,
+        stage: (f64, f64),
+        address: Option<Vec<(String, String)>>,
+    ) -> Option<Session> {
         const MAX_PIECES: usize = 200;
         let kept = BrowserState { link: link.map(str::to_owned), ..BrowserState::default() };
         let mut session = Session::in_article(
@@ -385,116 +411,16 @@ impl Session {
             Page { stage, lang: self.page.lang, ..Page::default() },
         );
         session.class.loaded_library.clone_from(&self.class.loaded_library);
+        if let Some(pairs) = address {
+            session.page.lang = article.lang.unwrap_or(session.page.lang);
+            session.dispatch(Message::Navigate(Navigation::Start(pairs, NarrationPace::default())));
+        }
         for _ in 0..MAX_PIECES {
-            if session.pending_article.is_none() {
+            if session.pending_article.is_none() && !session.is_preparing_article() {
                 return Some(session);
             }
             session.update(Msg::Frame { elapsed: 0 });
         }
         None
-    }
-
-    /// Applies the address's options that had to wait until the run was open.
-    pub(super) fn apply_pending_options(&mut self) {
-        super::keys::follow_address(self);
-        self.prepare_article();
-        let is_ready = self.opening.is_none() && self.pending_article.is_none();
-        let Some(request) = self.builder.requested_steps.take_if(|_| is_ready) else { return };
-        self.navigation.open(Topic::Build);
-        if request.is_of_lab() {
-            self.recorder.create_steps = Some(CreateStepsMsg::OfLab(String::new()));
-        }
-        if let Err(why) = self.builder.open_requested(&request, self.run.as_ref(), self.page.lang) {
-            self.notice = Some(Notice::Miscued(why));
-        }
-    }
-
-    /// Whether an embed's `script` or `at` waits for keys that are being written.
-    pub(crate) fn awaits_keys(&self) -> bool {
-        self.pending_article.as_ref().is_some_and(super::keys::needs_keys)
-            && self.run.as_ref().and_then(progress).is_some_and(|it| it.is_running())
-    }
-
-    fn prepare_article(&mut self) {
-        let has_book = !self.class.library().is_empty() || self.class.failed;
-        let is_ready = self.opening.is_none() && !self.awaits_keys();
-        let can = |article: &mut Article| is_ready && (article.lesson.is_empty() || has_book);
-        let Some(article) = self.pending_article.take_if(can) else { return };
-        let done = match article.lesson.as_str() {
-            "" => self
-                .play_script(&article.script)
-                .and_then(|()| self.seek_to_article_start(&article.at)),
-            lesson => self.open_lesson(lesson),
-        };
-        self.page.show_panels(&article.panels);
-        if let Err(why) = done {
-            self.notice = Some(Notice::Miscued(why));
-        }
-    }
-
-    fn open_lesson(&mut self, name: &str) -> Result<(), String> {
-        if self.class.named(name).is_none() {
-            let all: Vec<&str> = self.class.library().iter().map(|own| own.id.as_str()).collect();
-            let args = [("name", name.into()), ("all", all.join(", ").into())];
-            return Err(text(self.page.lang, "cue-no-lesson", &args));
-        }
-        self.on_lesson_message(ClassMsg::Enter(name.to_owned()));
-        Ok(())
-    }
-
-    fn play_script(&mut self, script: &str) -> Result<(), String> {
-        let lang = self.page.lang;
-        let lines = article_script::lines(script, lang)?;
-        for (line, nth) in lines.iter().zip(1usize..) {
-            if let Some(why) = self.perform(line) {
-                return Err(text(lang, "cue-line", &[("nth", nth.into()), ("why", why.into())]));
-            }
-            if matches!(line, LessonLine::Type(_)) {
-                self.perform(&LessonLine::Wait(ANSWER_US));
-            }
-        }
-        if let Some(now) =
-            self.run.as_ref().filter(|_| !lines.is_empty()).map(|run| run.world().now())
-        {
-            // Keep playing, so that the reader sees the effects of the script's last line.
-            self.playback_handler().seek(now);
-            self.playback.play();
-            self.waits = false;
-        }
-        Ok(())
-    }
-
-    /// Plays the run from just before its first failure, as if for the first time, and without the idle time at its
-    /// end.
-    pub(super) fn replay(&mut self) {
-        let Some(run) = &mut self.run else { return };
-        let (beats, acts) = (run.all_beats(), run.timeline().actions());
-        let first = beats
-            .first()
-            .map_or(run.zero(), |beat| Time(beat.at.0.saturating_sub(REPLAY_LEAD_IN_US)));
-        let last = beats.last().map(|beat| beat.at).max(acts.last().map(|(at, _)| *at));
-        run.seek(last.unwrap_or(first).plus_micros(ANSWER_US));
-        run.rewind_to_mark(&run.mark());
-        run.refresh_derived_state();
-        let first = first.max(run.zero());
-        self.playback_handler().seek(first);
-        self.card.again();
-        self.playback.play();
-        (self.waits, self.steps.shown) = (false, false);
-    }
-
-    fn seek_to_article_start(&mut self, at: &str) -> Result<(), String> {
-        if at == REPLAY {
-            self.replay();
-            return Ok(());
-        }
-        let Some(run) = self.run.as_mut().filter(|_| !at.is_empty()) else { return Ok(()) };
-        let moment = run.zero().plus_micros(article_script::moment(at, self.page.lang)?);
-        run.seek(moment);
-        self.playback_handler().seek(moment);
-        // Narrate from here, because a summary would reveal the outcome.
-        self.card.again();
-        self.waits = true;
-        Ok(())
     }
 }

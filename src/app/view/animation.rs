@@ -1,4 +1,5 @@
-//! Produces the frames of an exported picture: the last moment of a recording, or an animation of its last failure.
+//! Produces the frames of an exported picture: the last moment of a recording, an animation of its last failure, or
+//! the still of a figure.
 //!
 //! The recording is played in an off-screen session, whose playback director sets the length of each chapter.
 //! The module `still` in `crates/ui/stage` draws the frames.
@@ -6,14 +7,17 @@
 pub(crate) use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
 
 use crate::app::effects::BrowserState;
+use crate::app::session::figure::skip_to_end;
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::narration::view::chapter_text;
 use crate::app::view::summary_card;
 use crate::app::{Session, view};
 use crate::protocol::article::Article;
-use crate::protocol::internal::data::DataView;
+use crate::protocol::internal::figure::{ReelDetails, STILL_SIZES, Scene, Still};
 use crate::protocol::msg::Msg;
-use crate::protocol::page::Page;
+use crate::protocol::page::{Page, Theme};
+use crate::teach::part_view::parse_pins;
+
 /// The time between frames, in wall-clock microseconds. The session would treat a longer frame as a stalled page.
 const STEP: u64 = 100_000;
 /// How long the last frame is shown, in milliseconds.
@@ -21,25 +25,62 @@ const LAST_FRAME_MS: u64 = 3_000;
 /// The maximum number of frames in an animation.
 const MAX_FRAMES: usize = 300;
 
-/// Plays a recording, given as a link or the text of a file. Returns the frames and the key data of each.
+/// Plays a recording, given as a link or the text of a file. Returns the frames and what else they show.
 pub(crate) fn with_data(
     recording: &str,
     look: PictureOptions,
-) -> Result<(PictureFrames, Vec<DataView>), String> {
-    let mut session = open(recording, look)?;
-    let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
-    let (shots, data) = shots.into_iter().unzip();
-    Ok((PictureFrames { look, shots }, data))
+) -> Result<(PictureFrames, ReelDetails), String> {
+    capture(open(recording, look)?, look)
 }
 
-/// Like `with_data`, for the session's current moment, in the language and theme chosen for the embed.
+fn capture(
+    mut session: Session,
+    look: PictureOptions,
+) -> Result<(PictureFrames, ReelDetails), String> {
+    let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
+    let (shots, scenes) = shots.into_iter().unzip();
+    Ok((PictureFrames { look, shots }, ReelDetails { scenes, still: None }))
+}
+
+/// Like `with_data`, for the session's current moment, in the language and theme chosen for the embed. A single moment
+/// shows the present view and its pinned keys.
 pub(crate) fn session_with_data(
     session: &Session,
     moves: bool,
-) -> Option<(PictureFrames, Vec<DataView>)> {
+) -> Option<(PictureFrames, ReelDetails)> {
     let page = session.embedding.as_ref()?.article.apply_to_page(session.page.clone());
     let look = PictureOptions { lang: page.lang, theme: page.theme, moves };
-    with_data(&session.recording()?.to_json(), look).ok()
+    let mut copy = open(&session.recording()?.to_json(), look).ok()?;
+    if !moves {
+        copy.navigation.set_view(session.stage_kind());
+        copy.pins.requested = session.pins.address().and_then(|(_, names)| parse_pins(&names));
+        copy.update(Msg::Frame { elapsed: 0 });
+    }
+    capture(copy, look).ok()
+}
+
+/// The still of a figure that has not been pressed. That of a replay shows its last moment.
+#[inline(never)]
+pub(crate) fn still(session: &mut Session, file: String) -> Option<(PictureFrames, ReelDetails)> {
+    skip_to_end(session)?;
+    session.navigation.requests.finish_drawing();
+    session.page.still = true;
+    let (shots, scenes) = STILL_SIZES
+        .into_iter()
+        .map(|size| {
+            session.update(Msg::Resized { window: size, stage: size, track: size.0 });
+            shot(session)
+        })
+        .unzip();
+    let theme = session.article.as_ref()?.theme;
+    let look = PictureOptions {
+        lang: session.page.lang,
+        theme: theme.unwrap_or(Theme::Light),
+        moves: false,
+    };
+    let description = view::of(session).figure?.description;
+    let still = Some(Still { file, description, has_both_themes: theme.is_none() });
+    Some((PictureFrames { look, shots }, ReelDetails { scenes, still }))
 }
 
 /// Opens the recording at its last moment in embed mode, which saves nothing and shows no greeting.
@@ -65,7 +106,7 @@ fn open(recording: &str, look: PictureOptions) -> Result<Session, String> {
 }
 
 /// The frames of the last failure, paced by the playback director.
-fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, DataView)>, String> {
+fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, Scene)>, String> {
     let story =
         last_story(session).ok_or("nothing failed in this run, so there is nothing that moves")?;
     session.update(Msg::Chapter(story, 0));
@@ -105,7 +146,7 @@ fn last_story(session: &Session) -> Option<usize> {
     (is_failure || run.operations().get(index).is_some()).then_some(index)
 }
 
-fn shot(session: &Session) -> (PictureFrame, DataView) {
+fn shot(session: &Session) -> (PictureFrame, Scene) {
     let mut view = view::of(session);
     if let Some(ring) = &mut view.data.ring {
         // A picture has no handles, and a hop that is on its way is drawn as if it had arrived.
@@ -118,5 +159,6 @@ fn shot(session: &Session) -> (PictureFrame, DataView) {
         (None, Some(card)) => (card.title, card.reason),
         (None, None) => (view.top.state, view.caption.text),
     };
-    (PictureFrame { stage: view.stage, packets, title, says, lasts: STEP / 1000 }, view.data)
+    let scene = Scene { data: view.data, diagram: view.diagram };
+    (PictureFrame { stage: view.stage, packets, title, says, lasts: STEP / 1000 }, scene)
 }

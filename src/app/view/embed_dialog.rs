@@ -3,15 +3,17 @@
 pub use slotlab_protocol::view::embed::EmbedView;
 
 use super::embed_snippets;
-use super::embed_snippets::Embedded;
+use super::embed_snippets::{EmbedKind, Embedded};
 use crate::app::Session;
 use crate::app::labs::sharing::embed_options::{AUTO_HEIGHT, EmbedMsg, Embedding, LoadWhen};
+use crate::app::labs::sharing::figure::parse_buttons;
 use crate::app::links;
 use crate::i18n::{Lang, word};
 use crate::protocol::article::{Article, Control};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::button::Button;
+use crate::protocol::internal::figure::{EmbedFormMessage, EmbedFormView};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::{Dialog, Theme, Topic};
 use crate::protocol::view::partition::Choice;
@@ -29,7 +31,7 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     let too_long = if topic == Topic::Build && session.builder.shared_address().is_none() {
         Some("embed-output-too-long")
     } else {
-        (free && !session.share_fits_in_link()).then_some("embed-too-long")
+        (free && embedded.has_link() && !session.share_fits_in_link()).then_some("embed-too-long")
     };
     let fits = too_long.is_none();
     let lessons = session.class.library().iter().filter(|_| !free);
@@ -38,8 +40,12 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     Some(EmbedView {
         preview: (fits && !one_file).then(|| embedded.preview()),
         height: embedded.height,
-        rows: rows(session, chosen, embedded.launch),
-        shows: shows(lang, wanted, topic),
+        rows: rows(session, chosen, &embedded),
+        shows: if embedded.kind == EmbedKind::Playground {
+            shows(lang, wanted, topic)
+        } else {
+            Vec::new()
+        },
         lessons: lessons
             .map(|own| (own.id.clone(), own.title.clone(), own.id == wanted.lesson))
             .collect(),
@@ -71,11 +77,40 @@ pub(crate) fn tabs(session: &Session) -> Vec<Button> {
     ControlTab::ALL.into_iter().filter(|_| !shown.is_empty()).map(switch).collect()
 }
 
+/// The choice between a figure and the playground, and the field for a figure's buttons.
+pub(crate) fn form(session: &Session) -> EmbedFormView {
+    let chosen = session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed));
+    let Some(compact) = chosen.and_then(|it| embed_snippets::compact_kind(session, &it.article))
+    else {
+        return EmbedFormView::default();
+    };
+    let (lang, is_compact) = (session.page.lang, !session.embed_form.is_playground);
+    let button = |id: &str, own: bool| Button {
+        is_on: own == is_compact,
+        ..Button::new(word(lang, id), Message::EmbedForm(EmbedFormMessage::Compact(own)))
+    };
+    let is_figure = compact == EmbedKind::Figure;
+    let buttons = (is_figure && is_compact).then(|| session.embed_form.buttons.clone());
+    EmbedFormView {
+        forms: vec![
+            button(if is_figure { "embed-figure" } else { "embed-widget" }, true),
+            button("embed-playground", false),
+        ],
+        error: buttons.as_ref().and_then(|it| parse_buttons(it, lang).err()),
+        buttons,
+        is_widget: is_compact && !is_figure,
+    }
+}
+
 fn choice(label: String, pick: EmbedMsg, on: bool) -> Choice {
     Choice { label, msg: Some(Msg::Embed(pick)), on }
 }
 
-fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String, Vec<Choice>)> {
+fn rows(
+    session: &Session,
+    chosen: &Embedding,
+    embedded: &Embedded<'_>,
+) -> Vec<(String, Vec<Choice>)> {
     let say = |id: &str| word(session.page.lang, id);
     let Article { at, lesson, lang, theme, .. } = &chosen.article;
     let class = &session.class;
@@ -93,7 +128,7 @@ fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String,
         ("embed-seen", LoadWhen::Seen),
         ("embed-now", LoadWhen::Now),
     ]
-    .map(|(id, own)| choice(say(id), EmbedMsg::Launch(own), own == launch));
+    .map(|(id, own)| choice(say(id), EmbedMsg::Launch(own), own == embedded.launch));
     let heights = [AUTO_HEIGHT, 300, 360, 420, 480, 600].map(|own| {
         let label = if own == AUTO_HEIGHT { say("embed-height-auto") } else { own.to_string() };
         choice(label, EmbedMsg::Height(own), own == chosen.height)
@@ -110,13 +145,15 @@ fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String,
         ("embed-dark", Some(Theme::Dark)),
     ]
     .map(|(id, own)| choice(say(id), EmbedMsg::Theme(own), own == *theme));
-    vec![
-        (say("embed-begins"), begins),
-        (say("embed-starts"), launches.into()),
-        (say("embed-height"), heights.into()),
-        (say("embed-language"), langs.into()),
-        (say("embed-theme"), themes.into()),
-    ]
+    let mut rows = vec![(say("embed-begins"), begins)];
+    if embedded.kind == EmbedKind::Playground {
+        rows.push((say("embed-starts"), launches.into()));
+    }
+    if embedded.kind != EmbedKind::HashWidget {
+        rows.push((say("embed-height"), heights.into()));
+    }
+    rows.extend([(say("embed-language"), langs.into()), (say("embed-theme"), themes.into())]);
+    rows
 }
 
 fn shows(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Choice> {

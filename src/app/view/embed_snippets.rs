@@ -5,6 +5,7 @@
 pub use slotlab_protocol::view::article::First;
 pub use slotlab_protocol::view::article::{PICTURE, Snippet, SnippetPreparation};
 
+use super::embed_figure;
 use crate::app::Session;
 use crate::app::address::{Audience, RING_WITH_TEXT};
 use crate::app::labs::editor::SEED;
@@ -14,6 +15,7 @@ use crate::compose::labs;
 use crate::i18n::word;
 use crate::protocol::article::{Article, Control};
 use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::figure::STILL_SIZES;
 use crate::protocol::internal::links::with_short_query;
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::reel::STAGE;
@@ -35,12 +37,8 @@ enum EmbedMethod {
 }
 
 /// The platforms: name, message ID of the instructions, and accepted content.
-const PLATFORMS: [(&str, &str, EmbedMethod); 12] = [
+const PLATFORMS: [(&str, &str, EmbedMethod); 8] = [
     ("HTML", "article-html", EmbedMethod::Element),
-    ("Hugo", "article-hugo", EmbedMethod::Element),
-    ("Docusaurus", "article-markdown", EmbedMethod::Element),
-    ("MkDocs", "article-markdown", EmbedMethod::Element),
-    ("Jekyll", "article-markdown", EmbedMethod::Element),
     ("iframe", "article-frame", EmbedMethod::Frame),
     ("Notion", "article-notion", EmbedMethod::Address),
     (
@@ -56,11 +54,36 @@ const PLATFORMS: [(&str, &str, EmbedMethod); 12] = [
 
 /// The tabs of the embed. It has none without the controls, and a lesson chooses its own.
 pub(crate) fn tabs(session: &Session, article: &Article) -> Vec<ControlTab> {
-    let has_bar = article.lesson.is_empty() && !article.without.contains(&Control::Tools);
+    let has_bar = article.lesson.is_empty()
+        && !article.without.contains(&Control::Tools)
+        && kind(session, article) == EmbedKind::Playground;
     ControlTab::ALL
         .into_iter()
         .filter(|it| has_bar && !session.omitted_embed_tabs.has(*it))
         .collect()
+}
+
+/// What the dialog writes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum EmbedKind {
+    Playground,
+    Figure,
+    HashWidget,
+}
+
+/// The smaller alternative to the playground for what is open, if there is one.
+pub(crate) fn compact_kind(session: &Session, article: &Article) -> Option<EmbedKind> {
+    match topic(session, article) {
+        _ if !article.lesson.is_empty() || session.shows_application() => None,
+        Topic::Failover => session.run.as_ref().map(|_| EmbedKind::Figure),
+        Topic::Hash => Some(EmbedKind::HashWidget),
+        _ => None,
+    }
+}
+
+pub(crate) fn kind(session: &Session, article: &Article) -> EmbedKind {
+    let compact = compact_kind(session, article).filter(|_| !session.embed_form.is_playground);
+    compact.unwrap_or(EmbedKind::Playground)
 }
 
 /// The description of an embed, from which both the HTML element and the frame URL are generated.
@@ -74,11 +97,60 @@ pub(crate) struct Embedded<'a> {
     /// In pixels. A plain frame needs one even if the element sizes itself.
     pub(crate) height: u32,
     sizes_itself: bool,
+    pub(crate) kind: EmbedKind,
+    /// The file name and the alternative text of a figure's still.
+    still: Option<[String; 2]>,
 }
 
 impl<'a> Embedded<'a> {
-    /// Describes the moment that `link` encodes. A built-in lab without user actions is referenced by name instead.
+    /// Describes the moment that `link` encodes.
     pub(crate) fn new(
+        session: &'a Session,
+        chosen: &Embedding,
+        link: &'a str,
+        stage: &Stage,
+    ) -> Embedded<'a> {
+        let (article, kind) = (&chosen.article, kind(session, &chosen.article));
+        let (mut options, mut run, mut still) = (Vec::new(), "", None);
+        let mut height = 760;
+        match kind {
+            EmbedKind::Playground => return Embedded::playground(session, chosen, link, stage),
+            EmbedKind::HashWidget => {
+                let masters =
+                    session.run.as_ref().map_or(0, |it| it.world().service().owners().len());
+                options.push(("key", session.hashing.key().to_owned()));
+                options.extend((0 < masters).then(|| ("masters", masters.to_string())));
+            }
+            EmbedKind::Figure => {
+                let (content, buttons) = (
+                    embed_figure::content(session, chosen, link),
+                    session.embed_form.buttons.trim(),
+                );
+                options.push(("figure", String::new()));
+                options.extend(content.options.iter().cloned());
+                let texts = [("task", Some(article.task.trim())), ("buttons", Some(buttons))];
+                options.extend(non_empty_options(&texts));
+                run = if content.needs_link { link } else { "" };
+                let file = embed_figure::file_name(session, chosen, link);
+                still = Some([file, content.description.clone()]);
+                // `embed/parts/figure-element.js` has the same heights.
+                height =
+                    428 + 52 * (u32::from(!buttons.is_empty()) + u32::from(!article.at.is_empty()));
+            }
+        }
+        let look = [
+            ("lang", article.lang.map(|it| it.tag())),
+            ("theme", article.theme.map(|it| it.name())),
+        ];
+        options.extend(non_empty_options(&look));
+        let sizes_itself = chosen.height == AUTO_HEIGHT || kind == EmbedKind::HashWidget;
+        let height = if sizes_itself { height } else { chosen.height };
+        let (home, launch) = (home(session), LoadWhen::Seen);
+        Embedded { home, run, options, launch, height, sizes_itself, kind, still }
+    }
+
+    /// A built-in lab without user actions is referenced by name instead of by `link`.
+    fn playground(
         session: &'a Session,
         chosen: &Embedding,
         link: &'a str,
@@ -127,7 +199,7 @@ impl<'a> Embedded<'a> {
             ("sketch", Some(&sketch)),
         ];
         Embedded {
-            home: session.page.address.rsplit_once('/').map_or("", |(home, _)| home),
+            home: home(session),
             run: if free && ready.is_none() { link } else { "" },
             options: [non_empty_options(&content), screen, non_empty_options(&look)].concat(),
             launch: chosen.launch.unwrap_or(if has_picture {
@@ -137,7 +209,13 @@ impl<'a> Embedded<'a> {
             }),
             height: frame_height(session, chosen),
             sizes_itself: chosen.height == AUTO_HEIGHT,
+            kind: EmbedKind::Playground,
+            still: None,
         }
+    }
+
+    pub(crate) fn has_link(&self) -> bool {
+        !self.run.is_empty()
     }
 
     fn start(&self) -> &'static str {
@@ -152,14 +230,18 @@ impl<'a> Embedded<'a> {
     pub(crate) fn preview(&self) -> String {
         // The sketch changes with the window size, which must not reload the preview.
         let options = self.options.iter().filter(|(name, _)| *name != "sketch").cloned();
-        let height = self.sizes_itself.then(|| ("height", "auto".to_owned()));
-        Embedded { options: options.chain(height).collect(), ..*self }.address("now")
+        let has_auto_height = self.sizes_itself && self.kind == EmbedKind::Playground;
+        let height = has_auto_height.then(|| ("height", "auto".to_owned()));
+        Embedded { options: options.chain(height).collect(), still: None, ..*self }.address("now")
     }
 
     /// The frame URL, with `start` as its load mode.
     fn address(&self, start: &str) -> String {
         let options =
             self.options.iter().map(|(name, value)| format!("&{name}={}", url_encode(value)));
+        if self.kind == EmbedKind::HashWidget {
+            return format!("{}/hash/?{}", self.home, &options.collect::<String>()[1..]);
+        }
         with_short_query(&format!(
             "{}/?embed{}&start={start}{}",
             self.home,
@@ -175,13 +257,38 @@ impl<'a> Embedded<'a> {
             if self.sizes_itself { String::new() } else { format!(" height=\"{height}\"") };
         let options = self.options.iter().chain(&run);
         let options: String = options
-            .map(|(name, value)| format!(" {}=\"{}\"", attribute(name), escape_html(value)))
+            .map(|(name, value)| match *name {
+                "figure" => " figure".to_owned(),
+                _ => format!(" {}=\"{}\"", attribute(name), escape_html(value)),
+            })
             .collect();
-        format!(
-            "<script src=\"{home}/embed.js\" async></script>\
-             <slotlab-lab home=\"{home}/\"{height} start=\"{start}\"{options}></slotlab-lab>"
-        )
+        let element = match (self.kind, &self.still) {
+            (EmbedKind::HashWidget, _) => {
+                format!("<slotlab-hash{options} home=\"{home}/\"></slotlab-hash>")
+            }
+            (_, Some([file, description])) => {
+                let image = still_image(file, description);
+                format!("<slotlab-lab{options}{height} home=\"{home}/\">{image}</slotlab-lab>")
+            }
+            (_, None) => {
+                format!(
+                    "<slotlab-lab home=\"{home}/\"{height} start=\"{start}\"{options}></slotlab-lab>"
+                )
+            }
+        };
+        format!("<script src=\"{home}/embed.js\" async></script>{element}")
     }
+}
+
+fn home(session: &Session) -> &str {
+    session.page.address.rsplit_once('/').map_or("", |(home, _)| home)
+}
+
+/// The `<img>` of a figure's still. It is closed, because MDX requires that.
+pub(crate) fn still_image(source: &str, description: &str) -> String {
+    let (source, description, (width, height)) =
+        (escape_html(source), escape_html(description), STILL_SIZES[0]);
+    format!("<img src=\"{source}\" alt=\"{description}\" width=\"{width}\" height=\"{height}\" />")
 }
 
 /// The options that have a value.
@@ -270,7 +377,11 @@ pub(crate) fn platform_snippets(
         )
     };
     let snippet = |(place, how, method): (&'static str, &str, EmbedMethod)| {
+        let has_still = embedded.still.is_some() && matches!(method, EmbedMethod::Element);
         let (code, first) = match method {
+            EmbedMethod::Element if has_still => {
+                (embedded.element(), SnippetPreparation::Picture(false))
+            }
             EmbedMethod::Element => (embedded.element(), SnippetPreparation::Nothing),
             EmbedMethod::Frame => {
                 (frame(&embedded.height.to_string(), "px"), SnippetPreparation::Nothing)
@@ -284,7 +395,9 @@ pub(crate) fn platform_snippets(
                 (code, SnippetPreparation::Picture(session.has_failure_to_animate()))
             }
         };
-        Snippet { place, how: word(session.page.lang, how), code, first }
+        let how = [how].into_iter().chain(has_still.then_some("article-still"));
+        let how = how.map(|id| word(session.page.lang, id)).collect::<Vec<_>>().join(" ");
+        Snippet { place, how, code, first }
     };
     PLATFORMS.map(snippet).into()
 }

@@ -75,13 +75,15 @@ impl StagePositions<'_> {
 }
 
 fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> Packets {
-    // Packets that stand still would distract from a lesson's question, and from its result.
+    // Packets that stand still would distract from a figure, a lesson's question and its result.
     let is_still = |stage| match stage {
         PartPhase::Ask { .. } | PartPhase::Solved => true,
         PartPhase::Seen(seeing) => seeing.end == run.world().now(),
         _ => false,
     };
-    if !session.playback.playing && session.class.at.as_ref().is_some_and(|at| is_still(at.stage)) {
+    let is_at_rest =
+        session.figure.is_some() || session.class.at.as_ref().is_some_and(|at| is_still(at.stage));
+    if !session.playback.playing && is_at_rest {
         return Packets::default();
     }
     let map = StagePositions { run, stage };

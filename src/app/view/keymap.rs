@@ -20,6 +20,9 @@ use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
 
 /// The shortcuts that are active in the current state.
 pub fn draw(session: &Session) -> Keymap {
+    if session.figure.is_some() {
+        return Keymap(Vec::new());
+    }
     let named = ["Enter", "Escape", "Home", "End", "PageDown", "PageUp"].map(String::from);
     let keys = (' '..='~').map(String::from).chain(named);
     let bound = |key: String| {

@@ -6,7 +6,9 @@ pub(crate) mod alerts;
 pub(crate) mod animation;
 pub(crate) mod card;
 pub mod embed_dialog;
+pub(crate) mod embed_figure;
 pub mod embed_snippets;
+pub(crate) mod figure;
 pub(crate) mod frame;
 pub(crate) mod hints;
 pub mod keymap;
@@ -120,6 +122,8 @@ pub fn of(session: &Session) -> View {
         partition_commands: partition_card::commands(session),
         embed: embed_dialog::draw(session, &stage),
         embed_tabs: embed_dialog::tabs(session),
+        embed_form: embed_dialog::form(session),
+        figure: None,
         stage,
         taken,
         shelf: lab_list::draw(session),
@@ -183,6 +187,7 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
         pins.announcement =
             request.map(|it| it.result()).map(|[title, _]| title).unwrap_or_default();
     }
+    view.figure = session.figure.as_ref().map(|it| figure::draw(session, it, members, view));
     view.hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
     if view.desk.is_some() {
         view.teacher = Some(teacher_dialog::tabs(session));

@@ -11,14 +11,9 @@ use crate::protocol::page::Page;
 /// The message that Next sends. At a fixed speed chapters do not wait, so it skips to the following one. After the last
 /// chapter it resumes playback.
 pub(crate) fn next_message(session: &Session) -> Msg {
-    let skips =
-        session.playback.tempo != PlaybackSpeed::Auto && session.run.iter().any(has_open_failure);
+    let skips = session.playback.tempo != PlaybackSpeed::Auto
+        && session.run.iter().any(Run::has_open_failure);
     if skips { Msg::Next } else { Msg::Continue }
-}
-
-fn has_open_failure(run: &Run) -> bool {
-    let mut stories = run.stories().all().filter_map(|story| story.until(run.world().now()));
-    stories.any(|story| story.settled().is_none())
 }
 
 pub(crate) fn bar(session: &Session) -> BarView {

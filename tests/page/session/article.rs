@@ -1,6 +1,8 @@
 //! Tests the page embedded in an article: the author's options, and the message API through which the article's script
 //! controls it.
 
+mod figure_dialog;
+mod figures;
 mod options;
 mod reload;
 mod screens;
@@ -10,8 +12,11 @@ use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
 use slotlab::i18n::Lang;
+use slotlab::internal::page;
 use slotlab::node::commands;
 use slotlab::primitives::Millis;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::figure::EmbedFormMessage;
 use slotlab::script::{DIRECTIVES, Directive};
 use slotlab::session::article::Article;
 use slotlab::session::article::Control;
@@ -39,6 +44,11 @@ fn article(pairs: &[(&str, &str)], always: &[(&str, &str)]) -> Session {
         ..BrowserState::default()
     };
     Session::start(&kept, article.apply_to_page(page))
+}
+
+/// Makes the embed dialog write the whole playground instead of a figure.
+fn choose_playground(session: &mut Session) {
+    page::dispatch(session, Message::EmbedForm(EmbedFormMessage::Compact(false)));
 }
 
 fn pass(session: &mut Session, millis: u64) {
@@ -236,6 +246,7 @@ fn an_invalid_request_is_answered_with_its_cause() {
 fn every_place_where_people_write_gets_what_it_lets_in() {
     let page = Page { address: "https://here/lab/index.html".into(), ..Page::default() };
     let mut session = Session::start(&BrowserState::default(), page);
+    choose_playground(&mut session);
     let mut ways = || -> BTreeMap<&str, Snippet> {
         session.update(Msg::Dialog(Some(Dialog::Embed)));
         let ways = view::of(&session).embed.expect("it is open").ways;
@@ -255,7 +266,7 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
     );
     let touched = ways();
     assert!(touched["HTML"].code.contains("run=\"#run=2."), "{}", touched["HTML"].code);
-    assert_eq!(touched["Jekyll"].code, touched["HTML"].code);
+    assert_eq!(touched["Tistory"].code, touched["HTML"].code);
     let frame = &touched["iframe"].code;
     assert!(frame.contains("style=\"height: 520px\""), "{frame}");
     assert!(
@@ -442,6 +453,7 @@ fn a_part_of_a_lesson_never_begins_in_the_past() {
 fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
     let mut session = article(&[("script", "wait 9 s; kill 7001; wait 20 s")], &[]);
     session.update(Msg::Dialog(Some(Dialog::Embed)));
+    choose_playground(&mut session);
     session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
     let mut sketch = |pick| {
         session.update(Msg::Embed(pick));

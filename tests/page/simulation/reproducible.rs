@@ -12,7 +12,7 @@ use slotlab::sim::{Action, Place, World};
 use slotlab::timeline::Recording;
 use std::collections::BTreeSet;
 
-const COMPOSE: &str = include_str!("../../../examples/article/docker-compose.yml");
+const COMPOSE: &str = include_str!("reproducible/docker-compose.yml");
 const OUTPUT: &str = include_str!("../../../examples/article/create.txt");
 const FIRST_ID: &str = "1bf0696c178451cb38576a5df8a9e551a1fa1cf6";
 const SECOND_ID: &str = "0fae62ed32710043f84f23cb850217351381f7f2";
@@ -20,7 +20,7 @@ const SECOND_ID: &str = "0fae62ed32710043f84f23cb850217351381f7f2";
 fn project(compose: &str, output: &str) -> Files {
     Files::new()
         .with("docker-compose.yml", compose)
-        .with("redis.conf", include_str!("../../../examples/article/redis.conf"))
+        .with("redis.conf", include_str!("reproducible/redis.conf"))
         .with("create.txt", output)
 }
 

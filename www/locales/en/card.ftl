@@ -68,3 +68,24 @@ card-other-remedies =
     }
 card-refusal = Nothing has changed
 card-full-coverage = The healthy masters now stop serving too, because [full coverage](full-coverage) requires a working master for the slots of { $of }.
+# A figure in an article.
+figure-again = Again
+figure-play = Play
+figure-pause = Pause
+figure-position = Position in the replay
+figure-unchanged = Nothing has changed.
+figure-balanced = The masters are already balanced.
+figure-fault-exists = The network already has this fault.
+figure-no-fault = The network has no fault to heal.
+figure-too-many-presses = A figure takes at most { $limit } presses. Start it again.
+figure-view = A Redis Cluster in the { $view } view.
+figure-node = { $name } is the master of slots { $detail }.
+    .replica = { $name } is a replica of { $detail }.
+    .empty = { $name } has no slots.
+    .down = { $name } is down.
+figure-nodes = It has { $count } nodes, of which { $down } are down.
+figure-network-fault = The network has a fault.
+figure-keys = { $count ->
+    [one] There is one key.
+   *[other] There are { $count } keys.
+}

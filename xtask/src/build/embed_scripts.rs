@@ -12,7 +12,7 @@ use crate::project;
 
 /// Each file, and the files of `embed/parts/` that precede it.
 const FILES: [(&str, &[&str]); 4] = [
-    ("embed.js", &["site-theme.js", "source-files.js", "hash-element.js"]),
+    ("embed.js", &["site-theme.js", "source-files.js", "hash-element.js", "figure-element.js"]),
     (
         "blocks.js",
         &[

@@ -74,6 +74,9 @@ impl Shell<'_> {
             {
                 self.note_unsupported(&argv[0]);
                 self.fail(127, &format!("bash: {}: No such file or directory\n", argv[0]))?;
+                if name == "create-cluster" {
+                    self.write_stderr(&note("shell-note-create-cluster", &[]))?;
+                }
             }
             _ => return Ok(false),
         }

@@ -77,6 +77,8 @@ macro_rules! conversions {
                     | Message::Presentation(_)
                     | Message::Classes(_)
                     | Message::Submitters(_)
+                    | Message::Figure(_)
+                    | Message::EmbedForm(_)
                     | Message::LessonControls(_) | Message::LessonInput(_) | Message::Challenges(_) | Message::Design(_) => None,
                     Message::Navigate(navigation) => Some(navigation.into()),
                     $(Message::$other $(($($field),*))? => Some(Msg::Navigate(NavigationMsg::$other $(($($field),*))?)),)*

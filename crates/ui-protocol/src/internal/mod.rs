@@ -31,6 +31,9 @@ pub mod design {
 pub mod diagnosis {
     pub use crate::view::diagnosis::*;
 }
+pub mod figure {
+    pub use crate::view::figure::*;
+}
 pub mod key_layout {
     pub use crate::view::key_layout::*;
 }

@@ -21,6 +21,7 @@ use crate::page::{NarrationPace, StageKind};
 use crate::view::bar::{BarMessage, ControlTab};
 use crate::view::design::DesignMessage;
 use crate::view::diagnosis::DiagnosisMessage;
+use crate::view::figure::{EmbedFormMessage, FigureMessage};
 use crate::view::lesson_controls::LessonControlsMessage;
 use crate::view::lesson_input::LessonInputMessage;
 use crate::view::navigation::SideTab;
@@ -104,6 +105,10 @@ pub enum Message {
     Classes(ClassesMsg),
     /// The teacher assigns a hand-in to a student.
     Submitters(SubmittersMessage),
+    /// A control of a figure.
+    Figure(FigureMessage),
+    /// A control of the embed dialog that concerns figures.
+    EmbedForm(EmbedFormMessage),
 }
 
 /// Following the page's address, switching views and tabs, and selecting something in a view.

@@ -44,6 +44,8 @@ pub mod explanation;
 #[doc(hidden)]
 pub(crate) mod failures_panel;
 pub mod feedback;
+#[doc(hidden)]
+pub(crate) mod figure;
 pub mod files_panel;
 pub mod gradebook;
 pub mod grades;

@@ -45,6 +45,8 @@ pub struct ScreenOptions {
     pub is_self_study: bool,
     /// Whether the screen is in a frame of another page.
     pub is_framed: bool,
+    /// Whether the screen is only the picture, a caption and the author's buttons.
+    pub is_figure: bool,
 }
 
 impl ScreenOptions {
@@ -75,6 +77,17 @@ impl ScreenOptions {
             is_saved: article.is_none(),
             is_self_study: false,
             is_framed: article.is_some(),
+            is_figure: false,
+        }
+    }
+
+    /// The options of a figure, which has none of the playground's controls.
+    pub fn figure() -> ScreenOptions {
+        ScreenOptions {
+            follows_run: true,
+            is_framed: true,
+            is_figure: true,
+            ..ScreenOptions::default()
         }
     }
 

@@ -43,6 +43,9 @@ extern "C" {
     /// Notes the link that reopens the run of an embed, in case its frame has to be reloaded.
     #[wasm_bindgen(js_name = rememberRun)]
     pub fn remember_run(link: &str);
+    /// Notes the options that bring a figure back to its present state.
+    #[wasm_bindgen(js_name = rememberOptions)]
+    pub fn remember_options(query: &str);
     /// Notes that a reload of an embed's frame would lose its work.
     #[wasm_bindgen(js_name = noteUnlinkableWork)]
     pub fn note_unlinkable_work();

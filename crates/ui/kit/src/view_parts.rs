@@ -33,6 +33,7 @@ macro_rules! context_parts {
             $($name: $part),*;
             action_marks: Vec<internal::action_marks::ActionMark>,
             embed_tabs: Vec<internal::button::Button>,
+            embed_form: internal::figure::EmbedFormView,
             partition_commands: Vec<String>,
             node_drag: internal::nodes::NodeDragView,
             diagnosis: Option<internal::diagnosis::DiagnosisView>,

@@ -3,18 +3,21 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::input::{filter_messages, value};
-use crate::picture_export::{ExportProgress, use_picture_export};
+use crate::picture_export::{Export, ExportProgress, use_picture_export};
 use crate::shared::Shared;
 use crate::snippet_picker::SnippetPicker;
 use crate::still::PictureFormat;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::{Lang, text, word};
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::button::Button;
+use slotlab_protocol::internal::figure::{EmbedFormMessage, EmbedFormView};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::embedding::EmbedMsg;
 use slotlab_protocol::view::embed::EmbedView;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::reel::PictureFrames;
-use slotlab_ui_kit::internal::{ActionButton, use_context_parts};
+use slotlab_ui_kit::internal::{ActionButton, use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`EmbedDialog`].
@@ -36,7 +39,13 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
     let say = |id: &str| word(*lang, id);
     let close = use_node_ref();
     use_focus(&close);
-    let (on_picture, progress) = use_picture_export(reel, on_msg);
+    let (export, progress) = use_picture_export(reel, on_msg);
+    let on_picture = export.reform(|(format, moves)| Export::Picture(format, moves));
+    // The picture that belongs to a figure's snippet is its still.
+    let is_figure = use_context_parts().embed_form.buttons.is_some();
+    let on_snippet_picture = export.reform(move |(format, moves): (_, bool)| {
+        if is_figure && !moves { Export::Still } else { Export::Picture(format, moves) }
+    });
     let preview = use_debounced(embed.preview.clone());
     html! {
         <DialogFrame name="embed" title={say("embed-title")} lang={*lang} {close} {on_msg}>
@@ -44,7 +53,7 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
             <div class="halves">
                 <div>
                     <Choices embed={embed.clone()} lang={*lang} {on_msg} />
-                    <SnippetPicker ways={embed.ways.clone()} lang={*lang} on_picture={&on_picture} {on_msg} />
+                    <SnippetPicker ways={embed.ways.clone()} lang={*lang} on_picture={on_snippet_picture} {on_msg} />
                     if let Some(warning) = &embed.warning { <p class="sec">{ warning }</p> }
                 </div>
                 <div>
@@ -86,7 +95,8 @@ struct ChoicesProps {
 /// anything but the engine's reply would discard the letters that the engine has not echoed yet.
 #[component]
 fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
-    let (lang, tabs) = (*lang, use_context_parts().embed_tabs);
+    let (lang, parts, dispatch) = (*lang, use_context_parts(), use_dispatch(on_msg));
+    let (tabs, form) = (&parts.embed_tabs, &parts.embed_form);
     let press = |choice: &Choice| {
         let msg = choice.msg.clone();
         filter_messages(on_msg, move |_: MouseEvent| msg.clone())
@@ -105,9 +115,11 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
     };
     html! {
         <div class="picks">
-            { for embed.rows.iter().take(1).map(row) }
-            if let Some(task) = embed.task.clone() {
-                <label for="embed-task">{ word(lang, "embed-task") }</label>
+            if !form.forms.is_empty() { { toggles(word(lang, "embed-form"), &form.forms, on_msg) } }
+            { for embed.rows.iter().take(usize::from(!form.is_widget)).map(row) }
+            if form.is_widget {
+            } else if let Some(task) = embed.task.clone() {
+                <label for="embed-task">{ word(lang, if form.buttons.is_some() { "embed-caption" } else { "embed-task" }) }</label>
                 <input class="field" id="embed-task" value={task} maxlength="400" autocomplete="off"
                     placeholder={word(lang, "embed-task-like")}
                     oninput={on_msg.reform(|event: InputEvent| Msg::Embed(EmbedMsg::Task(value(&event))))} />
@@ -119,20 +131,46 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
                     }) }
                 </select>
             }
-            <b>{ word(lang, "embed-shows") }</b>
-            <div class="shows" role="group" aria-label={word(lang, "embed-shows")}>
-                { for embed.shows.iter().map(|one| html! {
-                    <button class="switch" role="switch" aria-checked={one.on.to_string()} onclick={press(one)}><i />{ &one.label }</button>
-                }) }
-            </div>
-            if !tabs.is_empty() {
-                <b>{ word(lang, "embed-tabs") }</b>
-                <div class="seg" role="group" aria-label={word(lang, "embed-tabs")}>
-                    { for tabs.iter().map(|it| html! { <ActionButton button={it.clone()} is_toggle=true {on_msg} /> }) }
+            { buttons_field(form, lang, &dispatch) }
+            if !embed.shows.is_empty() {
+                <b>{ word(lang, "embed-shows") }</b>
+                <div class="shows" role="group" aria-label={word(lang, "embed-shows")}>
+                    { for embed.shows.iter().map(|one| html! {
+                        <button class="switch" role="switch" aria-checked={one.on.to_string()} onclick={press(one)}><i />{ &one.label }</button>
+                    }) }
                 </div>
             }
+            if !tabs.is_empty() { { toggles(word(lang, "embed-tabs"), tabs, on_msg) } }
             { for embed.rows.iter().skip(1).map(row) }
         </div>
+    }
+}
+
+fn toggles(name: String, buttons: &[Button], on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            <b>{ &name }</b>
+            <div class="seg" role="group" aria-label={name}>
+                { for buttons.iter().map(|it| html! { <ActionButton button={it.clone()} is_toggle=true {on_msg} /> }) }
+            </div>
+        </>
+    }
+}
+
+fn buttons_field(form: &EmbedFormView, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let oninput =
+        dispatch.reform(|it: InputEvent| Message::EmbedForm(EmbedFormMessage::Buttons(value(&it))));
+    html! {
+        if let Some(text) = form.buttons.clone() {
+            <label for="embed-buttons">{ word(lang, "embed-buttons") }</label>
+            <div class="embed-buttons">
+                <input class="field" id="embed-buttons" value={text} autocomplete="off" autocapitalize="off" spellcheck="false"
+                    aria-describedby="embed-buttons-note" aria-invalid={form.error.is_some().to_string()} {oninput} />
+                <p id="embed-buttons-note" class={if form.error.is_some() { "wrn" } else { "sec" }}>
+                    { form.error.clone().unwrap_or_else(|| word(lang, "embed-buttons-like")) }
+                </p>
+            </div>
+        }
     }
 }
 

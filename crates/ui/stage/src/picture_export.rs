@@ -8,10 +8,12 @@ use crate::still::{self, PictureFormat, RenderedFrames, ShotView};
 use crate::{picture, transfer};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
-use slotlab_protocol::internal::data::DataView;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::figure::{EmbedFormMessage, ReelDetails};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::article::PICTURE;
 use slotlab_protocol::view::reel::PictureFrames;
+use slotlab_ui_kit::internal::use_dispatch;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
@@ -27,14 +29,23 @@ pub(super) enum ExportProgress {
     Failed,
 }
 
-/// Returns a callback that starts an export (its format, and whether it is animated), and the state of the last export.
+/// What to export.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Export {
+    /// The run in this format, and whether it is animated.
+    Picture(PictureFormat, bool),
+    /// The still of the dialog's figure.
+    Still,
+}
+
+/// Returns a callback that starts an export, and the state of the last export.
 #[hook]
 pub(super) fn use_picture_export(
     reel: &Shared<Option<PictureFrames>>,
     on_msg: &Callback<Msg>,
-) -> (Callback<(PictureFormat, bool)>, ExportProgress) {
+) -> (Callback<Export>, ExportProgress) {
     let state = use_state_eq(|| ExportProgress::Idle);
-    let data = use_context::<Shared<Vec<DataView>>>().unwrap_or_default();
+    let data = use_context::<Shared<ReelDetails>>().unwrap_or_default();
     let wanted = use_mut_ref(|| None::<PictureFormat>);
     {
         let (wanted, state) = (wanted.clone(), state.setter());
@@ -47,12 +58,16 @@ pub(super) fn use_picture_export(
             });
         });
     }
-    let (now, on_msg) = ((*state).clone(), on_msg.clone());
-    let ask = Callback::from(move |(format, moves)| {
+    let (now, dispatch) = ((*state).clone(), use_dispatch(on_msg));
+    let ask = Callback::from(move |export| {
+        let (format, message) = match export {
+            Export::Picture(format, moves) => (format, Msg::Shoot { moves }.into()),
+            Export::Still => (PictureFormat::Svg, Message::EmbedForm(EmbedFormMessage::SaveStill)),
+        };
         if !matches!(*state, ExportProgress::Busy(_)) {
             wanted.replace(Some(format));
             state.set(ExportProgress::Busy(0));
-            on_msg.emit(Msg::Shoot { moves });
+            dispatch.emit(message);
         }
     });
     (ask, now)
@@ -61,17 +76,17 @@ pub(super) fn use_picture_export(
 /// Renders and downloads the picture, passing the progress in percent to `tell`. Returns the file's name.
 async fn save(
     reel: Option<&PictureFrames>,
-    data: &[DataView],
+    details: &ReelDetails,
     format: PictureFormat,
     tell: impl Fn(usize),
 ) -> Option<String> {
     let reel = reel?;
     // The share of the progress that rendering takes: most of a GIF's time goes into rasterising.
     let drawing = if format == PictureFormat::Gif { 20 } else { 100 };
-    let mut print = RenderedFrames::new(reel.look.theme);
+    let mut print = RenderedFrames::new(reel.look, details);
     let unseen = web_sys::window()?.document()?.create_element("div").ok()?;
     for (nth, shot) in reel.shots.iter().enumerate() {
-        let props = still::props(reel, shot, data.get(nth));
+        let props = still::props(reel, shot, details.scenes.get(nth));
         let drawn = yew::Renderer::<ShotView>::with_root_and_props(unseen.clone(), props).render();
         yield_to_browser().await;
         print.add(shot, &unseen.inner_html());
@@ -90,7 +105,8 @@ async fn save(
             (gif.finish(), "gif", "image/gif")
         }
     };
-    let name = format!("{PICTURE}.{extension}");
+    let still = details.still.as_ref().map(|it| it.file.clone());
+    let name = still.unwrap_or_else(|| format!("{PICTURE}.{extension}"));
     transfer::save_picture(&name, &bytes, is);
     Some(name)
 }

@@ -64,3 +64,25 @@ impl Embedding {
         }
     }
 }
+
+/// The choices of the embed dialog that the released [`Embedding`] has no field for.
+#[derive(Debug, Default)]
+pub(crate) struct EmbedForm {
+    /// Whether the author has chosen the whole playground instead of a figure or the hashing widget.
+    pub(crate) is_playground: bool,
+    /// The figure's option `buttons`.
+    pub(crate) buttons: String,
+    /// Computed on demand, because that needs a simulation.
+    pub(crate) content: OnceCell<FigureContent>,
+}
+
+/// What a figure of the present view shows.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct FigureContent {
+    /// The options that prepare its run.
+    pub(crate) options: Vec<(&'static str, String)>,
+    /// Whether the run comes from a link, because no readable options give it.
+    pub(crate) needs_link: bool,
+    /// The alternative text of its still.
+    pub(crate) description: String,
+}

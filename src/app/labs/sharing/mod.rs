@@ -2,6 +2,7 @@
 
 pub(crate) mod article_script;
 pub mod embed_options;
+pub(crate) mod figure;
 pub mod guest;
 pub(crate) mod recording;
 pub(crate) mod view;

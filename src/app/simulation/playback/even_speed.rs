@@ -14,7 +14,8 @@ impl PlaybackHandler<'_> {
         let elapsed = playback.record_frame(elapsed);
         let Some(run) = &mut self.cx.run else { return };
         run.expire_arrived_packets(playback.wall);
-        let target = run.world().now().plus_micros(elapsed * speed_percent / 100);
+        let now = run.world().now();
+        let target = playback.limited(now, now.plus_micros(elapsed * speed_percent / 100));
         let limit = run.world().events_handled() + playback.budget;
         while run.world().now() < target && run.world().events_handled() < limit {
             run.advance(run.world().now().plus_micros(SLICE_US).min(target), playback.wall);

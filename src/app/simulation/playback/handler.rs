@@ -301,6 +301,12 @@ fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, s
     // Keys arrive in real time, also during a chapter. Looking ahead would write them all a second time.
     let is_adding = is_adding_keys(run.world());
     let next = if is_adding { Next::Far } else { Lookahead::ask(&mut playback.lookahead, run) };
+    // The idle time before the limit passes as quickly as that before a beat.
+    let next = match (next, playback.limit.filter(|it| run.world().now() < *it)) {
+        (Next::At(at), Some(limit)) => Next::At(at.min(limit)),
+        (_, Some(limit)) => Next::At(limit),
+        (next, None) => next,
+    };
     let director = &mut playback.director;
     let done = run.timeline().actions_played();
     match done.last().filter(|_| playback.done < done.len()) {
@@ -328,7 +334,7 @@ fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, s
         target = target.max(now.plus_micros(elapsed));
         budget = budget.max(ADDING_BUDGET);
     }
-    run.advance_to_beat(target, playback.wall, budget)
+    run.advance_to_beat(playback.limited(now, target), playback.wall, budget)
 }
 
 /// The time until which to wait for a client library that is still down after the cluster has recovered.

@@ -5,6 +5,7 @@ mod even_speed;
 pub(crate) mod handler;
 pub(crate) mod lookahead;
 mod pace;
+pub(crate) mod scrubber;
 pub mod state;
 pub(crate) mod view;
 pub mod zoom;

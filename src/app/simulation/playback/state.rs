@@ -3,6 +3,7 @@
 use super::auto_speed::Director;
 use super::lookahead::Lookahead;
 use crate::app::simulation::narration::seen::SeenChapters;
+use crate::primitives::Time;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::NarrationPace;
 use crate::teach::part_view::Pace;
@@ -37,6 +38,8 @@ pub struct Playback {
     pub(crate) held: bool,
     /// Whether a panel covers the chapters' text, which then needs no reading time.
     pub(crate) hides_chapters: bool,
+    /// The moment beyond which playback at the speed Auto does not go.
+    pub(crate) limit: Option<Time>,
     /// Whether playback was paused when the learner left the end of the timeline.
     pub(super) was_paused_at_end: bool,
     pub(super) lookahead: Option<Lookahead>,
@@ -71,6 +74,7 @@ impl Playback {
             is_repeat: false,
             held: false,
             hides_chapters: false,
+            limit: None,
             was_paused_at_end: false,
             lookahead: None,
             done: 0,
@@ -89,6 +93,10 @@ impl Playback {
             seen: std::mem::take(&mut self.seen),
             ..Playback::new(self.tempo)
         };
+    }
+    /// `target`, or the limit if that comes first. Time never goes back before `now`.
+    pub(super) fn limited(&self, now: Time, target: Time) -> Time {
+        self.limit.map_or(target, |limit| target.min(limit).max(now))
     }
     pub(crate) fn play(&mut self) {
         self.playing = true;

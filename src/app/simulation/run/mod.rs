@@ -201,6 +201,11 @@ impl Run {
     pub(crate) fn set_clock_zero(&mut self, zero: Time) {
         self.zero = zero;
     }
+    /// Whether a failure has not been settled at the cursor.
+    pub(crate) fn has_open_failure(&self) -> bool {
+        let mut stories = self.stories().all().filter_map(|story| story.until(self.world().now()));
+        stories.any(|story| story.settled().is_none())
+    }
     /// The number of user actions in this run.
     pub fn user_actions(&self) -> usize {
         self.user_action_count

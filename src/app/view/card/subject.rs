@@ -103,6 +103,13 @@ pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
     all.into_iter().map(|(_, it)| it).chain([start]).collect()
 }
 
+/// The candidates of a figure, whose one caption answers the last press even while an earlier failure goes on.
+pub(crate) fn newest(session: &Session, run: &Run) -> Vec<Candidate> {
+    let mut all: Vec<_> = ranked(session, run).into_iter().enumerate().collect();
+    all.arrange_by(|(index, it)| (Reverse(it.at), *index));
+    all.into_iter().map(|(_, it)| it).collect()
+}
+
 /// The beats (narrated events) shown so far. At the speed Auto, beats of the same instant are shown one by one.
 fn shown_beats<'a>(run: &'a Run, director: &Director) -> &'a [Beat] {
     let beats = run.beats();

@@ -58,6 +58,7 @@ pub(super) fn open(address: &str) -> Session {
 
 /// The address of the frame, and the element.
 fn snippets(author: &mut Session) -> (String, String) {
+    super::choose_playground(author);
     author.update(Msg::Dialog(Some(Dialog::Embed)));
     let embed = view::of(author).embed.expect("it is open");
     author.update(Msg::Dialog(None));
@@ -67,6 +68,7 @@ fn snippets(author: &mut Session) -> (String, String) {
 #[test]
 fn the_embed_dialog_limits_the_tabs_and_keeps_the_last() {
     let mut author = open("?view=ring");
+    super::choose_playground(&mut author);
     author.update(Msg::Dialog(Some(Dialog::Embed)));
     for index in [0, 1] {
         let message = page::view(&author).embed_tabs[index].message.clone();

@@ -1,8 +1,7 @@
 # A lab in an article, and pictures of it.
 
 article-where = Where you publish
-article-html = Paste this line into your article's HTML.
-article-markdown = Paste this into the text. If your site changes pages without reloading, as Docusaurus does, move the script into its configuration. The manual shows how.
+article-html = Paste this line into your HTML or Markdown. Hugo needs unsafe = true under markup.goldmark.renderer, and Docusaurus takes the script in its configuration.
 article-frame = Use this where scripts are not allowed. It has a fixed height and does not follow your site’s theme switch.
 article-notion = Type /embed and paste this URL.
 article-velog = Velog embeds only CodePen. Save the pen that opens, then paste its embed code, which looks like this.
@@ -14,7 +13,6 @@ article-pen = Open in CodePen
 article-picture = Save the picture
 share-article-says = A live cluster in your blog or docs, or a picture for a README or slides.
 share-code-copied = Copied
-article-hugo = Paste this into the text. Hugo needs unsafe = true under markup.goldmark.renderer.
 embed-title = Embed, or save a picture
 embed-says = A live cluster in your article. It loads on demand and does not capture your page’s scrolling or keys.
 embed-preview = What readers see once it has started
@@ -64,3 +62,17 @@ cue-no-lesson = There is no lesson named “{ $name }”. Available lessons: { $
 cue-too-long = This lab’s script was not run: the limit is { $lines } lines and { $seconds } s of waiting in total.
 cue-line = Line { $nth } of this lab’s script failed. { $why }
 cue-moment = at="{ $at }" is not a valid time. Use seconds from 0 to { $seconds }.
+embed-form = Form
+embed-figure = Figure
+embed-widget = Hashing widget
+embed-playground = Playground
+embed-caption = Caption
+embed-buttons = Buttons
+embed-buttons-like = Optional, as in Kill 7001: kill 7001; wait 15 s | Read: get user:1
+article-still = Save the picture beside your article: readers see it until they press a button, and in print.
+figure-missing = The option “buttons” needs the option “figure”.
+figure-not-a-view = A figure shows a view of a cluster. It cannot have a “topic” or a “lesson”.
+figure-no-label = The button “{ $text }” has no label. Write a label, a colon, a space and the script, as in “Kill: kill 7001”.
+figure-no-script = The button “{ $text }” has no script after its colon.
+figure-long-label = The label “{ $text }…” is longer than { $limit } characters.
+figure-too-many-buttons = A figure can have at most { $limit } buttons.

@@ -72,3 +72,5 @@ block-skipped-login = Not run, as the shell has only one user.
 block-skipped-network = Not run, as nothing uses this network.
 block-skipped-placeholder = Not run, as it has a placeholder.
 block-skipped-repeated = Not run, as the next command repeats it with its output.
+shell-note-create-cluster = Redis’s script create-cluster is not part of this lab. Instead of “start”, run: for p in {"{"}30001..30006{"}"}; do redis-server --port $p --cluster-enabled yes --cluster-config-file nodes-$p.conf --daemonize yes; done
+    Instead of “create”, run: redis-cli --cluster create 127.0.0.1:{"{"}30001..30006{"}"} --cluster-replicas 1

@@ -1,8 +1,7 @@
 # A lab in an article, and pictures of it.
 
 article-where = 게시할 플랫폼
-article-html = 글의 HTML에 이 한 줄을 붙여 넣으세요.
-article-markdown = 본문에 붙여 넣으세요. Docusaurus처럼 새로 고침 없이 페이지를 바꾸는 사이트에서는 스크립트를 사이트 설정으로 옮기세요. 방법은 설명서에 있습니다.
+article-html = HTML이나 Markdown 본문에 이 한 줄을 붙여 넣으세요. Hugo는 markup.goldmark.renderer에 unsafe = true가 필요하고, Docusaurus는 스크립트를 사이트 설정에 넣어야 합니다.
 article-frame = 스크립트를 쓸 수 없는 곳에 붙여 넣으세요. 높이가 고정되며 사이트의 테마 전환을 따르지 않습니다.
 article-notion = /임베드(/embed)를 입력하고 이 주소를 붙여 넣으세요.
 article-velog = Velog에는 CodePen 프레임만 넣을 수 있습니다. CodePen에서 펜을 저장한 다음, 아래와 같은 임베드 코드를 붙여 넣으세요.
@@ -14,7 +13,6 @@ article-pen = CodePen에서 열기
 article-picture = 그림 저장
 share-article-says = 블로그나 문서에 동작하는 클러스터를 넣거나, README와 슬라이드에 쓸 그림을 만듭니다.
 share-code-copied = 복사됨
-article-hugo = 본문에 붙여 넣으세요. Hugo 설정의 markup.goldmark.renderer에 unsafe = true가 필요합니다.
 embed-title = 임베드, 그림 저장
 embed-says = 글 안에서 동작하는 클러스터입니다. 필요할 때만 불러오고, 글의 스크롤과 키 입력을 방해하지 않습니다.
 embed-preview = 시작한 뒤 독자에게 보이는 모습
@@ -64,3 +62,17 @@ cue-no-lesson = “{ $name }” 학습을 찾을 수 없습니다. 쓸 수 있�
 cue-too-long = script를 실행하지 않았습니다. 최대 { $lines }줄, 대기 시간은 합쳐서 { $seconds }초까지 가능합니다.
 cue-line = script의 { $nth }번째 줄을 실행하지 못했습니다. { $why }
 cue-moment = at="{ $at }" 값을 읽을 수 없습니다. 0부터 { $seconds } 사이의 초를 적으세요.
+embed-form = 형태
+embed-figure = 그림과 버튼
+embed-widget = 해싱 위젯
+embed-playground = 실습 화면
+embed-caption = 설명
+embed-buttons = 버튼
+embed-buttons-like = 선택 사항. 예) 7001 끄기: kill 7001; wait 15 s | 읽기: get user:1
+article-still = 그림을 저장해 글 옆에 두세요. 독자가 버튼을 누르기 전과 인쇄할 때 이 그림이 보입니다.
+figure-missing = “buttons” 옵션에는 “figure” 옵션이 필요합니다.
+figure-not-a-view = “figure”는 클러스터의 보기 하나를 보여 줍니다. “topic”이나 “lesson”과 함께 쓸 수 없습니다.
+figure-no-label = “{ $text }” 버튼에 이름이 없습니다. “끄기: kill 7001”처럼 이름, 콜론, 공백, 스크립트 순서로 쓰세요.
+figure-no-script = “{ $text }” 버튼의 콜론 뒤에 스크립트가 없습니다.
+figure-long-label = 버튼 이름 “{ $text }…”의 길이가 { $limit }자를 넘습니다.
+figure-too-many-buttons = 버튼은 { $limit }개까지 넣을 수 있습니다.

@@ -63,3 +63,5 @@ block-skipped-login = 이 셸에는 사용자가 하나뿐이어서 실행하지
 block-skipped-network = 이 네트워크를 쓰는 곳이 없어서 실행하지 않습니다.
 block-skipped-placeholder = 값을 채워야 할 자리가 있어서 실행하지 않습니다.
 block-skipped-repeated = 바로 다음에 같은 명령이 출력과 함께 나오므로 실행하지 않습니다.
+shell-note-create-cluster = Redis의 create-cluster 스크립트는 이 랩에 없습니다. “start” 대신 실행하세요: for p in {"{"}30001..30006{"}"}; do redis-server --port $p --cluster-enabled yes --cluster-config-file nodes-$p.conf --daemonize yes; done
+    “create” 대신 실행하세요: redis-cli --cluster create 127.0.0.1:{"{"}30001..30006{"}"} --cluster-replicas 1

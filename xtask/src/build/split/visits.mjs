@@ -244,8 +244,29 @@ async function otherEntrances(page, { hasTouch }, comeBack) {
   }
 }
 
+/**
+ * A figure's buttons, or on the phone its replay.
+ * @type {Visit}
+ */
+async function figure(page, { hasTouch }) {
+  const buttons = 'A: add-master | B: rebalance | C: cut-off 7001 | D: set order:pen paid | E: wait 15 s; heal; wait 5 s | F: get order:pen';
+  const options = hasTouch ? 'script=kill+7002;wait+15+s&at=replay' : `pin=order:pen&script=set+order:pen+unpaid&buttons=${buttons}`;
+  await page.goto(`${address}?embed&figure&keys=user:1..300&${options}`);
+  await page.locator('#first').waitFor({ state: 'detached' });
+  if (hasTouch) {
+    await page.locator('.figure-caption b', { hasText: '7005' }).waitFor();
+    await page.getByRole('slider').fill('15');
+    return;
+  }
+  for (const label of 'ABBCDEF') {
+    await page.getByRole('button', { name: label, exact: true }).click();
+    await page.locator('#app:not([data-awaits]) .figure-caption [aria-busy=false]').waitFor();
+  }
+  await press(page, '.figure-again');
+}
+
 /** By the name of the part, in the order of `PARTS` in mod.rs. */
-export const VISITS = { first: [tour, shortTour, embed, plainEmbed, controls, storyOrBlock, spareReplica], course: [firstChapter, otherEntrances] };
+export const VISITS = { first: [tour, shortTour, embed, plainEmbed, controls, storyOrBlock, spareReplica], course: [firstChapter, otherEntrances, figure] };
 
 /** Replaying these from the laptop with a fast machine's many frames would take minutes. */
 export const LONG_VISITS = [controls];

@@ -61,8 +61,8 @@ impl internal::Parts {
             application, lesson, course, hand_out, roster, offers, feedback, replay,
             flagged_writes, diagnosis, lesson_controls, lesson_input, challenges, learn, design,
             pins, teacher, classes, scorm, data, action_marks, embed_tabs, partition_commands,
-            node_drag;
-            keys_panel, nodes_panel, failures_panel, main_card, presentation, reel_data
+            node_drag, embed_form;
+            keys_panel, nodes_panel, failures_panel, main_card, presentation, reel_data, figure
         }
     }
 }

@@ -5,7 +5,7 @@ mod picture;
 mod slot_grid;
 mod steps;
 
-pub(crate) use picture::{Picture, shape};
+pub(crate) use picture::{Picture, exported, shape};
 use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::diagram::{Diagram, Table};

@@ -65,16 +65,50 @@ pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps)
             }
             <svg class="diagram-svg" ref={svg.clone()} viewBox={view_box} {width} {height} role="group" aria-label={diagram.title.clone()}
                 onpointermove={dragging.moved.clone()} onpointerup={dragging.end.reform(Some)} onpointercancel={dragging.end.reform(|_| None)}>
-                <defs>
-                    <pattern id="diagram-hatch" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                        <rect class="hatch-line" width="2" height="7" />
-                    </pattern>
-                </defs>
+                { hatch() }
                 <g aria-hidden="true">{ for diagram.shapes.iter().map(shape) }</g>
                 { group(&others) }
                 { for diagram.slot_grid.map(|grid| slot_grid::view(grid, &svg, diagram.size.0, *lang, &dispatch)) }
             </svg>
         </>
+    }
+}
+
+fn hatch() -> Html {
+    html! {
+        <defs>
+            <pattern id="diagram-hatch" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                <rect class="hatch-line" width="2" height="7" />
+            </pattern>
+        </defs>
+    }
+}
+
+/// The diagram for an exported picture, centred in `room` and reduced if it is larger. Of one that scrolls, it is the
+/// header and the end.
+pub(crate) fn exported(diagram: &Diagram, room: (f64, f64)) -> Html {
+    let (width, whole) = (diagram.size.0.max(1.0), diagram.size.1.max(1.0));
+    let height = if diagram.header.is_some() { whole.min(room.1) } else { whole };
+    let scale = (room.0 / width).min(room.1 / height).min(1.0);
+    let (x, y) = ((room.0 - width * scale) / 2.0, (room.1 - height * scale) / 2.0);
+    let (pinned, others): (Vec<&Target>, _) =
+        diagram.targets.iter().partition(|it| diagram.header.is_some() && it.node.is_some());
+    let group = |it: &&Target| html! { <g class={it.class.clone()}>{ for it.shapes.iter().map(shape) }</g> };
+    html! {
+        <svg>
+            <g class={classes!("diagram", diagram.steps().map(|_| "requests"))} transform={format!("translate({x:.1} {y:.1}) scale({scale:.3})")}>
+                { hatch() }
+                <svg width={format!("{width:.0}")} height={format!("{height:.0}")} viewBox={format!("0 {:.0} {width:.0} {height:.0}", whole - height)}>
+                    <>{ for diagram.shapes.iter().map(shape) }</>
+                    { for others.iter().map(group) }
+                </svg>
+                if let Some((height, shapes)) = &diagram.header {
+                    <rect class="paper" width={format!("{width:.0}")} height={height.to_string()} />
+                    <>{ for shapes.iter().map(shape) }</>
+                    { for pinned.iter().map(group) }
+                }
+            </g>
+        </svg>
     }
 }
 

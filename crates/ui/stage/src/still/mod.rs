@@ -4,6 +4,7 @@
 //! Rasterising the SVG is left to the browser or the command line.
 
 mod animation;
+mod figure;
 mod gif;
 mod markup;
 mod sheet;
@@ -18,9 +19,11 @@ use animation::{Frame, animate};
 use markup::{MarkupNode, read};
 use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::internal::data::DataView;
+use slotlab_protocol::internal::figure::{ReelDetails, Scene, Still};
 use slotlab_protocol::page::Theme;
+use slotlab_protocol::view::diagram::Diagram;
 use slotlab_protocol::view::packets::Packets;
-use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, STAGE};
+use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
 use slotlab_protocol::view::stage::Stage;
 use slotlab_ui_kit::internal::ContextParts;
 use std::collections::BTreeSet;
@@ -46,12 +49,16 @@ pub enum PictureFormat {
 pub struct RenderedFrames {
     frames: Vec<Frame>,
     theme: Theme,
+    /// Whether a frame shows another view than the ring.
+    has_diagram: bool,
+    /// Set if the frames are the drawings of a figure's still.
+    still: Option<(Still, Lang)>,
 }
 
 /// Renders the captured frames without a browser.
 #[cfg(feature = "still")]
 pub fn print(reel: &PictureFrames) -> RenderedFrames {
-    internal::print(reel, &[])
+    internal::print(reel, &ReelDetails::default())
 }
 
 /// Not part of the public API.
@@ -66,11 +73,15 @@ pub(crate) struct ShotProps {
     stage: Shared<Stage>,
     packets: Shared<Packets>,
     data: Shared<DataView>,
+    diagram: Option<Diagram>,
     lang: Lang,
 }
 
 #[component]
-pub(crate) fn ShotView(ShotProps { stage, packets, data, lang }: &ShotProps) -> Html {
+pub(crate) fn ShotView(ShotProps { stage, packets, data, diagram, lang }: &ShotProps) -> Html {
+    if let Some(diagram) = diagram {
+        return crate::diagram::exported(diagram, (stage.width, stage.height));
+    }
     let mut context = ContextParts::default();
     context.data = data.clone();
     html! {
@@ -80,22 +91,24 @@ pub(crate) fn ShotView(ShotProps { stage, packets, data, lang }: &ShotProps) -> 
     }
 }
 
-pub(crate) fn props(
-    reel: &PictureFrames,
-    shot: &PictureFrame,
-    data: Option<&DataView>,
-) -> ShotProps {
+pub(crate) fn props(reel: &PictureFrames, shot: &PictureFrame, scene: Option<&Scene>) -> ShotProps {
     ShotProps {
         stage: Shared::new(shot.stage.clone()),
         packets: Shared::new(shot.packets.clone()),
-        data: Shared::new(data.cloned().unwrap_or_default()),
+        data: Shared::new(scene.map(|it| it.data.clone()).unwrap_or_default()),
+        diagram: scene.and_then(|it| it.diagram.clone()),
         lang: reel.look.lang,
     }
 }
 
 impl RenderedFrames {
-    pub(crate) fn new(theme: Theme) -> RenderedFrames {
-        RenderedFrames { frames: Vec::new(), theme }
+    pub(crate) fn new(look: PictureOptions, details: &ReelDetails) -> RenderedFrames {
+        RenderedFrames {
+            frames: Vec::new(),
+            theme: look.theme,
+            has_diagram: details.scenes.iter().any(|it| it.diagram.is_some()),
+            still: details.still.clone().map(|it| (it, look.lang)),
+        }
     }
 
     /// Appends a frame, given the markup of its stage. A frame equal to the previous one only extends its duration.
@@ -103,12 +116,10 @@ impl RenderedFrames {
         // A browser writes `&nbsp;`, which SVG does not define.
         let stage = read(&html.replace("&nbsp;", "\u{a0}")).into_iter().next();
         let Some(MarkupNode::Element { inside, .. }) = stage else { return };
-        let items = inside
-            .into_iter()
-            .flat_map(MarkupNode::flatten_groups)
-            .chain(read(&caption_markup(shot)))
-            .collect();
-        match self.frames.last_mut().filter(|last| last.items == items) {
+        let caption = if self.still.is_some() { String::new() } else { caption_markup(shot) };
+        let items =
+            inside.into_iter().flat_map(MarkupNode::flatten_groups).chain(read(&caption)).collect();
+        match self.frames.last_mut().filter(|last| last.items == items && self.still.is_none()) {
             Some(last) => last.duration_ms += shot.lasts,
             None => self.frames.push(Frame { items, duration_ms: shot.lasts }),
         }
@@ -116,7 +127,12 @@ impl RenderedFrames {
 
     /// All frames as one SVG, which is animated if there are several.
     pub fn svg(&self) -> String {
-        self.draw(&self.frames)
+        match &self.still {
+            Some((still, lang)) => {
+                figure::draw(&self.frames, still, *lang, &self.rules(&self.frames))
+            }
+            None => self.draw(&self.frames),
+        }
     }
 
     /// Each frame as its own SVG, with its duration in milliseconds.
@@ -133,7 +149,11 @@ impl RenderedFrames {
         let mut classes = BTreeSet::new();
         let all = frames.iter().flat_map(|frame| &frame.items);
         all.for_each(|item| item.each_class(&mut |class| _ = classes.insert(class)));
-        sheet::rules(&classes, self.theme)
+        match &self.still {
+            None if !self.has_diagram => sheet::rules(&classes, self.theme),
+            Some((still, _)) if still.has_both_themes => sheet::browser_rules(&classes, None),
+            _ => sheet::browser_rules(&classes, Some(self.theme)),
+        }
     }
 
     fn draw(&self, frames: &[Frame]) -> String {

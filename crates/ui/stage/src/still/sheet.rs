@@ -6,6 +6,45 @@ use std::collections::BTreeSet;
 
 const TOKENS: &str = include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/tokens.css"));
 const STAGE: &str = include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/stage.css"));
+const DIAGRAMS: [&str; 2] = [
+    include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/diagrams.css")),
+    include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/requests.css")),
+];
+
+/// The rules for a picture that only browsers show. They keep their variables, so that without a `theme` the picture
+/// can follow the colour scheme of its page.
+pub(super) fn browser_rules(classes: &BTreeSet<&str>, theme: Option<Theme>) -> String {
+    let tokens = blocks(TOKENS);
+    let of = |selector: &str| {
+        let own = tokens.iter().filter(|(own, _)| own.ends_with(selector));
+        let variables = own.flat_map(|(_, body)| body.split_inclusive(';')).map(str::trim);
+        format!(":root{{{}}}", variables.collect::<String>())
+    };
+    let of_theme = |theme: Theme| of(&format!("[data-theme={}]", theme.name()));
+    let mut out = of(":root") + &of_theme(theme.unwrap_or(Theme::Light));
+    if theme.is_none() {
+        out.extend(["@media (prefers-color-scheme:dark){", &of_theme(Theme::Dark), "}"]);
+    }
+    out += "\n.paper{fill:var(--stage)}*{animation:none!important}\n";
+    for (selectors, body) in [TOKENS, STAGE].into_iter().chain(DIAGRAMS).flat_map(blocks) {
+        if without_arguments(&selectors).split(',').any(|one| applies(one.trim(), classes)) {
+            out.extend([&selectors, "{", body.trim(), "}\n"]);
+        }
+    }
+    out
+}
+
+/// A list of selectors without its `:is()` and `:not()`, so that it matches at least as much.
+fn without_arguments(selectors: &str) -> String {
+    let mut depth = 0;
+    let is_outside = |letter: &char| {
+        depth += i32::from(*letter == '(');
+        let is_outside = depth == 0;
+        depth -= i32::from(*letter == ')');
+        is_outside
+    };
+    selectors.replace(":is(", "(").replace(":not(", "(").chars().filter(is_outside).collect()
+}
 
 /// The CSS rules for a picture with these classes, starting with the background's. Variables are replaced by their
 /// values, because only browsers support them.

@@ -9,7 +9,7 @@ use crate::protocol::view::diagram::{Diagram, Shape, Table, Target};
 /// With more nodes, a view shows groups instead of single nodes.
 pub(crate) const MAX_DETAILED_NODES: usize = 30;
 /// The height of the title above a diagram and the status line below it, as in the style sheet.
-const CHROME: f64 = 32.0 + 52.0;
+pub(super) const CHROME: f64 = 32.0 + 52.0;
 pub(crate) const MARGIN: f64 = 12.0;
 /// The maximum width of a node name. Longer names are truncated.
 const MAX_NAME: f64 = 120.0;

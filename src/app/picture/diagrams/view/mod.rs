@@ -43,7 +43,10 @@ pub(crate) fn is_bar(session: &Session) -> bool {
 }
 
 pub(crate) fn frame(session: &Session) -> Frame {
-    Frame::new(session.page.lang, session.page.stage, session.navigation.is_text)
+    let (width, height) = session.page.stage;
+    // A figure shows neither the diagram's title nor its status line.
+    let height = if session.figure.is_some() { height + canvas::CHROME } else { height };
+    Frame::new(session.page.lang, (width, height), session.navigation.is_text)
 }
 
 /// Builds the current diagram. Returns `None` while the stage shows the ring.

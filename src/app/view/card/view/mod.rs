@@ -49,6 +49,10 @@ pub(crate) fn draw(
         return Some(finish(session, view, draft));
     };
     let source = Source { session, run, members, view, lang, shows_details };
+    if session.figure.is_some() {
+        let latest = subject::newest(session, run).into_iter().find_map(|it| describe(&source, it));
+        return latest.map(|it| it.card);
+    }
     if let Some(opened) = results::refusal(&source).or_else(|| editors::draw(&source)) {
         return Some(finish(session, view, opened));
     }

@@ -35,8 +35,11 @@ pub(super) fn sign(
     let is_idle = client.streams.is_empty()
         && session.run.as_ref().and_then(|run| session.navigation.requests.drawn(run)).is_none();
     let gives_way = options.part.is_some_and(|it| it.fact.is_some()) && is_idle && is_narrow(size);
+    let is_unused = session.figure.as_ref().is_some_and(|it| !it.sends_commands()) && is_idle;
     let name = match client.program {
-        _ if options.is_center_taken || gives_way => return client_sign::draw(size, layout, ""),
+        _ if options.is_center_taken || gives_way || is_unused => {
+            return client_sign::draw(size, layout, "");
+        }
         Program::RedisCli => return last_command::client(session, layout),
         Program::Application(Library::Lettuce) => "Lettuce".into(),
         Program::Application(Library::Jedis) => "Jedis".into(),

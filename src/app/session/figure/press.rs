@@ -1,0 +1,144 @@
+//! Runs the script of a figure's button. A press takes effect as a whole, or not at all.
+
+use super::skip_to_end;
+use crate::app::controls::nodes::cluster::needs_rebalance;
+use crate::app::labs::sharing::article_script::ANSWER_US;
+use crate::app::labs::sharing::figure::{Press, Start, Timing};
+use crate::app::session::keys::follow_client_side;
+use crate::app::simulation::console;
+use crate::app::simulation::run::Run;
+use crate::app::{Notice, Session};
+use crate::i18n::{text, word};
+use crate::internal::fault::FaultKind;
+use crate::primitives::{Millis, Time};
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Topic;
+use crate::script::ScriptRequest;
+use crate::sim::Action;
+use crate::teach::LessonLine;
+use crate::teach::node_line::NodeLine;
+
+/// The number of presses after which a figure has to start again.
+pub(super) const MAX_PRESSES: usize = 100;
+/// The time between two presses, which tells their results apart.
+const GAP: Millis = Millis(1);
+/// A shorter press without a failure or a change of the layout is not played, so that its last request is drawn at once.
+const MIN_PLAYED: Millis = Millis(1000);
+
+pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
+    let lines = session.figure.as_ref()?.buttons.get(index)?.lines.clone();
+    skip_to_end(session);
+    start_after_requests(session);
+    let again = lines.iter().rposition(|it| *it == LessonLine::Again);
+    if again.is_some() {
+        rewind(session);
+    }
+    let lines = &lines[again.map_or(0, |it| it + 1)..];
+    if lines.is_empty() {
+        return super::play_from_start(session);
+    }
+    let run = session.run.as_mut()?;
+    let (mark, at) = (run.mark(), run.world().now() + GAP);
+    run.seek(at);
+    let reply = match run_lines(session, lines) {
+        Ok(reply) => reply,
+        Err(why) => {
+            let run = session.run.as_mut()?;
+            run.rewind_to_mark(&mark);
+            run.refresh_derived_state();
+            skip_to_end(session);
+            session.notice = Some(Notice::Miscued(why));
+            return None;
+        }
+    };
+    let (figure, end) = (session.figure.as_mut()?, session.run.as_ref()?.world().now());
+    figure.presses.push(index);
+    (figure.timing, figure.last_press) = (Timing::Until(end), Some(Press { at, reply }));
+    show(session, at, end)
+}
+
+/// Returns to the end of the figure's script, and takes back every press.
+pub(super) fn rewind(session: &mut Session) -> Option<()> {
+    start_after_requests(session);
+    let (figure, run) = (session.figure.as_mut()?, session.run.as_mut()?);
+    let start = figure.start?;
+    if !std::mem::take(&mut figure.presses).is_empty() {
+        run.rewind_to_mark(&start.mark);
+        run.refresh_derived_state();
+    }
+    (figure.timing, figure.last_press, session.asked) = (Timing::Until(start.end), None, None);
+    skip_to_end(session)
+}
+
+/// Makes the result of the article's requests, such as its code blocks, the state to which Again returns.
+fn start_after_requests(session: &mut Session) -> Option<()> {
+    let figure = session.figure.as_mut().filter(|it| it.is_driven && it.end().is_none())?;
+    let run = session.run.as_ref()?;
+    let end = run.world().now();
+    figure.start = Some(Start { at: figure.start?.at.min(end), end, mark: run.mark() });
+    figure.timing = Timing::Until(end);
+    figure.presses.clear();
+    Some(())
+}
+
+/// Plays what a press has done between these moments.
+fn show(session: &mut Session, at: Time, end: Time) -> Option<()> {
+    let has_beats = session.run.as_ref()?.beats().last().is_some_and(|it| at < it.at);
+    let is_played = (has_beats || at + MIN_PLAYED < end) && !session.page.still;
+    session.playback_handler().seek(if is_played { at } else { end });
+    session.playback.play();
+    Some(())
+}
+
+/// Returns the last typed line with its reply, or the reason why a line was refused.
+fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[String; 2]>, String> {
+    if session.figure.iter().any(|it| MAX_PRESSES <= it.presses.len()) {
+        let limit = [("limit", MAX_PRESSES.into())];
+        return Err(text(session.page.lang, "figure-too-many-presses", &limit));
+    }
+    let mut reply = None;
+    for line in lines {
+        run_line(session, line)?;
+        if let LessonLine::Type(typed) = line {
+            session.perform(&LessonLine::Wait(ANSWER_US));
+            reply = Some([typed.clone(), console::view::so_far(session).join(" ")]);
+        }
+    }
+    Ok(reply)
+}
+
+fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), String> {
+    let directive = if let LessonLine::Do(text) = line { text.as_str() } else { "" };
+    if let Some(id) = session.run.as_ref().and_then(|run| needless(run, directive)) {
+        return Err(word(session.page.lang, id));
+    }
+    // A typed line waits for its reply only while playback is paused.
+    session.playback.pause();
+    let mark = session.run.as_ref().map(Run::mark);
+    let error = session.perform(line);
+    session.navigation.open(Topic::Failover);
+    if let Some(why) = crate::app::view::notice(session).or(error) {
+        return Err(why);
+    }
+    let cuts_off = directive.split_whitespace().next() == Some(FaultKind::CutOff.names().name);
+    if cuts_off {
+        session.route_basic(Msg::ClientBehind(true));
+    }
+    follow_client_side(session, mark.as_ref(), cuts_off);
+    Ok(())
+}
+
+/// The id of the reason, if the simulation would accept this directive although it changes nothing.
+fn needless(run: &Run, directive: &str) -> Option<&'static str> {
+    let world = run.world();
+    if let Ok(Some(line)) = NodeLine::parse(0, directive) {
+        return (line == NodeLine::Rebalance && !needs_rebalance(world))
+            .then_some("figure-balanced");
+    }
+    let Ok(ScriptRequest::Act(actions)) = run.directive(directive) else { return None };
+    match &actions[..] {
+        [Action::Rule(rule)] if world.rules().any(|it| it == rule) => Some("figure-fault-exists"),
+        [Action::Heal] if world.rules().next().is_none() => Some("figure-no-fault"),
+        _ => None,
+    }
+}

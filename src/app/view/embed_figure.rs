@@ -1,0 +1,171 @@
+//! Writes a figure of the present view for the embed dialog.
+//!
+//! The run is turned into `lab`, `keys` and `script`, and those are tried in a second session. If they do not give the
+//! same cluster, the figure gets the run's link instead.
+
+use super::animation::{self, PictureFrames};
+use super::figure::description;
+use crate::app::Session;
+use crate::app::labs::editor::SEED;
+use crate::app::labs::sharing::embed_options::{Embedding, FigureContent};
+use crate::app::labs::sharing::figure::{parse_buttons, sends_commands};
+use crate::app::session::figure::skip_to_end;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::server_state::Members;
+use crate::compose::labs;
+use crate::internal::action::SimAction;
+use crate::internal::fault::FaultKind;
+use crate::primitives::{Slot, Time};
+use crate::protocol::internal::figure::ReelDetails;
+use crate::protocol::page::StageKind;
+use crate::script::ScriptRequest;
+use crate::sim::Action;
+use crate::teach::{LessonLine, loose_line};
+
+/// A longer script is no easier to read than a link.
+const MAX_LINES: usize = 20;
+
+type Options = Vec<(&'static str, String)>;
+
+/// What the figure shows. `link` is that of the present moment.
+pub(super) fn content<'a>(
+    session: &'a Session,
+    chosen: &Embedding,
+    link: &str,
+) -> &'a FigureContent {
+    session.embed_form.content.get_or_init(|| find_content(session, chosen, link))
+}
+
+#[inline(never)]
+fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureContent {
+    let view = Some(session.stage_kind()).filter(|it| *it != StageKind::Ring);
+    let mut shared: Options = view.map(|it| ("view", it.name().into())).into_iter().collect();
+    shared.extend(session.pins.address());
+    let describe = |it: &Session| Some(description(it, &Members::of(it.run.as_ref()?)));
+    let is_same = |options: &Options| {
+        let reader = session.for_figure(options, None).filter(|it| it.notice.is_none());
+        reader.is_some_and(|it| describe(&it) == describe(session))
+    };
+    let readable = readable(session).map(|it| [it, shared.clone()].concat()).filter(is_same);
+    let needs_link = readable.is_none();
+    let mut options = readable.unwrap_or(shared);
+    options.extend((!chosen.article.at.is_empty()).then(|| ("at", chosen.article.at.clone())));
+    let mut content = FigureContent { options, needs_link, description: String::new() };
+    if let Some(mut reader) = reader(session, chosen, &content, link) {
+        skip_to_end(&mut reader);
+        content.description = describe(&reader).unwrap_or_default();
+    }
+    content
+}
+
+fn reader(
+    session: &Session,
+    chosen: &Embedding,
+    content: &FigureContent,
+    link: &str,
+) -> Option<Session> {
+    let mut options = content.options.clone();
+    options.push(("buttons", session.embed_form.buttons.clone()));
+    options.extend(chosen.article.lang.map(|it| ("lang", it.tag().into())));
+    options.extend(chosen.article.theme.map(|it| ("theme", it.name().into())));
+    session.for_figure(&options, content.needs_link.then_some(link))
+}
+
+/// The still's file name. Figures with different pictures get different names.
+pub(super) fn file_name(session: &Session, chosen: &Embedding, link: &str) -> String {
+    let content = content(session, chosen, link);
+    let buttons = parse_buttons(&session.embed_form.buttons, session.page.lang);
+    let mut text: String = content.options.iter().map(|(_, value)| value.as_str()).collect();
+    text += if content.needs_link { link } else { "" };
+    text += if buttons.is_ok_and(|it| sends_commands(&it)) { "client" } else { "" };
+    text += chosen.article.theme.map_or("", |it| it.name());
+    // The slot serves as a checksum. Without braces, all of the text counts.
+    let sum = Slot::of((text + &content.description).replace('{', "(").as_bytes()).number();
+    format!("figure-{sum:04x}.svg")
+}
+
+/// The frames of the still of the dialog's figure.
+pub(crate) fn still(session: &Session) -> Option<(PictureFrames, ReelDetails)> {
+    let (chosen, link) = (session.embedding.as_ref()?, &session.share.as_ref()?.link);
+    let mut reader = reader(session, chosen, content(session, chosen, link), link)?;
+    animation::still(&mut reader, file_name(session, chosen, link))
+}
+
+/// The options that probably repeat the run, if its lab is a built-in one and every action has a script line.
+fn readable(session: &Session) -> Option<Options> {
+    let (lab, run) = (labs::find_unmodified(session.bench.files())?, session.run.as_ref()?);
+    let mut options = vec![("lab", lab.name.to_owned())];
+    let seed = run.world().seed().0;
+    options.extend((seed != SEED).then(|| ("seed", seed.to_string())));
+    let played = run.timeline().actions_played().iter().filter(|(at, _)| run.zero() <= *at);
+    let played: Vec<_> = played.filter(|_| 0 < run.user_actions()).collect();
+    let mut lines: Vec<String> = Vec::new();
+    for (index, (at, action)) in played.iter().enumerate() {
+        let follows_add = 0 < index && matches!(played[index - 1].1, Action::AddServer { .. });
+        match SimAction::decode(action) {
+            SimAction::AddKeys { spec, .. } if index == 0 => options.push(("keys", spec.keys)),
+            SimAction::OpenClient { .. } | SimAction::CloseClient(_) => {}
+            SimAction::Script { .. } | SimAction::RunJob { .. } if follows_add => {}
+            decoded => lines.push(line(run, action, decoded).filter(|it| !it.contains(';'))?),
+        }
+        let next = played.get(index + 1).map_or(run.world().now(), |it| it.0);
+        lines.extend(wait(run, *at, next));
+    }
+    options.extend((!lines.is_empty()).then(|| ("script", lines.join("; "))));
+    (lines.len() <= MAX_LINES).then_some(options)
+}
+
+fn line(run: &Run, action: &Action, decoded: SimAction) -> Option<String> {
+    let on = |word: &str, node| format!("{word} {}", run.name_of(node));
+    let fault = |kind: FaultKind, node| on(kind.names().name, node);
+    Some(match decoded {
+        SimAction::KillProcess(node) => fault(FaultKind::Kill, node),
+        SimAction::Kill(node) => fault(FaultKind::KillContainer, node),
+        SimAction::Crash(node) => fault(FaultKind::Crash, node),
+        SimAction::Stop(node) => fault(FaultKind::StopContainer, node),
+        SimAction::Restart(node) => fault(FaultKind::Restart, node),
+        SimAction::Pause(node) => fault(FaultKind::Freeze, node),
+        SimAction::LoseDisk(node) => fault(FaultKind::WipeDisk, node),
+        SimAction::LosePower(nodes) => fault(FaultKind::LoseHost, *nodes.first()?),
+        SimAction::Start(node) => on("start", node),
+        SimAction::Resume(node) => on("resume", node),
+        SimAction::Heal => "heal".into(),
+        SimAction::Lift(_) => "lift".into(),
+        SimAction::Rule(_) => {
+            let kinds = [FaultKind::CutOff, FaultKind::CutReplication, FaultKind::SlowReplication];
+            let mut all =
+                run.shown_servers().iter().flat_map(|it| kinds.map(|kind| fault(kind, *it)));
+            all.find(|it| {
+                matches!(run.directive(it), Ok(ScriptRequest::Act(own)) if own.first() == Some(action))
+            })?
+        }
+        SimAction::AddKeys { spec, .. } => format!("add-keys {}", spec.keys),
+        SimAction::Type { line, .. } | SimAction::Shell { line, .. } => {
+            if matches!(loose_line(&line), LessonLine::Type(_)) {
+                line
+            } else {
+                format!("$ {line}")
+            }
+        }
+        // These two are guesses, which the trial confirms or rejects.
+        SimAction::AddServer { .. } => "add-master".into(),
+        SimAction::Script { .. } | SimAction::RunJob { .. } => "rebalance".into(),
+        _ => return None,
+    })
+}
+
+/// The wait between two actions. The author's idle time is left out, unless a failure is still going on.
+fn wait(run: &Run, from: Time, to: Time) -> Option<String> {
+    let stories = || run.stories().all().filter_map(|it| it.until(to));
+    let tenths = if stories().any(|it| it.settled().is_none()) {
+        to.micros_since(from) / 100_000
+    } else {
+        let last = stories().flat_map(|it| it.chapters).map(|it| it.at).max();
+        (last.filter(|it| from < *it)?.micros_since(from) / 1_000_000 + 3) * 10
+    };
+    match (tenths / 10, tenths % 10) {
+        (0, 0) => None,
+        (seconds, 0) => Some(format!("wait {seconds} s")),
+        (seconds, rest) => Some(format!("wait {seconds}.{rest} s")),
+    }
+}

@@ -1,0 +1,144 @@
+//! Builds the view data of a figure: its caption, its controls and the picture's alternative text.
+
+use super::View;
+use super::card::subject::{self, Subject};
+use crate::app::Session;
+use crate::app::labs::sharing::figure::Figure;
+use crate::app::session::figure::scrubber;
+use crate::app::simulation::requests::index::is_typed;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::server_state::{Member, Members};
+use crate::app::text_width::{Typeface, width};
+use crate::i18n::{Lang, text, word};
+use crate::protocol::internal::figure::{FigureCaption, FigureView, Player};
+use crate::teach::LessonLine;
+
+/// With more nodes, the alternative text only counts them.
+const MAX_DESCRIBED_NODES: usize = 12;
+/// The maximum length of a reply in the caption, in characters.
+const MAX_REPLY: usize = 100;
+
+#[inline(never)]
+pub(super) fn draw(
+    session: &Session,
+    figure: &Figure,
+    members: &Members,
+    view: &View,
+) -> FigureView {
+    let task = session.article.as_ref().map(|it| it.task.clone()).unwrap_or_default();
+    let error = view.opening.as_ref().filter(|it| it.percent.is_none()).map(|it| it.says.clone());
+    let result = session.run.as_ref().and_then(|run| result(session, figure, run, view, &task));
+    let caption = match (error.or_else(|| super::notice(session)), result) {
+        (Some(text), _) => FigureCaption { text, is_error: true, ..FigureCaption::default() },
+        (None, Some([title, text])) => fitted(title, &text, session.page.window.0),
+        (None, None) => FigureCaption { text: task.clone(), ..FigureCaption::default() },
+    };
+    let has_own_again = figure.buttons.iter().any(|it| it.lines == [LessonLine::Again]);
+    let needs_again = !figure.buttons.is_empty() && !has_own_again && !figure.is_replay;
+    FigureView {
+        description: description(session, members),
+        task,
+        caption,
+        buttons: figure.buttons.iter().map(|it| it.label.clone()).collect(),
+        again: needs_again.then_some(!figure.presses.is_empty()),
+        player: figure.is_replay.then(|| player(session).unwrap_or_default()),
+    }
+}
+
+fn player(session: &Session) -> Option<Player> {
+    let scrubber = scrubber(session)?;
+    Some(Player {
+        is_playing: session.playback.playing,
+        position: scrubber.position(session.run.as_ref()?.world().now()),
+        length: scrubber.length(),
+        phases: scrubber.phases.iter().map(|it| it.name(session.page.lang)).collect(),
+    })
+}
+
+/// The title and the text of the latest result. `None` while the caption is the task.
+fn result(
+    session: &Session,
+    figure: &Figure,
+    run: &Run,
+    view: &View,
+    task: &str,
+) -> Option<[String; 2]> {
+    let (now, latest) = (run.world().now(), subject::newest(session, run)[0]);
+    let press = figure.last_press.as_ref().filter(|it| it.at <= now);
+    let has_begun =
+        press.is_some() || figure.is_driven || figure.is_replay && figure.start?.at < now;
+    if !has_begun && (!task.is_empty() || figure.is_replay) {
+        return None;
+    }
+    let request = session.navigation.requests.operation(run).filter(|it| is_typed(it));
+    // The view Requests has its own caption for each hop.
+    if let Some(diagram) = view.diagram.as_ref().filter(|it| it.steps().is_some())
+        && request.is_some_and(|it| latest.at <= it.started_at)
+    {
+        return Some([diagram.title.clone(), diagram.status.clone()]);
+    }
+    match press {
+        Some(press) if latest.at < press.at && figure.end() == Some(now) => {
+            let unchanged = || [String::new(), word(session.page.lang, "figure-unchanged")];
+            let shortened = |[line, reply]: [String; 2]| [line, shortened(&reply)];
+            Some(press.reply.clone().map_or_else(unchanged, shortened))
+        }
+        None if matches!(latest.subject, Subject::Start | Subject::Keys) => None,
+        _ => view.main_card.as_ref().map(|it| [with_full_stop(&it.title), it.text.to_text()]),
+    }
+}
+
+fn shortened(reply: &str) -> String {
+    let end = (MAX_REPLY < reply.chars().count()).then_some('…');
+    reply.chars().take(MAX_REPLY).chain(end).collect()
+}
+
+fn with_full_stop(title: &str) -> String {
+    if title.ends_with(['.', '?', '…']) { title.to_owned() } else { format!("{title}.") }
+}
+
+/// The caption with as many whole sentences of `text` as its lines have room for. They are in `www/css/figure.css`.
+fn fitted(title: String, text: &str, window: f64) -> FigureCaption {
+    // The caption's letters are larger than those that `width` measures, and its lines are not full.
+    let room = (window - 24.0) * if window < 520.0 { 3.0 * 0.78 } else { 2.0 * 0.76 };
+    let fits = |it: &&str| width(&title, Typeface::SmallBold) + width(it, Typeface::Small) <= room;
+    let sentences = text.rmatch_indices(". ").map(|(at, _)| &text[..=at]);
+    let mut choices = [text].into_iter().chain(sentences);
+    let has_title = title.ends_with(['.', '?', '…']);
+    let text = choices.find(fits).unwrap_or(if has_title { "" } else { text }).to_owned();
+    FigureCaption { title, text, is_error: false }
+}
+
+/// The picture in words: the view, each node's role and state, and the number of keys.
+pub(crate) fn description(session: &Session, members: &Members) -> String {
+    let (lang, Some(run)) = (session.page.lang, &session.run) else { return String::new() };
+    let view = word(lang, session.stage_kind().label());
+    let mut sentences = vec![text(lang, "figure-view", &[("view", view.into())])];
+    if members.0.len() <= MAX_DESCRIBED_NODES {
+        sentences.extend(members.0.iter().map(|it| describe_node(lang, it, members)));
+    } else {
+        let down = members.0.iter().filter(|it| !it.answers()).count();
+        let counts = [("count", members.0.len().into()), ("down", down.into())];
+        sentences.push(text(lang, "figure-nodes", &counts));
+    }
+    if run.world().rules().next().is_some() {
+        sentences.push(word(lang, "figure-network-fault"));
+    }
+    let keys = u64::from(run.key_census().total().existing());
+    sentences.extend((0 < keys).then(|| text(lang, "figure-keys", &[("count", keys.into())])));
+    sentences.join(" ")
+}
+
+fn describe_node(lang: Lang, member: &Member, members: &Members) -> String {
+    let own = member.myself();
+    let master = own.and_then(|it| it.master);
+    let master = members.0.iter().find(|it| master.is_some() && it.id == master);
+    let slots = own.map(|it| it.slots.to_string()).unwrap_or_default();
+    let (id, detail) = match master {
+        _ if !member.answers() => ("figure-node.down", String::new()),
+        Some(master) => ("figure-node.replica", master.name.clone()),
+        None if slots.is_empty() => ("figure-node.empty", slots),
+        None => ("figure-node", shortened(&slots)),
+    };
+    text(lang, id, &[("name", member.name.as_str().into()), ("detail", detail.into())])
+}

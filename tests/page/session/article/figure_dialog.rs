@@ -1,0 +1,60 @@
+//! The embed dialog writes a figure of the present view.
+
+use super::{pass, screens};
+use slotlab::internal::page;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::figure::EmbedFormMessage;
+use slotlab::session::page::Dialog;
+use slotlab::session::{Msg, Session};
+
+/// The element and the frame's address.
+fn snippets(author: &mut Session) -> [String; 2] {
+    author.update(Msg::Dialog(Some(Dialog::Embed)));
+    let ways = page::view(author).embed.expect("the dialog").ways;
+    let code = |place: &str| ways.iter().find(|it| it.place == place).expect(place).code.clone();
+    [code("HTML"), code("Notion")]
+}
+
+#[test]
+fn a_run_of_a_built_in_lab_becomes_readable_attributes() {
+    for (options, expected) in [
+        ("lab=three-hosts&view=hosts", r#"figure lab="three-hosts" view="hosts" lang"#),
+        (
+            "keys=user:1..300&script=kill 7002; wait 60 s",
+            r#"keys="user:1..300" script="kill 7002; wait 1"#,
+        ),
+        ("script=set a 1; cut-off 7001; wait 2 s", r#"script="set a 1; cut-off 7001; wait 2"#),
+        ("lab=three-masters&script=add-master; rebalance", r#"script="add-master; rebalance""#),
+        ("script=slow 200ms 7001 | rest", r##"run="#"##),
+    ] {
+        let mut author = screens::open(&format!("?embed&{options}"));
+        pass(&mut author, 100);
+        let [element, address] = snippets(&mut author);
+        assert!(element.contains(expected), "{element}");
+        let mut reader = screens::open(&address);
+        pass(&mut reader, 100);
+        let description = page::view(&reader).figure.expect("a figure").description;
+        assert!(element.contains(&format!(r#".svg" alt="{description}""#)), "{element}");
+    }
+}
+
+#[test]
+fn buttons_stay_text_and_a_mistake_in_them_is_named() {
+    let mut author = screens::open("?lab=tutorial-6");
+    snippets(&mut author);
+    for (buttons, has_error) in [("kill 7001", true), (r#""><b>: set a "1""#, false)] {
+        page::dispatch(&mut author, Message::EmbedForm(EmbedFormMessage::Buttons(buttons.into())));
+        assert_eq!(page::view(&author).embed_form.error.is_some(), has_error);
+    }
+    assert!(snippets(&mut author)[0].contains(r#"buttons="&quot;>&lt;b>: set a &quot;1&quot;""#));
+}
+
+#[test]
+fn the_hashing_topic_offers_the_widget_first() {
+    let mut author = screens::open("?topic=hash&key=cart:42");
+    let [element, address] = snippets(&mut author);
+    assert!(element.contains(r#"<slotlab-hash data-key="cart:42" masters="3""#), "{element}");
+    assert!(address.contains("/hash/?key=cart%3A42&masters=3"), "{address}");
+    page::dispatch(&mut author, Message::EmbedForm(EmbedFormMessage::Compact(false)));
+    assert!(snippets(&mut author)[0].contains(r#"topic="hash""#));
+}

@@ -1,0 +1,233 @@
+//! A figure: one picture, one caption and the author's buttons.
+
+use super::{ask, pass, screens};
+use serde_json::json;
+use slotlab::api::{ArticleConnection, ClusterStatus};
+use slotlab::internal::page;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::figure::{FigureMessage, FigureView};
+use slotlab::session::{Msg, Session};
+
+const LOST_WRITE: &str = "lab=tutorial-6&pin=order:pen&script=set order:pen unpaid&task=Press them.&buttons=\
+    Cut off 7001: cut-off 7001 | Pay: set order:pen paid | Heal: wait 15 s; heal; wait 5 s | Read: get order:pen";
+const GROWTH: &str =
+    "lab=three-masters&keys=user:1..300&buttons=Add a master: add-master | Rebalance: rebalance";
+const REPLAY: &str = "lab=tutorial-6&keys=user:1..300&script=kill 7002; wait 15 s&at=replay";
+
+pub(super) fn open(options: &str) -> Session {
+    let mut session = screens::open(&format!("?embed&figure&{options}"));
+    session.update(Msg::Resized { window: (680.0, 480.0), stage: (680.0, 380.0), track: 0.0 });
+    while session.is_preparing_article() {
+        pass(&mut session, 50);
+    }
+    session
+}
+
+fn figure(session: &Session) -> FigureView {
+    page::view(session).figure.expect("a figure")
+}
+
+fn caption(session: &Session) -> String {
+    let caption = figure(session).caption;
+    format!("{} {}", caption.title, caption.text).trim().to_owned()
+}
+
+fn send(session: &mut Session, message: FigureMessage) {
+    page::dispatch(session, Message::Figure(message));
+}
+
+/// Plays until the figure pauses, and returns the wall time in milliseconds.
+fn finish(session: &mut Session) -> u64 {
+    let mut millis = 0;
+    while session.playback.playing {
+        pass(session, 50);
+        millis += 50;
+        assert!(millis < 120_000, "it does not stop: {}", caption(session));
+    }
+    millis
+}
+
+fn press(session: &mut Session, index: usize) -> String {
+    send(session, FigureMessage::Press(index));
+    finish(session);
+    caption(session)
+}
+
+fn state(session: &Session) -> (ClusterStatus, usize) {
+    let lost = session.run.as_ref().expect("a run").world().history().lost_writes().count();
+    (ClusterStatus::of(session).expect("a run"), lost)
+}
+
+#[test]
+fn every_view_is_a_figure_without_the_playgrounds_controls_and_time_stands() {
+    for view in ["ring", "hosts", "slots", "beliefs", "sequence", "requests"] {
+        let mut session = open(&format!("lab=three-hosts&keys=user:1..300&view={view}&task=Look."));
+        let before = state(&session);
+        pass(&mut session, 3000);
+        let shown = page::view(&session);
+        assert_eq!((state(&session), caption(&session)), (before, "Look.".into()), "{view}");
+        assert_eq!(shown.diagram.is_some(), view != "ring");
+        assert!(shown.screen.is_figure && !shown.screen.has_bar() && shown.keymap.0.is_empty());
+        assert!(figure(&session).description.ends_with("There are 300 keys."));
+    }
+    assert!(page::view(&screens::open("?embed&lab=three-hosts")).figure.is_none());
+}
+
+#[test]
+fn only_a_figure_that_sends_commands_draws_a_client() {
+    for (options, has_client) in [
+        (GROWTH, false),
+        (REPLAY, false),
+        (LOST_WRITE, true),
+        ("script=get a", true),
+        ("traffic=even", true),
+    ] {
+        assert_eq!(
+            !page::view(&open(options)).stage.client.name.is_empty(),
+            has_client,
+            "{options}"
+        );
+    }
+}
+
+#[test]
+fn four_buttons_lose_a_confirmed_write() {
+    let mut session = open(LOST_WRITE);
+    assert_eq!(caption(&session), "Press them.");
+    let captions = [0, 1, 2, 3].map(|index| press(&mut session, index));
+    assert!(captions[0].contains("7001") && captions[1].contains("7001"), "{captions:#?}");
+    assert!(captions[2].contains("lost") && captions[3].contains("unpaid"), "{captions:#?}");
+    assert_eq!(state(&session).1, 1);
+}
+
+#[test]
+fn a_press_that_cannot_work_says_why_and_changes_nothing() {
+    for (options, presses, reason) in [
+        (GROWTH, &[1][..], "already balanced"),
+        (LOST_WRITE, &[0, 0], "already has this fault"),
+        (LOST_WRITE, &[2], "no fault to heal"),
+        ("buttons=Kill: wait 1 s; kill 7002; kill 7002", &[0], "7002"),
+        ("buttons=Kill: kill 7009", &[0], "7009"),
+    ] {
+        let (mut session, (last, earlier)) =
+            (open(options), presses.split_last().expect("a press"));
+        earlier.iter().for_each(|it| _ = press(&mut session, *it));
+        let (before, said) = (state(&session), press(&mut session, *last));
+        assert!(figure(&session).caption.is_error && said.contains(reason), "{options}: {said}");
+        assert_eq!(state(&session), before, "{options}");
+    }
+}
+
+/// Every order of three presses, some of them twice.
+#[test]
+fn the_result_depends_on_the_order_of_the_presses_and_not_on_their_timing() {
+    let (mut patient, mut hasty) = (open(LOST_WRITE), open(LOST_WRITE));
+    let start = (state(&patient), caption(&patient));
+    for number in (0..64).step_by(3).chain([0b10_01_00]) {
+        let order = [number % 4, number / 4 % 4, number / 16];
+        for index in order {
+            assert!(!press(&mut patient, index).is_empty(), "{order:?}");
+            send(&mut hasty, FigureMessage::Press(index));
+            pass(&mut hasty, 100);
+        }
+        finish(&mut hasty);
+        let work =
+            ask(&mut ArticleConnection::default(), &mut hasty, &json!({ "id": 1, "do": "figure" }));
+        let mut returned =
+            open(&format!("{LOST_WRITE}&{}", work["work"].as_str().expect("a query")));
+        finish(&mut returned);
+        assert_eq!(
+            [state(&hasty), state(&returned)],
+            [state(&patient), state(&patient)],
+            "{order:?}"
+        );
+        for session in [&mut patient, &mut hasty] {
+            send(session, FigureMessage::Again);
+            assert_eq!((state(session), caption(session)), start, "{order:?}");
+        }
+    }
+}
+
+#[test]
+fn a_new_master_gets_a_quarter_of_the_slots_and_again_takes_it_away() {
+    let mut session = open(&format!("{GROWTH} | Reset: again"));
+    assert_eq!(figure(&session).again, None);
+    assert!(press(&mut session, 0).contains("node-4"));
+    press(&mut session, 1);
+    assert_eq!(state(&session).0.nodes[3].slots, "0-1364 5461-6826 10923-12287");
+    press(&mut session, 2);
+    assert_eq!(state(&session).0.nodes.len(), 3);
+}
+
+#[test]
+fn a_command_without_hops_shows_its_reply() {
+    let mut session = open("keys=user:1..300&buttons=Count: dbsize | Wait: wait 2 s");
+    assert_eq!(press(&mut session, 0), "dbsize (integer) 95");
+    assert_eq!(press(&mut session, 1), "Nothing has changed.");
+}
+
+#[test]
+fn labels_end_at_a_colon_and_a_bar_may_belong_to_a_script() {
+    let buttons = "Split <b>: partition 7001 | rest |\n  user:1 읽기:\n get user:1 |";
+    assert_eq!(figure(&open(&format!("buttons={buttons}"))).buttons, ["Split <b>", "user:1 읽기"]);
+    for (options, error) in [
+        ("?embed&figure&buttons=kill 7001", "has no label"),
+        ("?embed&figure&buttons=Kill:", "has no script"),
+        (&format!("?embed&figure&buttons={}", "A: dbsize |".repeat(9)), "at most 8"),
+        ("?embed&buttons=Kill: kill 7001", "needs the option"),
+        ("?embed&figure&topic=hash", "cannot have"),
+    ] {
+        let notice = page::view(&screens::open(options)).notice.unwrap_or_default();
+        assert!(notice.contains(error), "{options}: {notice}");
+    }
+}
+
+#[test]
+fn a_replay_takes_about_as_long_as_the_exported_animation_and_can_be_scrubbed() {
+    let mut session = open(REPLAY);
+    let is_up = |session: &Session| state(session).0.nodes[1].up;
+    assert!(is_up(&session) && figure(&session).description.ends_with("300 keys."));
+    let (played, end) = (finish(&mut session), state(&session));
+    assert!(caption(&session).contains("7005"), "{}", caption(&session));
+    let look = slotlab::view::reel::PictureOptions { moves: true, ..Default::default() };
+    let (reel, _) =
+        page::reel(&session.recording().expect("a run").to_json(), look).expect("it opens");
+    let exported: u64 = reel.shots.iter().map(|it| it.lasts).sum();
+    assert!((exported * 2 / 3..exported * 4 / 3).contains(&played), "{played} and {exported} ms");
+
+    let player = figure(&session).player.expect("a player");
+    assert_eq!((player.position, player.phases.len()), (player.length, 5));
+    for position in (0..=player.length).step_by(10) {
+        send(&mut session, FigureMessage::Seek(position));
+        assert_eq!(figure(&session).player.map(|it| it.position), Some(position));
+        assert_eq!(is_up(&session), position == 0);
+    }
+    send(&mut session, FigureMessage::Again);
+    assert!(is_up(&session) && 10_000 < finish(&mut session));
+    assert_eq!(state(&session), end);
+}
+
+#[test]
+fn a_request_of_the_article_lets_time_run_until_the_cluster_is_quiet() {
+    let (mut session, mut connection) = (open("keys=user:1..30"), ArticleConnection::default());
+    ask(&mut connection, &mut session, &json!({ "id": 1, "do": "act", "what": "kill 7002" }));
+    finish(&mut session);
+    assert_eq!(state(&session).0.nodes[4].role, "master");
+    let reply = ask(&mut connection, &mut session, &json!({ "id": 2, "do": "figure" }));
+    assert!(reply["work"].is_null(), "{reply}");
+}
+
+#[test]
+fn a_block_names_the_lines_that_its_author_has_quoted() {
+    let (mut session, mut connection) = (open("lab=tutorial-6"), ArticleConnection::default());
+    let block = "# redis-cluster figure\n$ redis-cli -p 7005 info replication\nrole:slave\n...\nmaster_link_status:up";
+    ask(&mut connection, &mut session, &json!({ "id": 1, "do": "article", "blocks": [block] }));
+    let reply = ask(&mut connection, &mut session, &json!({ "id": 2, "do": "block", "index": 0 }));
+    let command = &reply["commands"][0];
+    let quoted = command["quoted"].as_array().expect("indices").iter();
+    let lines: Vec<_> = quoted
+        .filter_map(|it| command["lines"][it.as_u64()? as usize].as_str())
+        .map(str::trim)
+        .collect();
+    assert_eq!(lines, ["role:slave", "master_link_status:up"]);
+}
