@@ -94,6 +94,16 @@
     observer.observe(bar);
   }
 
+  /** Hides the author's text while the panel shows it, with the bare `output` blocks that the results include. @param {Block} block */
+  function replace(block) {
+    const { pre, panel } = block;
+    parts.setReplaced(pre, panel.host, panel.isReplacing);
+    for (const next of blocks.slice(blocks.indexOf(block) + 1)) {
+      if (next.options.output !== '') break;
+      parts.setReplaced(next.pre, next.panel.host, panel.hasResults);
+    }
+  }
+
   /** @param {HTMLElement} pre @param {Block[]} earlier */
   function createBlock(pre, earlier) {
     const source = parts.readBlock(pre);
@@ -105,7 +115,7 @@
       run: () => cluster()?.run(block),
       loadEditor: () => cluster()?.loadEditor(block),
       reset: () => cluster()?.reset(block),
-    });
+    }, () => replace(block));
     /** @type {Block} */
     const block = { ...source, pre, lang, panel };
     Object.defineProperty(panel.host, 'lab', { get: () => cluster()?.lab });
@@ -127,10 +137,15 @@
     }
     if (blocks.length === previous.length && blocks.every((block, index) => block === previous[index])) return;
 
-    for (const block of previous) if (!blocks.includes(block)) block.panel.host.remove();
-    for (const { pre, options, panel: { host } } of blocks) {
+    for (const { pre, panel: { host } } of previous.filter((block) => !blocks.includes(block))) {
+      parts.setReplaced(pre, host, false);
+      host.remove();
+    }
+    for (const block of blocks) {
       // The previous block's results include what a bare `output` block shows.
-      if (!host.isConnected && options.output !== '') parts.insertBelow(pre, host);
+      if (block.panel.host.isConnected || block.options.output === '') continue;
+      parts.insertBelow(block.pre, block.panel.host);
+      replace(block);
     }
     const unused = new Map(clusters.map((cluster) => [cluster.blocks[0], cluster]));
     clusters = parts.groupBlocks(blocks, dataset?.cluster).map((group) => {

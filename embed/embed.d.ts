@@ -12,6 +12,10 @@ export interface Options extends BuildOptions, WhatIfOptions {
    * The npm package needs it, or `setHome`.
    */
   home?: string;
+  /** Shows only the picture, a caption and your `buttons`. Time then passes only while a script runs. */
+  figure?: boolean;
+  /** A figure's buttons: `Kill: kill 7001; wait 15 s | Read: get user:1`. */
+  buttons?: string;
   /** A built-in lab such as `tutorial-6`, or `empty` to start from nothing. */
   lab?: string;
   /** Instead of `lab`: the URL of a Compose file, a zipped project, an exercise, a saved run or the output of `--cluster create`. */
@@ -26,7 +30,7 @@ export interface Options extends BuildOptions, WhatIfOptions {
   server?: 'redis:7.0' | 'redis:7.4' | 'redis:8.8' | 'valkey:9.1';
   /** The random seed of `lab` or `src`. */
   seed?: number | string;
-  /** Commands and faults to run first: `set score 42; kill 7001; wait 3 s`. Time keeps running afterwards. */
+  /** Commands and faults to run first: `set score 42; kill 7001; wait 3 s`. Time keeps running afterwards, except in a figure. */
   script?: string;
   /** The moment to show, in seconds. `replay` plays from just before the first failure. */
   at?: number | 'replay';
@@ -62,19 +66,19 @@ export interface Options extends BuildOptions, WhatIfOptions {
   tabs?: string;
   /** The open panels: any of `console,node,files`. */
   panels?: string;
-  /** A sentence that tells the reader what to try. */
+  /** A sentence that tells the reader what to try. It is a figure's first caption. */
   task?: string;
   /** `no` hides the introductory steps. */
   steps?: 'no';
   /**
    * When the cluster loads: on `click`, when `seen`, or `now`. Any request starts it too.
-   * Default: `click` for an element with a picture, `seen` for one without, otherwise `now`.
+   * Default: `click` for an element with a picture, `seen` for one without and for a figure's replay, otherwise `now`.
    */
   start?: 'click' | 'seen' | 'now';
   /** The picture shown until then, as Share writes it. */
   sketch?: string;
   /**
-   * An element's height in pixels, at least 300. Default: that of the content.
+   * An element's height in pixels, at least 300. Default: that of the content; for a figure, 428 plus 52 for each row of controls.
    * In the API, the frame fills its container unless this is `auto`.
    */
   height?: string | number;
@@ -229,6 +233,8 @@ export interface Lab {
   run(line: string): Promise<string[]>;
   /** Does something to nodes or the network: `kill 7001`, `partition 7001 | rest`, `heal`. `help` lists them. */
   act(what: string): Promise<string[]>;
+  /** Presses a figure's button, counted from 0. Rejects with the reason if the press has no effect. */
+  press(index: number): Promise<void>;
   /** Goes to a moment, in seconds since the beginning, and stays there. */
   seek(to: number): Promise<void>;
   play(): Promise<void>;

@@ -6,7 +6,7 @@
   const parts = globalThis.slotlabParts ?? {};
   delete globalThis.slotlabParts;
   const here = globalThis.document?.currentScript?.src;
-  const OPTIONS = `lab server seed lesson script at view panels controls tabs task steps lang theme start sketch topic key keys traffic pin
+  const OPTIONS = `lab server seed lesson script at view panels controls tabs task steps lang theme start sketch topic key keys traffic pin buttons
     masters replicas hosts zones moved roles create step client client-option replay
     tool seeds pairs vary directive values case pause goal check faults runs node-timeout latency rate wait conf
     also max-downtime max-lost-writes host zone example file no-failures omitted`.split(/\s+/);
@@ -28,8 +28,10 @@
   /** The file to open, if any. No built-in lab has a dot or a slash in its name. */
   const sourceOf = ({ src, lab }) => src || (/[./]/.test(lab ?? '') ? lab : undefined);
 
+  const isFigure = ({ figure }) => ![undefined, null, false, 'false', 'no'].includes(figure);
+
   /** The frame's address. What is not set is left to the page. */
-  function address({ home, run = '', ...options }) {
+  function address({ home, run = '', work, ...options }) {
     const url = homeUrl(home);
     url.searchParams.set('embed', '');
     url.searchParams.set('sdk', '');
@@ -41,6 +43,8 @@
     for (const name of OPTIONS) {
       if (options[name] || options[name] === 0) url.searchParams.set(name, options[name]);
     }
+    if (isFigure(options)) url.searchParams.set('figure', '');
+    new URLSearchParams(work).forEach((value, name) => url.searchParams.set(name, value));
     if (options.key === '') url.searchParams.set('key', '');
     if (options.topic === 'build' && options['node-timeout']) url.searchParams.set('timeout', options['node-timeout']);
     if (options.height === 'auto') url.searchParams.set('height', 'auto');
@@ -64,8 +68,11 @@
     }
   }
 
-  /** Puts a lab into an element; what it returns drives it: see embed.d.ts. */
-  function embed(element, options = {}) {
+  /**
+   * Puts a lab into an element; what it returns drives it: see embed.d.ts.
+   * With an `owner` (parts/figure-element.js), the frame is added only when it is wanted, and can be released again.
+   */
+  function embed(element, options = {}, owner = undefined) {
     homeUrl(options.home);
     const src = sourceOf(options);
     const frame = document.createElement('iframe');
@@ -79,6 +86,8 @@
     let [willResume, hasResumed] = [false, false];
     /** The code blocks that the frame has accepted, which it forgets in a reload. */
     let article;
+    /** The options that give a released figure its reader's presses back. */
+    let work;
     const theme = parts.followTheme?.(element.nodeType === Node.ELEMENT_NODE ? element : element.host, frame, options.theme, () => {
       themeHasChanged = true;
       sendTheme();
@@ -117,6 +126,7 @@
         rejectAll(failure = error);
         frame.style.display = 'none';
         frame.after(alert = showError(error.message));
+        owner?.onFailure(error.message);
         hearers.get('error')?.forEach((hearer) => hearer({ message: error.message }));
       }
     }
@@ -134,7 +144,8 @@
     function hear({ data }) {
       const { id, event, error, ...rest } = read(data);
       if (event) {
-        if (!isLoadingSource && !(hasResumed && event === 'ready')) hearers.get(event)?.forEach((hearer) => hearer(rest));
+        if (event === 'ready' && !isLoadingSource) owner?.onReady();
+        if (!isLoadingSource && !((hasResumed || work) && event === 'ready')) hearers.get(event)?.forEach((hearer) => hearer(rest));
       } else if (asked.has(id)) {
         const { done, failed } = asked.get(id);
         asked.delete(id);
@@ -151,6 +162,8 @@
         startTimeout();
         sendTheme();
       }
+      if (source === frame.contentWindow && data === 'slotlab:failed') owner?.onFailure();
+      if (source === frame.contentWindow && data?.slotlabKey) turnPage(frame, data.slotlabKey);
       if (source === frame.contentWindow && data === 'slotlab:resumed') willResume = true;
       if (source !== frame.contentWindow || data?.slotlab !== VERSION) return;
       // The frame may have been led elsewhere. A file from a disk has no origin.
@@ -175,11 +188,13 @@
     }
     // Whoever asks wants the lab, whatever `start` says.
     function wake() {
+      if (!frame.parentNode) attach();
       frame.loading = 'eager';
       frame.contentWindow?.postMessage('slotlab:start', '*');
     }
     function ask(order, more) {
       if (failure) return Promise.reject(failure);
+      if (order !== 'figure') owner?.onRequest();
       const id = (count += 1);
       const text = JSON.stringify({ id, do: order, ...more });
       if (!port) wake();
@@ -189,6 +204,12 @@
       return answer;
     }
 
+    function attach() {
+      theme?.update();
+      frame.src = address({ ...options, src, work, theme: theme ? theme.current : options.theme });
+      element.append(frame);
+    }
+
     addEventListener('message', meet);
     frame.onload = () => {
       hasLoaded = true;
@@ -196,16 +217,29 @@
       startTimeout();
     };
     if (['click', 'seen'].includes(options.start)) frame.loading = 'lazy';
-    frame.src = address({ ...options, src, theme: theme ? theme.current : options.theme });
     frame.title = options.title ?? 'Redis Cluster';
     frame.allow = 'clipboard-write';
     Object.assign(frame.style, { width: '100%', height: '100%', border: 0, display: 'block' });
-    if (options.height === 'auto') {
+    if (options.height === 'auto' && isFigure(options)) {
+      frame.style.height = `${parts.figureHeight?.(options) ?? HEIGHT_PX.initial}px`;
+    } else if (options.height === 'auto') {
       // The percentages count only if a style sheet gives the container a height after all.
       Object.assign(frame.style, { height: `${HEIGHT_PX.initial}px`, minHeight: '100%', maxHeight: '100%' });
       addEventListener('message', resize);
     }
-    element.append(frame);
+    if (owner) {
+      owner.load = wake;
+      owner.release = (ownWork = work) => {
+        port?.close();
+        frame.remove();
+        alert?.remove();
+        rejectAll(new Error('the figure was released'));
+        [port, work, failure, timer, hasLoaded, isSlotlab, isLoadingSource] = [null, ownWork, undefined, clearTimeout(timer), false, false, false];
+        Object.assign(frame.style, { display: 'block', opacity: '' });
+      };
+    } else {
+      attach();
+    }
     return {
       frame,
       // For blocks.js, which checks `hasRequests`. Neither is public.
@@ -215,6 +249,7 @@
       }),
       run: (line) => ask('run', { line }).then(({ lines }) => lines),
       act: (what) => ask('act', { what }).then(({ lines = [] }) => lines),
+      press: (index) => ask('press', { index }).then(() => {}),
       seek: (to) => ask('seek', { to }).then(() => {}),
       play: () => ask('play').then(() => {}),
       pause: () => ask('pause').then(() => {}),
@@ -239,6 +274,17 @@
         rejectAll(failure = new Error('the lab was taken away'));
       },
     };
+  }
+
+  /** Repeats a key of a presenter's remote outside the frame, where a slide show listens for it. */
+  function turnPage(frame, key) {
+    const keyCode = { PageUp: 33, PageDown: 34 }[key];
+    if (!keyCode || frame.getRootNode().activeElement !== frame) return;
+    const event = new KeyboardEvent('keydown', { key, code: key, keyCode, bubbles: true, composed: true, cancelable: true });
+    // The slide show has taken the key, and its next keys must not go to a hidden slide.
+    if (frame.dispatchEvent(event)) return;
+    frame.blur();
+    window.focus();
   }
 
   /** The folder of the script right before an element, since snippets of several versions share `slotlab.home`. */
@@ -300,11 +346,16 @@
       const height = parseInt(this.getAttribute('height'), 10);
       const { root, options } = prepare(this, `${height || HEIGHT_PX.initial}px`) ?? {};
       if (!root) return;
-      options.height = !height && releaseHeight(this) ? 'auto' : height;
-      const hasData = options.traffic || (options.keys && options.topic !== 'hash');
-      // What has no picture before the engine has drawn one does not wait for a click.
-      const start = !options.sketch && (options.run || options.script || options.lesson || options.at || options.seed || hasData || sourceOf(options)) ? 'seen' : 'click';
-      this.#lab = embed(root, { start, ...options });
+      if (isFigure(options) && parts.createFigure) {
+        this.#lab = parts.createFigure(this, root, options, embed);
+      } else {
+        options.height = !height && releaseHeight(this) ? 'auto' : height;
+        const hasData = options.traffic || (options.keys && options.topic !== 'hash');
+        // What has no picture before the engine has drawn one does not wait for a click.
+        const start = !options.sketch && (options.run || options.script || options.lesson || options.at || options.seed || hasData || sourceOf(options)) ? 'seen' : 'click';
+        this.#lab = embed(root, { start, ...options });
+        parts.printStill?.(this, root, this.#lab);
+      }
       for (const event of EVENTS) {
         this.lab.on(event, (detail) => this.dispatchEvent(new CustomEvent(event, { detail })));
       }

@@ -4,6 +4,7 @@ import './parts/package.js';
 import './parts/site-theme.js';
 import './parts/source-files.js';
 import './parts/hash-element.js';
+import './parts/figure-element.js';
 import './embed.js';
 
 /** @type {typeof import('./embed.js')} */

@@ -7,6 +7,10 @@
   /** @typedef {import('./parts.js').BlockLab} BlockLab */
 
   const DEFAULT_HEIGHT_PX = 480;
+  /** As in figure-element.js. */
+  const FIGURE_HEIGHT_PX = 428;
+  /** A block with one of these options asks for the playground's controls, unless it also says `figure`. */
+  const CONTROL_OPTIONS = ['controls', 'tabs', 'panels', 'steps', 'task', 'topic', 'tool', 'client', 'replay'];
   const parts = (globalThis.slotlabParts ??= {});
 
   /** @param {Block} block */
@@ -153,7 +157,9 @@
     #options() {
       const [first] = this.blocks;
       const project = first.file ? { file: undefined, ...(!namesLab(first) && { lab: 'empty' }) } : {};
-      return { lang: first.lang, steps: 'no', ...first.options, ...project };
+      const hasControls = CONTROL_OPTIONS.some((name) => name in first.options) || first.options.view === 'story';
+      const figure = first.options.figure ?? (hasControls && !first.options.buttons ? 'no' : '');
+      return { lang: first.lang, steps: 'no', ...first.options, ...project, figure };
     }
 
     /** @param {Block} block @param {AbortSignal} signal */
@@ -167,9 +173,11 @@
       this.#texts = texts;
 
       const [old, { place }] = [this.lab, block.panel];
-      place.style.height = options.height === 'auto' ? '' : `${parseInt(options.height ?? '', 10) || DEFAULT_HEIGHT_PX}px`;
+      const isFigure = place.classList.toggle('figure', !['no', 'false'].includes(options.figure ?? ''));
+      const usual = isFigure && !options.buttons && options.at !== 'replay' ? FIGURE_HEIGHT_PX : DEFAULT_HEIGHT_PX;
+      place.style.height = options.height === 'auto' ? '' : `${parseInt(options.height ?? '', 10) || usual}px`;
       // On a phone the text is below the ring, which needs the extra height to stay visible between its nodes.
-      place.classList.toggle('stacked', options.view !== 'ring' && !options.controls);
+      place.classList.toggle('stacked', !isFigure && options.view !== 'ring' && !options.controls);
       if (!old) return this.#open(block, embed(place, options), false);
       if (place.contains(old.frame)) return old;
       if (place.moveBefore) {

@@ -103,7 +103,20 @@
     wrapper.after(host);
     // The block's own margin would separate it from its buttons.
     const gap = host.offsetTop - wrapper.offsetTop - wrapper.offsetHeight;
-    host.style.marginTop = `${gap > 8 ? 8 - Math.min(gap, 32) : 8}px`;
+    host.style.setProperty('--gap', `${gap > 8 ? 8 - Math.min(gap, 32) : 8}px`);
+    host.style.marginTop = 'var(--replaced-gap, var(--gap))';
+  };
+
+  parts.setReplaced = (pre, host, isReplaced) => {
+    const wrapper = wrapperOf(pre);
+    const { style } = wrapper.contains(host) ? pre : wrapper;
+    if (isReplaced) {
+      style.setProperty('display', 'none', 'important');
+      host.style.setProperty('--replaced-gap', getComputedStyle(wrapper).marginTop);
+    } else {
+      style.removeProperty('display');
+      host.style.removeProperty('--replaced-gap');
+    }
   };
 
   // These sites may hydrate their page after the load event, and would then find our elements in it.

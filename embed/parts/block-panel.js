@@ -1,10 +1,11 @@
-// What is added below a code block: its buttons, editor, results and the place for its cluster.
+// What is added to a code block: its buttons and the place for its cluster. The editor and the results take the place
+// of the author's text.
 //
 // Text has the site's colour and backgrounds are translucent, so both follow any theme switch.
 {
   /** @typedef {import('./parts.js').Result} Result */
 
-  /** Output of more than `maxLines` keeps `keptLines` at each end. */
+  /** Output of more than `maxLines` keeps the lines that the author quotes, or else `keptLines` at each end. */
   const FOLD = { maxLines: 12, keptLines: 4 };
   const MAX_EDITOR_ROWS = 16;
 
@@ -23,13 +24,13 @@
     loading: 'Loading…',
     running: 'Running…',
     runningEarlier: 'Running earlier blocks (# left)…',
-    done: 'Done',
+    done: 'Done. The marked lines are live output.',
     doneWithEarlier: 'Done. Earlier blocks ran first.',
     wasReset: 'The cluster was reset.',
     more: 'Show # more lines',
     fewer: 'Hide # lines',
     waited: 'Waited # s for the cluster.',
-    open: 'Still running in the cluster’s console.',
+    open: 'Still running.',
     failed: 'Error',
     noScript: 'Slotlab could not be loaded. Check your connection. (#)',
     foreignFile: 'A code block can load files only from its own site. (#)',
@@ -51,13 +52,13 @@
     loading: '불러오는 중…',
     running: '실행 중…',
     runningEarlier: '앞의 블록 실행 중(#개 남음)…',
-    done: '완료',
+    done: '완료. 표시된 줄이 방금 실행한 결과입니다.',
     doneWithEarlier: '앞의 블록부터 실행 완료',
     wasReset: '클러스터를 초기화했습니다.',
     more: '#줄 더 보기',
     fewer: '#줄 접기',
     waited: '클러스터를 #초 동안 기다렸습니다.',
-    open: '클러스터 콘솔에서 계속 실행 중입니다.',
+    open: '계속 실행 중입니다.',
     failed: '오류',
     noScript: 'Slotlab을 불러오지 못했습니다. 네트워크 연결을 확인하세요. (#)',
     foreignFile: '코드 블록은 같은 사이트의 파일만 불러올 수 있습니다. (#)',
@@ -86,12 +87,16 @@
     .edited { padding: 1px 8px; border-radius: 10px; background: #e0a10040 }
     .edited, .status, small { font-size: 13px }
     small { display: block; margin-block: 2px }
-    textarea, .results:not(:empty), .error, .place { margin-top: 8px; border: 1px solid #8886; border-radius: 8px }
+    textarea, .results:not(:empty), .error, .place { border: 1px solid #8886; border-radius: 8px }
+    .error, .place { margin-top: 8px }
+    .place.figure { border: 0; border-radius: 12px }
     textarea { display: block; width: 100%; max-height: 60vh; padding: 8px 12px; border-color: #5b82f0; background: none;
       color: inherit; white-space: pre; overflow-wrap: normal; resize: vertical }
     textarea:focus-visible { outline-offset: -1px }
-    .results:not(:empty) { max-height: max(40vh, 240px); padding-block: 4px; overflow: auto; background: #8881 }
-    .result { padding: 4px 12px }
+    .results:not(:empty) { margin-bottom: 8px; padding-block: 6px; background: #8881 }
+    .result { padding: 2px 12px }
+    samp:not(:empty) { margin-inline-start: -12px; padding-inline-start: 9px; border-inline-start: 3px solid #2e9e5b }
+    .failed samp:not(:empty) { border-color: transparent }
     .result code, samp { display: block; white-space: pre-wrap }
     .result code { font-weight: 700 }
     .result > small:lang(en) { font-style: italic }
@@ -127,13 +132,14 @@
     #original;
     /** @type {string | undefined} */
     #discardedEdit;
-    #lang; #store; #actions; #run; #toggle; #restore; #edited; #status; #editor; #field; #error; #results;
+    #lang; #store; #actions; #onChange; #run; #toggle; #restore; #edited; #status; #editor; #field; #error; #results;
 
     /**
      * @param {import('./parts.js').Source} source @param {string} lang
      * @param {import('./parts.js').EditStore} store @param {import('./parts.js').Actions} actions
+     * @param {() => void} onChange Called when the editor or the results appear or go.
      */
-    constructor({ file, body, options }, lang, store, actions) {
+    constructor({ file, body, options }, lang, store, actions, onChange) {
       this.#lang = /^ko/i.test(lang) ? 'ko' : 'en';
       this.#store = store;
       this.#actions = actions;
@@ -148,6 +154,8 @@
       /** @param {string} id @param {() => void} onclick */
       const button = (id, onclick) => Object.assign(add(this.bar, 'button', named(id), this.text(id)), { onclick });
 
+      this.#editor = add(panel, 'div');
+      this.#results = add(panel, 'div', { ...named('results'), role: 'log' });
       this.bar = add(panel, 'div', { class: 'bar' });
       if (file) add(this.bar, 'code', { class: 'file' }, file);
       else this.#run = button('run', () => this.host.dataset.state === 'busy' || actions.run());
@@ -156,13 +164,11 @@
       this.#restore = button('restore', () => this.#restoreEdit());
       this.#edited = add(this.bar, 'span', { class: 'edited' }, this.text('edited'));
       this.#status = add(this.bar, 'span', { class: 'status', role: 'status' });
-      this.#editor = add(panel, 'div');
       this.#field = add(this.#editor, 'textarea', {
         ...named('edit'), class: 'field', 'aria-describedby': 'hint', spellcheck: 'false', autocapitalize: 'off', autocorrect: 'off',
       });
       add(this.#editor, 'small', { id: 'hint' }, this.text(file ? 'fileHint' : 'commandsHint'));
       this.#error = add(panel, 'div', { class: 'error' });
-      this.#results = add(panel, 'div', { ...named('results'), role: 'log' });
       this.place = add(panel, 'div', { class: 'place' });
 
       this.#field.oninput = () => this.#setEdit(this.#field.value === this.#original ? undefined : this.#field.value);
@@ -170,6 +176,15 @@
       this.#setEdit(store.load());
       this.#showEditor(this.edit);
       this.setState('idle');
+      this.#onChange = onChange;
+    }
+
+    get hasResults() {
+      return this.#results.hasChildNodes();
+    }
+
+    get isReplacing() {
+      return this.hasResults || !this.#editor.hidden;
     }
 
     /** @param {string} id @param {string | number} value */
@@ -203,18 +218,22 @@
     showResults(results) {
       // A screen reader reads only those of the block whose Run was pressed.
       this.#results.setAttribute('aria-live', this.host.dataset.state === 'busy' ? 'polite' : 'off');
-      this.#results.tabIndex = results.length ? 0 : -1;
       this.#results.replaceChildren();
-      for (const { prompt, text, lines, notes, failed, open, waited } of results) {
+      for (const { prompt, text, lines, quoted = [], notes, failed, open, waited } of results) {
         const result = add(this.#results, 'div', { class: failed ? 'result failed' : 'result' });
         if (waited) add(result, 'small', {}, this.text('waited', Math.ceil(waited / 100) / 10));
         if (failed) add(result, 'b', {}, this.text('failed'));
         add(result, 'code', {}, prompt.trimStart() + text);
-        this.#addOutput(add(result, 'samp'), lines);
+        this.#addOutput(add(result, 'samp'), lines, quoted);
         for (const note of notes) add(result, 'small', {}, note);
         if (open) add(result, 'small', {}, this.text('open'));
       }
-      if (results.length) this.#results.scrollTop = this.#results.scrollHeight;
+      if (results.length && !this.#editor.hidden) {
+        const hasFocus = this.#field.matches(':focus');
+        this.#showEditor(undefined);
+        if (hasFocus) this.#toggle.focus({ preventScroll: true });
+      }
+      this.#onChange?.();
     }
 
     /** @param {string} original */
@@ -224,18 +243,26 @@
       this.#field.focus();
     }
 
-    /** @param {Element} output @param {string[]} lines */
-    #addOutput(output, lines) {
-      if (lines.length <= FOLD.maxLines) return output.append(lines.join('\n'));
-      const folded = lines.slice(FOLD.keptLines, -FOLD.keptLines);
-      add(output, 'div', {}, lines.slice(0, FOLD.keptLines).join('\n'));
+    /** @param {Element} output @param {string[]} lines @param {number[]} quoted */
+    #addOutput(output, lines, quoted) {
+      const kept = new Set(quoted);
+      /** @param {number} index */
+      const isKept = (index) => (kept.size ? kept.has(index) : index < FOLD.keptLines || lines.length - FOLD.keptLines <= index);
+      const foldedCount = lines.filter((_, index) => !isKept(index)).length;
+      if (lines.length <= FOLD.maxLines || foldedCount <= FOLD.keptLines) return output.append(lines.join('\n'));
+      /** @type {HTMLElement[]} */
+      const folded = [];
+      for (let start = 0, end = 1; start < lines.length; start = end) {
+        for (end = start; end < lines.length && isKept(end) === isKept(start);) end += 1;
+        const run = add(output, 'div', isKept(start) ? {} : { 'aria-live': 'off' }, `${lines.slice(start, end).join('\n')}\n`);
+        if (!isKept(start)) folded.push(run);
+      }
       const button = add(output, 'button', { class: 'fold' });
-      const middle = add(output, 'div', { 'aria-live': 'off' }, `${folded.join('\n')}\n`);
-      add(output, 'div', {}, lines.slice(-FOLD.keptLines).join('\n'));
       const toggle = () => {
-        middle.hidden = !middle.hidden;
-        button.textContent = this.text(middle.hidden ? 'more' : 'fewer', folded.length);
-        button.setAttribute('aria-expanded', String(!middle.hidden));
+        const isFolded = !folded[0].hidden;
+        for (const run of folded) run.hidden = isFolded;
+        button.textContent = this.text(isFolded ? 'more' : 'fewer', foldedCount);
+        button.setAttribute('aria-expanded', String(!isFolded));
       };
       button.onclick = toggle;
       toggle();
@@ -261,9 +288,11 @@
     #showEditor(text) {
       this.#editor.hidden = text === undefined;
       this.#toggle.setAttribute('aria-expanded', String(!this.#editor.hidden));
+      this.#results.hidden = !this.#editor.hidden;
       this.#field.value = text ?? '';
       this.#field.setSelectionRange(0, 0);
       this.#fitEditor();
+      this.#onChange?.();
     }
 
     #fitEditor() {

@@ -35,6 +35,28 @@ export interface ElementSupport {
   prepare(element: HTMLElement, height: string): { root: ShadowRoot; options: HashOptions } | undefined;
 }
 
+/** The attributes of `<slotlab-lab figure>`. */
+export type FigureOptions = Record<string, string | undefined>;
+
+/** What decides when a figure has a frame. embed.js adds `load` and `release`. */
+export interface FrameOwner {
+  /** The frame shows its picture. */
+  onReady(): void;
+  /** A script has sent a request. */
+  onRequest(): void;
+  onFailure(message?: string): void;
+  load?(): void;
+  /** Removes the frame. `work` is the query that the next one gets. */
+  release?(work?: string): void;
+}
+
+export interface FigureLab extends Lab {
+  request(action: 'figure'): Promise<{ work?: string | null }>;
+  request(action: 'press', fields: { index?: number; focus: boolean }): Promise<unknown>;
+}
+
+export type EmbedOwned = (root: ShadowRoot, options: FigureOptions, owner: FrameOwner) => FigureLab;
+
 /** The text of a marked code block. */
 export interface Source {
   /** The marker line with its line break; empty if the language marks the block. */
@@ -58,6 +80,8 @@ export interface Result {
   lines: string[];
   /** The simulator's remarks on the output. */
   notes: string[];
+  /** The indices of the lines that the article shows. A frame of an older version has none. */
+  quoted?: number[];
   failed: boolean;
   /** Whether it is still running. */
   open: boolean;
@@ -75,6 +99,9 @@ export interface Panel {
   /** Where the cluster is shown. */
   place: HTMLElement & { moveBefore?(node: Node, child: null): void };
   edit?: string;
+  /** Whether the results or the editor stand in the place of the author's text. */
+  readonly isReplacing: boolean;
+  readonly hasResults: boolean;
   text(id: string, value?: string | number): string;
   setState(state: State, id?: string, value?: number): void;
   showError(message: string, retry: () => void): void;
@@ -118,11 +145,13 @@ export interface BlockParts {
   readBlock(pre: HTMLElement): Source | undefined;
   hideMarker(pre: HTMLElement, source: Source): void;
   insertBelow(pre: HTMLElement, host: HTMLElement): void;
+  /** Hides or shows the author's block. */
+  setReplaced(pre: HTMLElement, host: HTMLElement, isReplaced: boolean): void;
   afterHydration(start: () => void): void;
   /** `occurrence` counts the page's earlier blocks with the same text. */
   editStore(original: string, occurrence: number): EditStore;
   groupBlocks(blocks: Block[], defaultName?: string): Block[][];
-  Panel: new (source: Source, lang: string, store: EditStore, actions: Actions) => Panel;
+  Panel: new (source: Source, lang: string, store: EditStore, actions: Actions, onChange: () => void) => Panel;
   Cluster: new (loadSdk: LoadSdk) => Cluster;
 }
 
@@ -131,6 +160,9 @@ export interface Parts extends Partial<BlockParts> {
   isPackage?: boolean;
   followTheme?(container: Element, frame: HTMLElement, choice: string | undefined, onChange: (theme: Theme) => void): ThemeFollower;
   loadSource?(options: Options & { src: string }, send: SendRequest): Promise<void>;
+  figureHeight?(options: FigureOptions): number;
+  createFigure?(element: HTMLElement, root: ShadowRoot, options: FigureOptions, embed: EmbedOwned): Lab;
+  printStill?(element: HTMLElement, root: ShadowRoot, lab: Lab): void;
   defineHashElement?(support: ElementSupport): (container: Element | ShadowRoot, options?: HashOptions) => HashWidget;
 }
 

@@ -132,7 +132,7 @@ for (const canMove of [true, false]) {
   });
 }
 
-test('on a phone long output folds, and the cluster is in view with its text below the ring', async ({ open }) => {
+test('on a phone long output folds, and the figure is in view with its caption', async ({ open }) => {
   const body = `${script}<center lang="ko">${marked('', `${'#\n'.repeat(80)}kill 7001\nseq 2000`)}</center>`;
   const page = await article(open, body, '', { viewport: phone, hasTouch: true });
   await runBlock(blockOf(page));
@@ -140,14 +140,27 @@ test('on a phone long output folds, and the cluster is in view with its text bel
   await expect(page.locator('iframe')).toBeInViewport({ ratio: 0.99 });
   await expect(output).toBeInViewport();
   await expect(output).toHaveCSS('text-align', 'start');
-  await expect(output).toHaveText('1 2 3 4 1,992줄 더 보기 1997 1998 1999 2000', { useInnerText: true });
+  await expect(output).toHaveText('1 2 3 4 1997 1998 1999 2000 1,992줄 더 보기', { useInnerText: true });
   await lab.locator('.node.off').waitFor();
-  const [stage, text] = [await lab.locator('.stage').boundingBox(), await lab.locator('.lead').boundingBox()];
+  const [stage, text] = [await lab.locator('.stage').boundingBox(), await lab.locator('.figure-caption').boundingBox()];
   await screenshot(page, 'article-blocks-phone');
   check(stage.y + stage.height <= text.y + 1 && text.width > 340 && stage.height > 180, JSON.stringify({ stage, text }));
   await output.getByRole('button').click();
   await expect(output).toContainText('1000', { useInnerText: true });
-  expect((await page.locator('.results').boundingBox()).height).toBeLessThan(phone.height / 2);
+});
+
+test('Run replaces the output in place, keeps the quoted lines, and leaves the controls to blocks that ask for them', async ({ open }) => {
+  const quoted = '$ redis-cli -p 7005 info replication\nrole:slave\nmaster_link_status:up';
+  const page = await article(open, script + marked('', quoted) + marked('tabs=failures', 'ping'));
+  await runBlock(blockOf(page));
+  await expect(page.locator('pre').first()).toBeHidden();
+  await expect(page.locator('samp')).toHaveText(/^role:slave\s+master_link_status:up\s+Show \d+ more lines$/, { useInnerText: true });
+  await blockOf(page).locator('iframe').contentFrame().locator('.app.figure').waitFor();
+  await screenshot(page, 'article-blocks-in-place');
+  await blockOf(page).getByRole('button', { name: /^Reset/ }).click();
+  await expect(page.locator('pre').first()).toBeVisible();
+  await runBlock(blockOf(page, 1));
+  await blockOf(page, 1).locator('iframe').contentFrame().locator('.tab-panel').waitFor();
 });
 
 /** An article whose block is far below its top, and the requests for the engine's program. */

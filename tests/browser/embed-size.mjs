@@ -80,6 +80,7 @@ test("Share's element passes every option of the screen to its frame", async ({ 
     const author = await open({ path: `?${query}` });
     await more(author, 'Share');
     await button(author, 'Embed, or save a picture').click();
+    if (query.includes('hash')) await button(author, 'Playground').click();
     await started(author.frameLocator('iframe'), selector);
     await expect.poll(() => cutOff(author.frameLocator('iframe'))).toEqual([]);
     await screenshot(author, 'embed-size-dialog');

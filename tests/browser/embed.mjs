@@ -47,6 +47,7 @@ test('a failover is saved as a picture and embedded', async ({ open }) => {
   });
 
   await test.step('what the preview shows is what the pasted line shows', async () => {
+    await button(page, 'Playground').click();
     await page.getByRole('switch', { name: 'Command line' }).click();
     await page.getByLabel('Task').fill('Bring "7001" back & look');
     const pasted = await article(open, await page.getByRole('textbox', { name: 'HTML' }).inputValue());

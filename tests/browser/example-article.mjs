@@ -6,7 +6,7 @@ import { patience, screenshot, test } from './harness.mjs';
 import { runBlock, serve } from './site.mjs';
 
 const eventually = expect.configure({ timeout: patience });
-const FILES = ['index.html', 'article.js', 'article.css', 'marked.js', 'en.md', 'docker-compose.yml', 'redis.conf', 'create.txt'];
+const FILES = ['index.html', 'article.js', 'article.css', 'marked.js', 'en.md', 'en-1.svg', 'create.txt'];
 
 /** Runs the last block with a command, and returns its output. @param {import('@playwright/test').Page} page @param {string} command */
 async function run(page, command) {
@@ -26,9 +26,9 @@ for (const [file, width, title] of [['', 700, /with Docker Compose/], ['index.ko
     const page = await open({ path: new URL(`article/${file}`, home).href, viewport: { width, height: 800 } });
     await eventually(page).toHaveTitle(title);
     // The article's own text leaves this line out.
-    expect(await run(page, 'docker logs create')).toContain('Performing Cluster Check');
+    expect(await run(page, 'docker logs redis_cluster_entry')).toContain('Performing Cluster Check');
 
-    for (const [element, text] of [['slotlab-lab', /anti-affinity/], ['slotlab-hash', /10,?778/]]) {
+    for (const [element, text] of [['slotlab-lab[topic]', /anti-affinity/], ['slotlab-hash', /10,?778/]]) {
       await page.locator(element).scrollIntoViewIfNeeded();
       const root = page.locator(`${element} iframe`).contentFrame().locator('html');
       await eventually(root).toContainText(text, { useInnerText: true });

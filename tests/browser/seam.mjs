@@ -39,10 +39,10 @@ withWorker('a task that is typed while the preview changes keeps all its letters
   await button(page, 'Embed, or save a picture').click();
   await page.evaluate(() => { globalThis.lag = 300; });
   await button(page, 'Dark').click();
-  await page.getByLabel('Task').focus();
+  await page.getByLabel('Caption').focus();
   const task = 'Watch 7002 die, and guess who takes over';
   await page.keyboard.type(task, { delay: 30 });
-  check(await page.getByLabel('Task').inputValue() === task, await page.getByLabel('Task').inputValue());
+  check(await page.getByLabel('Caption').inputValue() === task, await page.getByLabel('Caption').inputValue());
 });
 
 withWorker('after a panic of the engine the page stands, and goes on from the last moment', async ({ open }) => {

@@ -6,7 +6,7 @@ import { extname } from 'node:path';
 import { home, listening } from './elsewhere.mjs';
 import { say, told } from './learner.mjs';
 
-const TYPES = { '.html': 'text/html; charset=utf-8', '.js': 'text/javascript', '.css': 'text/css' };
+const TYPES = { '.html': 'text/html; charset=utf-8', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
 
 export const embedScript = `<script src="${home}embed.js"></script>`;
 
