@@ -30,6 +30,7 @@ pub(crate) enum Subcommand {
     /// `check`, `compare` or `search`.
     WhatIf(Box<WhatIfOptions>),
     Test(TestOptions),
+    Stills(TestOptions),
     Replay(PathBuf),
     Link {
         path: PathBuf,
@@ -164,6 +165,7 @@ fn subcommand(name: &str, flags: Flags<'_>) -> Result<Subcommand, String> {
     Ok(match name {
         "serve" => Subcommand::Serve(Box::new(read_serve(flags)?)),
         "test" => Subcommand::Test(read_test(flags)),
+        "stills" => Subcommand::Stills(read_test(flags)),
         "replay" => Subcommand::Replay(path),
         "link" => Subcommand::Link { path, page: flags.value("page") },
         "export" => Subcommand::Export { path, folder: flags.value("FOLDER") },

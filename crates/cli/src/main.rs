@@ -63,6 +63,7 @@ fn run(command: Subcommand) -> Result<ExitCode, String> {
         Subcommand::Serve(options) => serve::run(&options),
         Subcommand::WhatIf(options) => return Ok(what_if::run(&options)),
         Subcommand::Test(options) => return Ok(test::run(&options)),
+        Subcommand::Stills(options) => return Ok(test::stills::run(&options)),
         Subcommand::Link { path, page } => {
             record::link_to(&path, &page).and_then(|link| print(&link))
         }

@@ -1,13 +1,16 @@
-//! `slotlab test`: checks the printed output of articles, that exercises can be solved, and class files.
+//! `slotlab test`: checks the printed output and the figures of articles, that exercises can be solved, and class files.
 
 mod article;
 mod class;
 mod cluster;
 mod diff;
+mod elements;
 mod exercise;
 mod fences;
+mod figures;
 mod markdown;
 mod site;
+pub(crate) mod stills;
 mod update;
 
 use crate::text_file;
@@ -59,6 +62,11 @@ impl Problem {
     fn at(line: usize, message: String) -> Problem {
         Problem { line: Some(line), message }
     }
+
+    fn report(&self, path: &Path) {
+        let line = self.line.map(|index| format!(":{}", index + 1)).unwrap_or_default();
+        eprintln!("slotlab: {}{line}: {}", path.display(), self.message.trim_end());
+    }
 }
 
 impl From<ReadError> for Problem {
@@ -86,9 +94,8 @@ pub(crate) fn run(options: &TestOptions) -> ExitCode {
             eprintln!("slotlab: {}: nothing to test: {reason}", path.display());
             None
         }
-        Err(Problem { line, message }) => {
-            let line = line.map(|index| format!(":{}", index + 1)).unwrap_or_default();
-            eprintln!("slotlab: {}{line}: {}", path.display(), message.trim_end());
+        Err(problem) => {
+            problem.report(path);
             Some(2)
         }
     });
@@ -104,18 +111,21 @@ fn test_file(path: &Path, options: &TestOptions) -> Result<Outcome, Problem> {
     if document.blocks.is_empty() && is_class_file(&text) {
         return class::test(path, &text, options);
     }
-    if document.blocks.is_empty() {
+    let elements = elements::find(&text);
+    if document.blocks.is_empty() && elements.is_empty() {
         return Ok(Outcome::NothingToTest(
-            "it has no redis-cluster block, and is no exercise or class",
+            "it has no redis-cluster block or Slotlab element, and is no exercise or class",
         ));
     }
-    test_article(path, &text, &document, options)
+    let site = site::Site::of(path, options.root.as_deref());
+    test_article(path, &text, &document, figures::run(&elements, &site, options), options)
 }
 
 fn test_article(
     path: &Path,
     text: &str,
     document: &Document,
+    elements: figures::Findings,
     options: &TestOptions,
 ) -> Result<Outcome, Problem> {
     let default_name = options.cluster.as_deref().or(document.default_cluster.as_deref());
@@ -125,7 +135,10 @@ fn test_article(
     let mut changes: Vec<_> = mismatches.iter().flatten().collect();
     changes.sort_by_key(|it| it.command.line);
     let different = changes.iter().filter(|it| it.is_failure()).count();
-    if passed + changes.len() + unchecked == 0 && (options.update || uncompared == 0) {
+    let (passed, unchecked) = (passed + elements.passed, unchecked + elements.unchecked);
+    let broken = elements.failures.len();
+    warnings.extend(elements.warnings);
+    if passed + changes.len() + broken + unchecked == 0 && (options.update || uncompared == 0) {
         return Ok(Outcome::NothingToTest(
             "no block shows output; give the commands a prompt, such as `> `, and run --update",
         ));
@@ -144,11 +157,18 @@ fn test_article(
     } else {
         mismatches.iter().map(|it| diff::report_failures(path, it, options.update)).collect()
     };
+    for (line, failure) in elements.failures {
+        report += &format!("{}:{}: {failure}\n\n", path.display(), line + 1);
+    }
     for (line, warning) in warnings {
         report += &format!("{}:{}: warning: {warning}\n", path.display(), line + 1);
     }
-    let verb = if updates { "updated" } else { "failed" };
-    report += &format!("{}: {passed} passed, {different} {verb}", path.display());
+    let counts = match (updates, broken) {
+        (true, 0) => format!("{different} updated"),
+        (true, _) => format!("{different} updated, {broken} failed"),
+        (false, _) => format!("{} failed", different + broken),
+    };
+    report += &format!("{}: {passed} passed, {counts}", path.display());
     let waits = changes.iter().filter(|it| updates && it.wait_comment.is_some()).count();
     if 0 < waits {
         report += &format!(", {waits} {} written", if waits == 1 { "wait" } else { "waits" });
@@ -159,7 +179,11 @@ fn test_article(
     if 0 < unchecked {
         report += &format!(", {unchecked} not checked");
     }
-    Ok(if updates || different == 0 { Outcome::Passed(report) } else { Outcome::Failed(report) })
+    Ok(if broken == 0 && (updates || different == 0) {
+        Outcome::Passed(report)
+    } else {
+        Outcome::Failed(report)
+    })
 }
 
 fn normalize(text: &str) -> String {

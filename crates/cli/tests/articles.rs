@@ -2,6 +2,7 @@
 
 mod comparison;
 mod failures;
+mod figures;
 mod pins;
 mod project;
 mod reading;

@@ -10,9 +10,26 @@ fn read(name: &str) -> String {
     std::fs::read_to_string(format!("{FOLDER}/{name}")).expect("a file of the article")
 }
 
+fn conf_files() -> impl Iterator<Item = String> {
+    ["master", "replica"]
+        .into_iter()
+        .flat_map(|role| (1..=3).map(move |it| format!("redis-{role}-{it}.conf")))
+}
+
 #[test]
-fn the_printed_outputs_are_true_in_both_languages_without_other_files() {
+fn the_compose_file_is_the_seed_tutorials() {
+    let lab = include_str!("../../../www/labs/tutorial-6/docker-compose.yml");
+    let lines = lab.split_inclusive('\n').filter(|it| !it.trim_start().starts_with("#="));
+    assert!(read("docker-compose.yml").ends_with(&lines.collect::<String>()));
+}
+
+#[test]
+fn the_printed_outputs_are_true_in_both_languages_without_the_project_files() {
     for name in ["en.md", "ko.md"] {
+        // These files belong to its elements.
+        for file in ["create.txt".to_owned(), name.replace(".md", "-1.svg")] {
+            temporary_file(&format!("template/{file}"), read(&file));
+        }
         let copy = temporary_file(&format!("template/{name}"), read(name));
         let (code, out, err) = slotlab(&["test", &copy]);
         assert_eq!(code, 0, "{out}{err}");
@@ -27,8 +44,8 @@ fn both_languages_have_the_same_blocks_and_quote_the_project() {
     let english = blocks("en.md");
     assert_eq!(english, blocks("ko.md"));
     // These files stay published beside the article, because other pages may load them.
-    for file in ["docker-compose.yml", "redis.conf"] {
-        let text = read(file).replace("x-slotlab-create-output: ./create.txt\n\n", "");
+    for file in ["docker-compose.yml".to_owned()].into_iter().chain(conf_files()) {
+        let text = read(&file).replace("x-slotlab-create-output: ./create.txt\n\n", "");
         let block = format!("# redis-cluster file={file}\n{text}");
         assert!(english.iter().any(|it| it.ends_with(&block)), "{file}");
     }
@@ -53,10 +70,15 @@ fn one_seed_gives_one_cluster_in_an_article_and_in_serve() {
     for seed in ["1", "2", "7"] {
         let first = ports::free("127.0.0.1", 6);
         let unpinned = read("docker-compose.yml").replace("x-slotlab", "x-unused");
-        let compose = (0..6).fold(unpinned.replace("700", "PORT"), |text, nth| {
-            text.replace(&format!("PORT{}", nth + 1), &(first + nth).to_string())
-        });
-        temporary_file("seeded/redis.conf", read("redis.conf"));
+        let with_free_ports = |text: String| {
+            (0..6).fold(text.replace("700", "PORT"), |text, nth| {
+                text.replace(&format!("PORT{}", nth + 1), &(first + nth).to_string())
+            })
+        };
+        for file in conf_files() {
+            temporary_file(&format!("seeded/{file}"), with_free_ports(read(&file)));
+        }
+        let compose = with_free_ports(unpinned.replace("redis:latest", "redis:7.0"));
         let path = temporary_file("seeded/docker-compose.yml", compose);
         let _served = Served::project(first, &["--lab", &path, "--seed", seed, "--speed", "5"]);
         let mut block = format!("# redis-cluster src=./docker-compose.yml seed={seed}\n");

@@ -49,10 +49,11 @@ fn has_live_block(markdown: &str) -> bool {
 }
 
 #[test]
-fn every_live_block_passes() {
+fn every_live_block_and_figure_passes() {
     let mut pages = files("docs", "md");
     pages.push("README.md".into());
-    pages.retain(|page| has_live_block(&read(page)));
+    pages
+        .retain(|page| has_live_block(&read(page)) || read(page).contains("\n<slotlab-lab figure"));
     assert!(10 < pages.len(), "only {pages:?} have live blocks");
     let test = |page: &PathBuf| {
         let path = in_repository(page).display().to_string();

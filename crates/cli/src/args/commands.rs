@@ -27,6 +27,7 @@ pub(crate) fn slotlab() -> Command {
     .subcommands(recordings())
     .subcommand(grade())
     .subcommand(test())
+    .subcommand(stills())
     .subcommand(completions())
     .subcommand(
         Command::new("help")
@@ -149,9 +150,10 @@ fn test() -> Command {
     };
     command(
         "test",
-        "Check the output in an article's code blocks, an exercise or a class",
+        "Check the code blocks and figures of an article, an exercise or a class",
         "Output is compared by meaning, and an error that the article does not show fails.\n\
          [..] matches any text within a line, and a line ... any lines.\n\
+         Every element is started, each of its buttons is pressed, and its still is compared.\n\
          With a class, also pass the files of your own exercises.\n\
          Exits with 0 if all agrees, 1 if not, and 2 on bad input or with nothing to test.",
         &["test article.md", "test article.md --update", "test exercise.md --seeds 200"],
@@ -174,6 +176,21 @@ fn test() -> Command {
         option("seeds", "N", "For how many students to try an exercise [default: 20]")
             .value_parser(number(1usize, 10_000)),
         switch("korean", "Run blocks as on a Korean page, and report on exercises in Korean"),
+    ])
+}
+
+fn stills() -> Command {
+    command(
+        "stills",
+        "Draw the still picture of each figure of an article",
+        "A figure without an <img> gets one, with alternative text, and an SVG file beside the article.\n\
+         The file of an existing <img> is written again. An alternative text that you have changed stays.",
+        &["stills figures.md"],
+    )
+    .args([
+        path(Arg::new("FILE").help("A Markdown or HTML file").required(true).action(ArgAction::Append)),
+        path(option("root", "FOLDER", "The folder that the site serves as /, where new stills go")),
+        switch("korean", "Write new stills in Korean"),
     ])
 }
 

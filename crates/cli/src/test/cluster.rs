@@ -24,7 +24,7 @@ const MAX_TOTAL_BYTES: u64 = 4 << 20;
 const PIN_KEY: &str = "x-slotlab-create-output";
 
 pub(super) struct Cluster {
-    session: Session,
+    pub(super) session: Session,
     connection: ArticleConnection,
     /// The last `error` event.
     error: Option<String>,
@@ -36,7 +36,7 @@ impl Cluster {
     /// Starts the cluster as `embed.js` starts a frame.
     pub(super) fn start(options: &BlockOptions, site: &Site<'_>) -> Result<Cluster, String> {
         let mut address = options.clone();
-        address.retain(|_, value| !value.is_empty());
+        address.retain(|name, value| !value.is_empty() || name == "figure");
         let lab_file = address.get("lab").filter(|lab| lab.contains(['.', '/']));
         let source = address.get("src").or(lab_file).cloned();
         if source.is_some() {

@@ -55,6 +55,10 @@ fn without_template_tags(text: &str) -> Result<String, Problem> {
     Ok(HIGHLIGHT_TAG.replace_all(&text, "$1~~~$2").into_owned())
 }
 
+pub(super) fn is_option(name: &str) -> bool {
+    OPTION_NAME.is_match(name)
+}
+
 fn regex(source: &str) -> Regex {
     Regex::new(source).expect("the pattern is valid")
 }
@@ -83,7 +87,7 @@ impl Document {
         let mut document = Document::default();
         document.scan(&without_template_tags(text)?, 0, 0)?;
         for block in &document.blocks {
-            if let Some(name) = block.options.keys().find(|name| !OPTION_NAME.is_match(name)) {
+            if let Some(name) = block.options.keys().find(|name| !is_option(name)) {
                 return Err(Problem::at(block.line, format!("a block has no option `{name}`")));
             }
         }

@@ -12,12 +12,18 @@ const BUNDLERS: [(&str, &str); 4] = [
     ("docusaurus.config.js", "static"),
     ("docusaurus.config.ts", "static"),
 ];
+/// The configuration of generators that publish `page.md` as `page/`.
+const FOLDER_GENERATORS: [&str; 3] = ["mkdocs.yml", "hugo.toml", "hugo.yaml"];
 /// Source folders that are no part of a page's URL.
 const CONTENT_FOLDERS: [&str; 3] = ["src/content/docs", "src/pages", "content"];
 
 pub(super) struct Site<'a> {
     /// The article's folder.
     folder: PathBuf,
+    /// The article's file name without its extension.
+    name: String,
+    /// Whether the site publishes the article as a folder of that name.
+    is_own_folder: bool,
     /// The folder that the site serves as `/`.
     root: Option<&'a Path>,
 }
@@ -26,7 +32,11 @@ impl<'a> Site<'a> {
     pub(super) fn of(article: &Path, root: Option<&'a Path>) -> Site<'a> {
         let mut folder = std::path::absolute(article).unwrap_or_else(|_| article.to_owned());
         folder.pop();
-        Site { folder, root }
+        let name = article.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+        let is_index = ["index", "_index", "README"].contains(&name.as_str());
+        let mut site = Site { folder, name, is_own_folder: false, root };
+        site.is_own_folder = !is_index && FOLDER_GENERATORS.iter().any(|it| site.has(it));
+        site
     }
 
     /// The file that the page gets for `src=source`.
@@ -47,6 +57,47 @@ impl<'a> Site<'a> {
             let tried: Vec<_> = paths.iter().map(|path| path.to_string_lossy()).collect();
             format!("{source} was not found; tried {}", tried.join(", "))
         })
+    }
+
+    /// The file of the image that the article's page gets for `source`. It need not exist.
+    pub(super) fn image_path(&self, source: &str) -> Result<PathBuf, String> {
+        if source.contains(':') || source.starts_with("//") {
+            return Err(format!("{source}: a still has to be a file of this site"));
+        }
+        match source.strip_prefix('/') {
+            Some(rest) => {
+                let root = self.root.map(Path::to_owned).or_else(|| self.static_folder());
+                Ok(root.ok_or(format!("{source}: name the site's folder with --root"))?.join(rest))
+            }
+            None if self.is_own_folder => match source.strip_prefix("../") {
+                Some(rest) => Ok(self.folder.join(rest)),
+                None => Ok(self.folder.join(&self.name).join(source)),
+            },
+            None => Ok(self
+                .find(source)
+                .unwrap_or_else(|_| self.folder.join(source.trim_start_matches("./")))),
+        }
+    }
+
+    /// An unused `src` for a new still, at a place that the site publishes.
+    pub(super) fn new_image(&self, taken: &[String]) -> String {
+        let is_bundled = self.static_folder().is_some() && !self.has(".vitepress");
+        let beside = if self.is_own_folder { "../" } else { "./" };
+        let folder = if self.root.is_some() || is_bundled { "/" } else { beside };
+        let is_plain = |it: char| it.is_alphanumeric() || it == '-' || it == '_';
+        let name = self.name.replace(|it| !is_plain(it), "-");
+        let is_free =
+            |it: &String| !taken.contains(it) && !self.image_path(it).is_ok_and(|it| it.exists());
+        (1..u32::MAX)
+            .map(|number| format!("{folder}{name}-{number}.svg"))
+            .find(is_free)
+            .unwrap_or_default()
+    }
+
+    /// The folder that a generator with a bundler publishes unchanged.
+    fn static_folder(&self) -> Option<PathBuf> {
+        let mut all = self.folder.ancestors().flat_map(|top| BUNDLERS.map(|it| (top, it)));
+        all.find(|(top, (name, _))| top.join(name).exists()).map(|(top, (_, it))| top.join(it))
     }
 
     /// A warning if readers will not get the file at `path`.

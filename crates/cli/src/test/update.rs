@@ -16,10 +16,7 @@ pub(super) fn write(
     document: &Document,
     mismatches: &[&Mismatch<'_>],
 ) -> Result<(), Problem> {
-    let original = path.is_file().then(|| fs::read_to_string(path).ok()).flatten();
-    let original = original
-        .filter(|it| super::normalize(it) == text && it.lines().count() == text.lines().count())
-        .ok_or_else(|| Problem::new("--update needs a UTF-8 file with LF or CRLF line ends"))?;
+    let original = original(path, text, "--update")?;
     let updated = apply(&original, mismatches);
     if updated.matches("{%").count() < original.matches("{%").count() {
         return Err(Problem::new(
@@ -34,6 +31,16 @@ pub(super) fn write(
         ));
     }
     replace(path, &updated).map_err(|error| Problem::new(format!("not updated: {error}")))
+}
+
+/// The file's own text, if it can be changed line by line. `purpose` begins the error.
+pub(super) fn original(path: &Path, text: &str, purpose: &str) -> Result<String, Problem> {
+    let original = path.is_file().then(|| fs::read_to_string(path).ok()).flatten();
+    original
+        .filter(|it| super::normalize(it) == text && it.lines().count() == text.lines().count())
+        .ok_or_else(|| {
+            Problem::new(format!("{purpose} needs a UTF-8 file with LF or CRLF line ends"))
+        })
 }
 
 fn apply(original: &str, mismatches: &[&Mismatch<'_>]) -> String {
@@ -89,7 +96,7 @@ fn escape(line: &str, is_last: bool) -> String {
 }
 
 /// Replaces the file's contents so that a failed write leaves the article unchanged.
-fn replace(path: &Path, text: &str) -> std::io::Result<()> {
+pub(super) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
     let path = path.canonicalize()?;
     let permissions = path.metadata()?.permissions();
     if permissions.readonly() {

@@ -1,0 +1,110 @@
+//! Finds the `<slotlab-lab>` and `<slotlab-hash>` elements of an article, outside its code and comments.
+
+use super::fences;
+use pulldown_cmark::{Event, Parser};
+use regex_lite::{Captures, Regex};
+use slotlab::internal::article::BlockOptions;
+use std::sync::LazyLock;
+
+/// The attributes of a tag, whose quoted values may contain `>`.
+const ATTRIBUTES: &str = r#"((?:"[^"]*"|'[^']*'|[^>"'])*)"#;
+
+static OPENING: LazyLock<Regex> =
+    LazyLock::new(|| regex(&format!(r"(?i)<slotlab-(lab|hash)\b{ATTRIBUTES}>")));
+pub(super) static IMAGE: LazyLock<Regex> =
+    LazyLock::new(|| regex(&format!(r"(?i)<img\b{ATTRIBUTES}>")));
+pub(super) static CLOSING: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)</slotlab-lab\s*>"));
+static ATTRIBUTE: LazyLock<Regex> =
+    LazyLock::new(|| regex(r#"([^\s=/"']+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(\S+)))?"#));
+static ENTITY: LazyLock<Regex> = LazyLock::new(|| regex(r"&(#?\w+);"));
+
+fn regex(source: &str) -> Regex {
+    Regex::new(source).expect("the pattern is valid")
+}
+
+pub(super) struct Element {
+    /// The index of its first line.
+    pub(super) line: usize,
+    /// The number of `<slotlab-lab>` elements that end before it in that line.
+    pub(super) earlier_in_line: usize,
+    pub(super) is_hash_widget: bool,
+    pub(super) attributes: BlockOptions,
+    /// Whether a template or a framework computes an attribute.
+    pub(super) is_computed: bool,
+    pub(super) has_closing_tag: bool,
+    /// The attributes of its child `<img>`.
+    pub(super) image: Option<BlockOptions>,
+}
+
+impl Element {
+    pub(super) fn is_figure(&self) -> bool {
+        self.attributes.get("figure").is_some_and(|it| !["no", "false"].contains(&it.as_str()))
+    }
+}
+
+pub(super) fn find(text: &str) -> Vec<Element> {
+    let (_, mut text) = fences::extract(text);
+    let spans = Parser::new(&text).into_offset_iter();
+    let code: Vec<_> = spans.filter(|it| matches!(it.0, Event::Code(_))).map(|it| it.1).collect();
+    for range in code {
+        let hidden = text[range.clone()].replace('<', " ");
+        text.replace_range(range, &hidden);
+    }
+    let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
+    let openings: Vec<_> = OPENING.captures_iter(&text).collect();
+    let span = |it: &Captures<'_>| it.get(0).map_or(0..0, |it| it.range());
+    let element = |(index, opening): (usize, &Captures<'_>)| {
+        let (own, next) = (span(opening), openings.get(index + 1).map(span));
+        let rest = &text[own.end..next.map_or(text.len(), |it| it.start)];
+        let inside = CLOSING.find(rest).map(|it| &rest[..it.start()]);
+        let line = ends.partition_point(|end| *end < own.start);
+        let line_start = line.checked_sub(1).map_or(0, |it| ends[it]);
+        let is_computed = |it: Captures<'_>| {
+            it[1].starts_with([':', '{'])
+                || it.get(4).is_some_and(|it| it.as_str().starts_with('{'))
+                || it[0].contains("{{")
+                || it[0].contains("{%")
+        };
+        Element {
+            line,
+            earlier_in_line: CLOSING.find_iter(&text[line_start..own.start]).count(),
+            is_hash_widget: opening[1].eq_ignore_ascii_case("hash"),
+            attributes: attributes(&opening[2]),
+            is_computed: ATTRIBUTE.captures_iter(&opening[2]).any(is_computed),
+            has_closing_tag: inside.is_some(),
+            image: inside.and_then(|it| IMAGE.captures(it)).map(|it| attributes(&it[1])),
+        }
+    };
+    openings.iter().enumerate().map(element).collect()
+}
+
+fn attributes(text: &str) -> BlockOptions {
+    let mut all = BlockOptions::new();
+    for found in ATTRIBUTE.captures_iter(text) {
+        let value = (2..=4).find_map(|it| found.get(it)).map_or("", |it| it.as_str());
+        // As in a browser, the first of two attributes with one name counts.
+        all.entry(found[1].to_ascii_lowercase()).or_insert_with(|| decode(value));
+    }
+    all
+}
+
+/// Replaces the numeric character references, and the named ones that escape HTML.
+pub(super) fn decode(value: &str) -> String {
+    let replace = |found: &Captures<'_>| {
+        let number = |digits: &str| match digits.strip_prefix(['x', 'X']) {
+            Some(hex) => u32::from_str_radix(hex, 16).ok(),
+            None => digits.parse().ok(),
+        };
+        let letter = match &found[1] {
+            "amp" => Some('&'),
+            "quot" => Some('"'),
+            "apos" => Some('\''),
+            "lt" => Some('<'),
+            "gt" => Some('>'),
+            "nbsp" => Some('\u{a0}'),
+            name => name.strip_prefix('#').and_then(number).and_then(char::from_u32),
+        };
+        letter.map_or_else(|| found[0].to_owned(), String::from)
+    };
+    ENTITY.replace_all(value, replace).into_owned()
+}

@@ -1,0 +1,148 @@
+//! Runs the elements of an article and the buttons of its figures, and compares each still with what it should show.
+
+use super::cluster::Cluster;
+use super::elements::Element;
+use super::markdown::is_option;
+use super::site::Site;
+use super::{TestOptions, stills};
+use slotlab::internal::article::BlockOptions;
+use slotlab::internal::page;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::figure::FigureMessage;
+use slotlab::session::Session;
+use std::ops::RangeInclusive;
+
+/// The attributes that an element takes besides the options of a block.
+const ELEMENT_ATTRIBUTES: &str =
+    "home lesson start sketch timeout roles class classname id style hidden slot role tabindex";
+/// The numbers of masters that the hashing widget takes.
+const WIDGET_MASTERS: RangeInclusive<u32> = 1..=1000;
+
+/// The result for the elements of an article. Each text has the index of its element's first line.
+#[derive(Default)]
+pub(super) struct Findings {
+    pub(super) passed: usize,
+    pub(super) unchecked: usize,
+    pub(super) failures: Vec<(usize, String)>,
+    pub(super) warnings: Vec<(usize, String)>,
+}
+
+pub(super) fn run(elements: &[Element], site: &Site<'_>, options: &TestOptions) -> Findings {
+    let mut findings = Findings::default();
+    for element in elements {
+        if let Some(reason) = unchecked_reason(element) {
+            findings.skip(element, reason);
+        } else if element.is_hash_widget {
+            findings.count(element, check_widget(element));
+        } else {
+            findings.check_lab(element, site, options);
+        }
+    }
+    findings
+}
+
+pub(super) fn unchecked_reason(element: &Element) -> Option<&'static str> {
+    let is_remote = |it: &String| it.contains("://") || it.starts_with("//");
+    let attribute = |name: &str| element.attributes.get(name);
+    if element.is_computed {
+        Some("a template computes an attribute of this element")
+    } else if attribute("lesson").is_some() {
+        Some("this element opens a lesson")
+    } else if attribute("src").or(attribute("lab")).is_some_and(is_remote) {
+        Some("this element loads a file from another site")
+    } else {
+        None
+    }
+}
+
+fn check_widget(element: &Element) -> Result<(), String> {
+    let is_valid = |it: &&String| it.trim().parse().is_ok_and(|it| WIDGET_MASTERS.contains(&it));
+    let invalid = element.attributes.get("masters").filter(|it| !is_valid(it));
+    invalid.map_or(Ok(()), |it| Err(format!("masters=\"{it}\" is no number from 1 to 1000")))
+}
+
+/// The options with which `embed.js` starts the element's frame.
+pub(super) fn frame_options(element: &Element, options: &TestOptions) -> BlockOptions {
+    let mut all = element.attributes.clone();
+    if let Some(key) = all.remove("data-key") {
+        all.insert("key".into(), key);
+    }
+    all.retain(|name, _| is_option(name) || name == "roles");
+    all.entry("lang".into()).or_insert_with(|| options.lang.tag().into());
+    all
+}
+
+impl Findings {
+    fn skip(&mut self, element: &Element, reason: &str) {
+        self.unchecked += 1;
+        self.warnings.push((element.line, format!("not checked: {reason}")));
+    }
+
+    fn count(&mut self, element: &Element, result: Result<(), String>) {
+        match result {
+            Ok(()) => self.passed += 1,
+            Err(error) => self.failures.push((element.line, error)),
+        }
+    }
+
+    fn check_lab(&mut self, element: &Element, site: &Site<'_>, options: &TestOptions) {
+        let is_known = |name: &&String| {
+            is_option(name)
+                || ELEMENT_ATTRIBUTES.split(' ').any(|it| it == *name)
+                || ["data-", "aria-", "on", "@"].iter().any(|it| name.starts_with(it))
+        };
+        let unknown = element.attributes.keys().find(|it| !is_known(it));
+        let mut attributes = frame_options(element, options);
+        attributes.extend(options.server.clone().map(|server| ("server".into(), server)));
+        let started = match unknown {
+            Some(name) => Err(format!("<slotlab-lab> has no attribute `{name}`")),
+            None => Cluster::start(&attributes, site),
+        };
+        let mut cluster = match started.and_then(|it| mistyped(&it.session, 0).map(|()| it)) {
+            Ok(cluster) => cluster,
+            Err(error) => return self.count(element, Err(error)),
+        };
+        self.passed += 1;
+        self.warnings.extend(cluster.warning.take().map(|it| (element.line, it)));
+        for result in check_buttons(&mut cluster.session) {
+            self.count(element, result);
+        }
+        match stills::check(element, site, options) {
+            None => {}
+            Some(stills::Verdict::Unchecked(reason)) => self.skip(element, reason),
+            Some(stills::Verdict::Checked(result)) => self.count(element, result),
+        }
+    }
+}
+
+/// Fails if a line was mistyped after the first `known` such lines.
+fn mistyped(session: &Session, known: usize) -> Result<(), String> {
+    let line = page::mistyped_lines(session).into_iter().nth(known);
+    line.map_or(Ok(()), |it| Err(format!("`{it}` is not a command or a fault that can run")))
+}
+
+/// A button passes if it works after the buttons before it, or at the beginning, or after any one other button.
+fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
+    let labels = page::view(session).figure.map(|it| it.buttons).unwrap_or_default();
+    let mut results: Vec<_> = (0..labels.len()).map(|index| press(session, index)).collect();
+    for (index, result) in results.iter_mut().enumerate() {
+        let earlier = [None].into_iter().chain((index + 1..labels.len()).map(Some));
+        let mut works_after = |first: Option<usize>| {
+            page::dispatch(session, Message::Figure(FigureMessage::Again));
+            first.is_none_or(|it| press(session, it).is_ok()) && press(session, index).is_ok()
+        };
+        if let Err(error) = result {
+            let error = format!("the button \"{}\" never works: {error}", labels[index]);
+            *result = if earlier.into_iter().any(&mut works_after) { Ok(()) } else { Err(error) };
+        }
+    }
+    results
+}
+
+fn press(session: &mut Session, index: usize) -> Result<(), String> {
+    page::skip_to_end(session);
+    let known = page::mistyped_lines(session).len();
+    page::dispatch(session, Message::Figure(FigureMessage::Press(index)));
+    page::skip_to_end(session);
+    slotlab::view::notice(session).map_or_else(|| mistyped(session, known), Err)
+}

@@ -1,0 +1,197 @@
+//! `slotlab stills`: writes the still of each figure of an article, and adds its `<img>` to the element.
+//!
+//! `slotlab test` compares stills by their texts and their description, because a browser and this program write the
+//! same drawing with different bytes.
+
+use super::cluster::Cluster;
+use super::elements::{self, CLOSING, Element, IMAGE, decode};
+use super::figures::{frame_options, unchecked_reason};
+use super::site::Site;
+use super::{MAX_FILE_BYTES, Problem, TestOptions, normalize, update};
+use crate::text_file;
+use regex_lite::Regex;
+use slotlab::internal::page;
+use slotlab_ui_stage::still;
+use std::fs;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::sync::LazyLock;
+
+static TEXT: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r">([^<>]+)</(?:text|tspan|textPath|desc)>").expect("the pattern is valid")
+});
+/// The beginning of a file that this module or the dialog has written, with its language and its description.
+static HEADER: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r#"(?s)<svg [^>]* lang="(\w+)">\s*<desc>([^<]*)</desc>.*<g id="narrow""#)
+        .expect("the pattern is valid")
+});
+
+pub(super) enum Verdict {
+    Unchecked(&'static str),
+    Checked(Result<(), String>),
+}
+
+/// A still, as it should be.
+struct Drawing {
+    svg: String,
+    description: String,
+}
+
+/// Draws the element as a figure. Unless it names a language, it keeps that of its `old` still.
+fn draw(
+    element: &Element,
+    site: &Site<'_>,
+    options: &TestOptions,
+    old: &str,
+) -> Result<Drawing, String> {
+    let mut attributes = frame_options(element, options);
+    attributes.insert("figure".into(), String::new());
+    if let Some(header) = HEADER.captures(old).filter(|_| !element.attributes.contains_key("lang"))
+    {
+        attributes.insert("lang".into(), header[1].into());
+    }
+    let mut cluster = Cluster::start(&attributes, site)?;
+    let (reel, details) =
+        page::still(&mut cluster.session).ok_or("nothing runs in this element")?;
+    let description = details.still.as_ref().map(|it| it.description.clone()).unwrap_or_default();
+    Ok(Drawing { svg: still::internal::print(&reel, &details).svg(), description })
+}
+
+fn texts(svg: &str) -> Vec<String> {
+    let mut all: Vec<_> = TEXT.captures_iter(svg).map(|it| decode(&it[1])).collect();
+    all.sort();
+    all
+}
+
+fn read(path: &Path) -> String {
+    String::from_utf8_lossy(&fs::read(path).unwrap_or_default()).into_owned()
+}
+
+/// Checks the element's still. `None` if it has none.
+pub(super) fn check(element: &Element, site: &Site<'_>, options: &TestOptions) -> Option<Verdict> {
+    const ADVICE: &str = "run `slotlab stills` on this article";
+    let image = element.image.as_ref()?;
+    let source = image.get("src").map_or("", String::as_str);
+    let Ok(path) = site.image_path(source) else {
+        return Some(Verdict::Unchecked("the still is no file beside the article or below --root"));
+    };
+    let old = read(&path);
+    if path.is_file() && !HEADER.is_match(&old) {
+        return Some(Verdict::Unchecked("the still was not written by Slotlab"));
+    }
+    Some(Verdict::Checked(draw(element, site, options, &old).and_then(|new| {
+        if !path.is_file() {
+            Err(format!("the still {source} was not found; {ADVICE}"))
+        } else if texts(&old) != texts(&new.svg) {
+            Err(format!("the still {source} no longer matches its figure; {ADVICE}"))
+        } else if image.get("alt").is_none_or(|it| it.trim().is_empty()) {
+            Err(format!("the still {source} has no alternative text; {ADVICE}"))
+        } else {
+            Ok(())
+        }
+    })))
+}
+
+/// Writes the stills of the files.
+pub(crate) fn run(options: &TestOptions) -> ExitCode {
+    let mut code = ExitCode::SUCCESS;
+    for path in &options.files {
+        match write_all(path, options) {
+            Ok(report) => _ = writeln!(std::io::stdout(), "{report}"),
+            Err(problem) => {
+                problem.report(path);
+                code = ExitCode::from(2);
+            }
+        }
+    }
+    code
+}
+
+/// Nothing is written unless every figure can be drawn.
+fn write_all(path: &Path, options: &TestOptions) -> Result<String, Problem> {
+    let text = normalize(&text_file::read(path, MAX_FILE_BYTES).map_err(Problem::new)?);
+    let (site, all) = (Site::of(path, options.root.as_deref()), elements::find(&text));
+    let is_wanted = |it: &&Element| !it.is_hash_widget && (it.is_figure() || it.image.is_some());
+    let mut taken: Vec<String> =
+        all.iter().filter_map(|it| it.image.as_ref()?.get("src").cloned()).collect();
+    let (mut files, mut images, mut report) =
+        (Vec::<(PathBuf, String)>::new(), Vec::new(), String::new());
+    for element in all.iter().filter(is_wanted) {
+        let (place, problem) = (format!("{}:{}", path.display(), element.line + 1), |it| {
+            Problem::at(element.line, it)
+        });
+        let own = |name: &str| {
+            element.image.as_ref().and_then(|it| it.get(name)).filter(|it| !it.trim().is_empty())
+        };
+        let source = own("src").cloned().unwrap_or_else(|| site.new_image(&taken));
+        let file = site.image_path(&source).map_err(problem)?;
+        let old = read(&file);
+        let is_foreign = file.is_file() && !HEADER.is_match(&old)
+            || file.extension().is_none_or(|it| it != "svg");
+        let reason = unchecked_reason(element)
+            .or(is_foreign.then_some("its picture is not one of Slotlab's stills"));
+        if let Some(reason) = reason {
+            report += &format!("{place}: warning: not written: {reason}\n");
+            continue;
+        }
+        if !element.has_closing_tag {
+            return Err(problem("end this element with </slotlab-lab>".into()));
+        }
+        let new = draw(element, &site, options, &old).map_err(problem)?;
+        if files.iter().any(|(other, svg)| *other == file && *svg != new.svg) {
+            return Err(problem(format!(
+                "another figure has the still {source} too; remove this <img>, or name another file"
+            )));
+        }
+        // An alternative text that the author has written stays.
+        let written = HEADER.captures(&old).map(|it| decode(&it[2]));
+        if own("src").is_none()
+            || own("alt").is_none_or(|it| Some(it) == written.as_ref() && *it != new.description)
+        {
+            images.push((
+                element,
+                page::still_image(
+                    &source,
+                    own("alt").filter(|_| own("src").is_none()).unwrap_or(&new.description),
+                ),
+            ));
+        }
+        report += &format!("{place}: {}\n", file.display());
+        files.push((file, new.svg));
+        taken.push(source);
+    }
+    if report.is_empty() {
+        return Err(Problem::new("it has no <slotlab-lab figure>"));
+    }
+    let article = (!images.is_empty())
+        .then(|| update::original(path, &text, "adding a still"))
+        .transpose()?;
+    for (file, svg) in &files {
+        let written =
+            file.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(file, svg));
+        written.map_err(|error| Problem::new(format!("{}: {error}", file.display())))?;
+    }
+    if let Some(mut article) = article {
+        images
+            .iter()
+            .rev()
+            .for_each(|(element, image)| _ = put_image(&mut article, element, image));
+        update::replace(path, &article)
+            .map_err(|error| Problem::new(format!("not updated: {error}")))?;
+    }
+    Ok(format!("{report}{}: {} written", path.display(), files.len()))
+}
+
+/// Replaces the element's `<img>`, or adds one before its closing tag.
+fn put_image(article: &mut String, element: &Element, image: &str) -> Option<()> {
+    let mut start: usize = article.split_inclusive('\n').take(element.line).map(str::len).sum();
+    for _ in 0..element.earlier_in_line {
+        start = CLOSING.find_at(article, start)?.end();
+    }
+    let end = CLOSING.find_at(article, start)?.start();
+    let old = IMAGE.find_iter(&article[start..end]).last().filter(|_| element.image.is_some());
+    let range = old.map_or(end..end, |it| start + it.start()..start + it.end());
+    article.replace_range(range, image);
+    Some(())
+}

@@ -1,0 +1,102 @@
+//! `slotlab test` on elements, and `slotlab stills`.
+
+use super::{block, passes, test};
+use crate::support::{slotlab, temporary_file};
+use std::fs::read_to_string;
+
+const FIGURE: &str = "<slotlab-lab figure lab=\"three-hosts\" view=\"hosts\" keys=\"user:1..300\"\r\n  \
+    buttons=\"Start: start host-1a |\r\n  Kill: kill host-1a; wait 25 s\"></slotlab-lab>";
+
+#[test]
+fn an_element_and_each_of_its_buttons_is_a_test() {
+    let text =
+        format!("{FIGURE}\n\n`<slotlab-lab lab=\"x\">`\n\n<!-- <slotlab-lab lab=\"x\"> -->\n");
+    assert_eq!(test("figure", &text, &[]).1, "FILE: 3 passed, 0 failed\n");
+    for (old, new, cause) in [
+        ("three-hosts", "three-host", "three-host"),
+        ("\"hosts\"", "\"host\"", "host"),
+        ("view=", "veiw=", "`veiw`"),
+        ("keys=", "script=\"kill 7009\" keys=", "7009"),
+        ("keys=", "script=\"kil host-1a\" keys=", "`kil host-1a`"),
+        ("kill host-1a", "kill host-9a", "\"Kill\" never works"),
+        ("start host-1a", "sett a 1", "\"Start\" never works"),
+        ("Start: ", "Start:", "has no label"),
+        (" figure", "", "needs the option"),
+    ] {
+        let (code, printed, _) = test("broken-figure", &FIGURE.replace(old, new), &[]);
+        assert!(
+            code == 1 && printed.starts_with("FILE:1: ") && printed.contains(cause),
+            "{printed}"
+        );
+    }
+}
+
+#[test]
+fn what_cannot_be_checked_is_counted() {
+    let text = "<slotlab-lab lesson=\"two-masters\"></slotlab-lab>\n\n<slotlab-lab :lab=\"name\"></slotlab-lab>\n\n\
+        <slotlab-lab figure><img src=\"https://example.org/a.png\"></slotlab-lab>";
+    let (code, printed, _) = test("unchecked-figures", text, &[]);
+    assert!(
+        code == 0 && printed.ends_with("FILE: 1 passed, 0 failed, 3 not checked\n"),
+        "{printed}"
+    );
+}
+
+#[test]
+fn stills_are_written_for_all_figures_and_an_outdated_one_fails() {
+    let replay = "<slotlab-lab figure keys=user:1..30 script='kill 7002; wait 15 s' at=replay></slotlab-lab>";
+    let text = format!("\u{feff}Text\r\n\r\n{FIGURE} {replay}\r\n");
+    let path = temporary_file("stills/essay.md", &text);
+    let still = |number: u32| path.replace(".md", &format!("-{number}.svg"));
+    (1..=2).for_each(|it| _ = std::fs::remove_file(still(it)));
+    assert_eq!(slotlab(&["stills", &path]).0, 0);
+    let (written, hosts) =
+        (read_to_string(&path).expect("it exists"), read_to_string(still(1)).expect("a still"));
+    let images = regex_lite::Regex::new("<img [^>]*>").expect("a pattern");
+    assert_eq!(images.replace_all(&written, ""), text);
+    assert!(
+        written.contains("essay-2.svg\" alt=\"") && written.contains("7002 is down. "),
+        "{written}"
+    );
+    assert!(hosts.contains(">host-2<") && hosts.contains("prefers-color-scheme:dark"), "{hosts}");
+    assert!(slotlab(&["test", &path]).1.ends_with(": 6 passed, 0 failed\n"));
+
+    let own_text = written.replacen("alt=\"A Redis", "alt=\"My Redis", 1);
+    std::fs::write(&path, own_text.replace("kill 7002", "kill 7003")).expect("it is writable");
+    let (code, out, _) = slotlab(&["test", &path]);
+    assert!(code == 1 && out.contains("essay-2.svg no longer matches"), "{out}");
+    assert_eq!((slotlab(&["stills", &path]).0, slotlab(&["test", &path]).0), (0, 0));
+    let updated = read_to_string(&path).expect("it exists");
+    assert!(updated.contains("alt=\"My Redis") && updated.contains("7003 is down. "), "{updated}");
+}
+
+#[test]
+fn a_broken_figure_leaves_the_article_and_a_foreign_picture_alone() {
+    let picture = temporary_file("stills/own.svg", "<svg/>");
+    let own = "<slotlab-lab figure><img src=\"own.svg\" alt=\"Mine\"></slotlab-lab>\n";
+    let text = format!(
+        "{own}<slotlab-lab figure></slotlab-lab>\n<slotlab-lab figure lab=\"nope\"></slotlab-lab>"
+    );
+    let path = temporary_file("stills/broken.md", &text);
+    let (code, _, error) = slotlab(&["stills", &path]);
+    assert!(code == 2 && error.contains("broken.md:3: "), "{error}");
+    assert_eq!(read_to_string(&path).expect("it exists"), text);
+    let (code, out, _) = slotlab(&["stills", &temporary_file("stills/own.md", own)]);
+    assert!(code == 0 && out.contains("not written"), "{out}");
+    assert_eq!(read_to_string(picture).expect("it exists"), "<svg/>");
+}
+
+#[test]
+fn create_cluster_names_commands_that_work() {
+    let (_, printed, _) = test(
+        "create-cluster",
+        &block("# redis-cluster lab=empty\n$ ./create-cluster start\nStarting 30001"),
+        &[],
+    );
+    let advice =
+        printed.lines().filter_map(|it| Some(format!("$ {}\n", it.split_once("run: ")?.1)));
+    let commands = advice.take(2).collect::<String>();
+    let lines = format!("# redis-cluster lab=empty\n{commands}...\n[OK] All 16384 slots covered.");
+    assert_eq!(commands.lines().count(), 2, "{printed}");
+    passes("instead-of-create-cluster", &block(&lines), &[]);
+}
