@@ -68,6 +68,8 @@ function parse(markdown) {
   const page = { markdown, links: /** @type {string[]} */ ([]), anchors: new Set() };
   marked.walkTokens(marked.lexer(markdown), (token) => {
     if (token.type === 'link' || token.type === 'image') page.links.push(token.href);
+    // The still of a figure.
+    if (token.type === 'html') page.links.push(...[...token.text.matchAll(/<img src="([^"]+)"/g)].map((found) => found[1]));
     if (token.type === 'heading') page.anchors.add(slugify(token.text));
   });
   return page;

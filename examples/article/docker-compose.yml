@@ -1,46 +1,79 @@
 x-slotlab-create-output: ./create.txt
 
-x-node: &node
-  image: redis:7.0
-  volumes:
-    - ./redis.conf:/etc/redis.conf:ro
+version: '3'
 
 services:
   redis-master-1:
-    <<: *node
     container_name: redis-master-1
-    command: redis-server /etc/redis.conf --port 7001
+    image: redis:latest
+    restart: always
+    volumes:
+      - ./redis-master-1.conf:/etc/redis-master-1.conf
+    command:
+      redis-server /etc/redis-master-1.conf
     ports:
-      - 127.0.0.1:7001-7006:7001-7006
+      - "7001:7001"
+      - "7002:7002"
+      - "7003:7003"
+      - "7004:7004"
+      - "7005:7005"
+      - "7006:7006"
+
   redis-master-2:
-    <<: *node
     container_name: redis-master-2
-    command: redis-server /etc/redis.conf --port 7002
-    network_mode: service:redis-master-1
+    image: redis:latest
+    network_mode: "service:redis-master-1"
+    restart: always
+    volumes:
+      - ./redis-master-2.conf:/etc/redis-master-2.conf
+    command:
+      redis-server /etc/redis-master-2.conf
+
   redis-master-3:
-    <<: *node
     container_name: redis-master-3
-    command: redis-server /etc/redis.conf --port 7003
-    network_mode: service:redis-master-1
+    image: redis:latest
+    network_mode: "service:redis-master-1"
+    restart: always
+    volumes:
+      - ./redis-master-3.conf:/etc/redis-master-3.conf
+    command:
+      redis-server /etc/redis-master-3.conf
+
   redis-replica-1:
-    <<: *node
     container_name: redis-replica-1
-    command: redis-server /etc/redis.conf --port 7004
-    network_mode: service:redis-master-1
+    image: redis:latest
+    network_mode: "service:redis-master-1"
+    restart: always
+    volumes:
+      - ./redis-replica-1.conf:/etc/redis-replica-1.conf
+    command:
+      redis-server /etc/redis-replica-1.conf
+
   redis-replica-2:
-    <<: *node
     container_name: redis-replica-2
-    command: redis-server /etc/redis.conf --port 7005
-    network_mode: service:redis-master-1
+    image: redis:latest
+    network_mode: "service:redis-master-1"
+    restart: always
+    volumes:
+      - ./redis-replica-2.conf:/etc/redis-replica-2.conf
+    command:
+      redis-server /etc/redis-replica-2.conf
+
   redis-replica-3:
-    <<: *node
     container_name: redis-replica-3
-    command: redis-server /etc/redis.conf --port 7006
-    network_mode: service:redis-master-1
-  create:
-    image: redis:7.0
-    container_name: create
-    network_mode: service:redis-master-1
+    image: redis:latest
+    network_mode: "service:redis-master-1"
+    restart: always
+    volumes:
+      - ./redis-replica-3.conf:/etc/redis-replica-3.conf
+    command:
+      redis-server /etc/redis-replica-3.conf
+
+  redis_cluster_entry:
+    image: redis:latest
+    network_mode: "service:redis-master-1"
+    container_name: redis_cluster_entry
+    command: redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 127.0.0.1:7004 127.0.0.1:7005 127.0.0.1:7006 --cluster-replicas 1 --cluster-yes
     depends_on:
       - redis-master-1
       - redis-master-2
@@ -48,8 +81,3 @@ services:
       - redis-replica-1
       - redis-replica-2
       - redis-replica-3
-    command: >-
-      sh -c "sleep 2 && redis-cli --cluster create
-      127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003
-      127.0.0.1:7004 127.0.0.1:7005 127.0.0.1:7006
-      --cluster-replicas 1 --cluster-yes"

@@ -15,12 +15,6 @@ const FAILOVER = 'lab="tutorial-6" keys="user:1..300" script="wait 1 s; kill 700
 const LAPTOP = { width: 1280, height: 720 };
 const DIALOG = { width: 1100, height: 640 };
 
-const ARTICLE = `<main style="width: 720px; margin: 32px auto; font: 17px serif">
-  <h1>What happens when a master fails</h1>
-  <p>Redis Cluster keeps your keys on several masters. Try it yourself:</p>
-  <slotlab-lab lab="tutorial-6" keys="user:1..300" height="480" start="now"></slotlab-lab>
-  <p>The other masters elect the replica that takes over.</p></main>`;
-
 const BLOCK = `<script src="${address}blocks.js"></script><main style="width: 720px; padding: 8px 24px; font: 17px serif">
   <p>Any node tells you where a key belongs:</p>
   <pre style="padding: 12px; background: #f3f4f6; font-size: 14px"><code># redis-cluster lab=tutorial-6
@@ -60,30 +54,6 @@ export const SCENES = {
     return screenshot(page);
   },
 
-  async 'hashing.png'(page) {
-    await page.goto(`${address}?topic=hash&key=user:1`);
-    await page.locator('#hash-slot').waitFor();
-    await toggleDetails(page);
-    return screenshot(page);
-  },
-
-  async 'allocation.png'(page) {
-    await page.goto(`${address}?topic=build&masters=5&replicas=1&hosts=3`);
-    await page.getByRole('heading', { name: /10 nodes on 3 hosts|노드 10/ }).waitFor();
-    return screenshot(page);
-  },
-
-  async 'replicas.png'(page) {
-    await page.goto(address);
-    await ready(page);
-    await controlTab(page, 'nodes');
-    await tab(page, 'docker compose');
-    await page.getByRole('button', { name: /^(Why|왜)\? Adding replica/ }).first().click();
-    await page.getByRole('button', { name: /Anti-affinity|안티 어피니티/ }).first().click();
-    await page.getByRole('button', { name: /^(Lesson|학습):/ }).waitFor();
-    return screenshot(page);
-  },
-
   async 'failover.png'(page) {
     await openRun(page, FAILOVER);
     await story(page).waitFor();
@@ -111,13 +81,6 @@ export const SCENES = {
     await openRun(page, FAILOVER);
     await view(page, 'Sequence');
     return screenshot(page, '#stage');
-  },
-
-  async 'article.png'(page) {
-    await page.setViewportSize({ width: 820, height: 700 });
-    await openArticle(page, ARTICLE);
-    await page.frameLocator('iframe').getByRole('heading', { name: 'Added 300 keys' }).waitFor();
-    return screenshot(page);
   },
 
   async 'blocks.png'(page) {
@@ -171,7 +134,7 @@ export const SCENES = {
 };
 
 // pictures.mjs takes these again in a Korean browser, for the Korean guides.
-for (const name of ['course', 'challenge', 'hashing', 'allocation', 'replicas', 'failover', 'teach', 'gradebook']) {
+for (const name of ['course', 'challenge', 'failover', 'teach', 'gradebook']) {
   SCENES[`${name}.ko.png`] = SCENES[`${name}.png`];
 }
 
