@@ -2,6 +2,7 @@
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
+use crate::app::simulation::run::formation::has_cluster;
 use crate::app::simulation::run::view::cluster_status;
 use crate::app::simulation::run::view::server_state::{Member, Members};
 use crate::model::message::Flags;
@@ -49,7 +50,7 @@ impl ClusterStatus {
             at: seconds(run),
             playing: session.playback.playing && !session.is_held(),
             cluster: match run.world().service().up() {
-                _ if !cluster_status::has_cluster(run) => "none",
+                _ if !has_cluster(run) => "none",
                 0 => "down",
                 served if served < u32::from(Slot::COUNT) => "part",
                 _ => "ok",

@@ -66,8 +66,7 @@ fn a_picture_shows_the_keys_and_their_states() {
     let look = PictureOptions { moves: true, ..PictureOptions::default() };
     let (reel, data) = slotlab::internal::page::reel(&link(true), look).expect("it opens");
     let drawn = still::internal::print(&reel, &data).svg();
-    for part in
-        ["key-dots served", "key-dots unavailable", ">1 unavailable<", ">score<", ".sh-a.key-mark{"]
+    for part in ["key-dots served", "key-dots unavailable", ">1 key<", ">score<", ".sh-a.key-mark{"]
     {
         assert!(drawn.contains(part), "no {part}");
     }

@@ -398,3 +398,53 @@ fn a_request_gets_its_own_card() {
     let card = view::card(&tab.session);
     assert_eq!((card.kind, card.title.as_str()), (CardKind::Request, r#"7002 replied "value-1""#));
 }
+
+/// The slot of `user:1` is on its way from 7002 to 7001.
+fn with_open_slot() -> Tab {
+    let mut tab = shop();
+    tab.session.page.still = true;
+    for (port, state, other) in [(7001, "importing", 7002), (7002, "migrating", 7001)] {
+        let id = format!("$(redis-cli -p {other} cluster myid)");
+        tab.say(&format!("redis-cli -p {port} cluster setslot 10778 {state} {id}"));
+    }
+    tab
+}
+
+#[test]
+fn a_write_with_two_redirections_keeps_all_its_hops() {
+    let mut tab = with_open_slot();
+    tab.say("redis-cli -c -p 7003 set {user:1}c 1");
+    assert_eq!(
+        view::hops(&tab.session),
+        "7003 SET {user:1}c, 7003 MOVED → 7002, 7002 SET, 7002 ASK → 7001, 7001 ASKING + SET, 7001 OK, 7004 copy"
+    );
+}
+
+#[test]
+fn a_read_is_stale_only_if_the_replica_has_another_value_for_one_of_its_keys() {
+    let mut tab = shop();
+    tab.session.page.still = true;
+    tab.say("set {user:1}same a");
+    tab.say("slotlab cut-replication 7005");
+    for line in ["set {user:1}same a", "set user:1 new", "quit", "redis-cli -p 7005", "readonly"] {
+        tab.say(line);
+    }
+    for (line, is_stale) in [("get {user:1}same", false), ("mget {user:1}same user:1", true)] {
+        tab.say(line);
+        let hops = view::hops(&tab.session);
+        assert!(hops.starts_with("7005 "), "{hops}");
+        assert_eq!(hops.contains("stale"), is_stale, "{hops}");
+    }
+}
+
+#[test]
+fn a_client_in_a_container_is_counted_from_there_when_only_one_link_is_cut() {
+    let mut tab = shop();
+    tab.session.page.still = true;
+    run(&mut tab, "partition 7001 | 7002");
+    for line in ["quit", "docker exec -it redis-master-1 redis-cli -c -p 7001", "get order:hat"] {
+        tab.say(line);
+    }
+    assert_has(&view::hops(&tab.session), "not sent");
+    assert_has(&header(&tab), "unavailable to this client");
+}

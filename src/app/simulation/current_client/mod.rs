@@ -8,13 +8,13 @@ use super::console::terminal::Foreground;
 use super::requests::Requests;
 use super::requests::index::is_typed;
 use super::run::Run;
-use super::run::view::cluster_status::has_cluster;
+use super::run::formation::has_cluster;
 use crate::client::{CachedRange, ClientState, Library};
 use crate::internal::key_census::Viewpoint;
 use crate::internal::traffic::traffic_client;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::sim::service::{SlotAnswer, SlotSpan};
+use crate::sim::service::{Silence, SlotAnswer, SlotSpan};
 use crate::sim::{Place, Service, World};
 use cached_map::ComparedRange;
 use streams::Stream;
@@ -100,8 +100,11 @@ impl CurrentClient {
 
     fn find_own_view(&self, run: &Run) -> Option<(Obstacle, Viewpoint)> {
         let world = run.world();
-        let is_behind =
-            matches!(self.place, Place::Container(ix) if client_side::is_cut_off(run, ix));
+        let is_cut =
+            |place, node| world.answer_from(place, node) == SlotAnswer::Silent(Silence::Cut);
+        let differs = |node| is_cut(self.place, node) != is_cut(Place::Host, node);
+        let is_behind = matches!(self.place, Place::Container(ix)
+            if client_side::is_cut_off(run, ix) || world.nodes().any(|it| differs(it.0)));
         let is_failing = |node| self.streams.iter().any(|it| it.node == node && it.is_failing());
         if !is_behind && !self.streams.iter().any(Stream::is_failing) || !has_cluster(run) {
             return None;

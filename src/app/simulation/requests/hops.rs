@@ -10,7 +10,10 @@ use crate::primitives::{Millis, Slot, Time};
 use crate::sim::history::{Attempt, Operation, Outcome, Response};
 use crate::sim::{Service, World};
 
-const MAX_HOPS: usize = 6;
+/// The most hops that the Requests view draws.
+pub(super) const MAX_HOPS: usize = 6;
+/// The most hops that the ring draws before `add_details`: `MOVED`, `ASK`, the reply, a copy and a loss.
+pub(super) const MAX_RING_HOPS: usize = 8;
 /// How long after a write a replay searches for a replica that received it and is down by now.
 const COPY_SEARCH: Millis = Millis(2000);
 
@@ -134,11 +137,16 @@ impl Hop {
 }
 
 /// The hops so far. `copies` are nodes that are known to have received the write.
-pub(crate) fn of(world: &World, operation: &Operation, copies: &[ContainerIx]) -> Vec<Hop> {
+pub(crate) fn of(
+    world: &World,
+    operation: &Operation,
+    copies: &[ContainerIx],
+    max: usize,
+) -> Vec<Hop> {
     let mut others: Vec<Hop> = in_client(world, operation);
     others.extend(in_cluster(world, operation, copies));
     others.truncate(MAX_HOPS - 2);
-    let groups = retry_groups(&operation.attempts, (MAX_HOPS - others.len()) / 2);
+    let groups = retry_groups(&operation.attempts, (max - others.len()) / 2);
     let mut hops: Vec<Hop> =
         groups.into_iter().flat_map(|(index, count)| of_attempt(operation, index, count)).collect();
     hops.extend(others);
@@ -240,6 +248,11 @@ fn in_client(world: &World, operation: &Operation) -> Vec<Hop> {
     if last.is_none() || pending.is_some() && responded.is_some() && !is_reconnecting {
         let node = pending.and_then(|it| it.node).or(operation.mapped_node());
         hops.push(Hop::new(HopKind::Unsent, responded.unwrap_or(operation.started_at), node, next));
+    }
+    // redis-cli has no attempt until it has connected to the node that a redirection names.
+    let is_redirected = matches!(last.and_then(response_kind), Some(HopKind::Moved | HopKind::Ask));
+    if is_redirected && hops.is_empty() && operation.outcome == Outcome::Waiting {
+        hops.extend(responded.map(|at| Hop::new(HopKind::Unsent, at, None, next)));
     }
     let failed = operation
         .ended_at

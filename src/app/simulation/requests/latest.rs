@@ -2,12 +2,14 @@
 //!
 //! It depends only on the run, so a rewind, a reload and a shared link find the same one.
 
+use super::hops::master_of;
 use super::index::is_typed;
 use crate::app::simulation::run::Run;
 use crate::internal::traffic::traffic;
 use crate::primitives::{Millis, Time};
 use crate::sim::World;
 use crate::sim::history::{ClientKind, Operation, Outcome};
+use bytes::Bytes;
 
 /// The number of the latest operations that are searched.
 const RECENT: usize = 512;
@@ -61,16 +63,17 @@ pub(crate) fn wait_after<'a>(world: &'a World, write: &Operation) -> Option<&'a 
     later.take(RECENT).find(|it| it.client == write.client && is(it, "wait"))
 }
 
-/// Whether a replica answered this read without the last acknowledged write to its key.
+/// Whether a replica answered this read without the last acknowledged write to one of its keys. A write that left the
+/// value as it was, or that came with a moved slot, does not count.
 pub(crate) fn is_stale_read(world: &World, read: &Operation) -> bool {
-    let stale = || {
-        let (node, key) = (read.node()?, read.keys().into_iter().next()?);
-        world
-            .node(node)
-            .filter(|it| it.cluster().is_replica() && read.outcome == Outcome::Acknowledged)?;
+    let replica = read.node().and_then(|ix| Some((ix, world.node(ix)?)));
+    let Some((ix, node)) = replica.filter(|it| it.1.cluster().is_replica()) else { return false };
+    let master = master_of(world, node).and_then(|it| world.node(it));
+    let is_stale = |key: &Bytes| {
         let mut earlier = recent(world).filter(|it| it.id < read.id && it.lost_at().is_none());
-        let write = earlier.find(|it| 0 < it.times_applied() && it.keys().contains(&key))?;
-        Some(!world.node_has_write(node, write))
+        let write = earlier.find(|it| 0 < it.times_applied() && it.keys().contains(key));
+        write.is_some_and(|it| !world.node_has_write(ix, it))
+            && !master.is_some_and(|it| it.keyspace().same_value(node.keyspace(), key))
     };
-    stale() == Some(true)
+    read.outcome == Outcome::Acknowledged && read.keys().iter().any(is_stale)
 }

@@ -96,7 +96,8 @@ impl Requests {
 
     pub(crate) fn hops(&self, run: &Run) -> Vec<Hop> {
         let Some(operation) = self.operation(run) else { return Vec::new() };
-        let mut hops = hops::of(run.world(), operation, &self.copies);
+        let max = if self.is_on_ring() { hops::MAX_RING_HOPS } else { hops::MAX_HOPS };
+        let mut hops = hops::of(run.world(), operation, &self.copies, max);
         if self.is_on_ring() {
             hops::add_details(
                 run.world(),

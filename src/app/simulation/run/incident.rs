@@ -204,6 +204,12 @@ pub(crate) fn count_flags<'a>(
 }
 
 impl Run {
+    /// Whether a failure has not been settled at the cursor.
+    pub(crate) fn has_open_failure(&self) -> bool {
+        let mut stories = self.stories().all().filter_map(|story| story.until(self.world().now()));
+        stories.any(|story| story.settled().is_none())
+    }
+
     /// The last application that was started up to this time, running or not.
     pub(crate) fn last_application(&self, until: Time) -> Option<ApplicationStart> {
         let actions = self.timeline().actions().iter().enumerate().rev();

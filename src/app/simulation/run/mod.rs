@@ -10,6 +10,7 @@ mod design;
 mod diagnosis;
 mod duplicate;
 pub(crate) mod forecast;
+pub(crate) mod formation;
 pub mod host_access;
 pub(crate) mod hosts;
 pub(crate) mod incident;
@@ -200,11 +201,6 @@ impl Run {
     }
     pub(crate) fn set_clock_zero(&mut self, zero: Time) {
         self.zero = zero;
-    }
-    /// Whether a failure has not been settled at the cursor.
-    pub(crate) fn has_open_failure(&self) -> bool {
-        let mut stories = self.stories().all().filter_map(|story| story.until(self.world().now()));
-        stories.any(|story| story.settled().is_none())
     }
     /// The number of user actions in this run.
     pub fn user_actions(&self) -> usize {

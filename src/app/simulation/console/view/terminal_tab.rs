@@ -40,6 +40,14 @@ pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
         .requests
         .drawn(run)
         .filter(|it| is_typed(it) && !run.is_terminal(it.client))?;
+    // The programs of a typed shell line print for themselves, or into a pipe.
+    let mut actions = run.timeline().actions_played().iter().rev();
+    let acted = actions.clone().find(|it| it.0 <= request.started_at)?.0;
+    if run.busy().is_some()
+        || actions.any(|it| it.0 == acted && matches!(it.1, Action::Shell { .. }))
+    {
+        return None;
+    }
     let mut screen = Screen::default();
     for operation in [request].into_iter().chain(latest::wait_after(run.world(), request)) {
         let (attempt, at) = (operation.attempts.last()?, operation.started_at);

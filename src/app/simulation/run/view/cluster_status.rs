@@ -5,6 +5,7 @@
 
 use crate::app::simulation::current_client::Obstacle;
 use crate::app::simulation::run::Run;
+use crate::app::simulation::run::formation::{has_cluster, is_forming};
 use crate::i18n::{Arg, Lang, text, word};
 use crate::internal::key_census::Viewpoint;
 use crate::model::spec::{Container, ContainerIx, Program};
@@ -56,19 +57,6 @@ pub(crate) fn for_client(
         text(lang, "state-for-this-client", &[("count", u64::from(missing).into())])
     };
     PillState { tone: plain.tone, title: word(lang, id), detail }
-}
-
-/// Whether a new cluster's slots have owners that still wait for each other.
-fn is_forming(run: &Run, service: &Service) -> bool {
-    run.world().spec().is_fresh()
-        && !service.owners().is_empty()
-        && run.timeline().services().iter().all(|(_, service)| service.served() == 0)
-}
-
-/// Whether there is a cluster: it has formed, and a slot has an owner.
-pub(crate) fn has_cluster(run: &Run) -> bool {
-    let service = run.world().service();
-    0 < service.count(|answer| answer != SlotAnswer::Unowned) && !is_forming(run, &service)
 }
 
 /// Whether the cluster has slots that cannot be written.

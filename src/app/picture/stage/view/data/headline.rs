@@ -8,6 +8,7 @@ use crate::app::simulation::run::view::server_state::Member;
 use crate::i18n::{Arg, text};
 use crate::primitives::Slot;
 use crate::protocol::internal::data::{DataRing, Headline, KeyScale};
+use crate::sim::service::SlotAnswer;
 
 type Sentence = (&'static str, Vec<(&'static str, Arg)>);
 
@@ -86,7 +87,7 @@ fn failed_requests(source: &Source<'_>) -> Option<Sentence> {
 /// The unavailable keys of slots that are served, such as those written to a master that was then replaced.
 fn missing_from_owner(source: &Source<'_>) -> u32 {
     let service = source.client.viewpoint().map_or(source.scene.service, |it| &it.service);
-    let served = service.spans.iter().filter(|span| span.answer.is_up());
+    let served = service.spans.iter().filter(|span| span.answer == SlotAnswer::Served);
     served.map(|span| source.census.range(span.first, span.last).unavailable).sum()
 }
 
