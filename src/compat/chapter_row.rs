@@ -4,9 +4,10 @@
 pub use slotlab_protocol::view::chapters::{ChapterBox, Chapters};
 
 use crate::app::Session;
+use crate::app::simulation::narration::chapter_symbols;
+use crate::app::simulation::narration::chapter_symbols::{StoryPart, usual};
 use crate::app::simulation::narration::current_story::NarrationItem;
-use crate::app::simulation::narration::view::chapter_symbols::{StoryPart, usual};
-use crate::app::simulation::narration::view::{chapter_symbols, operation};
+use crate::app::simulation::narration::view::operation;
 use crate::app::simulation::playback::view::time_format;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;

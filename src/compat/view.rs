@@ -23,8 +23,9 @@ pub use crate::app::{
         node_angles as home, packet_path as way, packet_routes as ground,
         replication_links as rails, ring, scene,
     },
+    simulation::narration::chapter_symbols as part,
     simulation::narration::view::{
-        caption, chapter_symbols as part, initial_caption as beginning, log_sentence as sentence,
+        caption, initial_caption as beginning, log_sentence as sentence,
     },
     simulation::playback::view::{buttons as transport, magnifier as loupe, time_format as clock},
     simulation::run::view::{blocked_links as cuts, cluster_status as state},

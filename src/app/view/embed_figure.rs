@@ -156,7 +156,7 @@ fn line(run: &Run, action: &Action, decoded: SimAction) -> Option<String> {
 
 /// The wait between two actions. The author's idle time is left out, unless a failure is still going on.
 fn wait(run: &Run, from: Time, to: Time) -> Option<String> {
-    let stories = || run.stories().all().filter_map(|it| it.until(to));
+    let stories = || run.stories().all().filter_map(|it| it.until(Time(to.0.saturating_sub(1))));
     let tenths = if stories().any(|it| it.settled().is_none()) {
         to.micros_since(from) / 100_000
     } else {

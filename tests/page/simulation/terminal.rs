@@ -213,3 +213,18 @@ fn removing_a_data_file_says_that_it_is_not_simulated() {
         assert!(!is_shown(&tab), "{line}");
     }
 }
+
+#[test]
+fn create_cluster_names_commands_that_work() {
+    let mut tab = Tab::at("lab=empty");
+    tab.send(Msg::Console(ConsoleTab::Cli));
+    tab.say("./create-cluster start");
+    let lines: Vec<String> = tab.view().console.lines.iter().map(|it| it.text()).collect();
+    let advice: Vec<&str> = lines.iter().filter_map(|it| Some(it.split_once("run: ")?.1)).collect();
+    assert_eq!(advice.len(), 2, "{lines:?}");
+    for line in advice.into_iter().chain(["yes"]) {
+        tab.say(line);
+        tab.skip(5_000);
+    }
+    assert_eq!(tab.world().service().served(), 16384);
+}

@@ -1,6 +1,8 @@
 //! Finds the `<slotlab-lab>` and `<slotlab-hash>` elements of an article, outside its code and comments.
 
+use super::TestOptions;
 use super::fences;
+use super::markdown::is_option;
 use pulldown_cmark::{Event, Parser};
 use regex_lite::{Captures, Regex};
 use slotlab::internal::article::BlockOptions;
@@ -107,4 +109,29 @@ pub(super) fn decode(value: &str) -> String {
         letter.map_or_else(|| found[0].to_owned(), String::from)
     };
     ENTITY.replace_all(value, replace).into_owned()
+}
+
+pub(super) fn unchecked_reason(element: &Element) -> Option<&'static str> {
+    let is_remote = |it: &String| it.contains("://") || it.starts_with("//");
+    let attribute = |name: &str| element.attributes.get(name);
+    if element.is_computed {
+        Some("a template computes an attribute of this element")
+    } else if attribute("lesson").is_some() {
+        Some("this element opens a lesson")
+    } else if attribute("src").or(attribute("lab")).is_some_and(is_remote) {
+        Some("this element loads a file from another site")
+    } else {
+        None
+    }
+}
+
+/// The options with which `embed.js` starts the element's frame.
+pub(super) fn frame_options(element: &Element, options: &TestOptions) -> BlockOptions {
+    let mut all = element.attributes.clone();
+    if let Some(key) = all.remove("data-key") {
+        all.insert("key".into(), key);
+    }
+    all.retain(|name, _| is_option(name) || name == "roles");
+    all.entry("lang".into()).or_insert_with(|| options.lang.tag().into());
+    all
 }

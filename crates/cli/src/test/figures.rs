@@ -1,11 +1,10 @@
 //! Runs the elements of an article and the buttons of its figures, and compares each still with what it should show.
 
 use super::cluster::Cluster;
-use super::elements::Element;
+use super::elements::{Element, frame_options, unchecked_reason};
 use super::markdown::is_option;
 use super::site::Site;
 use super::{TestOptions, stills};
-use slotlab::internal::article::BlockOptions;
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::figure::FigureMessage;
@@ -41,35 +40,10 @@ pub(super) fn run(elements: &[Element], site: &Site<'_>, options: &TestOptions) 
     findings
 }
 
-pub(super) fn unchecked_reason(element: &Element) -> Option<&'static str> {
-    let is_remote = |it: &String| it.contains("://") || it.starts_with("//");
-    let attribute = |name: &str| element.attributes.get(name);
-    if element.is_computed {
-        Some("a template computes an attribute of this element")
-    } else if attribute("lesson").is_some() {
-        Some("this element opens a lesson")
-    } else if attribute("src").or(attribute("lab")).is_some_and(is_remote) {
-        Some("this element loads a file from another site")
-    } else {
-        None
-    }
-}
-
 fn check_widget(element: &Element) -> Result<(), String> {
     let is_valid = |it: &&String| it.trim().parse().is_ok_and(|it| WIDGET_MASTERS.contains(&it));
     let invalid = element.attributes.get("masters").filter(|it| !is_valid(it));
     invalid.map_or(Ok(()), |it| Err(format!("masters=\"{it}\" is no number from 1 to 1000")))
-}
-
-/// The options with which `embed.js` starts the element's frame.
-pub(super) fn frame_options(element: &Element, options: &TestOptions) -> BlockOptions {
-    let mut all = element.attributes.clone();
-    if let Some(key) = all.remove("data-key") {
-        all.insert("key".into(), key);
-    }
-    all.retain(|name, _| is_option(name) || name == "roles");
-    all.entry("lang".into()).or_insert_with(|| options.lang.tag().into());
-    all
 }
 
 impl Findings {
@@ -121,22 +95,26 @@ fn mistyped(session: &Session, known: usize) -> Result<(), String> {
     line.map_or(Ok(()), |it| Err(format!("`{it}` is not a command or a fault that can run")))
 }
 
-/// A button passes if it works after the buttons before it, or at the beginning, or after any one other button.
+/// A button passes if it works after the buttons before it. One that is refused there may also work at the beginning, or
+/// after any one later button.
 fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
     let labels = page::view(session).figure.map(|it| it.buttons).unwrap_or_default();
-    let mut results: Vec<_> = (0..labels.len()).map(|index| press(session, index)).collect();
-    for (index, result) in results.iter_mut().enumerate() {
-        let earlier = [None].into_iter().chain((index + 1..labels.len()).map(Some));
-        let mut works_after = |first: Option<usize>| {
+    let in_order: Vec<_> = (0..labels.len())
+        .map(|index| (press(session, index), slotlab::view::notice(session).is_some()))
+        .collect();
+    let check = |(index, (result, is_refused)): (usize, (Result<(), String>, bool))| {
+        let Err(error) = result else { return Ok(()) };
+        let mut earlier = [None].into_iter().chain((index + 1..labels.len()).map(Some));
+        let works_after = |first: Option<usize>| {
             page::dispatch(session, Message::Figure(FigureMessage::Again));
             first.is_none_or(|it| press(session, it).is_ok()) && press(session, index).is_ok()
         };
-        if let Err(error) = result {
-            let error = format!("the button \"{}\" never works: {error}", labels[index]);
-            *result = if earlier.into_iter().any(&mut works_after) { Ok(()) } else { Err(error) };
+        if is_refused && earlier.any(works_after) {
+            return Ok(());
         }
-    }
-    results
+        Err(format!("the button \"{}\" never works: {error}", labels[index]))
+    };
+    in_order.into_iter().enumerate().map(check).collect()
 }
 
 fn press(session: &mut Session, index: usize) -> Result<(), String> {

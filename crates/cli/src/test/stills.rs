@@ -4,8 +4,7 @@
 //! same drawing with different bytes.
 
 use super::cluster::Cluster;
-use super::elements::{self, CLOSING, Element, IMAGE, decode};
-use super::figures::{frame_options, unchecked_reason};
+use super::elements::{self, CLOSING, Element, IMAGE, decode, frame_options, unchecked_reason};
 use super::site::Site;
 use super::{MAX_FILE_BYTES, Problem, TestOptions, normalize, update};
 use crate::text_file;

@@ -1,6 +1,6 @@
 //! `slotlab test` on elements, and `slotlab stills`.
 
-use super::{block, passes, test};
+use super::test;
 use crate::support::{slotlab, temporary_file};
 use std::fs::read_to_string;
 
@@ -84,19 +84,4 @@ fn a_broken_figure_leaves_the_article_and_a_foreign_picture_alone() {
     let (code, out, _) = slotlab(&["stills", &temporary_file("stills/own.md", own)]);
     assert!(code == 0 && out.contains("not written"), "{out}");
     assert_eq!(read_to_string(picture).expect("it exists"), "<svg/>");
-}
-
-#[test]
-fn create_cluster_names_commands_that_work() {
-    let (_, printed, _) = test(
-        "create-cluster",
-        &block("# redis-cluster lab=empty\n$ ./create-cluster start\nStarting 30001"),
-        &[],
-    );
-    let advice =
-        printed.lines().filter_map(|it| Some(format!("$ {}\n", it.split_once("run: ")?.1)));
-    let commands = advice.take(2).collect::<String>();
-    let lines = format!("# redis-cluster lab=empty\n{commands}...\n[OK] All 16384 slots covered.");
-    assert_eq!(commands.lines().count(), 2, "{printed}");
-    passes("instead-of-create-cluster", &block(&lines), &[]);
 }

@@ -32,6 +32,7 @@ pub mod diagnosis {
     pub use crate::view::diagnosis::*;
 }
 pub mod figure {
+    pub use crate::msg::figure::*;
     pub use crate::view::figure::*;
 }
 pub mod key_layout {

@@ -18,6 +18,8 @@ pub mod embedding;
 #[doc(hidden)]
 pub(crate) mod failures_panel;
 pub mod feedback;
+#[doc(hidden)]
+pub(crate) mod figure;
 pub mod hashing;
 pub mod keys;
 #[doc(hidden)]

@@ -1,4 +1,4 @@
-//! The view data and the messages of a figure: one picture, one caption and the author's buttons.
+//! The view data of a figure: one picture, one caption and the author's buttons.
 
 use super::button::Button;
 use super::data::DataView;
@@ -21,17 +21,6 @@ pub const PLAY_ID: &str = "figure-play";
 
 /// The sizes of a still's two drawings, in pixels: for a blog's column, and for a phone.
 pub const STILL_SIZES: [(f64, f64); 2] = [(680.0, 380.0), (384.0, 300.0)];
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum FigureMessage {
-    /// Runs the author's button with this index.
-    Press(usize),
-    /// Returns to the beginning. A replay plays again.
-    Again,
-    TogglePlay,
-    /// Moves the scrubber to this position.
-    Seek(u32),
-}
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct FigureView {
@@ -92,17 +81,6 @@ pub struct Still {
     pub description: String,
     /// Whether it follows the colour scheme of its page. Otherwise it has the theme of its frames.
     pub has_both_themes: bool,
-}
-
-/// A control of the embed dialog that chooses between a figure and the whole playground.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum EmbedFormMessage {
-    /// Chooses the figure or the hashing widget, or else the playground.
-    Compact(bool),
-    /// Sets the figure's option `buttons`.
-    Buttons(String),
-    /// Asks for the frames of the figure's still.
-    SaveStill,
 }
 
 /// The part of the embed dialog that belongs to figures.

@@ -119,7 +119,7 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
             { for embed.rows.iter().take(usize::from(!form.is_widget)).map(row) }
             if form.is_widget {
             } else if let Some(task) = embed.task.clone() {
-                <label for="embed-task">{ word(lang, if form.buttons.is_some() { "embed-caption" } else { "embed-task" }) }</label>
+                <label for="embed-task">{ word(lang, form.buttons.as_ref().map_or("embed-task", |_| "embed-caption")) }</label>
                 <input class="field" id="embed-task" value={task} maxlength="400" autocomplete="off"
                     placeholder={word(lang, "embed-task-like")}
                     oninput={on_msg.reform(|event: InputEvent| Msg::Embed(EmbedMsg::Task(value(&event))))} />
@@ -166,7 +166,7 @@ fn buttons_field(form: &EmbedFormView, lang: Lang, dispatch: &Callback<Message>)
             <div class="embed-buttons">
                 <input class="field" id="embed-buttons" value={text} autocomplete="off" autocapitalize="off" spellcheck="false"
                     aria-describedby="embed-buttons-note" aria-invalid={form.error.is_some().to_string()} {oninput} />
-                <p id="embed-buttons-note" class={if form.error.is_some() { "wrn" } else { "sec" }}>
+                <p id="embed-buttons-note" class={form.error.as_ref().map_or("sec", |_| "wrn")}>
                     { form.error.clone().unwrap_or_else(|| word(lang, "embed-buttons-like")) }
                 </p>
             </div>

@@ -47,7 +47,7 @@ pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
             run.rewind_to_mark(&mark);
             run.refresh_derived_state();
             skip_to_end(session);
-            session.notice = Some(Notice::Miscued(why));
+            session.notice = Some(why);
             return None;
         }
     };
@@ -91,10 +91,10 @@ fn show(session: &mut Session, at: Time, end: Time) -> Option<()> {
 }
 
 /// Returns the last typed line with its reply, or the reason why a line was refused.
-fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[String; 2]>, String> {
+fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[String; 2]>, Notice> {
     if session.figure.iter().any(|it| MAX_PRESSES <= it.presses.len()) {
         let limit = [("limit", MAX_PRESSES.into())];
-        return Err(text(session.page.lang, "figure-too-many-presses", &limit));
+        return Err(Notice::Miscued(text(session.page.lang, "figure-too-many-presses", &limit)));
     }
     let mut reply = None;
     for line in lines {
@@ -107,17 +107,17 @@ fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[Stri
     Ok(reply)
 }
 
-fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), String> {
+fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), Notice> {
     let directive = if let LessonLine::Do(text) = line { text.as_str() } else { "" };
     if let Some(id) = session.run.as_ref().and_then(|run| needless(run, directive)) {
-        return Err(word(session.page.lang, id));
+        return Err(Notice::Miscued(word(session.page.lang, id)));
     }
     // A typed line waits for its reply only while playback is paused.
     session.playback.pause();
     let mark = session.run.as_ref().map(Run::mark);
     let error = session.perform(line);
     session.navigation.open(Topic::Failover);
-    if let Some(why) = crate::app::view::notice(session).or(error) {
+    if let Some(why) = session.notice.take().or(error.map(Notice::Miscued)) {
         return Err(why);
     }
     let cuts_off = directive.split_whitespace().next() == Some(FaultKind::CutOff.names().name);

@@ -1,6 +1,6 @@
 //! The scale of a replay's scrubber. Its phases are evenly spaced, because an election is too short to hit otherwise.
 
-use crate::app::simulation::narration::view::chapter_symbols::{self, StoryPart};
+use crate::app::simulation::narration::chapter_symbols::{self, StoryPart};
 use crate::app::simulation::run::Run;
 use crate::primitives::Time;
 use crate::primitives::order::Arrange;

@@ -1,7 +1,6 @@
 //! View data for narration.
 
 pub mod caption;
-pub mod chapter_symbols;
 pub(crate) mod chapter_text;
 pub mod initial_caption;
 pub mod log_sentence;

@@ -11,7 +11,8 @@ pub use slotlab_protocol::view::marks::Window;
 pub use slotlab_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
 
 use super::TimelineView;
-use crate::app::simulation::narration::view::{chapter_symbols, operation};
+use crate::app::simulation::narration::chapter_symbols;
+use crate::app::simulation::narration::view::operation;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::branch_state::BranchData;
