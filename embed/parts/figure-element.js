@@ -147,7 +147,7 @@
       };
       row.addEventListener('focusin', preload);
       // A slide show would take the space for its own shortcut.
-      row.onkeydown = (event) => event.key === ' ' && event.stopPropagation();
+      row.addEventListener('keydown', (event) => event.key === ' ' && event.stopPropagation());
       return row;
     }
 

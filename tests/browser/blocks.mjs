@@ -121,9 +121,9 @@ for (const canMove of [true, false]) {
     for (const [nth, replies] of [['OK'], ['"42"', expect.stringMatching(/^\(integer\)|ERR/)]].entries()) {
       const block = blockOf(page, nth);
       await block.evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 200));
-      const before = (await block.boundingBox()).y;
+      const before = (await block.locator('.run').boundingBox()).y;
       expect(await runBlock(block)).toEqual(replies);
-      const { y } = await block.boundingBox();
+      const { y } = await block.locator('.run').boundingBox();
       check(Math.abs(y - before) < 2, `the button moved from ${before} to ${y}`);
       await expect(block.locator('iframe')).toBeInViewport();
     }

@@ -145,16 +145,10 @@ fn write_all(path: &Path, options: &TestOptions) -> Result<String, Problem> {
         }
         // An alternative text that the author has written stays.
         let written = HEADER.captures(&old).map(|it| decode(&it[2]));
-        if own("src").is_none()
-            || own("alt").is_none_or(|it| Some(it) == written.as_ref() && *it != new.description)
-        {
-            images.push((
-                element,
-                page::still_image(
-                    &source,
-                    own("alt").filter(|_| own("src").is_none()).unwrap_or(&new.description),
-                ),
-            ));
+        let is_outdated = |it: &String| Some(it) == written.as_ref() && *it != new.description;
+        if own("src").is_none() || own("alt").is_none_or(is_outdated) {
+            let alt = own("alt").filter(|_| own("src").is_none()).unwrap_or(&new.description);
+            images.push((element, page::still_image(&source, alt)));
         }
         report += &format!("{place}: {}\n", file.display());
         files.push((file, new.svg));
@@ -163,10 +157,20 @@ fn write_all(path: &Path, options: &TestOptions) -> Result<String, Problem> {
     if report.is_empty() {
         return Err(Problem::new("it has no <slotlab-lab figure>"));
     }
-    let article = (!images.is_empty())
-        .then(|| update::original(path, &text, "adding a still"))
-        .transpose()?;
-    for (file, svg) in &files {
+    save(path, &text, &files, &images)?;
+    Ok(format!("{report}{}: {} written", path.display(), files.len()))
+}
+
+/// Writes the stills, and then the article with its new `images`.
+fn save(
+    path: &Path,
+    text: &str,
+    files: &[(PathBuf, String)],
+    images: &[(&Element, String)],
+) -> Result<(), Problem> {
+    let article =
+        (!images.is_empty()).then(|| update::original(path, text, "adding a still")).transpose()?;
+    for (file, svg) in files {
         let written =
             file.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(file, svg));
         written.map_err(|error| Problem::new(format!("{}: {error}", file.display())))?;
@@ -179,7 +183,7 @@ fn write_all(path: &Path, options: &TestOptions) -> Result<String, Problem> {
         update::replace(path, &article)
             .map_err(|error| Problem::new(format!("not updated: {error}")))?;
     }
-    Ok(format!("{report}{}: {} written", path.display(), files.len()))
+    Ok(())
 }
 
 /// Replaces the element's `<img>`, or adds one before its closing tag.

@@ -163,6 +163,21 @@ pub(super) fn check_own_view(tab: &Tab, view: &View, cluster: &Cluster, findings
             view.data.totals,
         );
     }
+    let served = writable_slots(cluster, place, &reached, is_asked);
+    let shown = number_before(&view.top.detail, "slots unavailable");
+    let is_whole = matches!(view.top.state.as_str(), "Cluster ok" | "Writes paused");
+    let holds =
+        is_whole == (served == ALL_SLOTS) && shown.is_none_or(|it| it + served == ALL_SLOTS);
+    findings.require(holds, "own view: slots", (&view.top.state, &view.top.detail), served);
+}
+
+/// How many slots a client at `place` can write on the nodes that it reaches.
+fn writable_slots(
+    cluster: &Cluster,
+    place: slotlab::sim::Place,
+    reached: &[ContainerIx],
+    is_asked: impl Fn(usize) -> bool,
+) -> usize {
     let (mut first, mut served) = (0, 0);
     for range in cluster.owners.chunk_by(PartialEq::eq) {
         let set = [format!("SET {} 1", key_in(first..=first + range.len() - 1))];
@@ -172,9 +187,5 @@ pub(super) fn check_own_view(tab: &Tab, view: &View, cluster: &Cluster, findings
         served += if is_asked(first) && reached.iter().any(accepts) { range.len() } else { 0 };
         first += range.len();
     }
-    let shown = number_before(&view.top.detail, "slots unavailable");
-    let is_whole = matches!(view.top.state.as_str(), "Cluster ok" | "Writes paused");
-    let holds =
-        is_whole == (served == ALL_SLOTS) && shown.is_none_or(|it| it + served == ALL_SLOTS);
-    findings.require(holds, "own view: slots", (&view.top.state, &view.top.detail), served);
+    served
 }

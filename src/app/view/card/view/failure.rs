@@ -123,7 +123,9 @@ fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft
     let is_behind = client_side::is_behind(run, &cut, source.session.foreground());
     let id = match own {
         Some(_) => "card-still-writes.written",
-        None if is_behind && confirmed.is_empty() => "card-still-writes.says",
+        None if is_behind && confirmed.is_empty() && source.session.figure.is_none() => {
+            "card-still-writes.says"
+        }
         None => "card-still-writes.others",
     };
     let args = [
