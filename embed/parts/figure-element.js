@@ -22,7 +22,8 @@
     iframe { position: absolute; inset: 0 }
     .cover { position: absolute; inset: 0; z-index: 1; display: flex; flex-direction: column; color-scheme: light; background: #F5F6F2;
       --text: #404850; --label: #14181D; --button: #FFFFFF; --line: #B9BDB2; letter-spacing: normal; text-transform: none; word-break: keep-all;
-      font: 400 15px/22px "Pretendard Variable", Pretendard, -apple-system, BlinkMacSystemFont, "Segoe UI Variable Text", "Segoe UI", "Noto Sans", sans-serif }
+      font: 400 15px/22px
+        "Pretendard Variable", Pretendard, -apple-system, BlinkMacSystemFont, "Segoe UI Variable Text", "Segoe UI", "Noto Sans", "Apple SD Gothic Neo", "Noto Sans KR", "Noto Sans CJK KR", "Malgun Gothic", sans-serif }
     .cover[data-theme=dark] { color-scheme: dark; background: #0B0F14; --text: #B5C0CC; --label: #EAF0F6; --button: #161D26; --line: #3C4958 }
     .picture { position: relative; flex: 1; min-height: 0; overflow: hidden }
     .picture.is-outdated { opacity: .35 }
