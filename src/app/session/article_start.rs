@@ -39,6 +39,7 @@ impl Session {
         let is_ready = self.opening.is_none() && !self.awaits_keys();
         let can = |article: &mut Article| is_ready && (article.lesson.is_empty() || has_book);
         let Some(article) = self.pending_article.take_if(can) else { return };
+        let notice = self.notice.take_if(|it| matches!(it, Notice::Miscued(_)));
         let done = match article.lesson.as_str() {
             "" => self
                 .play_script(&article.script)
@@ -46,9 +47,7 @@ impl Session {
             lesson => self.open_lesson(lesson),
         };
         self.page.show_panels(&article.panels);
-        if let Err(why) = done {
-            self.notice = Some(Notice::Miscued(why));
-        }
+        self.notice = done.err().map(Notice::Miscued).or(notice).or(self.notice.take());
     }
 
     fn open_lesson(&mut self, name: &str) -> Result<(), String> {

@@ -96,6 +96,8 @@ pub(super) fn follow_address(session: &mut Session) {
     let is_empty = run.key_census().total().existing() == 0;
     // An embed's script must not run, and its figure must not start, before its keys are written.
     let (article, figure) = (session.pending_article.take(), session.figure.take());
+    // Adding keys would clear the error about another option of the address.
+    let notice = session.notice.take();
     let is_awaited = article.as_ref().is_some_and(needs_keys);
     if let Some(keys) = keys.or_else(|| is_empty.then(|| DEFAULT_PATTERN.into())) {
         session.dispatch(Message::Keys(KeysMessage::AddPattern(keys)));
@@ -106,6 +108,7 @@ pub(super) fn follow_address(session: &mut Session) {
         session.dispatch(Message::Keys(KeysMessage::Traffic(traffic)));
     }
     session.past.hide_toast();
+    session.notice = notice.or(session.notice.take());
     (session.pending_article, session.figure) = (article, figure);
 }
 

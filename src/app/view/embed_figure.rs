@@ -102,10 +102,12 @@ fn readable(session: &Session) -> Option<Options> {
     let mut lines: Vec<String> = Vec::new();
     for (index, (at, action)) in played.iter().enumerate() {
         let follows_add = 0 < index && matches!(played[index - 1].1, Action::AddServer { .. });
+        let follows_shell = 0 < index && matches!(played[index - 1].1, Action::Shell { .. });
         match SimAction::decode(action) {
             SimAction::AddKeys { spec, .. } if index == 0 => options.push(("keys", spec.keys)),
             SimAction::OpenClient { .. } | SimAction::CloseClient(_) => {}
-            SimAction::Script { .. } | SimAction::RunJob { .. } if follows_add => {}
+            SimAction::Shell { .. } if follows_add => {}
+            SimAction::Script { .. } | SimAction::RunJob { .. } if follows_shell => {}
             decoded => lines.push(line(run, action, decoded).filter(|it| !it.contains(';'))?),
         }
         let next = played.get(index + 1).map_or(run.world().now(), |it| it.0);
@@ -140,6 +142,10 @@ fn line(run: &Run, action: &Action, decoded: SimAction) -> Option<String> {
             })?
         }
         SimAction::AddKeys { spec, .. } => format!("add-keys {}", spec.keys),
+        // Unlike a typed line, this word waits until the slots have moved.
+        SimAction::Shell { line, .. } if line.ends_with("--cluster-use-empty-masters") => {
+            "rebalance".into()
+        }
         SimAction::Type { line, .. } | SimAction::Shell { line, .. } => {
             if matches!(loose_line(&line), LessonLine::Type(_)) {
                 line
@@ -147,9 +153,8 @@ fn line(run: &Run, action: &Action, decoded: SimAction) -> Option<String> {
                 format!("$ {line}")
             }
         }
-        // These two are guesses, which the trial confirms or rejects.
+        // This is a guess, which the trial confirms or rejects.
         SimAction::AddServer { .. } => "add-master".into(),
-        SimAction::Script { .. } | SimAction::RunJob { .. } => "rebalance".into(),
         _ => return None,
     })
 }

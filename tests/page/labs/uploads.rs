@@ -96,7 +96,7 @@ fn korean_and_western_code_pages_are_told_apart() {
 fn binary_files_are_not_mistaken_for_text() {
     assert!(decode_text(b"R\0\x01\x02").is_err(), "two valid UTF-16 characters are no text yet");
     let without_nul: Vec<u8> = (1..=255).collect();
-    let picture = std::fs::read("docs/images/article.png").expect("a picture");
+    let picture = std::fs::read("docs/images/course.png").expect("a picture");
     for bytes in
         [&picture[..], &picture[1..], &without_nul, &[0; 64], b"REDIS0010\xfa\x09\0\x01\x02\x03"]
     {

@@ -220,7 +220,11 @@ fn create_cluster_names_commands_that_work() {
     tab.send(Msg::Console(ConsoleTab::Cli));
     tab.say("./create-cluster start");
     let lines: Vec<String> = tab.view().console.lines.iter().map(|it| it.text()).collect();
-    let advice: Vec<&str> = lines.iter().filter_map(|it| Some(it.split_once("run: ")?.1)).collect();
+    let advice: Vec<&str> = lines
+        .iter()
+        .flat_map(|it| it.lines())
+        .filter_map(|it| Some(it.split_once("run: ")?.1))
+        .collect();
     assert_eq!(advice.len(), 2, "{lines:?}");
     for line in advice.into_iter().chain(["yes"]) {
         tab.say(line);

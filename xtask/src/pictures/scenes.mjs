@@ -2,7 +2,7 @@
 // except on the clock in the two scenes that pause a playing cluster.
 
 import { address, becomes, check, patience } from '../../../tests/browser/harness.mjs';
-import { button, controlTab, details, node, ready, story, tab, teacherTab, toggleDetails, topic, view } from '../../../tests/browser/learner.mjs';
+import { button, details, node, story, teacherTab, toggleDetails, topic, view } from '../../../tests/browser/learner.mjs';
 import { embedScript, html, runBlock, serve } from '../../../tests/browser/site.mjs';
 import { encodePng } from './palette.mjs';
 import { Recorder } from './recorder.mjs';

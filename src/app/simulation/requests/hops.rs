@@ -154,7 +154,8 @@ pub(crate) fn of(
     hops
 }
 
-/// Adds what the ring has room for: the replicas that lack a write which others have, and the `WAIT` after it.
+/// Adds what the ring has room for: the replicas that lack a write which others have, a redirection that is not yet
+/// followed, and the `WAIT` after a write.
 pub(super) fn add_details(
     world: &World,
     operation: &Operation,
@@ -168,6 +169,12 @@ pub(super) fn add_details(
         if let Some(replicas) = replicas.filter(|it| !it.is_empty()) {
             hops.insert(index + 1, Hop { kind: HopKind::NotReplicated, replicas, ..copy });
         }
+    }
+    // redis-cli has no attempt until it has connected to the node that a redirection names.
+    let redirection = hops.last().filter(|it| matches!(it.kind, HopKind::Moved | HopKind::Ask));
+    if let Some(at) = redirection.map(|it| it.at).filter(|_| operation.outcome == Outcome::Waiting)
+    {
+        hops.push(Hop::new(HopKind::Unsent, at, None, operation.attempts.len()));
     }
     if let Some(attempt) = wait.and_then(|it| it.attempts.last()) {
         let hop = |kind, at| Hop::new(kind, at, attempt.node, operation.attempts.len());
@@ -248,11 +255,6 @@ fn in_client(world: &World, operation: &Operation) -> Vec<Hop> {
     if last.is_none() || pending.is_some() && responded.is_some() && !is_reconnecting {
         let node = pending.and_then(|it| it.node).or(operation.mapped_node());
         hops.push(Hop::new(HopKind::Unsent, responded.unwrap_or(operation.started_at), node, next));
-    }
-    // redis-cli has no attempt until it has connected to the node that a redirection names.
-    let is_redirected = matches!(last.and_then(response_kind), Some(HopKind::Moved | HopKind::Ask));
-    if is_redirected && hops.is_empty() && operation.outcome == Outcome::Waiting {
-        hops.extend(responded.map(|at| Hop::new(HopKind::Unsent, at, None, next)));
     }
     let failed = operation
         .ended_at
