@@ -35,7 +35,8 @@ fn three_alone() -> Session {
 
 pub(crate) fn shown(session: &Session) -> Vec<String> {
     let lines = view::of(session).console.lines;
-    lines.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect()
+    let printed = lines.iter().filter(|it| it.class != slotlab::protocol::internal::REMARK_CLASS);
+    printed.map(|line| format!("{}{}", line.prompt, line.text())).collect()
 }
 
 /// Types a line and returns the new console lines.

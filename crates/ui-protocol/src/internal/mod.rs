@@ -83,3 +83,5 @@ pub mod outside_work {
 pub mod submitters_message {
     pub use crate::msg::submitters::*;
 }
+
+pub use crate::view::remark::REMARK_CLASS;

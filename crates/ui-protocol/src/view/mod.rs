@@ -94,6 +94,8 @@ pub(crate) mod presentation;
 pub mod qr;
 pub mod rails;
 pub mod reel;
+#[doc(hidden)]
+pub(crate) mod remark;
 pub mod replay;
 pub mod rich;
 pub mod ring;

@@ -13,6 +13,7 @@ use crate::transfer;
 use crate::why;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::{Lang, word};
+use slotlab_protocol::internal::REMARK_CLASS;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::console::{PromptKey, edit};
 use slotlab_protocol::msg::why::error_of;
@@ -43,7 +44,10 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let shown = console.open && console.tab == ConsoleTab::Cli;
     let toggle = if shown { Msg::Panel(Panel::Console) } else { Msg::Console(ConsoleTab::Cli) };
     let more = on_msg.reform(|_: MouseEvent| Msg::Console(ConsoleTab::Cli));
-    let error = entry.answer.iter().rfind(|line| error_of(&line.text()).is_some());
+    let error = entry
+        .answer
+        .iter()
+        .rfind(|line| line.class == REMARK_CLASS || error_of(&line.text()).is_some());
     html! {
         <div class={classes!("prompt-row", shown.then_some("below-output"))}>
             <CommandPreview lang={*lang} />

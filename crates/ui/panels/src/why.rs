@@ -2,6 +2,7 @@
 
 use crate::term::Glossary;
 use slotlab_protocol::i18n::word;
+use slotlab_protocol::internal::REMARK_CLASS;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::why::{Question, has_explanation};
 use slotlab_protocol::view::console::ConsoleLine;
@@ -13,6 +14,9 @@ const SPOKEN_CHARS: usize = 64;
 /// The button for a printed line, if that has an explanation.
 pub(crate) fn button_for_line(line: &ConsoleLine) -> Html {
     let text = line.text();
+    if line.class == REMARK_CLASS {
+        return html! { <WhyButton question={Question::Remark(text)} /> };
+    }
     if line.class == "cmd" || !has_explanation(&text) {
         return html! {};
     }
@@ -30,7 +34,9 @@ pub(crate) fn WhyButton(WhyButtonProps { question }: &WhyButtonProps) -> Html {
     let Some(Glossary { lang, on_msg, .. }) = use_context::<Glossary>() else {
         return Html::from("");
     };
-    let (Question::Line(subject, _) | Question::Peer(subject)) = question else {
+    let (Question::Line(subject, _) | Question::Peer(subject) | Question::Remark(subject)) =
+        question
+    else {
         return Html::from("");
     };
     let label = word(lang, "ask-why");

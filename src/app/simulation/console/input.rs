@@ -8,7 +8,7 @@ pub use slotlab_protocol::msg::console::Press;
 pub use slotlab_protocol::msg::console::{HEIGHT, PromptKey};
 
 use super::shell;
-use super::shell::command::is_for_a_shell;
+use super::shell::command::{is_for_a_shell, starts_redis_cli};
 use super::shell::suggest::Suggestion;
 use super::shell::{LineEffect, ShellReply, complete, suggest};
 use super::terminal::Foreground;
@@ -103,7 +103,14 @@ impl ConsoleHandler<'_> {
     pub(crate) fn submit(&mut self) {
         let blank = self.typing.line.trim().is_empty() && !self.typing.is_searching();
         let (line, was_pasted) = (self.typing.take(), std::mem::take(&mut self.queue.was_pasted));
-        if !blank || self.queue.unfinished.is_some() {
+        let is_typed_cli =
+            self.queue.len() == 0 && self.queue.unfinished.is_none() && starts_redis_cli(&line);
+        if let Some(client) =
+            self.prompt().started_cli().filter(|_| is_typed_cli && !line.contains('\n'))
+        {
+            self.type_to(client, line);
+            self.await_answer(PanelAutoOpen::May);
+        } else if !blank || self.queue.unfinished.is_some() {
             self.enqueue(&line);
         } else if let Some(Suggestion::Line(line)) =
             self.prompt().offer().filter(|_| !was_pasted && self.prompt().is_at_command())
@@ -153,7 +160,12 @@ impl ConsoleHandler<'_> {
             Foreground::Cli(client) => Some(client),
             Foreground::Fresh(node) => self.connect(node),
         };
-        let Some(client) = client else { return };
+        if let Some(client) = client {
+            self.type_to(client, line);
+        }
+    }
+
+    pub(super) fn type_to(&mut self, client: ClientId, line: String) {
         *self.asked = None;
         self.cx.act(Action::Type { client, line });
         self.wait_for_prompt(client);

@@ -3,7 +3,7 @@
 use crate::app::simulation::console::fallback_node::FallbackNode;
 use crate::app::simulation::console::line_editor::LineEditor;
 use crate::app::simulation::console::shell::availability::connected_server;
-use crate::app::simulation::console::shell::command::is_for_a_shell;
+use crate::app::simulation::console::shell::command::{is_for_a_shell, starts_redis_cli};
 use crate::app::simulation::console::shell::suggest::Suggestion;
 use crate::app::simulation::console::shell::{availability, suggest};
 use crate::app::simulation::console::terminal::Foreground;
@@ -11,7 +11,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::model::spec::ContainerIx;
 use crate::protocol::page::Page;
-use crate::sim::{ClientId, Place};
+use crate::sim::{Action, ClientId, Place, What};
 use crate::story::StoryOutcome;
 
 /// A read-only view of the console's state.
@@ -85,9 +85,28 @@ impl Prompt<'_> {
             line => {
                 let may = !self.in_lesson && self.is_at_command();
                 let fix = if may { suggest::fix(run) } else { None };
-                fix.map(Suggestion::Line).or(line)
+                match fix.map(Suggestion::Line).or(line)? {
+                    Suggestion::Line(line)
+                        if starts_redis_cli(&line) && self.started_cli().is_some() =>
+                    {
+                        Some(Suggestion::Line("exit".into()))
+                    }
+                    other => Some(other),
+                }
             }
         }
+    }
+
+    /// The `redis-cli` at the prompt, if a shell line has started it. Unlike the console's own, it passes no other
+    /// `redis-cli` on to the shell.
+    pub(super) fn started_cli(self) -> Option<ClientId> {
+        let (Some(run), Some(Foreground::Cli(client))) = (&self.run, self.foreground()) else {
+            return None;
+        };
+        let (log, opened) = (run.log(), run.branch_data().terminals.opened_at(client)?);
+        let before = log[..log.partition_point(|it| it.id < opened)].last()?;
+        let is_typed = matches!(before.what, What::Action(Action::Shell { .. }));
+        (is_typed && run.is_at_command(client)).then_some(client)
     }
 
     /// Whether typed input goes to a Redis node rather than a shell.

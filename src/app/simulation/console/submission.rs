@@ -3,7 +3,7 @@
 use super::input::{ConsoleHandler, PanelAutoOpen};
 use super::pasted_lines::{Command, Reader};
 use super::queue::{Blocker, is_question};
-use super::shell::command::is_docker;
+use super::shell::command::{is_docker, starts_redis_cli};
 use super::shell::direct::docker_call;
 use super::terminal::Foreground;
 use crate::app::simulation::run::Run;
@@ -62,6 +62,9 @@ impl ConsoleHandler<'_> {
                     ),
                 );
                 self.queue.push_front(Command { text, reader: Reader::Any });
+            }
+            (Reader::Redis(_), Foreground::Cli(client)) if starts_redis_cli(&text) => {
+                self.type_to(client, text)
             }
             _ => self.send_to_foreground(text),
         }

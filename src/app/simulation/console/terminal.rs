@@ -118,6 +118,12 @@ impl Terminals {
         stack.pop().or(below)
     }
 
+    /// The entry that opened this client, if it is an interactive `redis-cli`.
+    pub(crate) fn opened_at(&self, client: ClientId) -> Option<EntryId> {
+        let is_own = |it: &TerminalEvent| matches!(it, TerminalEvent::Opened(it) if it.client == client && it.reads);
+        self.0.iter().rev().find(|(_, event)| is_own(event)).map(|(at, _)| *at)
+    }
+
     /// The first client that one of these entries opened or typed to.
     pub(crate) fn client_in(&self, entries: std::ops::RangeInclusive<EntryId>) -> Option<ClientId> {
         self.0.range(entries).find_map(|(_, event)| match *event {

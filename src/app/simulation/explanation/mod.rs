@@ -1,6 +1,7 @@
-//! The "Why?" button, which explains a cluster error, a line of `--cluster create` or a line of `CLUSTER NODES`. This
+//! The "Why?" button, which explains a cluster error, a surprising reply, a line of `--cluster create` or a line of `CLUSTER NODES`. This
 //! file finds the command that produced a line.
 
+pub(crate) mod surprise;
 pub(crate) mod view;
 
 use crate::app::simulation::run::Run;

@@ -129,12 +129,13 @@ const SHELL_WORDS: [&str; 45] = [
 pub fn is_for_a_shell(line: &str) -> bool {
     let line = line.trim_start().trim_start_matches("$ ");
     let first = line.split_whitespace().next().unwrap_or_default();
-    if is_redis(first) || first.is_empty() {
+    if is_redis(first) || first == "sort" || first.is_empty() {
         // `echo yes | redis-cli`, `echo $ID`, `set -e`, `time redis-cli`
         let second = line.split_whitespace().nth(1).unwrap_or_default();
         return match first {
             "echo" => line.contains(['$', '|', '>']),
             "set" => ["-e", "-x", "-eu", "-ex", "-eux", "-euo", "-o"].contains(&second),
+            "sort" => second.starts_with('-') || line.contains(['|', '<', '>']),
             "time" | "watch" => line.contains("redis-cli") || line.contains("docker"),
             _ => false,
         };
@@ -152,6 +153,11 @@ pub fn is_for_a_shell(line: &str) -> bool {
         || is_assignment
         || is_path
         || first.ends_with("()")
+}
+
+/// Whether a line begins with the command-line client of Redis or Valkey.
+pub(crate) fn starts_redis_cli(line: &str) -> bool {
+    matches!(line.split_whitespace().next(), Some("redis-cli" | "valkey-cli"))
 }
 
 /// Whether a line begins with Docker, which only the host has.

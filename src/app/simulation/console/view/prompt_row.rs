@@ -35,8 +35,9 @@ pub(super) fn draw(session: &Session) -> PromptView {
             ..PromptView::default()
         };
     };
-    let mut screen =
-        terminal_tab::pressed(session, run).unwrap_or_else(|| terminal_tab::last(session, run));
+    let pressed = terminal_tab::pressed(session, run);
+    let remark = if pressed.is_none() { terminal_tab::remark(session, run) } else { None };
+    let mut screen = pressed.unwrap_or_else(|| terminal_tab::last(session, run));
     // A program's question is shown as the prompt, not above it.
     let question =
         screen.lines.pop_if(|_| screen.open && !has_ended(run, front)).map(|line| line.text());
@@ -53,7 +54,7 @@ pub(super) fn draw(session: &Session) -> PromptView {
     {
         screen.lines.push(super::line(run, last.at, says, "say"));
     }
-    screen.lines.extend(queue_note(session, run));
+    screen.lines.extend(remark.into_iter().chain(queue_note(session, run)));
     let room = room(session, &screen.lines);
     let more = 0 < room && room < screen.lines.len();
     screen.lines.extend(redirect_note(session, run, &screen.lines));

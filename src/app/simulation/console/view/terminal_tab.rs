@@ -9,6 +9,8 @@ use crate::app::Session;
 use crate::app::simulation::console::shell::ShellReply;
 use crate::app::simulation::console::shell::notes::localize;
 use crate::app::simulation::console::shell::pipe_filters::Filter;
+use crate::app::simulation::explanation::surprise::Surprise;
+use crate::app::simulation::explanation::view::surprise;
 use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::requests::{latest, text};
 use crate::app::simulation::run::Run;
@@ -17,6 +19,7 @@ use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
+use crate::protocol::internal::REMARK_CLASS;
 use crate::protocol::page::Page;
 use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
 use crate::timeline::Answered;
@@ -29,8 +32,27 @@ pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let places = on_screen(session, run);
     let mut lines =
         read(&session.page, run, &places[first_of_last(places.len(), MAX_ENTRIES)..]).lines;
+    lines.extend(remark(session, run).filter(|_| !lines.is_empty()));
     lines.extend(pressed(session, run).into_iter().flat_map(|it| it.lines));
     lines
+}
+
+pub(crate) fn last_surprise(session: &Session, run: &Run) -> Option<Surprise> {
+    surprise_in(run, &last(session, run).lines)
+}
+
+fn surprise_in(run: &Run, lines: &[ConsoleLine]) -> Option<Surprise> {
+    const MAX_SEARCHED: usize = 40;
+    let printed = lines.iter().rev().take(MAX_SEARCHED).filter(|it| it.class != "cmd");
+    let printed: Vec<String> = printed.map(ConsoleLine::text).collect();
+    lines.first().and_then(|_| Surprise::of(run, &printed))
+}
+
+/// The sentence below a surprising reply to the last typed line.
+pub(super) fn remark(session: &Session, run: &Run) -> Option<ConsoleLine> {
+    let lines = last(session, run).lines;
+    let says = surprise::remark(session.page.lang, run, &surprise_in(run, &lines)?);
+    Some(line(run, lines.last()?.at, says, REMARK_CLASS))
 }
 
 /// The request on the ring and its reply, if a button has sent it. The reply is here before the drawing has ended.

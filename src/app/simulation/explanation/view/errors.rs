@@ -3,6 +3,7 @@
 use crate::app::numbers::grouped;
 use crate::app::simulation::explanation::command_before;
 use crate::app::simulation::narration::view::log_sentence;
+use crate::app::simulation::requests::hops::master_of;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Arg, Lang, text, word};
 use crate::model::Fact;
@@ -64,7 +65,11 @@ pub(super) fn draw(
             .map_or_else(|| word(lang, "hash-unassigned"), |ix| run.name_of(ix))
     };
     let args = values(lang, run, line, replier, service);
-    let mut paragraphs = vec![rich::text(lang, id, &args)];
+    let owner_ix = keys.first().and_then(|key| service?.of(Slot::of(key.as_bytes())).owner);
+    let master = replier.and_then(|ix| master_of(run.world(), run.world().node(ix)?));
+    let has_copy = id == "explain-moved" && master.is_some() && master == owner_ix;
+    let mut paragraphs =
+        vec![rich::text(lang, if has_copy { "explain-moved-replica" } else { id }, &args)];
     paragraphs.extend(
         replier
             .filter(|_| id == "explain-clusterdown")

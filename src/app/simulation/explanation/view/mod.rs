@@ -2,8 +2,10 @@
 
 mod errors;
 mod node_fields;
+pub(crate) mod surprise;
 
 use crate::app::Session;
+use crate::app::simulation::console::view::last_surprise;
 use crate::app::simulation::run::Run;
 use crate::i18n::text;
 use crate::protocol::msg::Msg;
@@ -21,6 +23,12 @@ pub(crate) fn draw(session: &Session) -> Option<Explanation> {
 fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanation> {
     let lang = session.page.lang;
     let (mut explanation, lesson) = match question {
+        Question::Remark(_) => {
+            let (mut explanation, lesson) =
+                surprise::draw(lang, run, &last_surprise(session, run)?);
+            explanation.links.extend(lesson.and_then(|it| lesson_link(session, it)));
+            return Some(explanation);
+        }
         Question::Line(line, at) => match node_line(line) {
             Some(node) => (node_fields::draw(lang, run, &node, *at), "memory"),
             None => errors::draw(lang, run, line, error_of(line), *at),

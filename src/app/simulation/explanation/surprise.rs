@@ -1,0 +1,209 @@
+//! Finds the reason why the last typed line behaved differently than on a single server, or than its tutorial shows.
+
+use super::command_before;
+use crate::app::simulation::console::shell::command::starts_redis_cli;
+use crate::app::simulation::run::Run;
+use crate::cli::args::ReplyFormat;
+use crate::cli::format::format;
+use crate::model::spec::ContainerIx;
+use crate::primitives::quote::for_shell;
+use crate::sim::history::{ClientKind, History, Operation, Outcome};
+use crate::sim::{Action, Entry, Place, What, World};
+use std::net::IpAddr;
+
+/// How many operations around a line are searched.
+const NEARBY: u64 = 64;
+
+/// The characters that editors put in the place of command syntax, each with the text that was meant.
+const LOOKALIKES: [(char, &str); 11] = [
+    ('“', "\""),
+    ('”', "\""),
+    ('„', "\""),
+    ('‘', "'"),
+    ('’', "'"),
+    ('–', "--"),
+    ('—', "--"),
+    ('−', "-"),
+    ('｛', "{"),
+    ('｝', "}"),
+    ('＊', "*"),
+];
+
+/// The errors of Redis that a setup or the cluster causes, each identified by a part of its text.
+const ERRORS: [(&str, Surprise); 5] = [
+    ("This instance has cluster support disabled", Surprise::ClusterDisabled),
+    ("is not configured as a cluster node", Surprise::ClusterDisabled),
+    ("is already used by a different", Surprise::SharedConfigFile),
+    ("denied in Cluster mode", Surprise::SortPattern),
+    ("Script attempted to access a non local key", Surprise::ScriptKeys),
+];
+
+/// What a command covers that a single server would apply to all data.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Scope {
+    Keys,
+    Flush,
+    Setting,
+    Activity,
+    Subscribers,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Surprise {
+    /// A character only resembles command syntax.
+    Punctuation {
+        found: char,
+        corrected: String,
+    },
+    /// The name of a program was sent to a node.
+    ProgramAtPrompt,
+    /// Only this node executed the command.
+    OneNode {
+        node: ContainerIx,
+        scope: Scope,
+        command: String,
+    },
+    /// A redirection or a second slot ended a transaction.
+    Transaction,
+    /// The server listens only on its loopback address.
+    Bind(ContainerIx),
+    CommentAfterDirective,
+    /// A client on the host followed a redirection to this address of a container.
+    ContainerAddress(IpAddr),
+    ClusterDisabled,
+    SharedConfigFile,
+    SortPattern,
+    ScriptKeys,
+}
+
+impl Surprise {
+    /// The surprise in the last typed line, whose output is `printed`.
+    #[inline(never)]
+    pub(crate) fn of(run: &Run, printed: &[String]) -> Option<Surprise> {
+        let (typed, line) = command_before(run, run.world().now())?;
+        let has = |part: &str| printed.iter().any(|it| it.contains(part));
+        if matches!(typed.what, What::Action(Action::Type { .. })) && starts_redis_cli(line) {
+            return Some(Surprise::ProgramAtPrompt);
+        }
+        let is_comment = |it: &String| it.starts_with(">>> '") && it.contains(" #");
+        let comment = printed.iter().any(is_comment).then_some(Surprise::CommentAfterDirective);
+        let error = || ERRORS.into_iter().find(|it| has(it.0)).map(|it| it.1);
+        punctuation(line).or(comment).or_else(error).or_else(|| {
+            let operation = only_operation(run, typed)?;
+            let bind = || bound_to_loopback(run, operation);
+            transaction(run.world().history(), operation)
+                .or_else(|| one_node(run.world(), operation))
+                .or_else(bind)
+                .or_else(|| container_address(run, typed, operation))
+        })
+    }
+}
+
+/// Finds a lookalike outside real quotes. An apostrophe or a dash within a word is ordinary text.
+fn punctuation(line: &str) -> Option<Surprise> {
+    let (mut found, mut corrected, mut quote) = (None, String::new(), None);
+    let mut letters = line.chars().peekable();
+    while let Some(letter) = letters.next() {
+        let starts_word = corrected.is_empty() || corrected.ends_with(' ');
+        let next = letters.peek().copied().unwrap_or(' ');
+        let is_syntax = match letter {
+            '‘' => starts_word,
+            '’' => found.is_some() && next == ' ',
+            '–' | '—' | '−' => starts_word && next != ' ',
+            _ => true,
+        };
+        let meant = LOOKALIKES.iter().find(|it| it.0 == letter && is_syntax && quote.is_none());
+        match meant {
+            // An option of one letter, or a negative number, has one hyphen.
+            Some((_, "--")) if letters.clone().nth(1).is_none_or(|it| !it.is_alphabetic()) => {
+                corrected.push('-')
+            }
+            Some((_, text)) => corrected.push_str(text),
+            None => corrected.push(letter),
+        }
+        found = found.or(meant.map(|it| it.0));
+        if matches!(letter, '"' | '\'') && quote.is_none_or(|it| it == letter) {
+            quote = quote.xor(Some(letter));
+        }
+    }
+    Some(Surprise::Punctuation { found: found?, corrected })
+}
+
+/// The command that a line has sent, unless it sent several, as a loop over all nodes does.
+fn only_operation<'a>(run: &'a Run, typed: &Entry) -> Option<&'a Operation> {
+    let history = run.world().history();
+    let (mut first, mut end) = (0, history.end());
+    while first < end {
+        let middle = first.midpoint(end);
+        if history.numbered(middle).is_none_or(|it| it.after < typed.id) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    let later = (first..first + NEARBY).filter_map(|it| history.numbered(it));
+    let mut own = later.filter(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary);
+    own.next().filter(|_| own.next().is_none())
+}
+
+/// The argument with this index, in lower case.
+fn word(operation: &Operation, index: usize) -> String {
+    let argument = operation.command.get(index).map(|it| String::from_utf8_lossy(it));
+    argument.unwrap_or_default().to_lowercase()
+}
+
+fn one_node(world: &World, operation: &Operation) -> Option<Surprise> {
+    let scope = match (word(operation, 0).as_str(), word(operation, 1).as_str()) {
+        ("keys" | "scan" | "dbsize" | "randomkey", _) | ("info", "keyspace") => Scope::Keys,
+        ("flushall" | "flushdb", _) => Scope::Flush,
+        ("config", "set")
+        | ("acl", "setuser")
+        | ("script" | "function", "load")
+        | ("save" | "bgsave", _) => Scope::Setting,
+        ("monitor", _) | ("slowlog", "get") => Scope::Activity,
+        ("publish", _) | ("pubsub", "channels" | "numsub" | "numpat") => Scope::Subscribers,
+        _ => return None,
+    };
+    let node = operation.node().filter(|_| operation.outcome == Outcome::Acknowledged)?;
+    let command = operation.command.iter().map(|it| for_shell(&String::from_utf8_lossy(it)));
+    let command = command.collect::<Vec<_>>().join(" ");
+    (1 < world.node(node)?.cluster().size()).then_some(Surprise::OneNode { node, scope, command })
+}
+
+fn transaction(history: &History, exec: &Operation) -> Option<Surprise> {
+    if word(exec, 0) != "exec" || exec.outcome != Outcome::Rejected {
+        return None;
+    }
+    let earlier = (exec.id.number().saturating_sub(NEARBY)..exec.id.number()).rev();
+    let own = earlier.filter_map(|it| history.numbered(it)).filter(|it| it.client == exec.client);
+    let own: Vec<&Operation> = own.take_while(|it| word(it, 0) != "exec").collect();
+    let queued = &own[..own.iter().position(|it| word(it, 0) == "multi")?];
+    queued.iter().any(|it| it.was_redirected()).then_some(Surprise::Transaction)
+}
+
+fn bound_to_loopback(run: &Run, operation: &Operation) -> Option<Surprise> {
+    let has_no_reply = operation.reply().is_none() && operation.outcome != Outcome::Waiting;
+    let node = operation.node().filter(|_| has_no_reply && !run.world().spec().is_plain())?;
+    let bind = &run.world().node(node)?.config().bind;
+    let is_outside = run.places.get(&operation.client) != Some(&Place::Container(node))
+        || run.world().door_from(Place::Host, node) != run.world().front_door(node);
+    (is_outside && !bind.is_empty() && bind.iter().all(IpAddr::is_loopback))
+        .then_some(Surprise::Bind(node))
+}
+
+fn container_address(run: &Run, typed: &Entry, operation: &Operation) -> Option<Surprise> {
+    let spec = run.world().spec();
+    let is_followed = 1 < operation.attempts.len() && operation.outcome == Outcome::Acknowledged;
+    let is_on_host = match &typed.what {
+        What::Action(Action::Shell { at, line }) => *at == Place::Host && starts_redis_cli(line),
+        _ => run.places.get(&operation.client) == Some(&Place::Host),
+    };
+    let node = operation.node().filter(|_| is_followed && is_on_host && !spec.is_plain())?;
+    let namespace = spec.namespaces.get(usize::from(spec.container(node)?.namespace.0))?;
+    let redirection =
+        format(operation.attempts.iter().rev().nth(1)?.reply()?, ReplyFormat::Standard, false);
+    let redirection = String::from_utf8_lossy(&redirection);
+    let address =
+        namespace.addresses.iter().find(|it| redirection.contains(&format!(" {}:", it.1)))?;
+    Some(Surprise::ContainerAddress(address.1.into()))
+}

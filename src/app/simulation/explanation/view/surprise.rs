@@ -1,0 +1,73 @@
+//! Words a [`Surprise`]: one sentence below the reply, and its cause and remedy behind "Why?".
+
+use crate::app::simulation::console::shell::address;
+use crate::app::simulation::explanation::command_before;
+use crate::app::simulation::explanation::surprise::{Scope, Surprise};
+use crate::app::simulation::run::Run;
+use crate::i18n::{Arg, Lang, text, word};
+use crate::protocol::view::explanation::Explanation;
+use crate::protocol::view::rich;
+
+/// The id of its message, which has the attributes `title`, `cause` and `next`, and the name of the related lesson.
+fn kind(surprise: &Surprise) -> (&'static str, Option<&'static str>) {
+    match surprise {
+        Surprise::Punctuation { .. } => ("surprise-punctuation", None),
+        Surprise::ProgramAtPrompt => ("surprise-program", None),
+        Surprise::OneNode { scope, .. } => match scope {
+            Scope::Keys => ("surprise-keys", Some("one-node-view")),
+            Scope::Flush => ("surprise-flush", Some("one-node-view")),
+            Scope::Setting => ("surprise-setting", None),
+            Scope::Activity => ("surprise-activity", None),
+            Scope::Subscribers => ("surprise-subscribers", Some("pubsub")),
+        },
+        Surprise::Transaction => ("surprise-transaction", Some("crossslot")),
+        Surprise::Bind(_) => ("surprise-bind", Some("docker-ports")),
+        Surprise::CommentAfterDirective => ("surprise-comment", None),
+        Surprise::ContainerAddress(_) => ("surprise-container-address", Some("docker-ports")),
+        Surprise::ClusterDisabled => ("surprise-cluster-disabled", None),
+        Surprise::SharedConfigFile => ("surprise-config-file", None),
+        Surprise::SortPattern => ("surprise-sort", Some("crossslot")),
+        Surprise::ScriptKeys => ("surprise-script", Some("crossslot")),
+    }
+}
+
+fn values(run: &Run, surprise: &Surprise) -> Vec<(&'static str, Arg)> {
+    match surprise {
+        Surprise::Punctuation { found, corrected } => {
+            vec![("found", found.to_string().into()), ("line", corrected.as_str().into())]
+        }
+        Surprise::OneNode { node, command, .. } => {
+            let (world, spec) = (run.world(), run.world().spec());
+            let keys = |ix| world.node(ix).map_or(0, |it| it.keyspace().len());
+            let all: usize = world.service().owners().into_iter().map(keys).sum();
+            let mut servers = spec.servers().zip(address::for_a_cluster(spec));
+            let address = servers.find(|it| it.0.0 == *node).map(|it| it.1).unwrap_or_default();
+            let line = format!("redis-cli --cluster call {address} {command}");
+            let who = ("who", run.name_of(*node).into());
+            vec![who, ("own", keys(*node).into()), ("all", all.into()), ("line", line.into())]
+        }
+        Surprise::Bind(node) => vec![("who", run.name_of(*node).into())],
+        Surprise::ContainerAddress(address) => vec![("address", address.to_string().into())],
+        _ => Vec::new(),
+    }
+}
+
+pub(crate) fn remark(lang: Lang, run: &Run, surprise: &Surprise) -> String {
+    text(lang, kind(surprise).0, &values(run, surprise))
+}
+
+pub(super) fn draw(
+    lang: Lang,
+    run: &Run,
+    surprise: &Surprise,
+) -> (Explanation, Option<&'static str>) {
+    let ((id, lesson), args) = (kind(surprise), values(run, surprise));
+    let paragraphs = ["cause", "next"].map(|it| rich::text(lang, &format!("{id}.{it}"), &args));
+    let explanation = Explanation {
+        title: word(lang, &format!("{id}.title")),
+        line: command_before(run, run.world().now()).map(|it| it.1.into()).unwrap_or_default(),
+        paragraphs: paragraphs.into(),
+        ..Explanation::default()
+    };
+    (explanation, lesson)
+}

@@ -1,0 +1,144 @@
+//! The remark below a reply that a single server would not give, and its "Why?".
+
+use crate::tab::{Tab, assert_has};
+use slotlab::i18n::Lang;
+use slotlab::protocol::internal::REMARK_CLASS;
+use slotlab::protocol::msg::why::Question;
+use slotlab::protocol::page::ConsoleTab;
+use slotlab::session::Msg;
+
+/// Types the lines as a user does.
+fn typed(lab: &str, lines: &[&str]) -> Tab {
+    let mut tab = Tab::at(&format!("lab={lab}"));
+    tab.send(Msg::Console(ConsoleTab::Cli));
+    for line in lines {
+        tab.send(Msg::Input((*line).into()));
+        tab.send(Msg::Submit);
+        tab.skip(3_000);
+    }
+    tab
+}
+
+fn screen(tab: &Tab) -> String {
+    tab.view().console.lines.iter().map(|it| it.text() + "\n").collect()
+}
+
+/// The remark and its explanation. It is empty without a remark.
+fn why(tab: &mut Tab) -> String {
+    let Some(line) = tab.view().console.lines.pop().filter(|it| it.class == REMARK_CLASS) else {
+        return String::new();
+    };
+    tab.send(Msg::Why(Some(Question::Remark(line.text()))));
+    let explanation = tab.view().explanation.expect("an explanation");
+    let paragraphs = explanation.paragraphs.iter().map(|it| it.to_text());
+    [line.text(), explanation.title].into_iter().chain(paragraphs).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn a_surprising_reply_stays_exact_and_gets_its_cause() {
+    let bound =
+        "docker run -d --name one redis:7.0 redis-server --cluster-enabled yes --bind 127.0.0.1";
+    let cases: [(&str, &[&str], &str, &str); 13] = [
+        (
+            "tutorial-6",
+            &["set a 1", "set b 2", "set c 3", "keys *"],
+            "1) \"c\"",
+            "Only 7002 answered. It has 1 of the cluster’s 3 keys.",
+        ),
+        ("tutorial-6", &["set a 1", "set b 2", "flushall"], "OK", "The cluster has 1 left."),
+        (
+            "tutorial-6",
+            &["config set maxmemory 1gb"],
+            "OK",
+            "redis-cli --cluster call 127.0.0.1:7001 config set maxmemory 1gb",
+        ),
+        ("tutorial-6", &["publish news hi"], "(integer) 0", "only the subscribers of 7001"),
+        (
+            "tutorial-6",
+            &["multi", "set a 1", "exec"],
+            "ERR EXEC without MULTI",
+            "outside the transaction",
+        ),
+        ("tutorial-6", &["rpush l 1", "sort l by w_*"], "denied in Cluster mode", "other slots"),
+        (
+            "tutorial-6",
+            &["set greeting “hello world”"],
+            "ERR syntax error",
+            "set greeting \"hello world\"",
+        ),
+        ("tutorial-6", &["cluster keyslot “user:1”"], "13842", "cluster keyslot \"user:1\""),
+        ("tutorial-6", &["redis-cli –p 7001 —raw ping"], "", "redis-cli -p 7001 --raw ping"),
+        (
+            "tutorial-6",
+            &["redis-cli -p 7001", "redis-cli -p 7002 ping"],
+            "ERR unknown command 'redis-cli', with args beginning with: '-p' '7002' 'ping'",
+            "Type exit first.",
+        ),
+        (
+            "empty",
+            &[bound, "docker exec one redis-cli -h 172.17.0.2 ping"],
+            "Connection refused",
+            "bind 0.0.0.0",
+        ),
+        (
+            "empty",
+            &["echo 'port 7001 # first node' > a.conf", "redis-server a.conf"],
+            "wrong number of arguments",
+            "a line of its own",
+        ),
+        (
+            "empty",
+            &["redis-server --daemonize yes", "redis-cli cluster info"],
+            "cluster support disabled",
+            "cluster-enabled yes",
+        ),
+    ];
+    for (lab, lines, reply, cause) in cases {
+        let mut tab = typed(lab, lines);
+        assert_has(&screen(&tab), reply);
+        assert!(why(&mut tab).contains(cause), "{}\n{}", screen(&tab), why(&mut tab));
+        tab.send(Msg::Lang(Lang::Ko));
+        let korean = why(&mut tab);
+        assert!(korean.contains("다") && !korean.contains("surprise-"), "{korean}");
+    }
+}
+
+#[test]
+fn an_ordinary_reply_gets_no_remark() {
+    for line in [
+        "set note \"she said “hi” – twice\"",
+        "set name O’Brien",
+        "set range 1–5",
+        "for port in 7001 7002 7003; do redis-cli -p $port dbsize; done",
+        "redis-cli --cluster call 127.0.0.1:7001 dbsize",
+        "redis-cli -p 7002 ping",
+        "exec",
+    ] {
+        assert_eq!(why(&mut typed("tutorial-6", &["get a", line])), "", "{line}");
+    }
+    assert_eq!(why(&mut typed("empty", &["redis-server --daemonize yes", "redis-cli dbsize"])), "");
+}
+
+#[test]
+fn the_advised_line_reaches_every_master() {
+    let mut tab = typed("tutorial-6", &["set a 1", "set b 2", "set c 3", "flushall"]);
+    let advice = why(&mut tab);
+    tab.say(advice.rsplit_once("master: ").expect("a line").1);
+    assert!(tab.world().nodes().all(|(_, node)| node.keyspace().is_empty()), "{}", screen(&tab));
+}
+
+#[test]
+fn a_redirection_to_a_containers_address_names_docker_desktop() {
+    let mut tab = typed("three-masters", &["exit", "redis-cli -c -h 172.18.0.2 get a"]);
+    assert!(why(&mut tab).contains("not with Docker Desktop"), "{}", screen(&tab));
+    assert_eq!(why(&mut typed("tutorial-6", &["get a"])), "");
+}
+
+#[test]
+fn a_replica_that_redirects_a_read_is_said_to_have_a_copy() {
+    let mut tab = typed("tutorial-6", &["set b 2", "redis-cli -p 7004", "get b"]);
+    let line = tab.view().console.lines.pop().expect("a reply");
+    tab.send(Msg::Why(Some(Question::Line(line.text(), line.at))));
+    let text = tab.view().explanation.expect("an explanation").paragraphs[0].to_text();
+    assert_has(&text, "7004 is a replica of 127.0.0.1:7001, and has a copy of slot 3300");
+}
