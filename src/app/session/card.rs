@@ -2,11 +2,13 @@
 
 use crate::app::Session;
 use crate::app::controls::playground::CardState;
+use crate::app::simulation::run::Run;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::card::CardMessage;
 use crate::protocol::internal::diagnosis::DiagnosisMessage;
 use crate::protocol::internal::nodes::NodesMessage;
 use crate::protocol::msg::Msg;
+use crate::protocol::page::ConsoleTab;
 
 pub(super) fn update(session: &mut Session, message: CardMessage) {
     match message {
@@ -14,6 +16,14 @@ pub(super) fn update(session: &mut Session, message: CardMessage) {
             session.card_state.shows_details = is_open;
             // In a lesson, Back leads from the diagnosis to the step.
             session.diagnosis.is_requested &= is_open || session.screen().follows_run;
+        }
+        CardMessage::ShowSetup(is_open) => {
+            (session.card_state.shows_setup, session.card_state.shows_details) = (is_open, false);
+            (session.page.open.console, session.page.open.files) = (false, false);
+        }
+        CardMessage::ShowCreateLog => {
+            session.page.logs_of = session.run.as_ref().and_then(Run::create_service);
+            session.route_basic(Msg::Console(ConsoleTab::Compose));
         }
         CardMessage::CloseList => {
             session.failures_panel.lists_nodes = false;
@@ -27,6 +37,10 @@ pub(super) fn update(session: &mut Session, message: CardMessage) {
 pub(super) fn before(session: &mut Session, message: &Message) {
     let is_press = match message {
         Message::Nodes(NodesMessage::Sort(_)) => false,
+        Message::Pins(_) | Message::Basic(Msg::Submit | Msg::Say(_)) => {
+            session.card_state.shows_setup = false;
+            false
+        }
         Message::Diagnosis(it) => {
             matches!(it, DiagnosisMessage::Apply(_) | DiagnosisMessage::Watch(_))
         }
@@ -58,7 +72,6 @@ pub(super) fn before(session: &mut Session, message: &Message) {
         session.navigation.requests.finish_drawing();
         session.notice.take_if(|it| it.is_refusal());
         let is_tour_requested = matches!(message, Message::Basic(Msg::Steps(true)));
-        session.card_state =
-            CardState { shows_details: false, is_tour_requested, applied_remedy: None };
+        session.card_state = CardState { is_tour_requested, ..CardState::default() };
     }
 }

@@ -443,6 +443,9 @@ impl Session {
 
     fn on_build(&mut self, msg: BuildMsg) {
         let creates = msg == BuildMsg::Create;
+        // The steps of the lab's own cluster lead back to it, and not to the builder's other layout.
+        let returns = msg == BuildMsg::Steps(CreateStepsMsg::Close)
+            && self.builder.steps().is_some_and(|it| it.is_of_lab());
         self.navigation.open(Topic::Build);
         if matches!(msg, BuildMsg::Steps(_)) {
             self.navigation.set_view(StageKind::Hosts);
@@ -451,6 +454,9 @@ impl Session {
         builder.update(msg, &mut cx);
         if creates {
             self.create_cluster();
+        } else if returns {
+            self.leave_builder();
+            self.page.open.console = std::mem::take(&mut self.card_state.left_console);
         }
     }
 
@@ -460,7 +466,7 @@ impl Session {
             Some(Question::Line(line, at))
                 if explanation::is_of_create(self.run.as_ref(), &line, at) =>
             {
-                self.page.open.console = false;
+                self.card_state.left_console = std::mem::take(&mut self.page.open.console);
                 self.on_build(BuildMsg::Steps(CreateStepsMsg::OfLab(line)));
             }
             question => self.question = question,

@@ -293,5 +293,6 @@ fn the_create_steps_of_a_lab_show_its_version() {
     tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new()))));
     assert_eq!((shown(&tab), tab.view().navigation.servers.len()), ("Redis 7.4".into(), 1));
     tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    tab.send(Msg::Topic(slotlab::protocol::page::Topic::Build));
     assert_eq!(shown(&tab), "Redis 7.0", "the form has its own version");
 }

@@ -241,3 +241,35 @@ fn a_failed_create_highlights_its_error() {
     assert_has(&failed.lines[0].class, "bad");
     assert_has(&prose(&failed), "nodes.conf");
 }
+
+#[test]
+fn one_card_leads_to_the_compose_file_the_create_log_and_its_steps_and_back() {
+    use slotlab::protocol::internal::card::Block;
+    let mut tab = crate::tab::Tab::at("");
+    let card = |tab: &crate::tab::Tab| crate::view::card(&tab.session);
+    let open = card(&tab).actions.into_iter().find(|it| it.button.label == "Compose");
+    tab.dispatch(open.and_then(|it| it.button.message).expect("a button"));
+    let setup = card(&tab);
+    let Some(Block::Choices(buttons)) = setup.block.clone() else { panic!("{setup:?}") };
+    let press = |tab: &mut crate::tab::Tab, index: usize| {
+        tab.dispatch(buttons[index].message.clone().expect("it is enabled"))
+    };
+    press(&mut tab, 0);
+    assert!(tab.session.page.open.files);
+    press(&mut tab, 1);
+    let lines = tab.view().console.lines;
+    let line = lines.iter().find(|it| it.text().starts_with("Master[0]")).expect("the log");
+    assert!(lines.iter().all(|it| !it.text().contains("Ready to accept")));
+    tab.send(Msg::Why(Some(slotlab::protocol::msg::why::Question::Line(line.text(), line.at))));
+    let picture = format!("{:?}", tab.view().diagram);
+    assert!(
+        picture.matches("planned-arc").count() == 3 && picture.contains("5461–10922"),
+        "{picture}"
+    );
+    tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    assert!(tab.view().console.open && card(&tab).title == setup.title);
+    press(&mut tab, 2);
+    tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    tab.dispatch(card(&tab).actions.remove(0).button.message.expect("Back"));
+    assert!(card(&tab).is_tour);
+}

@@ -89,3 +89,9 @@ figure-keys = { $count ->
     [one] There is one key.
    *[other] There are { $count } keys.
 }
+card-setup = Compose
+    .title = How this cluster was built
+    .says = Docker Compose started { $servers } servers. Then the service `{ $service }` ran `redis-cli --cluster create`.
+    .file = Compose file
+    .log = Create log
+    .steps = Create, step by step

@@ -46,7 +46,7 @@ pub enum CreateStepsMsg {
     OfLab(String),
     /// Opens the steps for this output of a real create; an empty text shows the field.
     Paste(String),
-    /// Back to the builder.
+    /// Back to the builder, or to the lab whose cluster the steps explain.
     Close,
     /// Goes to a step, from 0.
     Go(usize),

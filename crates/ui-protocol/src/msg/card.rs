@@ -7,4 +7,8 @@ pub enum CardMessage {
     ShowDetails(bool),
     /// Closes the list of nodes or keys.
     CloseList,
+    /// Opens or closes the card on how the lab was built.
+    ShowSetup(bool),
+    /// Opens the console at the log of the service that created the cluster.
+    ShowCreateLog,
 }

@@ -95,6 +95,9 @@ impl RunCounts {
 #[derive(Debug, Default)]
 pub(crate) struct CardState {
     pub(crate) shows_details: bool,
+    pub(crate) shows_setup: bool,
+    /// Whether the create steps were opened from the console, to which Back returns.
+    pub(crate) left_console: bool,
     /// Whether the tour was asked for, which puts it above the last result.
     pub(crate) is_tour_requested: bool,
     /// If the last press applied a remedy: the time of its last action, and its title in each language.

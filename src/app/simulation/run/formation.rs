@@ -1,6 +1,7 @@
 //! Determines whether the servers of a run have formed a cluster.
 
 use super::Run;
+use crate::model::spec::{Container, ContainerIx, Program};
 use crate::sim::service::{Service, SlotAnswer};
 
 /// Whether a new cluster's slots have owners that still wait for each other.
@@ -14,4 +15,12 @@ pub(super) fn is_forming(run: &Run, service: &Service) -> bool {
 pub(crate) fn has_cluster(run: &Run) -> bool {
     let service = run.world().service();
     0 < service.count(|answer| answer != SlotAnswer::Unowned) && !is_forming(run, &service)
+}
+
+impl Run {
+    /// The Compose service that runs `redis-cli --cluster create`.
+    pub(crate) fn create_service(&self) -> Option<ContainerIx> {
+        let creates = |it: &Container| matches!(&it.program, Program::Cli { argv, .. } if argv.windows(2).any(|it| it == ["--cluster", "create"]));
+        self.world().container_ixs().find(|ix| self.built().container(*ix).is_some_and(creates))
+    }
 }

@@ -3,7 +3,7 @@
 create-steps = Steps of create
 create-place = Step { $nth } of { $count }
 create-previous = Previous step (,)
-create-close = Back to the builder
+create-close = Back
 create-lines = Command output
 create-all-lines = Show all lines
 create-step-lines = Show this step’s lines

@@ -3,7 +3,7 @@
 create-steps = 생성 단계
 create-place = { $count }단계 중 { $nth }단계
 create-previous = 이전 단계 (,)
-create-close = 구성 화면으로
+create-close = 돌아가기
 create-lines = 명령 출력
 create-all-lines = 전체 출력 보기
 create-step-lines = 이 단계만 보기

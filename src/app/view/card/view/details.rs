@@ -44,6 +44,7 @@ pub(super) fn draw(
         details.figures.iter_mut().for_each(|it| it.began.clear());
     }
     details.actions.extend(details.figures.iter().flat_map(|it| actions(source, it)));
+    details.actions.extend(super::setup::open_button(source));
     let screen = session.screen();
     details.has_faults = screen.sections.has(Section::Restore);
     details.pace =

@@ -9,6 +9,7 @@ mod operation;
 mod request;
 mod results;
 mod sentences;
+mod setup;
 mod source;
 mod step;
 mod tour;
@@ -53,7 +54,8 @@ pub(crate) fn draw(
         let latest = subject::newest(session, run).into_iter().find_map(|it| describe(&source, it));
         return latest.map(|it| it.card);
     }
-    if let Some(opened) = results::refusal(&source).or_else(|| editors::draw(&source)) {
+    let opened = results::refusal(&source).or_else(|| editors::draw(&source));
+    if let Some(opened) = opened.or_else(|| setup::draw(&source)) {
         return Some(finish(session, view, opened));
     }
     let candidates = subject::ranked(session, run);
@@ -64,6 +66,11 @@ pub(crate) fn draw(
     let latest = drafts.next().unwrap_or_default();
     let (mut draft, outranked) = choose(&source, latest);
     add_continue_action(session, &mut draft);
+    if candidates[0].subject == Subject::Start
+        && let Some(button) = setup::open_button(&source)
+    {
+        draft.add(button, ActionStyle::Plain);
+    }
     draft.card.notes.extend(hints::notes(session, run));
     let said = draft.card.text.to_text();
     draft.card.notes.retain(|it| it.to_text() != said);

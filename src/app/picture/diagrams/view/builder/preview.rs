@@ -1,10 +1,11 @@
 //! The preview of a layout in the views Hosts, Slots and Ring.
 
 use super::planned::Planned;
-use crate::app::picture::diagrams::view::canvas::{label, line};
+use crate::app::numbers::grouped;
+use crate::app::picture::diagrams::view::canvas::{at, label, line};
 use crate::app::picture::diagrams::view::grid::{GridHost, Link};
 use crate::app::picture::diagrams::view::hosts::{host_menu, node_menu};
-use crate::app::picture::diagrams::view::slot_map::SlotMap;
+use crate::app::picture::diagrams::view::slot_map::{SlotMap, SlotRange};
 use crate::app::picture::stage::view::geometry;
 use crate::app::picture::stage::view::layout::Layout;
 use crate::app::simulation::run::forecast::FutureRole;
@@ -119,11 +120,7 @@ pub(super) fn ring(planned: &Planned<'_>) -> Diagram {
     let layout = Layout::new(frame.width, frame.height, &roles, &[]);
     let (ring, mut diagram) =
         (layout.ring, Diagram { title, size: (frame.width, frame.height), ..Diagram::default() });
-    for range in planned.ranges() {
-        let path =
-            geometry::arc(ring.center, ring.radius, angle_of(range.first), angle_of(range.last));
-        diagram.shapes.push(Shape::Path(format!("planned-arc {}", range.hue), path));
-    }
+    diagram.shapes.extend(arcs(planned, &layout));
     diagram.shapes.push(label("mid sec", ring.center, word(frame.lang, "state-preview")));
     for node in (0..pairs.len()).filter(|node| layout.host[*node] == *node) {
         let (seat, mark) = (layout.seats[node], planned.mark(&pairs, node));
@@ -137,5 +134,46 @@ pub(super) fn ring(planned: &Planned<'_>) -> Diagram {
     }
     diagram.status =
         planned.selected.map(|node| planned.mark(&pairs, node).spoken).unwrap_or_default();
+    diagram
+}
+
+fn arcs(planned: &Planned<'_>, layout: &Layout) -> Vec<Shape> {
+    let arc = |range: SlotRange| {
+        let path = geometry::arc(
+            layout.ring.center,
+            layout.ring.radius,
+            angle_of(range.first),
+            angle_of(range.last),
+        );
+        Shape::Path(format!("planned-arc {}", range.hue), path)
+    };
+    planned.ranges().into_iter().map(arc).collect()
+}
+
+/// The ring as `--cluster create` divides it: only the masters, each with its range and its number of slots.
+pub(super) fn allocation(planned: &Planned<'_>) -> Diagram {
+    let (frame, ranges) = (planned.frame, planned.ranges());
+    let roles: Vec<_> =
+        ranges.iter().map(|it| FutureRole::Master { first: it.first, last: it.last }).collect();
+    let layout = Layout::new(frame.width, frame.height, &roles, &[]);
+    let mut diagram = Diagram {
+        size: (frame.width, frame.height),
+        shapes: arcs(planned, &layout),
+        ..Diagram::default()
+    };
+    let unpaired = vec![None; planned.plan.nodes.len()];
+    for ((range, master), seat) in ranges.iter().zip(&planned.masters).zip(&layout.seats) {
+        let inside = seat.at.step_to(layout.ring.center, seat.radius + 42.0);
+        let count = [("count", grouped(usize::from(range.last - range.first) + 1).into())];
+        diagram.shapes.extend([
+            label("mid b", inside, format!("{}–{}", range.first, range.last)),
+            label(
+                "mid sec",
+                at(inside.x, inside.y + 16.0),
+                text(frame.lang, "slots-count", &count),
+            ),
+        ]);
+        diagram.targets.push(planned.mark(&unpaired, *master).target(seat.at, 2.0 * seat.radius));
+    }
     diagram
 }

@@ -2,12 +2,16 @@
 
 use super::pairs;
 use super::planned::Planned;
+use super::preview;
 use crate::app::numbers::grouped;
 use crate::app::picture::diagrams::view::canvas::{MAX_DETAILED_NODES, empty};
 use crate::app::picture::diagrams::view::grid::{Grid, Link};
 use crate::app::tools::builder::steps::{CreateSteps, Step};
 use crate::i18n::{text, word};
 use crate::protocol::view::diagram::Diagram;
+
+/// More masters leave no room for their ranges inside the ring.
+const MAX_RING_MASTERS: usize = 6;
 
 pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Diagram {
     let (frame, plan) = (planned.frame, planned.plan);
@@ -18,7 +22,10 @@ pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Di
     let (draft, result) = (plan.draft(), plan.result());
     let diagram = match step {
         Step::Masters => rounds(planned).draw(frame),
-        Step::Slots => slots(planned).draw(frame),
+        Step::Slots if frame.is_text || MAX_RING_MASTERS < planned.masters.len() => {
+            slots(planned).draw(frame)
+        }
+        Step::Slots => preview::allocation(planned),
         Step::Affinity if steps.transcript.has_result && draft.iter().any(Option::is_some) => {
             affinity(planned, steps)
         }
