@@ -91,7 +91,7 @@ fn the_twelve_challenges_are_listed_once_by_chapter() {
     assert!(learn.shows_challenges);
     assert!(learn.chapters.iter().map(|it| it.challenges.len()).eq([0, 3, 2, 1, 2, 1, 2, 1]));
     for link in learn.chapters.iter().flat_map(|it| &it.challenges) {
-        assert!(score(link).starts_with("Par: ") && !link.summary.is_empty(), "{link:?}");
+        assert!(!link.note.to_lowercase().contains("par") && !link.summary.is_empty(), "{link:?}");
     }
     tab.press(ChallengesMessage::Outline);
     let library =

@@ -79,12 +79,12 @@ fn the_first_cross_is_played_with_its_cause_and_leaves_the_run_alone() {
 }
 
 #[test]
-fn a_failed_design_says_what_it_would_score() {
+fn a_failed_design_does_not_give_par_away() {
     let mut tab = Tab::at("lesson=challenge-bad-day");
     place(&mut tab, &[0; 8]);
     assert_eq!(view(&tab).test.expect("rows").note, None);
     let note = finish(&mut tab, DesignMessage::Test).note.expect("it has failed");
-    assert_eq!(note, "Survive every failure to score. With 8 nodes, that would be 1 over par.");
+    assert_eq!(note, "Survive every failure to score.");
 }
 
 #[test]

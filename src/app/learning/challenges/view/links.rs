@@ -81,7 +81,11 @@ pub(super) fn received(session: &Session, received: &Received) -> ReceivedChalle
     };
     let score = received.target().map(|it| target_text(lang, "challenges-to-beat", lesson, it));
     let best = session.class.results().best(&lesson.id).map(|it| ("challenges-best", it.score));
-    let scores = par(lesson).map(|it| ("challenges-par", it)).into_iter().chain(best);
+    let scores = par(lesson)
+        .filter(|_| best.is_some())
+        .map(|it| ("challenges-par", it))
+        .into_iter()
+        .chain(best);
     let mut view = ReceivedChallenge {
         title: text(lang, "challenges-received", &[("title", lesson.title.as_str().into())]),
         text: lesson.challenge.iter().map(|it| Rich::marked(&it.summary).to_text()).collect(),

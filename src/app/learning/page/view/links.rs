@@ -102,6 +102,8 @@ fn challenge(session: &Session, lesson: &ParsedLesson, challenge: &Challenge) ->
         text(lang, "play-level", &[("key", challenge.level.key().into())]),
         with_score(lang, id, scale, score),
     ];
+    // Par can give the solution away, so it waits for the first success.
+    let note = &note[..if state == LinkState::New { 2 } else { 3 }];
     let open = Message::Course(CourseMsg::Lesson(lesson.id.clone(), Some(0)));
     let summary = Rich::marked(&challenge.summary).to_text();
     LearnLink { summary, ..link(&lesson.title, state, note.join(" · "), open) }

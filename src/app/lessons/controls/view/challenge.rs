@@ -26,7 +26,11 @@ pub(super) fn heading(session: &Session, lesson: &ParsedLesson) -> Option<Challe
     let step = steps::position(session)
         .map(|(nth, of)| text(lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]));
     let kind = [name("play-kind", challenge.kind.key()), name("play-level", challenge.level.key())];
-    let mechanism = name("play-mechanism", challenge.mechanism.key());
+    let listed = session.class.listed().find(|it| it.1.id == lesson.source_id());
+    let mechanism = listed.map_or_else(
+        || name("play-mechanism", challenge.mechanism.key()),
+        |it| session.class.course.chapters[it.0].title.clone(),
+    );
     Some(ChallengeHeading {
         position,
         mechanism,
@@ -34,12 +38,21 @@ pub(super) fn heading(session: &Session, lesson: &ParsedLesson) -> Option<Challe
     })
 }
 
+/// Whether the open task has been solved before. Until then par is hidden, because it can give the solution away.
+pub(crate) fn knows_par(session: &Session) -> bool {
+    let (class, state) = (&session.class, session.lesson_state());
+    let earlier = class.open_lesson().and_then(|it| class.results().best(it.0.source_id()));
+    earlier.is_some() || state.solved_score().or(state.best_score()).is_some()
+}
+
 pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView {
     let (lang, state) = (session.page.lang, session.lesson_state());
     let counted = |id, n: u64| text(lang, id, &[("n", grouped(n as usize).into())]);
     let solved = state.solved_score();
     let value = solved.or_else(|| state.live_score());
-    let budget = score.budget.map(|it| format!(" · {}", counted("play-budget", it)));
+    let par = knows_par(session).then(|| counted("play-par", score.par));
+    let limits: Vec<_> =
+        par.into_iter().chain(score.budget.map(|it| counted("play-budget", it))).collect();
     let result = solved.map(|value| match value.cmp(&score.par) {
         Ordering::Less => counted("play-under-par", score.par - value),
         Ordering::Equal => word(lang, "play-at-par"),
@@ -52,7 +65,7 @@ pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView 
         amount: value.map_or_else(|| word(lang, "play-no-score"), |it| score.amount(it)),
         par: score.par,
         budget: score.budget,
-        limits: counted("play-par", score.par) + &budget.unwrap_or_default(),
+        limits: limits.join(" · "),
         result: result.unwrap_or_default(),
         retry: (Some(score.par) < solved).then_some(Msg::Class(ClassMsg::Part(part))),
     }

@@ -1,6 +1,6 @@
 //! Builds the controls around a lesson's task: the score, mistakes, equivalent commands, summary and clock.
 
-mod challenge;
+pub(crate) mod challenge;
 pub(crate) mod command;
 
 use crate::app::Session;

@@ -6,6 +6,7 @@ mod played;
 
 use super::DesignTask;
 use crate::app::Session;
+use crate::app::lessons::controls::view::challenge::knows_par;
 use crate::design::{Design, Setting, container};
 use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::design::{
@@ -129,7 +130,9 @@ fn score_note(session: &Session) -> Option<String> {
     let (lang, state) = (session.page.lang, session.lesson_state());
     let (score, value) = (state.part()?.score.as_ref()?, state.live_score()?);
     let mut note = word(lang, "board-no-score");
-    if let Some(over) = value.checked_sub(score.par).filter(|_| score.allows(value)) {
+    if let Some(over) =
+        value.checked_sub(score.par).filter(|_| score.allows(value) && knows_par(session))
+    {
         let args = [("score", score.amount(value).into()), ("count", over.into())];
         note = format!("{note} {}", text(lang, "board-would-score", &args));
     }
