@@ -55,6 +55,8 @@ pub(crate) struct CourseChapter {
     pub(crate) library: Vec<String>,
     pub(crate) practice: Vec<Topic>,
     pub(crate) screens: Vec<Screen>,
+    /// The indexes of the screens that a class skips to finish in time.
+    pub(crate) optional: Vec<usize>,
     /// Speaker notes, shown only in the class plan.
     pub(crate) notes: Vec<String>,
     /// The mistakes to expect, shown only in the class plan.

@@ -4,6 +4,7 @@ use super::ask::Expression;
 use super::blocks::{BlockKind, LessonBlock, Lines, blocks};
 use super::challenge::{Challenge, Mechanism};
 use super::digest::digest;
+use super::editions;
 use super::error::LessonError;
 use super::lesson::EMPTY_LAB;
 use super::lines::{buttons, script};
@@ -50,7 +51,16 @@ fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
             .map_err(|error| {
                 super::values::formula_error(text, &values, error.line).unwrap_or(error)
             })?;
-    Ok(ParsedLesson { digest: digest(head, body), text: text.to_owned(), values, ..lesson })
+    // Assignments name a later edition of a built-in lesson by a key of its own.
+    let edition = editions::of_lesson(id).position(|it| it == lesson.part_names());
+    let edition_key = edition.filter(|it| 0 < *it).map(|it| editions::key(id, it));
+    Ok(ParsedLesson {
+        digest: digest(head, body),
+        text: text.to_owned(),
+        values,
+        edition_key,
+        ..lesson
+    })
 }
 
 fn head_and_body(text: &str) -> Result<(&str, &str), LessonError> {

@@ -48,7 +48,7 @@ test('on a laptop the stage keeps its size with a narration and node details', a
   expect(await page.locator('#stage').boundingBox()).toEqual(stage);
 });
 
-for (const [path, text] of [['', '.lead'], ['?course=shop-hashing.hot-key', '.lesson-body']]) {
+for (const [path, text] of [['', '.lead'], ['?course=shop-slots.grow', '.lesson-body']]) {
   test(`at 400% zoom ${path ? 'an exercise' : 'the playground'} scrolls as one page`, async ({ open }) => {
     const page = await open({ viewport: { width: 320, height: 180 }, path });
     expect(await page.locator(`#app ${text}`).evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
@@ -61,7 +61,7 @@ for (const [path, text] of [['', '.lead'], ['?course=shop-hashing.hot-key', '.le
 }
 
 test('a phone shows every choice of a question', async ({ open }) => {
-  for (const step of ['shop-redirects.migrating', 'shop-failover.together']) {
+  for (const step of ['shop-redirects.migrating', 'shop-failover.successor', 'shop-writes.wait-reply']) {
     const page = await open({ viewport: phone, path: `?course=${step}`, hasTouch: true });
     await expect(page.locator('.choices')).toBeInViewport({ ratio: 0.99 });
     await expect(page.locator('.class > .on')).toBeInViewport({ ratio: 0.99 });

@@ -1,4 +1,4 @@
-// Solves each task of the course with its controls. No hint is opened and no command is typed.
+// Solves each task of the course with its controls. No hint is opened.
 
 import { expect as strictExpect } from '@playwright/test';
 import { fastForward } from './clock.mjs';
@@ -52,6 +52,14 @@ function reach(page, goals) {
   return fastForward(page, () => expect(page.locator('#checks .holds')).toHaveCount(goals, { timeout: 3 * patience }));
 }
 
+/** Copies a command from the step's text to the prompt, and runs it. */
+async function tapCommand(page, line, reply) {
+  await page.locator('.task-brief code.command', { hasText: line }).click();
+  await expect(page.locator('#cli')).toHaveValue(`${line} `);
+  await page.locator('#cli').press('Enter');
+  await expect(page.locator('.answer')).toContainText(reply);
+}
+
 async function addMaster(page) {
   await button(page, /^(Add a master|마스터 추가)/).click();
 }
@@ -103,8 +111,10 @@ export async function addNodes(page, firstPort, hosts) {
 
 /** By the name of the step. */
 export const tasks = {
-  'shop-servers.fill': (page) => page.locator('#add-keys + button').click(),
-  'shop-servers.add-masters': async (page) => {
+  'shop-servers.store-all': async (page) => {
+    await page.locator('#add-keys + button').click();
+    await fastForward(page, () => expect(page.locator('.step-event')).toContainText(/OOM|memory|메모리/));
+    await controlTab(page, 'nodes');
     await addMaster(page);
     await addMaster(page);
     await rebalance(page);
@@ -113,12 +123,12 @@ export const tasks = {
     await page.locator('#add-keys + button').click();
   },
   'shop-hashing.each-master': async (page) => {
-    for (const product of ['pen', 'hat', 'book']) {
-      await page.locator('#add-keys').fill(`order:${product}`);
-      await page.locator('#add-keys').press('Enter');
-      await expect(page.locator('.pin-key.selected')).toContainText(product);
-      await writePinned(page, 'paid');
-      await expect(page.locator('.pin-key.selected ul')).toContainText('paid');
+    await tapCommand(page, 'set order:pen paid', 'OK');
+    await tapCommand(page, 'get order:pen', '"paid"');
+    for (const product of ['hat', 'book']) {
+      await page.locator('#cli').fill(`set order:${product} paid`);
+      await page.locator('#cli').press('Enter');
+      await expect(page.locator('.stage')).toContainText(`order:${product}`);
     }
   },
   'shop-hashing.tag': async (page) => {
@@ -127,10 +137,6 @@ export const tasks = {
     await submit(page, 'write', { receipt: '{order:pen}:receipt', address: '{order:pen}:address' });
   },
   'shop-hashing.checkout': (page) => submit(page, 'rename', { carts: 'cart:{1..100}', orders: 'order:{1..100}' }),
-  'shop-hashing.hot-key': async (page) => {
-    await chooseTraffic(page, /^(One hot key|핫 키 하나)/);
-    await moveSelectedKey(page);
-  },
   'shop-slots.divide': async (page) => {
     await dragBoundary(page, 7002, 0.75);
     await fastForward(page, () => expect(page.locator('.step-event')).toContainText(/moved|옮겼/i, { timeout: 5 * patience }));
@@ -141,19 +147,11 @@ export const tasks = {
     await rebalance(page);
   },
   'shop-slots.one-too-many': (page) => fromMenu(page, '7004', /Drain and remove|슬롯을 옮기고 제거/),
-  'shop-redirects.stale-map': async (page) => {
+  'shop-redirects.slot-map': async (page) => {
+    await tapCommand(page, 'set order:hat paid', 'OK');
+    await tapCommand(page, 'get order:hat', '"paid"');
+    await reach(page, 1);
     await moveSelectedKey(page);
-    await expect(page.locator('.pin-key.selected ul')).toContainText('7003');
-    await readPinned(page);
-    await expect(page.locator('.stage')).toContainText('MOVED');
-  },
-  'shop-redirects.key-by-key': async (page) => {
-    const moves = page.locator('.before .do button');
-    await moves.nth(0).click();
-    await readPinned(page);
-    await expect(page.locator('.stage')).toContainText('ASK');
-    await moves.nth(1).click();
-    await moves.nth(2).click();
   },
   'shop-placement.bad-neighbours': async (page) => {
     for (const [replica, master] of [[7006, 7001], [7004, 7003]]) {
@@ -168,10 +166,6 @@ export const tasks = {
     await writePinned(page, 'paid');
     await readPinned(page, '7004');
   },
-  'shop-replicas.migrate': async (page) => {
-    await fromMenu(page, '7001', /^(Add a replica|레플리카 추가)/);
-    await fromMenu(page, '7005', KILL);
-  },
   'shop-failover.timeout': async (page) => {
     await fromMenu(page, '7002', KILL);
     await page.locator('.step-event.is-running').waitFor();
@@ -180,14 +174,6 @@ export const tasks = {
     await expect(page.locator('#input-seconds')).toHaveValue('15');
     await expectRoom(page, 'after a mistake');
     await submit(page, 'kill', { seconds: '3' });
-  },
-  'shop-failover.rank': async (page) => {
-    await fromMenu(page, '7005', CUT_REPLICATION);
-    await writePinned(page, 'paid');
-    await reach(page, 1);
-    await fromMenu(page, '7002', KILL);
-    await expectRoom(page, 'with a pin and a dead master');
-    await page.locator('#step-play').click();
   },
   'shop-failover.no-majority': async (page) => {
     for (const name of ['7004', '7005']) await fromMenu(page, name, /Promote…|승격…/, /Without a vote|투표 없이 승격/);
@@ -198,10 +184,6 @@ export const tasks = {
     await button(page, /Restore all|모두 복구/).click();
     await fastForward(page, () => nodeIs(page, '7001', 'replica'));
     await readPinned(page);
-  },
-  'shop-writes.remedies': async (page) => {
-    await chooseTraffic(page, /\(WAIT\)/);
-    await payWhileCutOff(page);
   },
   'shop-writes.defaults': async (page) => {
     await fail(page, 'Kill|강제 종료', '7002');

@@ -67,11 +67,7 @@ async function takeTour(page) {
 
 /** @param {Page} page */
 async function solveChapter(page) {
-  await tasks['shop-servers.fill'](page);
-  await page.locator('.is-solved').waitFor();
-  await page.locator('#lesson-main').click();
-  await page.locator('.is-working').waitFor();
-  await tasks['shop-servers.add-masters'](page);
+  await tasks['shop-servers.store-all'](page);
   await page.locator('.is-solved').waitFor();
 }
 
@@ -113,7 +109,7 @@ export function visits(lang) {
     visitOf('', '.main-action', { name: 'typing a key', later: PROGRAMS, reach: typeKey }, { ...tour, needsEngine: true }),
     visitOf('?course', '.learn-top > .pri'),
     visitOf('?challenges', '.learn-link'),
-    visitOf('?course=shop-servers.fill', '.has-step', { ...chapter, needsEngine: true }, all),
+    visitOf('?course=shop-servers.store-all', '.has-step', { ...chapter, needsEngine: true }, all),
     embed(lang),
     { url: ({ address }) => address, entrances: [{ name: 'first keys on the ring', later: PROGRAMS, reach: (page) => painted(page, '#first .main-action').then(() => addFirstKeys(page)) }] },
     // Fixed frames give the same run on every machine, so a wait for a later part is not a matter of timing.

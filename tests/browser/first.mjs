@@ -14,7 +14,7 @@ test.beforeAll(async () => {
 });
 
 const PROGRAMS = /_bg\..*wasm$/;
-const FIRST_STEP = '?course=shop-servers.fill';
+const FIRST_STEP = '?course=shop-servers.store-all';
 
 /** A page whose modules and programs come when `arrive` is called. */
 async function waiting(open, { held = /\.wasm$|\/early\./, ...options } = {}) {

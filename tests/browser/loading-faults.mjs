@@ -328,7 +328,7 @@ test('the lessons, the ledger and the other language arrive after Retry', PUBLIS
 test('the course starts before the rest is requested, and no file is sent twice', PUBLISHED, async ({ open }) => {
   const server = await startServer({ cacheControl: 'no-store' });
   const [endCourse, endRest] = [/engine_course/, /engine_rest/].map((file) => server.fault(file, 'hold'));
-  const page = await visit(open, `${server.address}?course=shop-servers.fill`);
+  const page = await visit(open, `${server.address}?course=shop-servers.store-all`);
   await expect(page.locator('#download-percent')).toHaveText(/^[1-9]\d%$/);
   await expect(page.locator('#download')).toBeVisible();
   await screenshot(page, 'download-progress');

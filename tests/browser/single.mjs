@@ -60,7 +60,7 @@ test('one file from a disk: a key, a dead master, its successor, a workbook, a l
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Learn', exact: true }).click();
   await page.locator('.learn-link').first().click();
-  await page.getByRole('heading', { name: 'Fill one server' }).waitFor();
+  await page.getByRole('heading', { name: 'Store every customer' }).waitFor();
 });
 
 test('a class goes from its presentation to grades with only the file, in two profiles', async ({ open }) => {

@@ -8,12 +8,13 @@ use crate::teach::suggestion::nearest;
 use crate::teach::whitespace::with_plain_spaces;
 use crate::teach::{Handout, LessonError, OWN, ParsedLesson};
 
-const FIELDS: [&str; 10] = [
+const FIELDS: [&str; 11] = [
     "goal",
     "question",
     "minutes",
     "steps",
     "your-turn",
+    "optional",
     "note",
     "mistake",
     "homework",
@@ -176,6 +177,7 @@ impl<'a> Parser<'a> {
                 let minutes = self.minutes(minutes.trim_start_matches([',', ' ']))?;
                 self.add_screen(Screen::YourTurn { exercise, minutes })?;
             }
+            "optional" => items.try_for_each(|name| self.mark_optional(name))?,
             "homework" => items.try_for_each(|name| self.add_homework(name))?,
             _ => return Err(self.unknown("wrong-course-line", name, &FIELDS.map(String::from))),
         }
@@ -229,6 +231,18 @@ impl<'a> Parser<'a> {
             );
         }
         self.chapter().screens.push(screen);
+        Ok(())
+    }
+
+    /// Marks the step or the your-turn exercise with this name, which the chapter has listed before.
+    fn mark_optional(&mut self, name: &str) -> Result<(), LessonError> {
+        let is_named = |screen: &Screen| match screen {
+            Screen::Step(at) => self.course.name_of(*at).as_deref() == Some(name),
+            Screen::YourTurn { exercise, .. } => exercise.name == name,
+        };
+        let index = self.course.chapters.last().and_then(|it| it.screens.iter().position(is_named));
+        let index = index.ok_or_else(|| self.error("wrong-class-optional", name))?;
+        self.chapter().optional.push(index);
         Ok(())
     }
 

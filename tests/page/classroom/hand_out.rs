@@ -163,7 +163,8 @@ fn every_lesson_can_be_copied() {
     let mut teacher = Tab::teacher(Browser::new());
     let listed = teacher.classroom(ClassroomMsg::Choose(String::new())).exercises;
     let exercises = teacher.1.class.lessons().iter().filter(|it| it.is_exercise());
-    let unlisted = exercises.filter(|it| listed.iter().all(|row| row.0 != it.id));
+    let unlisted =
+        exercises.filter(|it| listed.iter().all(|row| row.0.trim_end_matches("-v2") != it.id));
     let replaced = ["challenge-checkout", "challenge-hot-counter", "challenge-worth-the-wait"];
     assert_eq!(
         unlisted.map(|it| it.id.as_str()).collect::<std::collections::BTreeSet<_>>(),

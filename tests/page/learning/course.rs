@@ -29,8 +29,8 @@ use slotlab::teach::{Course, Lesson, LessonLine, Piece, Task, bundle, read};
 /// Starts in the middle of a lesson, and leaves out the end of another.
 const SHORT: &str = "# Short\n## One\nminutes: 2\nsteps: two-masters 2, moved 1\n## Two\nminutes: 2\nsteps: ask 1, ask 2\n";
 
-const STALE_MAP: &str = "course=shop-redirects.stale-map";
-const KEY_BY_KEY: &str = "course=shop-redirects.key-by-key";
+const SLOT_MAP: &str = "course=shop-redirects.slot-map";
+const GROW: &str = "course=shop-slots.grow";
 
 fn library(lang: Lang) -> Vec<Lesson> {
     bundle(&lessons(lang.tag())).map(|(id, text)| read(id, text).expect(id)).collect()
@@ -194,10 +194,10 @@ fn the_whole_course_is_played_and_the_last_answer_completes_it() {
     }
     Tab::open(tab.browser.window(), "").press_offer("Your design and challenges");
     tab.class(ClassMsg::Next);
-    assert!(tab.learn().ending.is_some() && tab.learn().summary.contains("24 of 24 rules"));
+    assert!(tab.learn().ending.is_some() && tab.learn().summary.contains("23 of 23 rules"));
     let is_done = |id| tab.session.class.progress.of(id).map(|it| it.done);
     assert_eq!(
-        (is_done("shop-servers"), is_done("ask")),
+        (is_done("shop-slots"), is_done("ask")),
         (Some(true), None),
         "only whole lessons count"
     );
@@ -229,28 +229,27 @@ fn an_unknown_address_opens_the_outline() {
 
 #[test]
 fn continue_returns_to_the_step_and_its_unfinished_work() {
-    let mut tab = Tab::at("course=4.2");
+    let mut tab = Tab::at("course=shop-slots.divide");
     tab.answer();
     let mut tab = tab.reopen();
-    tab.press_offer("Continue chapter 4");
-    assert_eq!((tab.address(), tab.phase()), (format!("?{KEY_BY_KEY}"), PartPhase::Work));
+    tab.press_offer("Continue chapter 3");
+    assert_eq!((tab.address(), tab.phase()), (format!("?{GROW}"), PartPhase::Work));
     tab.class(ClassMsg::Do(LessonLine::Type("set mine 1".into())));
     let work = |tab: &Tab| tab.session.run.as_ref().map(|run| run.timeline().actions().to_vec());
     let before = work(&tab);
     let mut tab = tab.reopen();
-    tab.press_offer("Continue chapter 4");
+    tab.press_offer("Continue chapter 3");
     assert_eq!(work(&tab), before);
-    tab.send(CourseMsg::Step(3, 1));
-    tab.answer();
+    tab.send(CourseMsg::Step(2, 0));
     tab.class(ClassMsg::Next);
     assert_eq!(work(&tab), before, "a look at the previous step loses nothing");
     tab.send(Msg::Leave);
-    assert_eq!(work(&Tab::open(tab.browser, KEY_BY_KEY)), before, "nor does a reload");
+    assert_eq!(work(&Tab::open(tab.browser, GROW)), before, "nor does a reload");
 }
 
 #[test]
 fn back_opens_the_previous_step_without_a_new_history_entry() {
-    for query in [STALE_MAP, KEY_BY_KEY, "lesson=ask&step=1"] {
+    for query in [SLOT_MAP, GROW, "lesson=ask&step=1"] {
         let mut tab = Tab::at(query);
         let lab = tab.session.shelf.open().lab;
         tab.answer();
@@ -274,7 +273,7 @@ fn skipped_steps_stay_open_at_the_end() {
 
 #[test]
 fn steps_from_two_tabs_add_up_and_survive_an_export() {
-    let mut one = Tab::at(STALE_MAP);
+    let mut one = Tab::at(SLOT_MAP);
     let mut other = Tab::open(one.browser.window(), "course=4.2");
     one.answer();
     other.answer();
@@ -309,7 +308,7 @@ fn a_library_lesson_continues_counts_with_its_last_answer_and_leads_on() {
     let saved = Tab::open(tab.browser.window(), "").session.class.progress;
     assert!(saved.of("moved").is_some_and(|it| it.done && it.unsolved.is_empty()));
     tab.send(CourseMsg::NextLesson);
-    assert_eq!(tab.address(), "?lesson=one-node-view&step=1", "the first that Learn lists");
+    assert_eq!(tab.address(), "?lesson=pubsub&step=1", "the next that Learn lists");
 }
 
 #[test]
@@ -334,11 +333,11 @@ fn a_search_for_an_introduction_finds_the_course() {
 
 #[test]
 fn back_to_an_unfinished_step_needs_no_further_message() {
-    let mut tab = Tab::at(KEY_BY_KEY);
+    let mut tab = Tab::at(GROW);
     let lab = tab.session.shelf.open().lab;
     tab.class(ClassMsg::Next);
-    tab.session.update(Msg::Navigate(NavigationMsg::Return(lab, pairs(KEY_BY_KEY))));
-    assert_eq!((tab.address(), tab.phase()), (format!("?{KEY_BY_KEY}"), PartPhase::Work));
+    tab.session.update(Msg::Navigate(NavigationMsg::Return(lab, pairs(GROW))));
+    assert_eq!((tab.address(), tab.phase()), (format!("?{GROW}"), PartPhase::Work));
 }
 
 #[test]

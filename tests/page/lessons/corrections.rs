@@ -76,13 +76,29 @@ fn finish(browser: &mut Browser, session: &mut Session) {
     }
 }
 
+/// The lesson with the parts that it was first published with, if it has replaced a version of that edition.
+fn first_edition(lesson: Lesson) -> Lesson {
+    if !lesson.text.contains("\nreplaces: v1:") {
+        return lesson;
+    }
+    let editions = std::fs::read_to_string("src/teach/editions.txt").expect("the file");
+    let names = editions.lines().find_map(|it| it.strip_prefix(&format!("{}: ", lesson.id)));
+    let parts: Vec<&str> = lesson.text.split("\n## ").collect();
+    let part =
+        |name| *parts.iter().find(|it| it.contains(&format!("{{#{name}}}"))).expect("a part");
+    let own: Vec<&str> =
+        [parts[0]].into_iter().chain(names.expect("an edition").split(' ').map(part)).collect();
+    slotlab::teach::read(&lesson.id, &own.join("\n## ").replace("v1:", "")).expect("it parses")
+}
+
 /// A hand-in ends as soon as the checks of its lesson version hold, so a corrected check must also hold by then.
 #[test]
 fn correct_hand_ins_for_earlier_versions_stay_solved() {
     let text = std::fs::read_to_string("tests/page/lessons/earlier_hand_ins.txt").expect("a file");
     let hands: Vec<HandIn> =
         hand_in::all(&text).map(|it| HandIn::read(it).expect("a hand-in")).collect();
-    let failed = parallel::map(&all(Lang::En), |lesson| {
+    let lessons: Vec<Lesson> = all(Lang::En).into_iter().map(first_edition).collect();
+    let failed = parallel::map(&lessons, |lesson| {
         let replaces = lesson.text.lines().filter_map(|line| line.strip_prefix("replaces: "));
         let mut digests: Vec<&str> = replaces.flat_map(str::split_whitespace).collect();
         for digest in &digests {

@@ -95,7 +95,10 @@ fn most_steps_and_every_chapter_have_an_exercise() {
         assert!(parts.iter().any(|it| is_exercise(&it)), "{}", parts[0].title);
     }
     let steps = chapters.concat();
-    assert!(steps.len() <= 30 && 18 <= steps.iter().filter(is_exercise).count());
+    let predictions = steps.iter().filter(|it| matches!(it.task, Task::Predict(_))).count();
+    assert!(
+        steps.len() <= 30 && 15 <= steps.iter().filter(is_exercise).count() && 6 <= predictions
+    );
 }
 
 #[test]

@@ -22,8 +22,14 @@ pub(super) fn plan(
     let chapters = course.chapters.iter().map(|chapter| {
         let start = end;
         end += chapter.minutes;
-        let mut screens: Vec<_> =
-            chapter.screens.iter().filter_map(|it| screen(lang, course, it, lessons)).collect();
+        let marked = |(index, it)| {
+            let mut screen = screen(lang, course, it, lessons)?;
+            if chapter.optional.contains(&index) {
+                screen.title = text(lang, "classes-optional", &[("title", screen.title.into())]);
+            }
+            Some(screen)
+        };
+        let mut screens: Vec<_> = chapter.screens.iter().enumerate().filter_map(marked).collect();
         // A challenge is often solved together after the students' turn.
         for index in (1..screens.len()).rev() {
             if screens[index].paragraphs == screens[index - 1].paragraphs {

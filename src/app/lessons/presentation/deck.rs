@@ -26,6 +26,8 @@ pub(crate) struct Slide {
     /// An index into `Deck::lessons`.
     pub(crate) lesson: usize,
     pub(crate) part: usize,
+    /// Whether the class skips it to finish in time.
+    pub(crate) is_optional: bool,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -60,9 +62,15 @@ impl Deck {
                     SlideKind::Question(chapter.question.clone()),
                     deck.lessons.first()?.steps().start,
                 );
-                deck.slides.push(Slide { kind, section: chapter.title.clone(), lesson: 0, part });
+                deck.slides.push(Slide {
+                    kind,
+                    section: chapter.title.clone(),
+                    lesson: 0,
+                    part,
+                    is_optional: false,
+                });
             }
-            for screen in &chapter.screens {
+            for (index, screen) in chapter.screens.iter().enumerate() {
                 let (kind, (lesson, part)) = match screen {
                     Screen::Step(at) => (SlideKind::Step, chapter.steps[at.step]),
                     Screen::YourTurn { exercise, minutes } => {
@@ -78,7 +86,13 @@ impl Deck {
                         (kind, (deck.lessons.len() - 1, task.unwrap_or(0)))
                     }
                 };
-                deck.slides.push(Slide { kind, section: chapter.title.clone(), lesson, part });
+                deck.slides.push(Slide {
+                    kind,
+                    section: chapter.title.clone(),
+                    lesson,
+                    part,
+                    is_optional: chapter.optional.contains(&index),
+                });
             }
         }
         if deck.goals.is_empty() {
@@ -110,6 +124,7 @@ impl Deck {
                 section: section.into(),
                 lesson: index,
                 part,
+                is_optional: false,
             }));
         }
         (!slides.is_empty()).then(|| Deck {
@@ -122,7 +137,7 @@ impl Deck {
 
     fn with_opening_and_closing(mut self) -> Option<Deck> {
         let Slide { lesson, part, .. } = *self.slides.first()?;
-        let slide = |kind| Slide { kind, section: String::new(), lesson, part };
+        let slide = |kind| Slide { kind, section: String::new(), lesson, part, is_optional: false };
         self.slides.insert(0, slide(SlideKind::Opening));
         self.slides.push(slide(SlideKind::Closing));
         Some(self)

@@ -33,9 +33,9 @@ fn of_presentation(session: &Session, presentation: &Presentation) -> Option<Pre
     };
     Some(PresentationView {
         title: deck.title.clone(),
-        section: slide.section.clone(),
+        section: marked(lang, slide, slide.section.clone()),
         slide: saved.slide,
-        slides: deck.slides.iter().map(|it| title(lang, deck, it)).collect(),
+        slides: deck.slides.iter().map(|it| marked(lang, it, title(lang, deck, it))).collect(),
         position: text(
             lang,
             "present-position",
@@ -54,6 +54,14 @@ fn of_presentation(session: &Session, presentation: &Presentation) -> Option<Pre
             SlideKind::Closing => titled(closing(session, presentation)),
         },
     })
+}
+
+fn marked(lang: Lang, slide: &Slide, title: String) -> String {
+    if slide.is_optional {
+        text(lang, "present-optional", &[("title", title.into())])
+    } else {
+        title
+    }
 }
 
 pub(super) fn title(lang: Lang, deck: &Deck, slide: &Slide) -> String {

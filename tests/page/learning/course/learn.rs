@@ -23,20 +23,23 @@ fn predict(tab: &mut Tab, choice: usize) {
 
 #[test]
 fn a_step_shows_its_rule_only_once_it_is_solved_and_leads_back_to_it() {
-    let mut tab = Tab::at("course=shop-servers.fill");
+    let mut tab = Tab::at("course=shop-servers.store-all");
     let before = step(&tab, 0, 0);
-    assert_eq!((&*before.label.to_text(), before.state), ("Fill one server", LinkState::Current));
+    assert_eq!(
+        (&*before.label.to_text(), before.state),
+        ("Store every customer", LinkState::Current)
+    );
     tab.answer();
     let after = step(&tab, 0, 0);
     assert_eq!(
         (&*after.label.to_text(), after.state),
-        ("One server's memory is limited.", LinkState::Done)
+        ("More masters hold more keys.", LinkState::Done)
     );
     let mut tab = Tab::open(tab.browser.window(), "course");
-    assert_has(&tab.learn().summary, "1 of 24 rules");
-    assert_eq!(tab.learn().main.expect("a button").label, "Continue: Make them fit");
+    assert_has(&tab.learn().summary, "1 of 23 rules");
+    assert_eq!(tab.learn().main.expect("a button").label, "Continue: An order for each master");
     tab.dispatch(after.open);
-    assert_eq!(tab.address(), "?course=shop-servers.fill");
+    assert_eq!(tab.address(), "?course=shop-servers.store-all");
 }
 
 #[test]
@@ -44,16 +47,16 @@ fn a_wrong_prediction_is_marked_until_it_is_made_correctly_but_a_wrong_try_is_no
     let mut tab = Tab::at("course=shop-hashing.tag");
     tab.run(&["submit write"]);
     assert!(tab.controls().mistake.is_some());
-    tab.send(CourseMsg::Step(3, 1));
+    tab.send(CourseMsg::Step(3, 2));
     predict(&mut tab, 1);
-    assert_eq!(step(&tab, 1, 1).note, "");
-    assert_has(&step(&tab, 3, 1).note, "you expected “MOVED");
+    assert_eq!(step(&tab, 1, 2).note, "");
+    assert_has(&step(&tab, 3, 2).note, "you expected “MOVED");
     let mut korean = Tab::open(tab.browser.window(), "course");
     korean.send(Msg::Lang(Lang::Ko));
-    assert_has(&korean.learn().chapters[3].steps[1].note, "다시 보세요");
-    tab.class(ClassMsg::Part(1));
+    assert_has(&korean.learn().chapters[3].steps[2].note, "다시 보세요");
+    tab.class(ClassMsg::Part(3));
     predict(&mut tab, 2);
-    assert_eq!(step(&tab, 3, 1).note, "");
+    assert_eq!(step(&tab, 3, 2).note, "");
 }
 
 #[test]
@@ -74,9 +77,11 @@ fn every_step_of_the_previous_edition_counts_for_its_copy_and_opens_it() {
         assert!(found.map(|it| it.0).eq([format!("course={new}")]), "{old}");
         count += 1;
     }
-    assert_eq!(count, steps().len());
+    assert_eq!(count, steps().len() - 3, "three steps are new");
     for (old, address) in [
         ("course-slots.grow", "?course=shop-slots.grow"),
+        ("course-failover.rank", "?course=shop-failover.successor"),
+        ("shop-redirects.key-by-key", "?lesson=shop-redirects&step=key-by-key"),
         ("course-slots.why-16384", "?lesson=why-16384&step=1"),
         ("course-replicas.pair", "?lesson=course-replicas&step=1"),
     ] {
@@ -85,11 +90,13 @@ fn every_step_of_the_previous_edition_counts_for_its_copy_and_opens_it() {
 }
 
 #[test]
-fn a_lesson_that_repeats_a_chapter_is_not_listed_but_opens_and_is_found() {
+fn every_lesson_that_the_search_finds_is_listed() {
     let mut tab = Tab::at("course");
     let listed = format!("{:?}", tab.learn().chapters);
-    assert!(["one-tag", "crossslot", "ask"].iter().all(|it| listed.contains(&format!("\"{it}\""))));
-    assert!(!listed.contains("\"two-masters\""));
+    let lessons = crate::browser::lessons("en");
+    for (id, _) in slotlab::teach::bundle(&lessons).filter(|it| it.1.contains("\nsymptoms: ")) {
+        assert!(listed.contains(&format!("\"{id}\"")), "{id}");
+    }
     let mut found = |words: &str| {
         tab.class(ClassMsg::Search(words.into()));
         let all = tab.learn().found.expect("a search");

@@ -179,7 +179,7 @@ fn every_step_survives_a_reload_and_back_and_forward() {
             tab.pop_state(&next);
         }
     }
-    assert!(tab.learn().summary.contains("24 of 24 rules"));
+    assert!(tab.learn().summary.contains("23 of 23 rules"));
     let mut tab = tab.reloaded();
     for (entry, work) in finished.iter().rev() {
         tab.pop_state(entry);

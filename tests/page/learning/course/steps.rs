@@ -23,6 +23,16 @@ use slotlab::teach::loose_line;
 use slotlab::view::class::TaskView;
 
 impl Tab {
+    /// Opens a part in its whole lesson. The course's address of a replaced step leads to its replacement.
+    fn at_part(step: &str) -> Tab {
+        let (id, name) = step.split_once('.').expect("a lesson and a part");
+        let mut tab = Tab::at(&format!("lesson={id}"));
+        let text = tab.session.class.find(id).expect("the lesson").text.clone();
+        let earlier =
+            text.split("\n## ").skip(1).take_while(|it| !it.contains(&format!("{{#{name}}}")));
+        earlier.for_each(|_| tab.class(ClassMsg::Next));
+        tab
+    }
     pub(super) fn controls(&self) -> LessonControlsView {
         page::view(&self.session).lesson_controls.expect("a step is open")
     }
@@ -77,7 +87,7 @@ fn every_step_has_a_rule_and_a_command_and_keeps_its_result() {
         let tab = Tab::open(tab.browser.window(), &step);
         assert_eq!(tab.result(), result, "{step}: in a new tab");
     }
-    assert_eq!(forms, 2, "the form of a replay waits for something to replay");
+    assert_eq!(forms, 1, "the form of a replay waits for something to replay");
 }
 
 #[test]
@@ -128,7 +138,7 @@ fn a_drained_master_is_removed_although_the_rebalance_goes_on_and_fails() {
 
 #[test]
 fn the_client_learns_from_moved_but_not_from_ask() {
-    let mut tab = Tab::at("course=shop-redirects.stale-map");
+    let mut tab = Tab::at_part("shop-redirects.stale-map");
     assert_eq!(tab.pin(PinsMessage::Read(None)), r#"7002 GET order:hat, 7002 "unpaid""#);
     tab.dispatch(Message::Pins(PinsMessage::Move(b"order:hat".into())));
     tab.dispatch(Message::Nodes(NodesMessage::SubmitForm));
@@ -138,7 +148,7 @@ fn the_client_learns_from_moved_but_not_from_ask() {
     );
     assert_eq!(tab.phase(), PartPhase::Solved);
     assert_eq!(tab.pin(PinsMessage::Read(None)), r#"7003 GET order:hat, 7003 "unpaid""#);
-    tab.send(CourseMsg::Step(3, 2));
+    let mut tab = Tab::at("course=shop-redirects.key-by-key");
     tab.run(&["send to 7002 migrate 127.0.0.1 7003 order:hat 0 5000"]);
     for _ in 0..2 {
         assert_eq!(
@@ -161,7 +171,7 @@ fn a_read_right_after_restore_all_finds_the_payment_lost() {
 
 #[test]
 fn wait_reports_an_uncopied_payment_while_time_waits_for_play() {
-    let mut tab = Tab::at("course=shop-writes.remedies");
+    let mut tab = Tab::at_part("shop-writes.remedies");
     tab.dispatch(Message::Keys(KeysMessage::Wait(true)));
     let mut tab = tab.reloaded();
     assert_eq!(
@@ -205,7 +215,7 @@ fn a_step_is_not_solved_by_what_only_resembles_its_rule() {
         ("shop-slots.grow", vec!["add-master", "move-slots 0-5460 to 7004", "wait 5 s"]),
         ("shop-hashing.tag", vec![&same_name("a"), "wait 1 s", &same_name("b"), "wait 1 s"]),
     ] {
-        let mut tab = Tab::at(&format!("course={step}"));
+        let mut tab = Tab::at_part(step);
         tab.run(&lines);
         assert_eq!(tab.phase(), PartPhase::Work, "{step}");
     }
@@ -284,4 +294,18 @@ fn a_replica_that_is_not_elected_despite_a_majority_gets_its_reason() {
         &format!("{:?}", view::of(&tab.session).lesson_controls),
         "7005 has been without its master for too long",
     );
+}
+
+#[test]
+fn the_applications_map_is_drawn_and_follows_a_moved_slot() {
+    let mut tab = Tab::at("course=shop-redirects.slot-map");
+    let mapped = |tab: &Tab| {
+        let map = page::drawn_client(&tab.session).expect("it runs").1;
+        map.iter()
+            .find(|it| (it.first.index()..=it.last.index()).contains(&6299))
+            .and_then(|it| it.node)
+    };
+    assert_eq!(mapped(&tab), Some(tab.server("7002")));
+    tab.answer();
+    assert_eq!(mapped(&tab), Some(tab.server("7003")));
 }

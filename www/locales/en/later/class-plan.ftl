@@ -49,3 +49,4 @@ classes-found = { $count ->
 }
 classes-name-exercise = For your-turn or homework: { $title }
 classes-name-individual = For homework, differs per student: { $title }
+classes-optional = { $title } (skip to finish in time)

@@ -61,3 +61,4 @@ learn-deeper = Deeper
 learn-more = More
 learn-print = Print the rules
 learn-playground = Back to the playground
+wrong-class-optional = “{ $found }” is not listed above in this chapter. Name one of its steps or your-turn exercises.

@@ -38,3 +38,4 @@ present-open-homework = Open the homework
 present-no-link = The homework's link could not be created. Hand it out under For teachers.
 present-more = and { $n } more
 present-resume-class = Continue
+present-optional = { $title } (optional)

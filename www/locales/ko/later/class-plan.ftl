@@ -39,3 +39,4 @@ classes-found = { $count ->
 }
 classes-name-exercise = your-turn이나 homework용: { $title }
 classes-name-individual = homework용, 학생마다 다름: { $title }
+classes-optional = { $title } (시간을 맞추려면 생략)

@@ -58,3 +58,4 @@ learn-deeper = 심화
 learn-more = 더 보기
 learn-print = 규칙 인쇄
 learn-playground = 실습 화면으로
+wrong-class-optional = “{ $found }” 항목이 이 장의 윗줄에 없습니다. 이 장의 단계나 직접 해 보기 과제를 적으세요.

@@ -38,3 +38,4 @@ present-open-homework = 숙제 열기
 present-no-link = 숙제 링크를 만들지 못했습니다. 교사용 화면에서 과제를 내 주세요.
 present-more = 외 { $n }개
 present-resume-class = 이어서 하기
+present-optional = { $title } (생략 가능)

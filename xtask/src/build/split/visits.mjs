@@ -17,7 +17,7 @@ import { browser } from '../visit.mjs';
  * @typedef {(page: Page, device: Device, comeBack: (query: string, awaited: string) => Promise<void>) => Promise<void>} Visit
  */
 
-const FIRST_STEP = '?course=shop-servers.fill';
+const FIRST_STEP = '?course=shop-servers.store-all';
 
 /** @type {Device[]} */
 export const DEVICES = [
@@ -215,10 +215,8 @@ async function firstChapter(page, { hasTouch }, comeBack) {
   await page.locator('#app .has-step').waitFor();
   await addKeys(page, ['user:1..300']);
   await hover(page, '[data-node]', '.key-dots');
-  await press(page, '.is-solved #lesson-main');
-  await page.locator('.is-working').waitFor();
   await press(page, '.task-brief .term', '.word .veil');
-  await tasks['shop-servers.add-masters'](page);
+  await tasks['shop-servers.store-all'](page);
   await page.locator('.is-solved').waitFor();
   await press(page, '.lesson-name');
   await (hasTouch ? comeBack('?course', '.learn-related') : comeBack('', '.stage'));
