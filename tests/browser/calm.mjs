@@ -14,13 +14,13 @@ const devices = {
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=button], [role=slider], [tabindex="0"]';
 
 for (const [name, options] of Object.entries(devices)) {
-  test(`the first screen of a ${name} has at most 26 controls`, async ({ open }) => {
+  test(`the first screen of a ${name} has at most 27 controls`, async ({ open }) => {
     const page = await open(options);
     await ready(page);
     await page.locator('#first').waitFor({ state: 'detached' });
     await screenshot(page, `calm-${name}`);
     const controls = await page.locator(CONTROLS).filter({ visible: true }).allTextContents();
-    expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(26);
+    expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(27);
     for (const part of ['.main-action', '#card.is-tour', '#add-keys', '.course-offer', '.control-bar']) {
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     }

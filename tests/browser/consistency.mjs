@@ -88,7 +88,7 @@ async function loseWrite(page) {
   await say(page, 'set name ada', 'OK');
   await button(page, 'Play (Space)').click();
   await fastForward(page, () => story(page).getByRole('heading', { name: /writes were lost/ }).waitFor({ timeout: 2 * patience }));
-  await clusterIsOk(page);
+  await page.locator('.state', { hasText: 'Network split' }).waitFor();
   await nodeIs(page, '7002', 'cutoff');
   await nodeIs(page, '7005', 'master');
 }

@@ -73,12 +73,6 @@ async function chooseTraffic(page, item) {
   await button(page.locator('.traffic-menu'), item).click();
 }
 
-async function moveSelectedKey(page) {
-  await page.locator('.pin-key.selected .pin-name > :first-child').click();
-  await button(page.locator('.pin-key.selected'), /^(Move|옮기기)…/).click();
-  await button(page, /^(Move|옮기기)$/).click();
-}
-
 /** Drags the boundary after a master to this share of the ring. */
 async function dragBoundary(page, master, share) {
   const grip = await page.getByRole('slider', { name: new RegExp(`${master}\\D+${master + 1}`) }).boundingBox();
@@ -151,7 +145,7 @@ export const tasks = {
     await tapCommand(page, 'set order:hat paid', 'OK');
     await tapCommand(page, 'get order:hat', '"paid"');
     await reach(page, 1);
-    await moveSelectedKey(page);
+    await page.locator('.before .do button').click();
   },
   'shop-placement.bad-neighbours': async (page) => {
     for (const [replica, master] of [[7006, 7001], [7004, 7003]]) {

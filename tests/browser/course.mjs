@@ -150,7 +150,7 @@ for (const { name, resume, end, checksRoom = true, ...device } of learners) {
     await page.locator('.lesson-name').click();
     await page.locator('.learn-chapter').nth(3).locator('.learn-more').click();
     await page.locator('.learn-related .learn-list .learn-link').first().click();
-    await expect(page).toHaveURL(/\?lesson=pubsub&step=1$/);
+    await expect(page).toHaveURL(/\?lesson=docker-ports&step=1$/);
   });
 }
 

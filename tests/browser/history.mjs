@@ -78,7 +78,7 @@ test('Back leads from a step to the Learn page, and from there to the playground
     await more(page, 'Learn');
     await page.locator('.learn-top > .pri').click();
     await button(page, 'Skip for now').click();
-    await expect(page.locator('.card-label')).toContainText('Step 2');
+    await expect(page.locator('.card-label')).toContainText('Step 1 of 4');
     await backToPlayground();
   });
   await test.step('from a link', async () => {

@@ -108,10 +108,11 @@ async function share(user) {
 
 /** @param {User} user */
 async function finishChapter(user) {
-  await user.click('.main-action');
+  await user.click('.to-lessons');
   await user.click('.learn-top > .pri');
   await user.fill('#add-keys', 'user:1..300\n');
-  await user.click('.is-solved #lesson-main');
+  await user.sees('.step-event', 'memory');
+  await user.click('#tab-nodes');
   await user.sees('.term', 'masters');
   const underline = await user.evaluate(() => {
     const { textDecorationLine, textDecorationStyle } = getComputedStyle(document.querySelector('.term'));

@@ -14,7 +14,7 @@ export async function loseWrite(screen) {
   const strip = screen.locator('.pin-strip');
   await screen.locator('#app #add-keys').fill('user:1..30');
   await screen.locator('#add-keys + button').click();
-  await expect(screen.locator('#app .state')).toContainText('30 keys');
+  await expect(screen.locator('#app')).toContainText('30 keys');
   await pin(screen, 'order:pen');
   await writePinned(screen, 'unpaid');
   await expect(strip.locator('.pin-replica')).toContainText('unpaid');

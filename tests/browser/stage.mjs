@@ -292,7 +292,7 @@ test('by touch a command is previewed before it runs, and a disabled button give
   await controlTab(page, 'nodes');
   await button(page, 'Rebalance').tap({ force: true });
   const reason = await button(page, 'Rebalance').getAttribute('aria-description');
-  expect(await button(page, 'Rebalance').evaluate((it) => getComputedStyle(it, '::after').content)).toContain(reason);
+  await expect.poll(() => button(page, 'Rebalance').evaluate((it) => getComputedStyle(it, '::after').content)).toContain(reason);
 });
 
 test('the whole menu of every node is in the window', async ({ open }) => {

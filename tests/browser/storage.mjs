@@ -51,7 +51,8 @@ for (const release of ['3257ff94', 'd2e998d6']) {
     for (const { name } of storage.labs) await page.locator('.lab-row', { hasText: name }).first().waitFor();
 
     // The Learn page says the same in other words.
-    const reworded = { '1 of 8 chapters done': 'One server is not enough 2/2', 'Continue chapter 2': 'Continue: An order for each master' };
+    const reworded = { '1 of 8 chapters done': 'One server is not enough 1/1', '2 of 24 rules': '1 of 23 rules',
+      'Continue chapter 2': 'Continue: An order for each master' };
     for (const { what, address: query, press = [], shows } of screens.filter((screen) => screen.address)) {
       await test.step(what, async () => {
         await page.goto(address + query);

@@ -110,9 +110,9 @@ for (const [how, { options, write, kill, read, other }] of Object.entries(walks)
     const title = await page.locator('#card-title').textContent();
     check(/7004.*7001/.test(title), `the card says: ${title}`);
     await nodeIs(page, '7004', 'master');
+    await story(page).getByText(/Tour complete|둘러보기 완료/).waitFor();
     await read(page);
     await screenshot(page, `walk-${name}-read`);
-    await story(page).getByText(/Tour complete|둘러보기 완료/).waitFor();
     await retold(page, name, other);
   });
 }

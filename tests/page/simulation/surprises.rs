@@ -38,7 +38,16 @@ fn why(tab: &mut Tab) -> String {
 fn a_surprising_reply_stays_exact_and_gets_its_cause() {
     let bound =
         "docker run -d --name one redis:7.0 redis-server --cluster-enabled yes --bind 127.0.0.1";
-    let cases: [(&str, &[&str], &str, &str); 13] = [
+    let cases: [(&str, &[&str], &str, &str); 17] = [
+        ("tutorial-6", &["redis-cli -c -p 7000"], "Connection refused", "such as 127.0.0.1:7001"),
+        ("empty", &["redis-server ./redis.conf"], "can't open config file", "under Files"),
+        ("tutorial-6", &["sort l by w:*->rank"], "denied in Cluster mode", "other slots"),
+        (
+            "tutorial-6",
+            &["set b 1", "set a 1", "shutdown nosave", "redis-cli -p 7004 dbsize"],
+            "1",
+            "of the cluster’s 2 keys",
+        ),
         (
             "tutorial-6",
             &["set a 1", "set b 2", "set c 3", "keys *"],

@@ -3,7 +3,7 @@
 use super::TestOptions;
 use super::fences;
 use super::markdown::is_option;
-use pulldown_cmark::{Event, Parser};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 use regex_lite::{Captures, Regex};
 use slotlab::internal::article::BlockOptions;
 use std::sync::LazyLock;
@@ -18,6 +18,13 @@ pub(super) static IMAGE: LazyLock<Regex> =
 pub(super) static CLOSING: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)</slotlab-lab\s*>"));
 static ATTRIBUTE: LazyLock<Regex> =
     LazyLock::new(|| regex(r#"([^\s=/"']+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(\S+)))?"#));
+/// The places in which a tag is only text: front matter, comments, raw text, samples, and attributes of other tags.
+static LITERAL: LazyLock<Regex> = LazyLock::new(|| {
+    let ranges = r"\A---\n.*?\n---\n|<!--.*?-->|<script\b.*?</script>|<textarea\b.*?</textarea>";
+    regex(&format!(
+        r#"(?is){ranges}|\{{% highlight.*?endhighlight|\\<slotlab-|=\s*["'`{{]+<slotlab-"#
+    ))
+});
 static ENTITY: LazyLock<Regex> = LazyLock::new(|| regex(r"&(#?\w+);"));
 
 fn regex(source: &str) -> Regex {
@@ -34,6 +41,9 @@ pub(super) struct Element {
     /// Whether a template or a framework computes an attribute.
     pub(super) is_computed: bool,
     pub(super) has_closing_tag: bool,
+    /// Whether Markdown shows it as code, unless the indentation belongs to an extension such as a note.
+    is_indented: bool,
+    has_comment: bool,
     /// The attributes of its child `<img>`.
     pub(super) image: Option<BlockOptions>,
 }
@@ -46,12 +56,20 @@ impl Element {
 
 pub(super) fn find(text: &str) -> Vec<Element> {
     let (_, mut text) = fences::extract(text);
-    let spans = Parser::new(&text).into_offset_iter();
-    let code: Vec<_> = spans.filter(|it| matches!(it.0, Event::Code(_))).map(|it| it.1).collect();
-    for range in code {
+    let spans: Vec<_> = Parser::new(&text).into_offset_iter().collect();
+    let ranges = |is_wanted: fn(&Event<'_>) -> bool| {
+        spans.iter().filter(move |it| is_wanted(&it.0)).map(|it| it.1.clone()).collect::<Vec<_>>()
+    };
+    let mut indented =
+        ranges(|it| matches!(it, Event::Start(Tag::CodeBlock(CodeBlockKind::Indented))));
+    let is_html = text.trim_start().starts_with('<') && text.trim_end().ends_with('>');
+    indented.retain(|_| !is_html);
+    for range in ranges(|it| matches!(it, Event::Code(_))) {
         let hidden = text[range.clone()].replace('<', " ");
         text.replace_range(range, &hidden);
     }
+    let text =
+        LITERAL.replace_all(&text, |it: &Captures<'_>| it[0].replace("<slotlab-", " slotlab-"));
     let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
     let openings: Vec<_> = OPENING.captures_iter(&text).collect();
     let span = |it: &Captures<'_>| it.get(0).map_or(0..0, |it| it.range());
@@ -71,7 +89,10 @@ pub(super) fn find(text: &str) -> Vec<Element> {
             line,
             earlier_in_line: CLOSING.find_iter(&text[line_start..own.start]).count(),
             is_hash_widget: opening[1].eq_ignore_ascii_case("hash"),
-            attributes: attributes(&opening[2]),
+            // In a row of a Markdown table, a bar is escaped.
+            attributes: attributes(&opening[2].replace(r"\|", "|")),
+            is_indented: indented.iter().any(|it| it.contains(&own.start)),
+            has_comment: inside.is_some_and(|it| it.contains("<!--")),
             is_computed: ATTRIBUTE.captures_iter(&opening[2]).any(is_computed),
             has_closing_tag: inside.is_some(),
             image: inside.and_then(|it| IMAGE.captures(it)).map(|it| attributes(&it[1])),
@@ -90,23 +111,11 @@ fn attributes(text: &str) -> BlockOptions {
     all
 }
 
-/// Replaces the numeric character references, and the named ones that escape HTML.
+/// Replaces the character references. Markdown has those of HTML.
 pub(super) fn decode(value: &str) -> String {
     let replace = |found: &Captures<'_>| {
-        let number = |digits: &str| match digits.strip_prefix(['x', 'X']) {
-            Some(hex) => u32::from_str_radix(hex, 16).ok(),
-            None => digits.parse().ok(),
-        };
-        let letter = match &found[1] {
-            "amp" => Some('&'),
-            "quot" => Some('"'),
-            "apos" => Some('\''),
-            "lt" => Some('<'),
-            "gt" => Some('>'),
-            "nbsp" => Some('\u{a0}'),
-            name => name.strip_prefix('#').and_then(number).and_then(char::from_u32),
-        };
-        letter.map_or_else(|| found[0].to_owned(), String::from)
+        let text = |event| if let Event::Text(it) = event { Some(it.into_string()) } else { None };
+        Parser::new(&found[0]).filter_map(text).collect::<String>()
     };
     ENTITY.replace_all(value, replace).into_owned()
 }
@@ -116,6 +125,10 @@ pub(super) fn unchecked_reason(element: &Element) -> Option<&'static str> {
     let attribute = |name: &str| element.attributes.get(name);
     if element.is_computed {
         Some("a template computes an attribute of this element")
+    } else if element.is_indented {
+        Some("this element is indented like a code sample")
+    } else if element.has_comment {
+        Some("this element contains a comment")
     } else if attribute("lesson").is_some() {
         Some("this element opens a lesson")
     } else if attribute("src").or(attribute("lab")).is_some_and(is_remote) {

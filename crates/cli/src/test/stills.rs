@@ -1,6 +1,6 @@
 //! `slotlab stills`: writes the still of each figure of an article, and adds its `<img>` to the element.
 //!
-//! `slotlab test` compares stills by their texts and their description, because a browser and this program write the
+//! `slotlab test` compares stills by their texts and their coordinates, because a browser and this program write the
 //! same drawing with different bytes.
 
 use super::cluster::Cluster;
@@ -17,8 +17,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::LazyLock;
 
-static TEXT: LazyLock<Regex> = LazyLock::new(|| {
-    Regex::new(r">([^<>]+)</(?:text|tspan|textPath|desc)>").expect("the pattern is valid")
+static CONTENT: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r#">([^<>]+)</(?:text|tspan|textPath|desc)>| (?:d|x|y)="([^"]*)""#)
+        .expect("the pattern is valid")
 });
 /// The beginning of a file that this module or the dialog has written, with its language and its description.
 static HEADER: LazyLock<Regex> = LazyLock::new(|| {
@@ -57,8 +58,11 @@ fn draw(
     Ok(Drawing { svg: still::internal::print(&reel, &details).svg(), description })
 }
 
-fn texts(svg: &str) -> Vec<String> {
-    let mut all: Vec<_> = TEXT.captures_iter(svg).map(|it| decode(&it[1])).collect();
+fn content(svg: &str) -> Vec<String> {
+    let mut all: Vec<_> = CONTENT
+        .captures_iter(svg)
+        .filter_map(|it| Some(decode(it.get(1).or(it.get(2))?.as_str())))
+        .collect();
     all.sort();
     all
 }
@@ -82,7 +86,7 @@ pub(super) fn check(element: &Element, site: &Site<'_>, options: &TestOptions) -
     Some(Verdict::Checked(draw(element, site, options, &old).and_then(|new| {
         if !path.is_file() {
             Err(format!("the still {source} was not found; {ADVICE}"))
-        } else if texts(&old) != texts(&new.svg) {
+        } else if content(&old) != content(&new.svg) {
             Err(format!("the still {source} no longer matches its figure; {ADVICE}"))
         } else if image.get("alt").is_none_or(|it| it.trim().is_empty()) {
             Err(format!("the still {source} has no alternative text; {ADVICE}"))
@@ -94,9 +98,9 @@ pub(super) fn check(element: &Element, site: &Site<'_>, options: &TestOptions) -
 
 /// Writes the stills of the files.
 pub(crate) fn run(options: &TestOptions) -> ExitCode {
-    let mut code = ExitCode::SUCCESS;
+    let (mut code, mut earlier) = (ExitCode::SUCCESS, Vec::new());
     for path in &options.files {
-        match write_all(path, options) {
+        match write_all(path, options, &mut earlier) {
             Ok(report) => _ = writeln!(std::io::stdout(), "{report}"),
             Err(problem) => {
                 problem.report(path);
@@ -107,8 +111,12 @@ pub(crate) fn run(options: &TestOptions) -> ExitCode {
     code
 }
 
-/// Nothing is written unless every figure can be drawn.
-fn write_all(path: &Path, options: &TestOptions) -> Result<String, Problem> {
+/// Nothing is written unless every figure can be drawn. `earlier` has the stills of the articles before this one.
+fn write_all(
+    path: &Path,
+    options: &TestOptions,
+    earlier: &mut Vec<(PathBuf, String)>,
+) -> Result<String, Problem> {
     let text = normalize(&text_file::read(path, MAX_FILE_BYTES).map_err(Problem::new)?);
     let (site, all) = (Site::of(path, options.root.as_deref()), elements::find(&text));
     let is_wanted = |it: &&Element| !it.is_hash_widget && (it.is_figure() || it.image.is_some());
@@ -138,14 +146,22 @@ fn write_all(path: &Path, options: &TestOptions) -> Result<String, Problem> {
             return Err(problem("end this element with </slotlab-lab>".into()));
         }
         let new = draw(element, &site, options, &old).map_err(problem)?;
-        if files.iter().any(|(other, svg)| *other == file && *svg != new.svg) {
+        if files.iter().chain(&*earlier).any(|(other, svg)| *other == file && *svg != new.svg) {
             return Err(problem(format!(
                 "another figure has the still {source} too; remove this <img>, or name another file"
             )));
         }
         // An alternative text that the author has written stays.
         let written = HEADER.captures(&old).map(|it| decode(&it[2]));
-        let is_outdated = |it: &String| Some(it) == written.as_ref() && *it != new.description;
+        let is_same = |a: &str, b: &str| a.split_whitespace().eq(b.split_whitespace());
+        let is_outdated = |it: &String| {
+            written.iter().any(|old| is_same(it, old)) && !is_same(it, &new.description)
+        };
+        if written.is_none() && own("alt").is_some_and(|it| !is_same(it, &new.description)) {
+            report += &format!(
+                "{place}: warning: the alternative text was kept; check that it is true\n"
+            );
+        }
         if own("src").is_none() || own("alt").is_none_or(is_outdated) {
             let alt = own("alt").filter(|_| own("src").is_none()).unwrap_or(&new.description);
             images.push((element, page::still_image(&source, alt)));
@@ -158,7 +174,9 @@ fn write_all(path: &Path, options: &TestOptions) -> Result<String, Problem> {
         return Err(Problem::new("it has no <slotlab-lab figure>"));
     }
     save(path, &text, &files, &images)?;
-    Ok(format!("{report}{}: {} written", path.display(), files.len()))
+    let report = format!("{report}{}: {} written", path.display(), files.len());
+    earlier.append(&mut files);
+    Ok(report)
 }
 
 /// Writes the stills, and then the article with its new `images`.

@@ -85,3 +85,32 @@ fn a_broken_figure_leaves_the_article_and_a_foreign_picture_alone() {
     assert!(code == 0 && out.contains("not written"), "{out}");
     assert_eq!(read_to_string(picture).expect("it exists"), "<svg/>");
 }
+
+#[test]
+fn a_tag_that_is_only_text_gets_no_still() {
+    let tag = "<slotlab-lab figure></slotlab-lab>";
+    let samples = format!(
+        "---\ntitle: {tag}\n---\n\n<script>it.innerHTML = \"a {tag}\";</script>\n\n<textarea>{tag}</textarea>\n\n\
+        <a data-copy='{tag}'>Copy</a> \\{tag} <!-- {tag} -->\n\n{{% highlight html %}}\n{tag}\n{{% endhighlight %}}\n\nCode:\n\n    {tag}\n\n"
+    );
+    let table = "| <slotlab-lab figure buttons=\"A &rarr; B: kill 7001 \\| C: kill 7002\"></slotlab-lab> |\n";
+    let path = temporary_file("stills/samples.md", &(samples.clone() + table));
+    assert_eq!(slotlab(&["stills", &path]).0, 0);
+    assert!(read_to_string(&path).expect("it exists").starts_with(&samples));
+    let printed = slotlab(&["test", &path]).1;
+    assert!(printed.ends_with(": 4 passed, 0 failed, 1 not checked\n"), "{printed}");
+}
+
+#[test]
+fn a_still_of_another_link_fails_and_two_articles_cannot_share_a_file() {
+    let figure = |node| {
+        format!(
+            "<slotlab-lab figure script=\"partition 7001 | {node}\"><img src=\"link.svg\"></slotlab-lab>"
+        )
+    };
+    let [first, second] =
+        [7002, 7003].map(|it| temporary_file(&format!("stills/{it}.md"), &figure(it)));
+    assert_eq!(slotlab(&["stills", &first, &second]).0, 2);
+    assert_eq!(slotlab(&["test", &first]).0, 0);
+    assert!(slotlab(&["test", &second]).1.contains("link.svg no longer matches"));
+}

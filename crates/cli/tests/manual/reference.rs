@@ -133,7 +133,9 @@ fn the_options_are_those_of_the_type_declarations() {
     let groups = ["Options", "BuildOptions", "WhatIfOptions", "HashOptions"].map(members);
     let names: Vec<&str> = groups.iter().flatten().map(|(name, _)| name.as_str()).collect();
     let (script, grammar) = (read("embed/embed.js"), read("embed/parts/block-grammar.js"));
-    let in_urls = captures(r"([\w-]+)", captures("OPTIONS = `([^`]+)", &script)[0]);
+    let mut in_urls = captures(r"([\w-]+)", captures("OPTIONS = `([^`]+)", &script)[0]);
+    // It has no value, so the script adds it to a URL separately.
+    in_urls.push("figure");
     let in_blocks = captures(r"([\w-]+)", captures("optionName: (.+)", &grammar)[0]);
     let except = |accepted: &[&str]| {
         let others: Vec<&str> = names.iter().copied().filter(|it| !accepted.contains(it)).collect();

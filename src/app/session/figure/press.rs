@@ -98,13 +98,26 @@ fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[Stri
     }
     let mut reply = None;
     for line in lines {
-        run_line(session, line)?;
+        let remaining = session.run.as_ref().and_then(|run| for_remaining_nodes(run, line));
+        run_line(session, remaining.as_ref().unwrap_or(line))?;
         if let LessonLine::Type(typed) = line {
             session.perform(&LessonLine::Wait(ANSWER_US));
             reply = Some([typed.clone(), console::view::so_far(session).join(" ")]);
         }
     }
     Ok(reply)
+}
+
+/// A line that starts or kills several nodes, without those that are in that state already. `None` if none remains.
+fn for_remaining_nodes(run: &Run, line: &LessonLine) -> Option<LessonLine> {
+    let LessonLine::Do(directive) = line else { return None };
+    let (verb, names) = directive.split_once(' ').filter(|it| ["start", "kill"].contains(&it.0))?;
+    let is_done = |name: &str| {
+        let node = run.shown_servers().iter().find(|it| run.name_of(**it) == name);
+        node.is_some_and(|it| run.world().node(*it).is_some() == (verb == "start"))
+    };
+    let remaining: Vec<&str> = names.split_whitespace().filter(|it| !is_done(it)).collect();
+    (!remaining.is_empty()).then(|| LessonLine::Do(format!("{verb} {}", remaining.join(" "))))
 }
 
 fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), Notice> {

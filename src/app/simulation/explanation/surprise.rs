@@ -1,6 +1,7 @@
 //! Finds the reason why the last typed line behaved differently than on a single server, or than its tutorial shows.
 
 use super::command_before;
+use crate::app::simulation::console::shell::address;
 use crate::app::simulation::console::shell::command::starts_redis_cli;
 use crate::app::simulation::run::Run;
 use crate::cli::args::ReplyFormat;
@@ -30,7 +31,8 @@ const LOOKALIKES: [(char, &str); 11] = [
 ];
 
 /// The errors of Redis that a setup or the cluster causes, each identified by a part of its text.
-const ERRORS: [(&str, Surprise); 5] = [
+const ERRORS: [(&str, Surprise); 6] = [
+    ("can't open config file", Surprise::MissingConfig),
     ("This instance has cluster support disabled", Surprise::ClusterDisabled),
     ("is not configured as a cluster node", Surprise::ClusterDisabled),
     ("is already used by a different", Surprise::SharedConfigFile),
@@ -70,6 +72,9 @@ pub(crate) enum Surprise {
     CommentAfterDirective,
     /// A client on the host followed a redirection to this address of a container.
     ContainerAddress(IpAddr),
+    /// No server of the lab has the port that refused a connection.
+    NoServer,
+    MissingConfig,
     ClusterDisabled,
     SharedConfigFile,
     SortPattern,
@@ -88,7 +93,8 @@ impl Surprise {
         let is_comment = |it: &String| it.starts_with(">>> '") && it.contains(" #");
         let comment = printed.iter().any(is_comment).then_some(Surprise::CommentAfterDirective);
         let error = || ERRORS.into_iter().find(|it| has(it.0)).map(|it| it.1);
-        punctuation(line).or(comment).or_else(error).or_else(|| {
+        let no_server = || printed.iter().find_map(|it| unused_port(run, it));
+        punctuation(line).or(comment).or_else(error).or_else(no_server).or_else(|| {
             let operation = only_operation(run, typed)?;
             let bind = || bound_to_loopback(run, operation);
             transaction(run.world().history(), operation)
@@ -127,6 +133,15 @@ fn punctuation(line: &str) -> Option<Surprise> {
         }
     }
     Some(Surprise::Punctuation { found: found?, corrected })
+}
+
+fn unused_port(run: &Run, printed: &str) -> Option<Surprise> {
+    let target = printed
+        .strip_prefix("Could not connect to Redis at ")?
+        .strip_suffix(": Connection refused")?;
+    let (port, spec) = (target.rsplit_once(':')?.1.parse().ok(), run.world().spec());
+    let has_port = |ix| address::port(spec, ix) == port || address::published(spec, ix) == port;
+    (port.is_some() && !spec.servers().any(|it| has_port(it.0))).then_some(Surprise::NoServer)
 }
 
 /// The command that a line has sent, unless it sent several, as a loop over all nodes does.

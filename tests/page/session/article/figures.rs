@@ -231,3 +231,13 @@ fn a_block_names_the_lines_that_its_author_has_quoted() {
         .collect();
     assert_eq!(lines, ["role:slave", "master_link_status:up"]);
 }
+
+#[test]
+fn a_button_for_several_nodes_leaves_out_those_that_need_nothing() {
+    let mut session = open("buttons=Kill: kill 7004 | Start all: start 7001 7004; wait 1 s");
+    for index in [0, 1] {
+        send(&mut session, FigureMessage::Press(index));
+        finish(&mut session);
+    }
+    assert!(state(&session).0.nodes.iter().all(|it| it.up), "{}", caption(&session));
+}

@@ -121,3 +121,14 @@ surprise-script = The script used a key outside its slot.
     .title = A script stays in one slot
     .cause = A script runs on one master, which is chosen by the keys that the command lists.
     .next = Pass every key in `KEYS`, and give them the same [hash tag](hash-tag).
+surprise-no-server = No server in this lab uses that port.
+    .title = Nothing listens on that port
+    .cause = redis-cli connects to port 6379 unless `-p` names another, and a tutorial may use other ports than this lab.
+    .next = { $count ->
+        [0] Start a server first: `redis-server --port 7000 --cluster-enabled yes --daemonize yes`
+       *[other] Connect to one of the lab’s servers, such as { $first }.
+    }
+surprise-missing-config = That file does not exist here yet.
+    .title = The configuration file is missing
+    .cause = A lab has only its own files, not those of Redis’s source folder.
+    .next = Add the file under Files, or pass its directives as options: `redis-server --port 7000 --cluster-enabled yes`

@@ -121,3 +121,14 @@ surprise-script = 스크립트가 자기 슬롯 밖의 키를 썼습니다.
     .title = 스크립트는 한 슬롯 안에서만 실행됩니다
     .cause = 스크립트는 명령에 나열한 키로 정해지는 마스터 하나에서 실행됩니다.
     .next = 모든 키를 `KEYS`로 넘기고 같은 [해시 태그](hash-tag)를 붙이세요.
+surprise-no-server = 이 실습에는 그 포트를 쓰는 서버가 없습니다.
+    .title = 그 포트에서 기다리는 서버가 없습니다
+    .cause = redis-cli는 `-p`로 지정하지 않으면 6379번 포트에 접속하고, 튜토리얼의 포트는 이 실습과 다를 수 있습니다.
+    .next = { $count ->
+        [0] 먼저 서버를 시작하세요: `redis-server --port 7000 --cluster-enabled yes --daemonize yes`
+       *[other] { $first } 같은 이 실습의 서버에 접속하세요.
+    }
+surprise-missing-config = 그 파일은 아직 여기에 없습니다.
+    .title = 설정 파일이 없습니다
+    .cause = 실습에는 자기 파일만 있고 Redis 소스 폴더의 파일은 없습니다.
+    .next = 파일 탭에서 파일을 추가하거나 설정을 옵션으로 넘기세요: `redis-server --port 7000 --cluster-enabled yes`

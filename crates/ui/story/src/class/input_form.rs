@@ -44,6 +44,8 @@ fn reveal(result: &NodeRef) -> Option<()> {
         result.cast::<web_sys::Element>().filter(|_| browser::focus_matches("#lesson-input *"))?;
     result.first_element_child()?;
     let column = result.closest(".lesson-text").ok()??;
+    // A mistake stays at the top of the column, where it would cover the fields.
+    column.query_selector(".mistake p").ok()?.is_none().then_some(())?;
     let hidden =
         result.get_bounding_client_rect().bottom() - column.get_bounding_client_rect().bottom();
     column.scroll_by_with_x_and_y(0.0, hidden.max(0.0));

@@ -135,7 +135,9 @@ pub fn is_for_a_shell(line: &str) -> bool {
         return match first {
             "echo" => line.contains(['$', '|', '>']),
             "set" => ["-e", "-x", "-eu", "-ex", "-eux", "-euo", "-o"].contains(&second),
-            "sort" => second.starts_with('-') || line.contains(['|', '<', '>']),
+            "sort" => {
+                second.starts_with('-') || line.split(' ').any(|it| it.starts_with(['|', '<', '>']))
+            }
             "time" | "watch" => line.contains("redis-cli") || line.contains("docker"),
             _ => false,
         };

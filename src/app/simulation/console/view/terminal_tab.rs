@@ -62,12 +62,10 @@ pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
         .requests
         .drawn(run)
         .filter(|it| is_typed(it) && !run.is_terminal(it.client))?;
-    // The programs of a typed shell line print for themselves, or into a pipe.
-    let mut actions = run.timeline().actions_played().iter().rev();
-    let acted = actions.clone().find(|it| it.0 <= request.started_at)?.0;
-    if run.busy().is_some()
-        || actions.any(|it| it.0 == acted && matches!(it.1, Action::Shell { .. }))
-    {
+    // A button starts a cluster client. A typed line prints for itself, and a slot's move only asks one node.
+    let is_button = |it: &Action| matches!(it, Action::RunJob { argv, .. } if argv.first().is_some_and(|it| it == "-c"));
+    let cause = run.timeline().actions_played().iter().rfind(|it| it.0 <= request.started_at)?;
+    if run.busy().is_some() || !is_button(&cause.1) {
         return None;
     }
     let mut screen = Screen::default();

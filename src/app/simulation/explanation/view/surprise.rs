@@ -24,6 +24,8 @@ fn kind(surprise: &Surprise) -> (&'static str, Option<&'static str>) {
         Surprise::Bind(_) => ("surprise-bind", Some("docker-ports")),
         Surprise::CommentAfterDirective => ("surprise-comment", None),
         Surprise::ContainerAddress(_) => ("surprise-container-address", Some("docker-ports")),
+        Surprise::NoServer => ("surprise-no-server", None),
+        Surprise::MissingConfig => ("surprise-missing-config", None),
         Surprise::ClusterDisabled => ("surprise-cluster-disabled", None),
         Surprise::SharedConfigFile => ("surprise-config-file", None),
         Surprise::SortPattern => ("surprise-sort", Some("crossslot")),
@@ -39,7 +41,7 @@ fn values(run: &Run, surprise: &Surprise) -> Vec<(&'static str, Arg)> {
         Surprise::OneNode { node, command, .. } => {
             let (world, spec) = (run.world(), run.world().spec());
             let keys = |ix| world.node(ix).map_or(0, |it| it.keyspace().len());
-            let all: usize = world.service().owners().into_iter().map(keys).sum();
+            let all = u64::from(run.key_census().total().existing());
             let mut servers = spec.servers().zip(address::for_a_cluster(spec));
             let address = servers.find(|it| it.0.0 == *node).map(|it| it.1).unwrap_or_default();
             let line = format!("redis-cli --cluster call {address} {command}");
@@ -48,6 +50,13 @@ fn values(run: &Run, surprise: &Surprise) -> Vec<(&'static str, Arg)> {
         }
         Surprise::Bind(node) => vec![("who", run.name_of(*node).into())],
         Surprise::ContainerAddress(address) => vec![("address", address.to_string().into())],
+        Surprise::NoServer => {
+            let all = address::for_a_cluster(run.world().spec());
+            vec![
+                ("count", all.len().into()),
+                ("first", all.first().map_or("", String::as_str).into()),
+            ]
+        }
         _ => Vec::new(),
     }
 }

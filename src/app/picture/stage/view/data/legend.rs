@@ -5,6 +5,7 @@ use super::source::Source;
 use crate::app::numbers::grouped;
 use crate::app::picture::diagrams::view::canvas::{at, label};
 use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
+use crate::app::simulation::requests::index::is_typed;
 use crate::app::text_width::{Typeface, width};
 use crate::i18n::{text, word};
 use crate::protocol::internal::data::{DataRing, KeyMark, KeyScale};
@@ -12,6 +13,9 @@ use crate::protocol::view::diagram::Shape;
 
 /// The width of a mark and the space after it, in pixels.
 const INDENT: f64 = 16.0;
+
+/// The number of operations among which a lost write may still be drawn.
+const RECENT_OPERATIONS: usize = 16;
 
 /// The menu of views lies over the upper right corner of a large stage.
 const MENU_HEIGHT: f64 = 40.0;
@@ -83,12 +87,18 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
 fn entries(source: &Source<'_>, ring: &DataRing) -> Vec<(KeyMark, &'static str)> {
     let has = |mark| ring.paths.iter().any(|it| it.mark == mark);
     let has_failure = has(KeyMark::Unavailable) || has(KeyMark::Lost);
+    let has_lost_write = || {
+        let latest = source.run.world().history().operations().rev().take(RECENT_OPERATIONS);
+        latest.filter(|it| is_typed(it)).any(|it| it.lost_at().is_some())
+    };
     let id = |mark| match mark {
         KeyMark::Served if has_failure => Some("data-legend-served"),
         KeyMark::Unavailable if source.client.own_view.is_some() => {
             has_failure.then_some("data-legend-out-of-reach")
         }
         KeyMark::Unavailable => has_failure.then_some("data-legend-unavailable"),
+        // Beside a lost write, "0 lost" would read as its denial, although it counts keys.
+        KeyMark::Lost if !has(KeyMark::Lost) && has_lost_write() => None,
         KeyMark::Lost => has_failure.then_some("data-legend-lost"),
         _ if !has(mark) => None,
         KeyMark::Served if has(KeyMark::Moved) => Some("data-legend-stayed"),
