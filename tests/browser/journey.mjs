@@ -182,7 +182,7 @@ async function journey(driver, { hasHttpCache = true } = {}) {
   // On the slow line, HSET needs the engine's last part while that is still downloading.
   await visit('the shared link', { slow: true }, async (address) => {
     await user.goto(address + link);
-    await user.sees('.is-summary', '7004 replaced 7001');
+    await user.sees('#card', 'the client sent HSET again');
     await user.run('hget b city', '"seoul"');
   });
   await visit('the embed', {}, async (address) => {

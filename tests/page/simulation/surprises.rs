@@ -34,75 +34,78 @@ fn why(tab: &mut Tab) -> String {
     [line.text(), explanation.title].into_iter().chain(paragraphs).collect::<Vec<_>>().join("\n")
 }
 
+const BOUND: &str =
+    "docker run -d --name one redis:7.0 redis-server --cluster-enabled yes --bind 127.0.0.1";
+
+/// The lab, the typed lines, a part of the reply, and a part of its explanation.
+const CASES: [(&str, &[&str], &str, &str); 17] = [
+    ("tutorial-6", &["redis-cli -c -p 7000"], "Connection refused", "such as 127.0.0.1:7001"),
+    ("empty", &["redis-server ./redis.conf"], "can't open config file", "under Files"),
+    ("tutorial-6", &["sort l by w:*->rank"], "denied in Cluster mode", "other slots"),
+    (
+        "tutorial-6",
+        &["set b 1", "set a 1", "shutdown nosave", "redis-cli -p 7004 dbsize"],
+        "1",
+        "of the cluster’s 2 keys",
+    ),
+    (
+        "tutorial-6",
+        &["set a 1", "set b 2", "set c 3", "keys *"],
+        "1) \"c\"",
+        "Only 7002 answered. It has 1 of the cluster’s 3 keys.",
+    ),
+    ("tutorial-6", &["set a 1", "set b 2", "flushall"], "OK", "The cluster has 1 left."),
+    (
+        "tutorial-6",
+        &["config set maxmemory 1gb"],
+        "OK",
+        "redis-cli --cluster call 127.0.0.1:7001 config set maxmemory 1gb",
+    ),
+    ("tutorial-6", &["publish news hi"], "(integer) 0", "only the subscribers of 7001"),
+    (
+        "tutorial-6",
+        &["multi", "set a 1", "exec"],
+        "ERR EXEC without MULTI",
+        "outside the transaction",
+    ),
+    ("tutorial-6", &["rpush l 1", "sort l by w_*"], "denied in Cluster mode", "other slots"),
+    (
+        "tutorial-6",
+        &["set greeting “hello world”"],
+        "ERR syntax error",
+        "set greeting \"hello world\"",
+    ),
+    ("tutorial-6", &["cluster keyslot “user:1”"], "13842", "cluster keyslot \"user:1\""),
+    ("tutorial-6", &["redis-cli –p 7001 —raw ping"], "", "redis-cli -p 7001 --raw ping"),
+    (
+        "tutorial-6",
+        &["redis-cli -p 7001", "redis-cli -p 7002 ping"],
+        "ERR unknown command 'redis-cli', with args beginning with: '-p' '7002' 'ping'",
+        "Type exit first.",
+    ),
+    (
+        "empty",
+        &[BOUND, "docker exec one redis-cli -h 172.17.0.2 ping"],
+        "Connection refused",
+        "bind 0.0.0.0",
+    ),
+    (
+        "empty",
+        &["echo 'port 7001 # first node' > a.conf", "redis-server a.conf"],
+        "wrong number of arguments",
+        "a line of its own",
+    ),
+    (
+        "empty",
+        &["redis-server --daemonize yes", "redis-cli cluster info"],
+        "cluster support disabled",
+        "cluster-enabled yes",
+    ),
+];
+
 #[test]
 fn a_surprising_reply_stays_exact_and_gets_its_cause() {
-    let bound =
-        "docker run -d --name one redis:7.0 redis-server --cluster-enabled yes --bind 127.0.0.1";
-    let cases: [(&str, &[&str], &str, &str); 17] = [
-        ("tutorial-6", &["redis-cli -c -p 7000"], "Connection refused", "such as 127.0.0.1:7001"),
-        ("empty", &["redis-server ./redis.conf"], "can't open config file", "under Files"),
-        ("tutorial-6", &["sort l by w:*->rank"], "denied in Cluster mode", "other slots"),
-        (
-            "tutorial-6",
-            &["set b 1", "set a 1", "shutdown nosave", "redis-cli -p 7004 dbsize"],
-            "1",
-            "of the cluster’s 2 keys",
-        ),
-        (
-            "tutorial-6",
-            &["set a 1", "set b 2", "set c 3", "keys *"],
-            "1) \"c\"",
-            "Only 7002 answered. It has 1 of the cluster’s 3 keys.",
-        ),
-        ("tutorial-6", &["set a 1", "set b 2", "flushall"], "OK", "The cluster has 1 left."),
-        (
-            "tutorial-6",
-            &["config set maxmemory 1gb"],
-            "OK",
-            "redis-cli --cluster call 127.0.0.1:7001 config set maxmemory 1gb",
-        ),
-        ("tutorial-6", &["publish news hi"], "(integer) 0", "only the subscribers of 7001"),
-        (
-            "tutorial-6",
-            &["multi", "set a 1", "exec"],
-            "ERR EXEC without MULTI",
-            "outside the transaction",
-        ),
-        ("tutorial-6", &["rpush l 1", "sort l by w_*"], "denied in Cluster mode", "other slots"),
-        (
-            "tutorial-6",
-            &["set greeting “hello world”"],
-            "ERR syntax error",
-            "set greeting \"hello world\"",
-        ),
-        ("tutorial-6", &["cluster keyslot “user:1”"], "13842", "cluster keyslot \"user:1\""),
-        ("tutorial-6", &["redis-cli –p 7001 —raw ping"], "", "redis-cli -p 7001 --raw ping"),
-        (
-            "tutorial-6",
-            &["redis-cli -p 7001", "redis-cli -p 7002 ping"],
-            "ERR unknown command 'redis-cli', with args beginning with: '-p' '7002' 'ping'",
-            "Type exit first.",
-        ),
-        (
-            "empty",
-            &[bound, "docker exec one redis-cli -h 172.17.0.2 ping"],
-            "Connection refused",
-            "bind 0.0.0.0",
-        ),
-        (
-            "empty",
-            &["echo 'port 7001 # first node' > a.conf", "redis-server a.conf"],
-            "wrong number of arguments",
-            "a line of its own",
-        ),
-        (
-            "empty",
-            &["redis-server --daemonize yes", "redis-cli cluster info"],
-            "cluster support disabled",
-            "cluster-enabled yes",
-        ),
-    ];
-    for (lab, lines, reply, cause) in cases {
+    for (lab, lines, reply, cause) in CASES {
         let mut tab = typed(lab, lines);
         assert_has(&screen(&tab), reply);
         assert!(why(&mut tab).contains(cause), "{}\n{}", screen(&tab), why(&mut tab));

@@ -109,7 +109,7 @@ fn a_still_of_another_link_fails_and_two_articles_cannot_share_a_file() {
         )
     };
     let [first, second] =
-        [7002, 7003].map(|it| temporary_file(&format!("stills/{it}.md"), &figure(it)));
+        [7002, 7003].map(|it| temporary_file(&format!("stills/{it}.md"), figure(it)));
     assert_eq!(slotlab(&["stills", &first, &second]).0, 2);
     assert_eq!(slotlab(&["test", &first]).0, 0);
     assert!(slotlab(&["test", &second]).1.contains("link.svg no longer matches"));

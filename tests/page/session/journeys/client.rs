@@ -135,10 +135,7 @@ pub(super) fn check_own_view(tab: &Tab, view: &View, cluster: &Cluster, findings
                 .map(|it| it.0.as_bytes()),
         );
     }
-    let has_open_slot = reached
-        .iter()
-        .any(|it| format!("{:?}", cluster.ask_now(*it, &["CLUSTER NODES".into()])).contains("-<-"));
-    if !has_open_slot {
+    if !has_open_slot(cluster, &reached) {
         findings.require(
             view.data.totals.served == readable.len() as u64,
             "own view: keys",
@@ -147,12 +144,8 @@ pub(super) fn check_own_view(tab: &Tab, view: &View, cluster: &Cluster, findings
         );
         for dot in view.data.ring.iter().flat_map(|it| &it.dots) {
             let is_served = matches!(dot.state, KeyMark::Served | KeyMark::Moved);
-            findings.require(
-                is_served == readable.contains(&dot.key[..]),
-                "own view: dot",
-                dot,
-                is_served,
-            );
+            let holds = is_served == readable.contains(&dot.key[..]);
+            findings.require(holds, "own view: dot", dot, is_served);
         }
     }
     if let Some(count) = number_before(&view.top.detail, "keys unavailable") {
@@ -188,4 +181,10 @@ fn writable_slots(
         first += range.len();
     }
     served
+}
+
+fn has_open_slot(cluster: &Cluster, nodes: &[ContainerIx]) -> bool {
+    nodes
+        .iter()
+        .any(|it| format!("{:?}", cluster.ask_now(*it, &["CLUSTER NODES".into()])).contains("-<-"))
 }

@@ -63,7 +63,7 @@ pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
         .drawn(run)
         .filter(|it| is_typed(it) && !run.is_terminal(it.client))?;
     // A button starts a cluster client. A typed line prints for itself, and a slot's move only asks one node.
-    let is_button = |it: &Action| matches!(it, Action::RunJob { argv, .. } if argv.first().is_some_and(|it| it == "-c"));
+    let is_button = |it: &Action| matches!(SimAction::decode(it), SimAction::RunJob { argv, .. } if argv.first().is_some_and(|it| it == "-c"));
     let cause = run.timeline().actions_played().iter().rfind(|it| it.0 <= request.started_at)?;
     if run.busy().is_some() || !is_button(&cause.1) {
         return None;
