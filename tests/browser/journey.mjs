@@ -182,7 +182,8 @@ async function journey(driver, { hasHttpCache = true } = {}) {
   // On the slow line, HSET needs the engine's last part while that is still downloading.
   await visit('the shared link', { slow: true }, async (address) => {
     await user.goto(address + link);
-    await user.sees('#card', 'the client sent HSET again');
+    // The card has the failover or the last request, whichever ended later.
+    await user.sees('#card-title', '7004 repl');
     await user.run('hget b city', '"seoul"');
   });
   await visit('the embed', {}, async (address) => {
