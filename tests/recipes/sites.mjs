@@ -56,7 +56,7 @@ for (const [name, generator] of Object.entries(generators)) {
   test(`${name}: slotlab test passes the article`, () => {
     const { status, stdout, stderr, error } = spawnSync(process.env.SLOTLAB_BIN, ['test', buildSite(name).article], { encoding: 'utf8' });
     expect(status, error?.message ?? stdout + stderr).toBe(0);
-    expect(stdout).toContain('6 passed');
+    expect(stdout).toContain('8 passed');
   });
 
   test(`${name}: the article runs after a direct load, and follows the theme`, async ({ open }) => {
@@ -71,7 +71,8 @@ for (const [name, generator] of Object.entries(generators)) {
 
     await generator.darken(page);
     await hasTheme(keys.locator('iframe'), 'dark');
-    await liveBlocks(page, generator);
+    await expect(page.locator('.slotlab-block')).toHaveCount(LIVE_BLOCKS);
+    await expect(page.locator('pre:visible'), 'the results have replaced the blocks that ran').toHaveCount(2);
     await screenshot(page, `recipe-${name}-dark`);
     for (const element of ['slotlab-lab', 'slotlab-hash']) {
       const frame = page.locator(`${element} iframe`);
@@ -97,7 +98,7 @@ for (const [name, generator] of Object.entries(generators)) {
     await page.goBack();
     await expect(page.locator('.slotlab-block, iframe')).toHaveCount(0);
     await page.getByRole('link', { name: 'Read on' }).click();
-    await liveBlocks(page, generator);
+    await expect(page.locator('.slotlab-block')).toHaveCount(LIVE_BLOCKS);
     expect(await runBlock(block)).toEqual([expect.stringContaining('"4321"'), '"snp/f"']);
     await expectClusterInView(block);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
