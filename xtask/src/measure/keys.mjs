@@ -1,7 +1,7 @@
 // Measures the playground with keys: adding them, frames with traffic, and memory.
 
 import { expect } from '@playwright/test';
-import { button, controlTab, speed, traffic as chooseTraffic, view } from '../../../tests/browser/learner.mjs';
+import { button, controlTab, pin, speed, traffic as chooseTraffic, view } from '../../../tests/browser/learner.mjs';
 import { createHundredNodes } from './topics.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -45,7 +45,7 @@ export async function keys(newPage, address, frames) {
   };
   /** @type {Step[]} */
   const withTraffic = [add, (page) => traffic(page, frames), async (page) => ({ 'memory of the tab, MB': await megabytes(page) })];
-  await inNewLab(6, 600, ...withTraffic);
+  await inNewLab(6, 600, add, pinThree, ...withTraffic.slice(1));
   await inNewLab(6, 1000, ...withTraffic);
   await inNewLab(6, 10_000, add);
   await inNewLab(6, 100_000, ...withTraffic);
@@ -61,6 +61,12 @@ async function add(page, count) {
   await expect(page.locator('#card-title')).toHaveText(`Added ${grouped(count)} keys`);
   await page.locator('.state', { hasText: `${grouped(count)} keys served` }).waitFor();
   return { 'added after, s': seconds };
+}
+
+/** @type {Step} */
+async function pinThree(page) {
+  for (const key of ['user:1', 'user:2', 'user:3']) await pin(page, key);
+  return {};
 }
 
 /** @type {Step} */
@@ -97,7 +103,7 @@ async function timePress(page, name) {
 async function traffic(page, frames) {
   await speed(page, '1×');
   await chooseTraffic(page, 'Even');
-  await page.getByText('Shares of the last').waitFor();
+  await page.locator('.stage-svg', { hasText: '%' }).waitFor();
   await page.waitForTimeout(WARM_UP_MS);
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Performance.enable');
