@@ -164,13 +164,26 @@ async function thousand(line) {
   return { ready, pace: (after[0] - before[0]) / (after[1] - before[1]), drawn };
 }
 
-async function running(line) {
-  const page = await returningPage();
+/** The main thread's share while time stands still, and while it runs. @param {import('playwright-core').Page} page @param {{ address: string }} line */
+async function idleShares(page, line) {
   await page.goto(line.address);
   await page.locator('#first').waitFor({ state: 'detached' });
   const waits = await busy(page);
   await page.click('.transport .play');
-  const idle = await busy(page);
+  return [waits, await busy(page)];
+}
+
+/** @param {{ address: string }} line the served page */
+async function idleRound(line) {
+  const page = await returningPage();
+  const [waits, idle] = await idleShares(page, line);
+  await page.close();
+  return { 'main thread busy, time stands still, %': waits, 'main thread busy, 6 idle nodes, %': idle };
+}
+
+async function running(line) {
+  const page = await returningPage();
+  const [waits, idle] = await idleShares(page, line);
   await paste(page, 50);
   await page.click('.transport .play');
   await page.waitForTimeout(3000);
@@ -246,7 +259,7 @@ async function gradingRound(line) {
 
 const entrancesRound = (line) => entrances(browser, line.site);
 
-const parts = { '--entrances': entrancesRound, '--diagnosis': diagnosisRound, '--grading': gradingRound, '--keys': keysRound, '--requests': requestsRound };
+const parts = { '--entrances': entrancesRound, '--diagnosis': diagnosisRound, '--grading': gradingRound, '--idle': idleRound, '--keys': keysRound, '--requests': requestsRound };
 const measure = Object.entries(parts).find(([option]) => process.argv.includes(option))?.[1] ?? round;
 await Promise.all(folders.map(precompress));
 const lines = await Promise.all(folders.map((one) => startServer({ site: siteIn(one) })));
