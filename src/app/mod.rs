@@ -131,6 +131,7 @@ pub struct Session {
     pub unfold: PanelAutoOpen,
     /// The last log entry that was cleared from the console's screen.
     pub wiped: Option<EntryId>,
+    pub(crate) remarks: console::remarks::Remarks,
     /// The page's open panels and dialog, its language and its theme.
     pub page: Page,
     pub(crate) navigation: navigation::Navigation,

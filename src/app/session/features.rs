@@ -90,6 +90,7 @@ impl Session {
             files: self.bench.files(),
             panel_auto_open: &mut self.unfold,
             wiped: &mut self.wiped,
+            remarks: &mut self.remarks,
             in_lesson: self.class.at.is_some(),
             cx: context!(self),
         }

@@ -259,6 +259,7 @@ impl Session {
         (self.notice, self.asked, self.queue) = (None, None, CommandQueue::default());
         (self.waits, self.page.logs_of, self.wiped) = (false, None, None);
         (self.card, self.lens) = (NarrationState::default(), TimelineZoom::default());
+        self.remarks = Default::default();
         self.playback.renew();
     }
 

@@ -67,6 +67,7 @@ impl Session {
             queue: Default::default(),
             unfold: PanelAutoOpen::default(),
             wiped: None,
+            remarks: Default::default(),
             page,
             navigation: Default::default(),
             playground: Default::default(),

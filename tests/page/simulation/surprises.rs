@@ -28,7 +28,7 @@ fn why(tab: &mut Tab) -> String {
     let Some(line) = tab.view().console.lines.pop().filter(|it| it.class == REMARK_CLASS) else {
         return String::new();
     };
-    tab.send(Msg::Why(Some(Question::Remark(line.text()))));
+    tab.send(Msg::Why(Some(Question::Remark(line.text(), line.at))));
     let explanation = tab.view().explanation.expect("an explanation");
     let paragraphs = explanation.paragraphs.iter().map(|it| it.to_text());
     [line.text(), explanation.title].into_iter().chain(paragraphs).collect::<Vec<_>>().join("\n")
@@ -38,7 +38,24 @@ const BOUND: &str =
     "docker run -d --name one redis:7.0 redis-server --cluster-enabled yes --bind 127.0.0.1";
 
 /// The lab, the typed lines, a part of the reply, and a part of its explanation.
-const CASES: [(&str, &[&str], &str, &str); 17] = [
+const CASES: [(&str, &[&str], &str, &str); 19] = [
+    (
+        "empty",
+        &["docker run -d --name one redis:7.0 redis-server /etc/redis.conf", "docker logs one"],
+        "can't open config file",
+        "under Files",
+    ),
+    (
+        "tutorial-6",
+        &[
+            "redis-cli --cluster call 127.0.0.1:7001 config set requirepass x",
+            "redis-cli -c -p 7001",
+            "auth x",
+            "get a",
+        ],
+        "NOAUTH Authentication required",
+        "the redirection to 7003 opened another",
+    ),
     ("tutorial-6", &["redis-cli -c -p 7000"], "Connection refused", "such as 127.0.0.1:7001"),
     ("empty", &["redis-server ./redis.conf"], "can't open config file", "under Files"),
     ("tutorial-6", &["sort l by w:*->rank"], "denied in Cluster mode", "other slots"),
@@ -125,6 +142,8 @@ fn an_ordinary_reply_gets_no_remark() {
         "redis-cli --cluster call 127.0.0.1:7001 dbsize",
         "redis-cli -p 7002 ping",
         "exec",
+        "keys zzz*",
+        "flushall",
     ] {
         assert_eq!(why(&mut typed("tutorial-6", &["get a", line])), "", "{line}");
     }
@@ -153,4 +172,24 @@ fn a_replica_that_redirects_a_read_is_said_to_have_a_copy() {
     tab.send(Msg::Why(Some(Question::Line(line.text(), line.at))));
     let text = tab.view().explanation.expect("an explanation").paragraphs[0].to_text();
     assert_has(&text, "7004 is a replica of 127.0.0.1:7001, and has a copy of slot 3300");
+}
+
+#[test]
+fn a_remark_stays_below_its_reply_with_the_numbers_of_that_moment() {
+    let mut tab = typed("tutorial-6", &["set a 1", "set b 2", "keys *\nset c 3", "dbsize", "ping"]);
+    let lines = tab.view().console.lines;
+    let places: Vec<_> = (0..lines.len()).filter(|it| lines[*it].class == REMARK_CLASS).collect();
+    let pairs: Vec<_> = places.iter().map(|it| [lines[*it].text(), lines[it + 1].text()]).collect();
+    assert_eq!(
+        pairs,
+        [
+            ["Only 7001 answered. It has 1 of the cluster’s 2 keys.", "set c 3"],
+            ["Only 7002 answered. It has 1 of the cluster’s 3 keys.", "ping"],
+        ]
+    );
+    let first = &lines[places[0]];
+    tab.send(Msg::Why(Some(Question::Remark(first.text(), first.at))));
+    assert_eq!(tab.view().explanation.expect("an explanation").line, "keys *");
+    tab.say("clear");
+    assert!(tab.view().console.lines.iter().all(|it| it.class != REMARK_CLASS));
 }

@@ -12,8 +12,8 @@ pub enum Question {
     Line(String, Time),
     /// What the selected node's `CLUSTER NODES` says of the node with this name.
     Peer(String),
-    /// The remark with this text below the reply to the last typed line.
-    Remark(String),
+    /// The remark with this text below a reply that ended at this moment.
+    Remark(String, Time),
 }
 
 /// The cluster errors that have an explanation, each identified by a substring.

@@ -15,7 +15,7 @@ const SPOKEN_CHARS: usize = 64;
 pub(crate) fn button_for_line(line: &ConsoleLine) -> Html {
     let text = line.text();
     if line.class == REMARK_CLASS {
-        return html! { <WhyButton question={Question::Remark(text)} /> };
+        return html! { <WhyButton question={Question::Remark(text, line.at)} /> };
     }
     if line.class == "cmd" || !has_explanation(&text) {
         return html! {};
@@ -34,7 +34,7 @@ pub(crate) fn WhyButton(WhyButtonProps { question }: &WhyButtonProps) -> Html {
     let Some(Glossary { lang, on_msg, .. }) = use_context::<Glossary>() else {
         return Html::from("");
     };
-    let (Question::Line(subject, _) | Question::Peer(subject) | Question::Remark(subject)) =
+    let (Question::Line(subject, _) | Question::Peer(subject) | Question::Remark(subject, _)) =
         question
     else {
         return Html::from("");

@@ -19,6 +19,7 @@ use crate::app::simulation::console::fallback_node::FallbackNode;
 use crate::app::simulation::console::line_editor::LineEditor;
 use crate::app::simulation::console::prompt::Prompt;
 use crate::app::simulation::console::queue::CommandQueue;
+use crate::app::simulation::console::remarks::Remarks;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::compose::Files;
@@ -63,6 +64,7 @@ pub(crate) struct ConsoleHandler<'a> {
     pub(crate) files: &'a Files,
     pub(crate) panel_auto_open: &'a mut PanelAutoOpen,
     pub(crate) wiped: &'a mut Option<EntryId>,
+    pub(crate) remarks: &'a mut Remarks,
     pub(crate) in_lesson: bool,
     pub(crate) cx: Context<'a>,
 }
@@ -167,8 +169,15 @@ impl ConsoleHandler<'_> {
 
     pub(super) fn type_to(&mut self, client: ClientId, line: String) {
         *self.asked = None;
+        self.keep_remark();
         self.cx.act(Action::Type { client, line });
         self.wait_for_prompt(client);
+    }
+
+    fn keep_remark(&mut self) {
+        if let Some(run) = &self.cx.run {
+            self.remarks.keep_last(run);
+        }
     }
 
     /// Whether a program gets a line that looks like a shell command: it is a shell itself, or has asked for "yes".
@@ -189,6 +198,7 @@ impl ConsoleHandler<'_> {
 
     /// Runs a shell line: records it in the run, then applies the actions that it results in.
     pub(super) fn send_to_shell(&mut self, front: Foreground, line: String) {
+        self.keep_remark();
         self.copy_changed_configs(&line);
         self.copy_image_tags(&line);
         let Some(run) = &self.cx.run else { return };

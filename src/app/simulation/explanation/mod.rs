@@ -14,12 +14,14 @@ use crate::sim::{Action, Entry, What};
 pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len()).iter().rev().map(|place| &log[*place]);
-    typed.filter(|entry| entry.at <= at).find_map(|entry| match &entry.what {
-        What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => {
-            Some((entry, line.as_str()))
-        }
+    typed.filter(|entry| entry.at <= at).find_map(|entry| Some((entry, typed_line(entry)?)))
+}
+
+pub(crate) fn typed_line(entry: &Entry) -> Option<&str> {
+    match &entry.what {
+        What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => Some(line),
         _ => None,
-    })
+    }
 }
 
 /// Whether a printed line comes from `--cluster create`. Other `--cluster` commands print some of the same lines.

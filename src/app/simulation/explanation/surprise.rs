@@ -1,16 +1,14 @@
 //! Finds the reason why the last typed line behaved differently than on a single server, or than its tutorial shows.
 
-use super::command_before;
 use crate::app::simulation::console::shell::address;
 use crate::app::simulation::console::shell::command::starts_redis_cli;
 use crate::app::simulation::run::Run;
-use crate::cli::args::ReplyFormat;
-use crate::cli::format::format;
 use crate::model::spec::ContainerIx;
+use crate::primitives::Reply;
 use crate::primitives::quote::for_shell;
 use crate::sim::history::{ClientKind, History, Operation, Outcome};
-use crate::sim::{Action, Entry, Place, What, World};
-use std::net::IpAddr;
+use crate::sim::{Action, Entry, Place, What};
+use std::net::{IpAddr, SocketAddr};
 
 /// How many operations around a line are searched.
 const NEARBY: u64 = 64;
@@ -64,7 +62,11 @@ pub(crate) enum Surprise {
         node: ContainerIx,
         scope: Scope,
         command: String,
+        /// The numbers of keys that the node and the cluster had afterwards.
+        keys: [u64; 2],
     },
+    /// A redirection led to this node, to which the client has not sent its password.
+    Password(ContainerIx),
     /// A redirection or a second slot ended a transaction.
     Transaction,
     /// The server listens only on its loopback address.
@@ -84,8 +86,11 @@ pub(crate) enum Surprise {
 impl Surprise {
     /// The surprise in the last typed line, whose output is `printed`.
     #[inline(never)]
-    pub(crate) fn of(run: &Run, printed: &[String]) -> Option<Surprise> {
-        let (typed, line) = command_before(run, run.world().now())?;
+    pub(crate) fn of(
+        run: &Run,
+        (typed, line): (&Entry, &str),
+        printed: &[String],
+    ) -> Option<Surprise> {
         let has = |part: &str| printed.iter().any(|it| it.contains(part));
         if matches!(typed.what, What::Action(Action::Type { .. })) && starts_redis_cli(line) {
             return Some(Surprise::ProgramAtPrompt);
@@ -98,7 +103,8 @@ impl Surprise {
             let operation = only_operation(run, typed)?;
             let bind = || bound_to_loopback(run, operation);
             transaction(run.world().history(), operation)
-                .or_else(|| one_node(run.world(), operation))
+                .or_else(|| one_node(run, operation))
+                .or_else(|| missing_password(operation))
                 .or_else(bind)
                 .or_else(|| container_address(run, typed, operation))
         })
@@ -167,7 +173,7 @@ fn word(operation: &Operation, index: usize) -> String {
     argument.unwrap_or_default().to_lowercase()
 }
 
-fn one_node(world: &World, operation: &Operation) -> Option<Surprise> {
+fn one_node(run: &Run, operation: &Operation) -> Option<Surprise> {
     let scope = match (word(operation, 0).as_str(), word(operation, 1).as_str()) {
         ("keys" | "scan" | "dbsize" | "randomkey", _) | ("info", "keyspace") => Scope::Keys,
         ("flushall" | "flushdb", _) => Scope::Flush,
@@ -182,7 +188,16 @@ fn one_node(world: &World, operation: &Operation) -> Option<Surprise> {
     let node = operation.node().filter(|_| operation.outcome == Outcome::Acknowledged)?;
     let command = operation.command.iter().map(|it| for_shell(&String::from_utf8_lossy(it)));
     let command = command.collect::<Vec<_>>().join(" ");
-    (1 < world.node(node)?.cluster().size()).then_some(Surprise::OneNode { node, scope, command })
+    let server = run.world().node(node).filter(|it| 1 < it.cluster().size())?;
+    let keys = [server.keyspace().len() as u64, run.key_census().total().existing().into()];
+    // A node that has all keys replies as a single server does.
+    let is_whole = matches!(scope, Scope::Keys | Scope::Flush) && keys[0] == keys[1];
+    (!is_whole).then_some(Surprise::OneNode { node, scope, command, keys })
+}
+
+fn missing_password(operation: &Operation) -> Option<Surprise> {
+    let is_refused = operation.was_redirected() && operation.error_code() == Some("NOAUTH");
+    operation.node().filter(|_| is_refused).map(Surprise::Password)
 }
 
 fn transaction(history: &History, exec: &Operation) -> Option<Surprise> {
@@ -215,10 +230,8 @@ fn container_address(run: &Run, typed: &Entry, operation: &Operation) -> Option<
     };
     let node = operation.node().filter(|_| is_followed && is_on_host && !spec.is_plain())?;
     let namespace = spec.namespaces.get(usize::from(spec.container(node)?.namespace.0))?;
-    let redirection =
-        format(operation.attempts.iter().rev().nth(1)?.reply()?, ReplyFormat::Standard, false);
-    let redirection = String::from_utf8_lossy(&redirection);
-    let address =
-        namespace.addresses.iter().find(|it| redirection.contains(&format!(" {}:", it.1)))?;
+    let Reply::Error(error) = operation.attempts.iter().rev().nth(1)?.reply()? else { return None };
+    let target: SocketAddr = str::from_utf8(error).ok()?.rsplit(' ').next()?.parse().ok()?;
+    let address = namespace.addresses.iter().find(|it| it.1 == target.ip())?;
     Some(Surprise::ContainerAddress(address.1.into()))
 }

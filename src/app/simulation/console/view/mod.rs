@@ -29,7 +29,6 @@ pub use prompt_row::Entering;
 pub use prompt_row::WayOn;
 pub(crate) use prompt_row::bytes_note;
 pub use prompt_row::{PromptSuggestion, PromptView};
-pub(crate) use terminal_tab::last_surprise;
 pub use transcript::transcript;
 
 use super::shell::suggest::exec_line_for_unreachable;

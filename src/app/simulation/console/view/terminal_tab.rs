@@ -6,10 +6,11 @@ use super::{
     ConsoleLine, MAX_LINES, container_names, container_progress, first_of_last, line, shell_output,
 };
 use crate::app::Session;
+use crate::app::simulation::console::remarks::Remark;
 use crate::app::simulation::console::shell::ShellReply;
 use crate::app::simulation::console::shell::notes::localize;
 use crate::app::simulation::console::shell::pipe_filters::Filter;
-use crate::app::simulation::explanation::surprise::Surprise;
+use crate::app::simulation::explanation::typed_line;
 use crate::app::simulation::explanation::view::surprise;
 use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::requests::{latest, text};
@@ -30,29 +31,21 @@ const MAX_ENTRIES: usize = 3 * MAX_LINES;
 /// The tab's last lines.
 pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let places = on_screen(session, run);
-    let mut lines =
-        read(&session.page, run, &places[first_of_last(places.len(), MAX_ENTRIES)..]).lines;
+    let places = &places[first_of_last(places.len(), MAX_ENTRIES)..];
+    let mut lines = read(&session.page, run, places, session.remarks.all()).lines;
     lines.extend(remark(session, run).filter(|_| !lines.is_empty()));
     lines.extend(pressed(session, run).into_iter().flat_map(|it| it.lines));
     lines
 }
 
-pub(crate) fn last_surprise(session: &Session, run: &Run) -> Option<Surprise> {
-    surprise_in(run, &last(session, run).lines)
-}
-
-fn surprise_in(run: &Run, lines: &[ConsoleLine]) -> Option<Surprise> {
-    const MAX_SEARCHED: usize = 40;
-    let printed = lines.iter().rev().take(MAX_SEARCHED).filter(|it| it.class != "cmd");
-    let printed: Vec<String> = printed.map(ConsoleLine::text).collect();
-    lines.first().and_then(|_| Surprise::of(run, &printed))
-}
-
-/// The sentence below a surprising reply to the last typed line.
+/// The sentence below the reply to the last typed line, unless the screen was cleared after it.
 pub(super) fn remark(session: &Session, run: &Run) -> Option<ConsoleLine> {
-    let lines = last(session, run).lines;
-    let says = surprise::remark(session.page.lang, run, &surprise_in(run, &lines)?);
-    Some(line(run, lines.last()?.at, says, REMARK_CLASS))
+    let remark = Remark::of_last_line(run).filter(|it| session.wiped < Some(it.typed))?;
+    Some(remark_line(&session.page, run, &remark))
+}
+
+fn remark_line(page: &Page, run: &Run, remark: &Remark) -> ConsoleLine {
+    line(run, remark.at, surprise::remark(page.lang, run, &remark.surprise), REMARK_CLASS)
 }
 
 /// The request on the ring and its reply, if a button has sent it. The reply is here before the drawing has ended.
@@ -103,7 +96,7 @@ pub(super) fn last_without(
     let first = first.max(places.len().saturating_sub(max_entries));
     let mut places = places[first..].to_vec();
     places.retain(|&place| programs.iter().all(|&it| run.log()[place].who != Who::Client(it)));
-    read(&session.page, run, &places)
+    read(&session.page, run, &places, &[])
 }
 
 /// The log indexes of the terminal's entries since the screen was last cleared.
@@ -114,15 +107,23 @@ fn on_screen<'a>(session: &Session, run: &'a Run) -> &'a [usize] {
     &places[places.partition_point(|&place| log[place].id <= wiped)..]
 }
 
-fn read(page: &Page, run: &Run, places: &[usize]) -> Screen {
+fn read(page: &Page, run: &Run, places: &[usize], remarks: &[Remark]) -> Screen {
     let log = run.log();
     let mut screen = Screen::default();
     let since = places.first().map(|&place| log[place].id);
     let answers = run.timeline().answers();
     let mut answers = answers.iter().skip_while(|answer| Some(answer.after) < since).peekable();
+    let mut due = None;
     for &place in places {
         while let Some(answer) = answers.next_if(|answer| answer.after < log[place].id) {
             screen.show_answer(run, answer);
+        }
+        if let Some(typed) = typed_line(&log[place]) {
+            let own = remarks.iter().find(|it| it.typed == log[place].id && it.line == typed);
+            if let Some(previous) = std::mem::replace(&mut due, own).filter(|_| !screen.open) {
+                screen.end_pipe();
+                screen.lines.push(remark_line(page, run, previous));
+            }
         }
         screen.show(page, run, place);
     }

@@ -5,7 +5,7 @@ mod node_fields;
 pub(crate) mod surprise;
 
 use crate::app::Session;
-use crate::app::simulation::console::view::last_surprise;
+use crate::app::simulation::console::remarks::Remark;
 use crate::app::simulation::run::Run;
 use crate::i18n::text;
 use crate::protocol::msg::Msg;
@@ -23,9 +23,12 @@ pub(crate) fn draw(session: &Session) -> Option<Explanation> {
 fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanation> {
     let lang = session.page.lang;
     let (mut explanation, lesson) = match question {
-        Question::Remark(_) => {
-            let (mut explanation, lesson) =
-                surprise::draw(lang, run, &last_surprise(session, run)?);
+        Question::Remark(says, at) => {
+            let last = Remark::of_last_line(run);
+            let all = session.remarks.all().iter().chain(&last).filter(|it| it.at == *at);
+            // The text tells apart the remarks of one moment, but it changes with the language.
+            let remark = all.max_by_key(|it| surprise::remark(lang, run, &it.surprise) == *says)?;
+            let (mut explanation, lesson) = surprise::draw(lang, run, remark);
             explanation.links.extend(lesson.and_then(|it| lesson_link(session, it)));
             return Some(explanation);
         }

@@ -1,7 +1,7 @@
 //! Words a [`Surprise`]: one sentence below the reply, and its cause and remedy behind "Why?".
 
+use crate::app::simulation::console::remarks::Remark;
 use crate::app::simulation::console::shell::address;
-use crate::app::simulation::explanation::command_before;
 use crate::app::simulation::explanation::surprise::{Scope, Surprise};
 use crate::app::simulation::run::Run;
 use crate::i18n::{Arg, Lang, text, word};
@@ -21,6 +21,7 @@ fn kind(surprise: &Surprise) -> (&'static str, Option<&'static str>) {
             Scope::Subscribers => ("surprise-subscribers", Some("pubsub")),
         },
         Surprise::Transaction => ("surprise-transaction", Some("crossslot")),
+        Surprise::Password(_) => ("surprise-password", None),
         Surprise::Bind(_) => ("surprise-bind", Some("docker-ports")),
         Surprise::CommentAfterDirective => ("surprise-comment", None),
         Surprise::ContainerAddress(_) => ("surprise-container-address", Some("docker-ports")),
@@ -38,17 +39,15 @@ fn values(run: &Run, surprise: &Surprise) -> Vec<(&'static str, Arg)> {
         Surprise::Punctuation { found, corrected } => {
             vec![("found", found.to_string().into()), ("line", corrected.as_str().into())]
         }
-        Surprise::OneNode { node, command, .. } => {
-            let (world, spec) = (run.world(), run.world().spec());
-            let keys = |ix| world.node(ix).map_or(0, |it| it.keyspace().len());
-            let all = u64::from(run.key_census().total().existing());
+        Surprise::OneNode { node, command, keys: [own, all], .. } => {
+            let spec = run.world().spec();
             let mut servers = spec.servers().zip(address::for_a_cluster(spec));
             let address = servers.find(|it| it.0.0 == *node).map(|it| it.1).unwrap_or_default();
             let line = format!("redis-cli --cluster call {address} {command}");
             let who = ("who", run.name_of(*node).into());
-            vec![who, ("own", keys(*node).into()), ("all", all.into()), ("line", line.into())]
+            vec![who, ("own", (*own).into()), ("all", (*all).into()), ("line", line.into())]
         }
-        Surprise::Bind(node) => vec![("who", run.name_of(*node).into())],
+        Surprise::Bind(node) | Surprise::Password(node) => vec![("who", run.name_of(*node).into())],
         Surprise::ContainerAddress(address) => vec![("address", address.to_string().into())],
         Surprise::NoServer => {
             let all = address::for_a_cluster(run.world().spec());
@@ -68,13 +67,13 @@ pub(crate) fn remark(lang: Lang, run: &Run, surprise: &Surprise) -> String {
 pub(super) fn draw(
     lang: Lang,
     run: &Run,
-    surprise: &Surprise,
+    Remark { line, surprise, .. }: &Remark,
 ) -> (Explanation, Option<&'static str>) {
     let ((id, lesson), args) = (kind(surprise), values(run, surprise));
     let paragraphs = ["cause", "next"].map(|it| rich::text(lang, &format!("{id}.{it}"), &args));
     let explanation = Explanation {
         title: word(lang, &format!("{id}.title")),
-        line: command_before(run, run.world().now()).map(|it| it.1.into()).unwrap_or_default(),
+        line: line.clone(),
         paragraphs: paragraphs.into(),
         ..Explanation::default()
     };
