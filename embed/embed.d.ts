@@ -261,6 +261,10 @@ export interface Lab {
 
 /** The options of the hashing widget. */
 export interface HashOptions extends Pick<Options, 'home' | 'lang' | 'theme' | 'title'> {
+  /** Shows only the key, its slot on the bar of masters, and a caption, instead of every step of the calculation. */
+  figure?: boolean;
+  /** A figure's caption until the reader types. */
+  task?: string;
   /** The initial key. */
   key?: string;
   /** The number of masters, from 1 to 1000. Default: 3. */

@@ -29,6 +29,7 @@ const STEPS = [
 
 const options = new URLSearchParams(location.search);
 const lang = /^ko\b/i.test(options.get('lang') || navigator.language) ? 'ko' : 'en';
+const isFigure = !['null', 'no', 'false'].includes(String(options.get('figure')));
 /** @type {Map<string, string>} */
 const messages = new Map();
 
@@ -113,6 +114,9 @@ function drawKey({ hash, ranges, slotCount }) {
     'checksum-hex': `0x${hex(checksum, 4)}`,
     'modulo': `${checksum} mod ${slotCount} = ${slot}`,
     'master': FIRST_PORT + master,
+    'argument': hashed,
+    'result': slot,
+    'caption': `${message('hash-widget-result', { slot, master: FIRST_PORT + master })} ${before ? message('hash-tag-found') : ''}`,
   });
   byId('bytes').replaceChildren(...byteCells(key));
   byId('bits').replaceChildren(...bitCells(checksum, slotCount));
@@ -129,6 +133,7 @@ function drawLabels({ ranges, slotCount }) {
     'title': message('hash-title'),
     'try': message('hash-try'),
     'last-slot': slotCount - 1,
+    'slot-count': slotCount,
     'split': message('hash-widget-split', { slots: slotCount, masters: ranges.length }),
     'open': message('hash-widget-open'),
   });
@@ -193,7 +198,10 @@ async function start() {
   field.value = options.get('key') ?? DEFAULT_KEY;
   drawLabels(calculator);
   drawKey(calculator);
+  const task = options.get('task');
+  if (task) fill({ caption: task });
   listenForKeys(calculator);
+  document.body.classList.toggle('is-figure', isFigure);
   byId('widget').hidden = false;
 }
 

@@ -1,17 +1,21 @@
 // `<slotlab-hash>` and `embedHash`: the hashing widget (hash/) in a frame that is as high as its content.
 {
   /** The height for a short key, so that the article hardly moves when the widget loads. */
-  const INITIAL_HEIGHT_PX = 480;
+  const INITIAL_HEIGHT_PX = { steps: 480, figure: 240 };
   const MAX_HEIGHT_PX = 4000;
   const parts = (globalThis.slotlabParts ??= {});
 
+  /** @param {import('../embed.js').HashOptions} options */
+  const isFigure = ({ figure }) => !['undefined', 'null', 'false', 'no'].includes(String(figure));
+
   /** @param {URL} home @param {import('../embed.js').HashOptions} options */
-  const widgetUrl = (home, { key, masters, lang, theme }) => {
+  const widgetUrl = (home, { key, masters, lang, theme, task, figure }) => {
     const folder = /(\/|\.html)$/.test(home.pathname) ? home : new URL(`${home.pathname}/`, home);
     const url = new URL('hash/', folder);
-    for (const [name, value] of Object.entries({ key, masters, lang, theme })) {
+    for (const [name, value] of Object.entries({ key, masters, lang, theme, task })) {
       if (value !== undefined) url.searchParams.set(name, String(value));
     }
+    if (isFigure({ figure })) url.searchParams.set('figure', '');
     return url.href;
   };
 
@@ -30,7 +34,7 @@
     frame.loading = 'lazy';
     frame.src = widgetUrl(home, { ...options, theme: theme?.current });
     frame.title = options.title ?? (options.lang?.startsWith('ko') ? '해시 슬롯 계산기' : 'Hash slot calculator');
-    Object.assign(frame.style, { width: '100%', height: `${INITIAL_HEIGHT_PX}px`, border: 0, display: 'block' });
+    Object.assign(frame.style, { width: '100%', height: `${INITIAL_HEIGHT_PX[isFigure(options) ? 'figure' : 'steps']}px`, border: 0, display: 'block' });
     container.append(frame);
     return {
       frame,

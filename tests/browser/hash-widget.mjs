@@ -77,3 +77,18 @@ test('on a phone the element fits its content, and axe finds nothing in either l
   }
   await screenshot(page, 'hash-widget');
 });
+
+test('as a figure it shows the slot on the bar and one caption, at a height that does not change', async ({ open }) => {
+  const body = `${embedScript}<slotlab-hash figure data-key="user:1" task="<b>Type a key.</b>"></slotlab-hash>`;
+  const page = await open({ path: await serve({ 'index.html': html(body) }), viewport: { width: 340, height: 664 } });
+  const frame = page.frameLocator('iframe');
+  await expect(frame.locator('#caption')).toHaveText('<b>Type a key.</b>');
+  await expect(frame.locator('#formula')).toHaveText('CRC16(user:1) mod 16384 = 10778');
+  await expect(frame.locator('#steps')).toBeHidden();
+  const size = () => frame.locator('body').evaluate(({ scrollWidth, offsetHeight }) => [scrollWidth <= innerWidth, offsetHeight]);
+  expect(await size()).toEqual([true, 240]);
+  await frame.locator('#key').fill('{user42}:cart');
+  await expect(frame.locator('#caption')).toHaveText(/slot 14710, which 7003 serves.*braces/);
+  await frame.locator('#key').fill('long'.repeat(50));
+  expect(await size()).toEqual([true, 240]);
+});

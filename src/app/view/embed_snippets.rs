@@ -112,14 +112,16 @@ impl<'a> Embedded<'a> {
     ) -> Embedded<'a> {
         let (article, kind) = (&chosen.article, kind(session, &chosen.article));
         let (mut options, mut run, mut still) = (Vec::new(), "", None);
-        let mut height = 760;
-        match kind {
+        let height = match kind {
             EmbedKind::Playground => return Embedded::playground(session, chosen, link, stage),
             EmbedKind::HashWidget => {
                 let masters =
                     session.run.as_ref().map_or(0, |it| it.world().service().owners().len());
-                options.push(("key", session.hashing.key().to_owned()));
+                options.extend([("figure", String::new()), ("key", session.hashing.key().into())]);
                 options.extend((0 < masters).then(|| ("masters", masters.to_string())));
+                options.extend(non_empty_options(&[("task", Some(article.task.trim()))]));
+                // `embed/parts/hash-element.js` has the same height.
+                240
             }
             EmbedKind::Figure => {
                 let (content, buttons) = (
@@ -134,10 +136,9 @@ impl<'a> Embedded<'a> {
                 let file = embed_figure::file_name(session, chosen, link);
                 still = Some([file, content.description.clone()]);
                 // `embed/parts/figure-element.js` has the same heights.
-                height =
-                    428 + 52 * (u32::from(!buttons.is_empty()) + u32::from(!article.at.is_empty()));
+                428 + 52 * (u32::from(!buttons.is_empty()) + u32::from(!article.at.is_empty()))
             }
-        }
+        };
         let look = [
             ("lang", article.lang.map(|it| it.tag())),
             ("theme", article.theme.map(|it| it.name())),

@@ -113,13 +113,14 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
             </>
         }
     };
+    let task_label =
+        if form.is_widget || form.buttons.is_some() { "embed-caption" } else { "embed-task" };
     html! {
         <div class="picks">
             if !form.forms.is_empty() { { toggles(word(lang, "embed-form"), &form.forms, on_msg) } }
             { for embed.rows.iter().take(usize::from(!form.is_widget)).map(row) }
-            if form.is_widget {
-            } else if let Some(task) = embed.task.clone() {
-                <label for="embed-task">{ word(lang, form.buttons.as_ref().map_or("embed-task", |_| "embed-caption")) }</label>
+            if let Some(task) = embed.task.clone() {
+                <label for="embed-task">{ word(lang, task_label) }</label>
                 <input class="field" id="embed-task" value={task} maxlength="400" autocomplete="off"
                     placeholder={word(lang, "embed-task-like")}
                     oninput={on_msg.reform(|event: InputEvent| Msg::Embed(EmbedMsg::Task(value(&event))))} />

@@ -5,3 +5,4 @@ hash-widget-bad-masters = The number of masters must be a whole number from 1 to
 hash-widget-open = Open in Slotlab (new tab)
 hash-widget-failed = The slot calculator could not be loaded. Reload the page to try again.
 hash-slot-number = slot { $slot }
+hash-widget-result = The key is in slot { $slot }, which { $master } serves.
