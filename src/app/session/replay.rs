@@ -282,6 +282,7 @@ pub(super) fn advance(session: &mut Session) {
             &session.page,
             &session.class,
             session.pins.selected().is_some(),
+            session.figure.as_ref(),
         );
         session.navigation.requests.update(RequestsMsg::FollowApplication, run);
     }

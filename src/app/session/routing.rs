@@ -95,6 +95,7 @@ impl Session {
             &self.page,
             &self.class,
             self.pins.selected().is_some(),
+            self.figure.as_ref(),
         );
         figure::limit_time(self);
     }

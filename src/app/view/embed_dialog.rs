@@ -8,7 +8,9 @@ use crate::app::Session;
 use crate::app::labs::sharing::embed_options::{AUTO_HEIGHT, EmbedMsg, Embedding, LoadWhen};
 use crate::app::labs::sharing::figure::parse_buttons;
 use crate::app::links;
-use crate::i18n::{Lang, word};
+use crate::app::session::block_command::is_redis;
+use crate::app::simulation::console::shell::command::is_for_a_shell;
+use crate::i18n::{Lang, text, word};
 use crate::protocol::article::{Article, Control};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
@@ -18,6 +20,7 @@ use crate::protocol::msg::Msg;
 use crate::protocol::page::{Dialog, Theme, Topic};
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::stage::Stage;
+use crate::teach::LessonLine;
 
 /// The dialog, if it is open.
 pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
@@ -96,10 +99,24 @@ pub(crate) fn form(session: &Session) -> EmbedFormView {
             button(if is_figure { "embed-figure" } else { "embed-widget" }, true),
             button("embed-playground", false),
         ],
-        error: buttons.as_ref().and_then(|it| parse_buttons(it, lang).err()),
+        error: buttons.as_ref().and_then(|it| buttons_error(it, lang)),
         buttons,
         is_widget: is_compact && !is_figure,
     }
+}
+
+/// The mistake in a figure's buttons, which may be a line that begins with an unknown word.
+fn buttons_error(option: &str, lang: Lang) -> Option<String> {
+    let buttons = match parse_buttons(option, lang) {
+        Ok(buttons) => buttons,
+        Err(error) => return Some(error),
+    };
+    buttons.iter().flat_map(|it| &it.lines).find_map(|line| {
+        let LessonLine::Type(line) = line else { return None };
+        let name = line.split_whitespace().next()?;
+        let is_known = is_redis(name) || is_for_a_shell(line) || ["$", "exit"].contains(&name);
+        (!is_known).then(|| text(lang, "figure-unknown-word", &[("text", name.into())]))
+    })
 }
 
 fn choice(label: String, pick: EmbedMsg, on: bool) -> Choice {

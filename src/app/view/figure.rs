@@ -135,6 +135,7 @@ fn describe_node(lang: Lang, member: &Member, members: &Members) -> String {
     let master = members.0.iter().find(|it| master.is_some() && it.id == master);
     let slots = own.map(|it| it.slots.to_string()).unwrap_or_default();
     let (id, detail) = match master {
+        _ if member.id.is_none() && !member.answers() => ("figure-node.new", String::new()),
         _ if !member.answers() => ("figure-node.down", String::new()),
         Some(master) => ("figure-node.replica", master.name.clone()),
         None if slots.is_empty() => ("figure-node.empty", slots),

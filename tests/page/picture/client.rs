@@ -448,3 +448,15 @@ fn a_client_in_a_container_is_counted_from_there_when_only_one_link_is_cut() {
     assert_has(&view::hops(&tab.session), "not sent");
     assert_has(&header(&tab), "unavailable to this client");
 }
+
+#[test]
+fn a_redirection_that_is_not_followed_is_drawn_as_an_error() {
+    let class_of_reply = |line: &str| {
+        let mut tab = shop();
+        tab.say(line);
+        frames(&mut tab, 4_000);
+        format!("{:?}", drawing(&tab).hops[1].arrows)
+    };
+    assert_has(&class_of_reply("redis-cli -c -p 7001 get order:hat"), "hop reply wrn");
+    assert_has(&class_of_reply("redis-cli -p 7001 get order:hat"), "hop reply bad");
+}

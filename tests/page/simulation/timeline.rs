@@ -224,7 +224,7 @@ fn the_card_names_both_masters_of_overlapping_failures() {
     session.update(Msg::Act(Action::KillProcess(second)));
     pass(&mut session, 30);
     let card = view::summary(&session).expect("it is known that nobody can take over");
-    assert_eq!(card.title, "No replica can replace 7002");
+    assert_eq!(card.title, "7002 has no successor");
     assert_eq!(view::card(&session).kind, CardKind::Diagnosis);
     let shown = view::full_text(&session);
     assert!(shown.contains("7001 and 7002"), "{shown}");

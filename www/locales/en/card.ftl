@@ -83,6 +83,7 @@ figure-node = { $name } is the master of slots { $detail }.
     .replica = { $name } is a replica of { $detail }.
     .empty = { $name } has no slots.
     .down = { $name } is down.
+    .new = { $name } has not started yet.
 figure-nodes = It has { $count } nodes, of which { $down } are down.
 figure-network-fault = The network has a fault.
 figure-keys = { $count ->

@@ -83,6 +83,7 @@ pin-missing = missing
 pin-not-owner = not the owner
 pin-lost = lost
 pin-only-on = { $value } on { $who } only
+    .place = on { $who } only
 pin-collection = { $type } of { $number }
 pin-binary = binary, { $number } B
 pin-write = Write

@@ -97,7 +97,7 @@ story-title-unheard = { $who } is not responding
 story-title-handover = { $by } was asked to replace { $who }
 story-title-took-over = { $by } was promoted to replace { $who }
 story-title-came-back = { $who } came back
-story-title-stuck = No replica can replace { $who }
+story-title-stuck = { $who } has no successor
 
 story-died = { $all } died at { $at }.
 story-stopped =

@@ -69,6 +69,7 @@ figure-node = { $name }: 슬롯 { $detail }의 마스터.
     .replica = { $name }: { $detail }의 레플리카.
     .empty = { $name }: 슬롯 없음.
     .down = { $name }: 응답 없음.
+    .new = { $name }: 아직 시작하지 않음.
 figure-nodes = 노드 { $count }개 중 { $down }개가 응답하지 않습니다.
 figure-network-fault = 네트워크에 장애가 있습니다.
 figure-keys = 키 { $count }개.

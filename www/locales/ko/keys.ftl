@@ -73,6 +73,7 @@ pin-missing = 누락
 pin-not-owner = 담당 아님
 pin-lost = 유실
 pin-only-on = { $who }에만 { $value }
+    .place = { $who }에만 있음
 pin-collection = { $type }, 항목 { $number }개
 pin-binary = 바이너리 { $number } B
 pin-write = 쓰기

@@ -77,6 +77,10 @@ impl Findings {
             Err(error) => return self.count(element, Err(error)),
         };
         self.passed += 1;
+        if !element.has_closing_tag && !site.is_mdx {
+            let says = "this element has no </slotlab-lab>, so in HTML it hides what follows it";
+            self.warnings.push((element.line, says.into()));
+        }
         self.warnings.extend(cluster.warning.take().map(|it| (element.line, it)));
         for result in check_buttons(&mut cluster.session) {
             self.count(element, result);

@@ -24,6 +24,8 @@ pub(super) struct Site<'a> {
     name: String,
     /// Whether the site publishes the article as a folder of that name.
     is_own_folder: bool,
+    /// Whether the article is MDX, in which an element may close itself.
+    pub(super) is_mdx: bool,
     /// The folder that the site serves as `/`.
     root: Option<&'a Path>,
 }
@@ -34,7 +36,8 @@ impl<'a> Site<'a> {
         folder.pop();
         let name = article.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         let is_index = ["index", "_index", "README"].contains(&name.as_str());
-        let mut site = Site { folder, name, is_own_folder: false, root };
+        let is_mdx = article.extension().is_some_and(|it| it == "mdx");
+        let mut site = Site { folder, name, is_own_folder: false, is_mdx, root };
         site.is_own_folder = !is_index && FOLDER_GENERATORS.iter().any(|it| site.has(it));
         site
     }

@@ -114,3 +114,9 @@ fn a_still_of_another_link_fails_and_two_articles_cannot_share_a_file() {
     assert_eq!(slotlab(&["test", &first]).0, 0);
     assert!(slotlab(&["test", &second]).1.contains("link.svg no longer matches"));
 }
+
+#[test]
+fn an_element_that_closes_itself_gets_a_warning() {
+    let (code, printed, errors) = test("self-closing", "<slotlab-lab figure />\n\nText.\n", &[]);
+    assert!(code == 0 && (printed + &errors).contains("hides what follows it"));
+}

@@ -72,6 +72,11 @@ impl Figure {
         sends_commands(&self.buttons)
     }
 
+    /// The end of the script, if its commands only prepare what the buttons send.
+    pub(crate) fn end_of_setup(&self) -> Option<Time> {
+        self.start.filter(|_| self.sends_commands() && !self.is_replay).map(|it| it.end)
+    }
+
     /// The moment at which time stops, if that is known.
     pub(crate) fn end(&self) -> Option<Time> {
         if let Timing::Until(end) = self.timing { Some(end) } else { None }

@@ -1,5 +1,6 @@
 //! Which topic, view and panel tab are open, and what is selected in the views.
 
+use crate::app::labs::sharing::figure::Figure;
 use crate::app::lessons::{Lessons, PartPhase};
 use crate::app::picture::diagrams::part_picture::PartPicture;
 use crate::app::simulation::playback::state::Playback;
@@ -128,6 +129,7 @@ impl Navigation {
         page: &Page,
         class: &Lessons,
         has_pins: bool,
+        figure: Option<&Figure>,
     ) {
         if let Some(run) = run.filter(|_| class.at.is_some())
             && let Some(views) = self.picture.sync(run, class)
@@ -144,7 +146,10 @@ impl Navigation {
                     ring_needs_world: (self.view() != StageKind::Requests).then_some(has_pins),
                 };
                 let part = class.at.as_ref();
-                self.requests.index.since = part.and_then(|it| it.begin()).map(|it| it.at);
+                let is_about_pin = has_pins && self.view() == StageKind::Ring;
+                let prepared = figure.filter(|_| is_about_pin).and_then(Figure::end_of_setup);
+                self.requests.index.since =
+                    part.and_then(|it| it.begin()).map(|it| it.at).or(prepared);
                 self.requests.is_question_open =
                     part.is_some_and(|it| matches!(it.stage, PartPhase::Ask { .. }));
                 self.requests.sync(run, clock);

@@ -56,6 +56,13 @@ impl<'a> RequestText<'a> {
         match hop.kind {
             HopKind::Replicate if is_travelling => Tone::Warning,
             HopKind::Reply if self.is_stale_read => Tone::Warning,
+            // A redirection that the client does not follow is an error for its caller.
+            HopKind::Moved | HopKind::Ask
+                if self.operation.outcome == Outcome::Rejected
+                    && hop.attempt + 1 == self.operation.attempts.len() =>
+            {
+                Tone::Lost
+            }
             HopKind::WaitReply
                 if self.confirmations().is_none_or(|(count, wanted)| count < wanted) =>
             {

@@ -42,7 +42,12 @@ fn a_run_of_a_built_in_lab_becomes_readable_attributes() {
 fn buttons_stay_text_and_a_mistake_in_them_is_named() {
     let mut author = screens::open("?lab=tutorial-6");
     snippets(&mut author);
-    for (buttons, has_error) in [("kill 7001", true), (r#""><b>: set a "1""#, false)] {
+    for (buttons, has_error) in [
+        ("kill 7001", true),
+        ("Kill: kil 7001", true),
+        ("A: GET a; $ ls; redis-cli ping; heal", false),
+        (r#""><b>: set a "1""#, false),
+    ] {
         page::dispatch(&mut author, Message::EmbedForm(EmbedFormMessage::Buttons(buttons.into())));
         assert_eq!(page::view(&author).embed_form.error.is_some(), has_error);
     }
@@ -53,8 +58,11 @@ fn buttons_stay_text_and_a_mistake_in_them_is_named() {
 fn the_hashing_topic_offers_the_widget_first() {
     let mut author = screens::open("?topic=hash&key=cart:42");
     let [element, address] = snippets(&mut author);
-    assert!(element.contains(r#"<slotlab-hash data-key="cart:42" masters="3""#), "{element}");
-    assert!(address.contains("/hash/?key=cart%3A42&masters=3"), "{address}");
+    assert!(
+        element.contains(r#"<slotlab-hash figure data-key="cart:42" masters="3""#),
+        "{element}"
+    );
+    assert!(address.contains("/hash/?figure=&key=cart%3A42&masters=3"), "{address}");
     page::dispatch(&mut author, Message::EmbedForm(EmbedFormMessage::Compact(false)));
     assert!(snippets(&mut author)[0].contains(r#"topic="hash""#));
 }

@@ -241,3 +241,35 @@ fn a_button_for_several_nodes_leaves_out_those_that_need_nothing() {
     }
     assert!(state(&session).0.nodes.iter().all(|it| it.up), "{}", caption(&session));
 }
+
+#[test]
+fn a_semicolon_inside_a_quoted_argument_does_not_split_a_script() {
+    for (script, value) in [
+        (r#"set a "x; y"; set b 1"#, r#""x; y""#),
+        (r#"set a 'x;"y'"#, r#""x;\"y""#),
+        (r#"set a "x\";y""#, r#""x\";y""#),
+        (r#"set b 'tis; set a "it's""#, r#""it's""#),
+    ] {
+        let mut session = open(&format!("script={script}&buttons=Read: get a"));
+        press(&mut session, 0);
+        assert_eq!(slotlab::view::console::so_far(&session).pop().as_deref(), Some(value));
+    }
+}
+
+#[test]
+fn a_pinned_key_shows_its_value_at_every_press_and_its_setup_is_not_drawn() {
+    for (width, stage) in [(680.0, 380.0), (388.0, 364.0), (356.0, 364.0)] {
+        let mut session = open(LOST_WRITE);
+        session.update(Msg::Resized { window: (width, 480.0), stage: (width, stage), track: 0.0 });
+        let values = ["unpaid", "unpaid", "paid on 7001 only", "unpaid on 7004 only"];
+        for (index, value) in values.into_iter().enumerate() {
+            let view = page::view(&session);
+            let label = view.stage.labels.iter().find(|it| it.lines[0].text == "order:pen");
+            let lines: Vec<_> =
+                label.expect("a label").lines.iter().map(|it| &it.text[..]).collect();
+            assert_eq!(lines[1..].join(" "), value, "at {width}");
+            assert!(0 < index || view.data.ring.expect("a ring").client.hops.is_empty());
+            press(&mut session, index);
+        }
+    }
+}

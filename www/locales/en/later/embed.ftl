@@ -76,3 +76,4 @@ figure-no-label = The button “{ $text }” has no label. Write a label, a colo
 figure-no-script = The button “{ $text }” has no script after its colon.
 figure-long-label = The label “{ $text }…” is longer than { $limit } characters.
 figure-too-many-buttons = A figure can have at most { $limit } buttons.
+figure-unknown-word = “{ $text }” is neither a Redis command nor a script word such as kill, start, cut-off, heal or wait.

@@ -76,3 +76,4 @@ figure-no-label = “{ $text }” 버튼에 이름이 없습니다. “끄기: k
 figure-no-script = “{ $text }” 버튼의 콜론 뒤에 스크립트가 없습니다.
 figure-long-label = 버튼 이름 “{ $text }…”의 길이가 { $limit }자를 넘습니다.
 figure-too-many-buttons = 버튼은 { $limit }개까지 넣을 수 있습니다.
+figure-unknown-word = Redis 명령도, kill·start·cut-off·heal·wait 같은 스크립트 명령도 아닙니다: “{ $text }”

@@ -27,8 +27,10 @@ pub(crate) struct RingLabel {
     pub(crate) key: Vec<u8>,
     pub(crate) is_selected: bool,
     pub(crate) tone: Tone,
-    /// A second line, if only the master has the value or the label stands for the key's row.
-    pub(crate) detail: Option<String>,
+    /// The master's value, if no other node has it or the key's row is not shown.
+    pub(crate) value: Option<String>,
+    /// The master's name, if no other node has its value.
+    pub(crate) only_on: Option<String>,
     /// If a press on the label opens the key's row, whether that is open.
     pub(crate) opens_row: Option<bool>,
 }
@@ -54,23 +56,22 @@ fn presented_key(session: &Session, run: &Run) -> Option<Vec<u8>> {
 #[inline(never)]
 fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> RingLabel {
     let (lang, copies) = (session.page.lang, Copies::of(session, run, members, key).all);
-    let detail = copies.split_first().and_then(|(master, others)| {
+    let only_on = copies.split_first().and_then(|(master, others)| {
         let lag = others.iter().all(|it| matches!(it.state, CopyState::Stale | CopyState::Missing));
-        let value = wording::summary(lang, master.value.filter(|_| lag && !others.is_empty())?);
-        let args = [("value", value.into()), ("who", run.name_of(master.node).into())];
-        Some(text(lang, "pin-only-on", &args))
+        (lag && !others.is_empty()).then(|| run.name_of(master.node))
     });
     let is_selected = session.pins.selected() == Some(key);
     let opens_row =
         (is_selected && session.pin_row_gives_way()).then_some(session.playground.shows_pin_row);
-    let value = || Some(wording::summary(lang, copies.first()?.value?));
-    let detail = detail.or_else(|| opens_row.and_then(|_| value()));
+    let shows_value = only_on.is_some() || opens_row.is_some() || session.figure.is_some();
+    let value = copies.first().and_then(|it| it.value).filter(|_| shows_value);
     RingLabel {
         key: key.to_vec(),
         is_selected,
         opens_row,
         tone: copies.iter().map(|it| wording::state(it.state).1).max().unwrap_or_default(),
-        detail,
+        value: value.map(|it| wording::summary(lang, it)),
+        only_on,
     }
 }
 

@@ -99,6 +99,10 @@ impl LabelLayout {
     pub fn is_clear(&self, area: &Area) -> bool {
         self.is_free(area) && self.cost(area) == 0
     }
+    /// Whether the line runs through a label or another reserved area.
+    pub(crate) fn crosses_text(&self, line: (Point, Point)) -> bool {
+        self.obstacles.iter().any(|it| matches!(it, Obstacle::Text(area) if area.is_crossed(line)))
+    }
     /// The cost of the lines and the ring that the area covers.
     fn cost(&self, area: &Area) -> u32 {
         let (center, inner, outer) = self.ring;
@@ -151,6 +155,10 @@ pub struct LabelSpot {
     pub anchor: Anchor,
     /// The vertical position of the anchor point in the label: 0 is the top, 0.5 the middle and 1 the bottom.
     pub down: f64,
+}
+
+pub(crate) fn square(center: Point, half: f64) -> Area {
+    Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.grown(half)
 }
 
 /// Eight positions around a disc, starting on the side that faces away from `center`.

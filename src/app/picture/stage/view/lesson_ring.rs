@@ -71,7 +71,10 @@ impl<'a> RingOptions<'a> {
                 slot_labels::of_keys(&last_command::pinned_keys(run, run.world().now()));
             options.named.truncate(MAX_RECENT_KEYS);
         }
-        options.election = votes::last(run, at.begin().map_or(0, |begin| begin.log));
+        // The hops of a request need the room of the votes.
+        let has_request = session.navigation.requests.drawn(run).is_some();
+        options.election =
+            votes::last(run, at.begin().map_or(0, |begin| begin.log)).filter(|_| !has_request);
         options
     }
 

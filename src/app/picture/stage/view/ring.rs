@@ -242,6 +242,24 @@ fn pieces(center: Point, radius: f64, middle: f64, wide: f64) -> Vec<Area> {
     (0..=count).map(piece).collect()
 }
 
+/// Candidate label positions outside the ring, first at this angle and then farther along the ring.
+pub(super) fn outside_slot(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
+    let spot = |angle: f64, distance: f64| {
+        let (sin, cos) = angle.to_radians().sin_cos();
+        let anchor = if sin.abs() < 0.25 {
+            Anchor::Middle
+        } else if 0.0 < sin {
+            Anchor::Start
+        } else {
+            Anchor::End
+        };
+        let at = ring.center.polar(angle, ring.radius + ring.band / 2.0 + distance);
+        LabelSpot { at, anchor, down: (0.5 + cos).clamp(0.0, 1.0) }
+    };
+    let turns = [0.0, 6.0, -6.0, 12.0, -12.0, 18.0, -18.0, 26.0, -26.0, 34.0, -34.0];
+    turns.into_iter().flat_map(|turn| [7.0, 16.0, 28.0].map(|it| spot(angle + turn, it))).collect()
+}
+
 /// Candidate label positions at this angle: inside the ring, shifted up or down, then outside, then farther in.
 fn beside_slot(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
     let half = ring.band / 2.0;

@@ -3,11 +3,11 @@
 use super::drawing::Stage;
 use super::geometry::Point;
 use super::label_layout::{
-    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around,
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around, square,
 };
 use super::layout::Ring;
 use super::node_angles::angle_of;
-use super::ring::{KeyTick, across};
+use super::ring::{KeyTick, across, outside_slot};
 use super::scene::Scene;
 use crate::app::Session;
 use crate::app::picture::diagrams::part_picture::typed_keys;
@@ -95,7 +95,8 @@ impl NamedSlot {
         self.keys.len() == 1 && self.has_key(key)
     }
 
-    /// Adds its tick to the stage's ring, and its label at the nearest free place inside.
+    /// Adds its tick to the stage's ring, and its label at the nearest free place: outside if the inside is the
+    /// client's, or else inside.
     #[inline(never)]
     pub(crate) fn draw(&self, scene: &Scene<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
         let (ring, slot) = (stage.ring, self.slot.number());
@@ -116,7 +117,21 @@ impl NamedSlot {
         let shortest = short.shorter().unwrap_or(short.clone());
         let fits = |area: &Area| area.reach(ring.center) < inner - 8.0;
         let variants = [long.off_ring(), short.off_ring(), shortest];
-        if let Some(label) = variants.iter().find_map(|it| layout.place_where(it, &spots, &fits)) {
+        let edge = ring.center.polar(angle_of(slot), ring.radius + ring.band / 2.0);
+        let outside = (!scene.client.name.is_empty()).then(|| {
+            let is_clear = |area: &Area| {
+                let line = (edge, area.nearest(edge));
+                stage.discs.iter().all(|it| !square(it.at, it.radius).is_crossed(line))
+            };
+            let spots = outside_slot(&ring, angle_of(slot));
+            variants.iter().find_map(|it| layout.place_where(&it.off_ring(), &spots, &is_clear))
+        });
+        let inside = |layout: &mut LabelLayout| {
+            variants.iter().find_map(|it| layout.place_where(it, &spots, &fits))
+        };
+        let placed =
+            outside.flatten().map(|it| (it, edge)).or_else(|| Some((inside(layout)?, target)));
+        if let Some((label, target)) = placed {
             let end = label.area.nearest(target);
             layout.avoid(target, end);
             stage.labels.push(Label { tail: Some((end, target)), ..label });

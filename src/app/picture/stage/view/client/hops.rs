@@ -41,7 +41,7 @@ pub(super) fn draw(
     let request = RequestText::of(source.scene.lang, run, requests)?;
     let hops = &request.hops;
     let arrows: Vec<Arrows> =
-        (0..hops.len()).map(|index| arrows(source, &request, index)).collect();
+        (0..hops.len()).map(|index| arrows(source, &request, index, layout)).collect();
     arrows.iter().flat_map(|it| &it.lines).for_each(|it| layout.avoid(it.0, it.1));
     // All labels are placed at once, so that none moves when a later hop appears. A lost write comes first.
     let mut order: Vec<usize> = (0..hops.len()).collect();
@@ -55,10 +55,13 @@ pub(super) fn draw(
         let (texts, tone) = (texts(source, &request, index), request.tone(hop).class());
         let placed = places[index].take();
         if requests.position() == Some((index, true)) {
+            // The label that travels stays inside the stage.
+            let (margin, width) = (size(&texts[1]).0 / 2.0 + 7.0, source.scene.size.0);
+            let inside = |it: Point| at(it.x.min(width - margin).max(margin), it.y);
             drawing.travel = Some(Travel {
                 id: (request.operation.id.number(), index),
                 shapes: token(index, &texts[1], tone),
-                paths: lines,
+                paths: lines.into_iter().map(|(from, to)| (inside(from), inside(to))).collect(),
                 is_slow: !hop.replicas.is_empty(),
                 is_fast: requests.is_fast(),
             });
@@ -98,7 +101,12 @@ fn texts(source: &Source<'_>, request: &RequestText<'_>, index: usize) -> [Strin
     }
 }
 
-fn arrows(source: &Source<'_>, request: &RequestText<'_>, index: usize) -> Arrows {
+fn arrows(
+    source: &Source<'_>,
+    request: &RequestText<'_>,
+    index: usize,
+    layout: &LabelLayout,
+) -> Arrows {
     let (hop, mut all) = (&request.hops[index], Arrows::default());
     let class = format!("hop {}", request.tone(hop).class());
     let seat = hop.node.and_then(|it| source.seat(it));
@@ -108,7 +116,13 @@ fn arrows(source: &Source<'_>, request: &RequestText<'_>, index: usize) -> Arrow
                 hop.replicas.iter().filter_map(|it| Some((*it, source.seat(*it)?)))
             {
                 all.nodes.push(node);
-                all.add_copy(source, &class, [master, replica], hop.kind == HopKind::Replicate);
+                all.add_copy(
+                    source,
+                    &class,
+                    [master, replica],
+                    hop.kind == HopKind::Replicate,
+                    layout,
+                );
             }
         }
         (HopKind::Lost | HopKind::LateWrite, Some(seat)) => {
@@ -196,6 +210,7 @@ impl Arrows {
         class: &str,
         [master, replica]: [Seat; 2],
         has_arrived: bool,
+        layout: &LabelLayout,
     ) {
         let (way, (width, height)) = ((master.at, replica.at), source.scene.size);
         let middle = master.at.toward(replica.at, 0.5);
@@ -205,7 +220,9 @@ impl Arrows {
         let is_inside = |it: Point| (0.0..width).contains(&it.x) && (0.0..height).contains(&it.y);
         let room = |side: f64| {
             let point = aside(middle, way, side * 36.0);
-            (is_inside(point), point.distance(source.center) as u32)
+            let is_clear =
+                [master.at, replica.at].iter().all(|it| !layout.crosses_text((*it, point)));
+            (is_inside(point), is_clear, point.distance(source.center) as u32)
         };
         let side = if room(1.0) < room(-1.0) { -1.0 } else { 1.0 };
         let bend = aside(middle, way, side * bulge);

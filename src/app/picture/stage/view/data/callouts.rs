@@ -3,15 +3,16 @@
 use super::columns::Columns;
 use super::source::{Source, slot};
 use super::wording::counted;
+use crate::app::controls::pins::view::RingLabel;
 use crate::app::numbers::grouped;
 use crate::app::picture::diagrams::view::canvas::{at, label, line, pill};
 use crate::app::picture::stage::view::geometry::Point;
 use crate::app::picture::stage::view::label_layout::{
-    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords,
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, square,
 };
-use crate::app::picture::stage::view::layout::Ring;
+use crate::app::picture::stage::view::layout::is_narrow;
 use crate::app::picture::stage::view::node_angles::angle_of;
-use crate::app::picture::stage::view::ring::{KeyTick, across};
+use crate::app::picture::stage::view::ring::{KeyTick, across, outside_slot};
 use crate::app::simulation::requests::text::argument;
 use crate::app::text_width::{Typeface, fit, width};
 use crate::i18n::{text, word};
@@ -122,10 +123,6 @@ pub(super) fn draw(
     callouts.labels
 }
 
-fn square(center: Point, half: f64) -> Area {
-    Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.grown(half)
-}
-
 struct Callouts<'a> {
     source: &'a Source<'a>,
     ring: &'a mut DataRing,
@@ -141,6 +138,19 @@ impl Callouts<'_> {
             (Typeface::MonoBold, 150.0)
         };
         LabelLine::new(fit(&argument(key), face, most), face, tone)
+    }
+
+    /// On a narrow stage, the node that alone has a pin's value gets a line of its own.
+    fn value_lines(&self, pin: &RingLabel) -> Vec<String> {
+        let (Some(value), Some(node)) = (&pin.value, &pin.only_on) else {
+            return Vec::from_iter(pin.value.clone());
+        };
+        let args = [("value", value.as_str().into()), ("who", node.as_str().into())];
+        if is_narrow(self.source.scene.size) {
+            vec![value.clone(), text(self.source.lang, "pin-only-on.place", &args)]
+        } else {
+            vec![text(self.source.lang, "pin-only-on", &args)]
+        }
     }
 
     fn marked_key(&mut self, key: &[u8]) {
@@ -165,19 +175,24 @@ impl Callouts<'_> {
         let gets_half =
             self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
         let id = if gets_half { "data-hot-key" } else { "hash-slot-number" };
-        let detail = match pin {
+        let (details, detail_tone) = match pin {
             // A small ring has room for three names, but not for their details.
-            Some(_) if self.source.is_small() && 1 < self.source.pins.len() => None,
-            Some(pin) if !gets_half => pin.detail.clone().map(|it| (it, tone)),
-            _ => Some((text(self.source.lang, id, &[("slot", u64::from(number).into())]), "sec")),
+            Some(_) if self.source.is_small() && 1 < self.source.pins.len() => (Vec::new(), tone),
+            Some(pin) if !gets_half => (self.value_lines(pin), tone),
+            _ => (vec![text(self.source.lang, id, &[("slot", u64::from(number).into())])], "sec"),
         };
         let mut lines = vec![self.name(key, tone)];
-        lines.extend(detail.map(|(text, tone)| LabelLine::new(text, Typeface::Small, tone)));
+        lines
+            .extend(details.into_iter().map(|it| LabelLine::new(it, Typeface::Small, detail_tone)));
         let count = self.labels.len();
         let gap = if is_spike { BADGE_HEIGHT / 2.0 } else { SELECTION };
-        if self
-            .place_outside(target, gap, &lines, pin.is_some_and(|it| it.opens_row.is_some()))
-            .is_none()
+        let is_button = pin.is_some_and(|it| it.opens_row.is_some());
+        // Hops may fill the inside, and a pin's value matters more than a short line to it.
+        let is_crowded = pin.is_some() && 1 < lines.len() && !self.ring.client.hops.is_empty();
+        let turns: &[f64] = if is_crowded { &[0.0, 36.0, -36.0] } else { &[0.0] };
+        if turns
+            .iter()
+            .all(|it| self.place_outside((target, *it), gap, &lines, is_button).is_none())
         {
             self.place(target, gap, lines, true);
         }
@@ -219,33 +234,17 @@ impl Callouts<'_> {
         inside.map(|at| LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }).collect()
     }
 
-    /// Places text outside the ring, where it leaves the inside to the client. A button needs room for its arrow.
+    /// Places text outside the ring, about `turn` degrees from `target`. A button needs room for its arrow.
     fn place_outside(
         &mut self,
-        target: Point,
+        (target, turn): (Point, f64),
         gap: f64,
         lines: &[LabelLine],
         is_button: bool,
     ) -> Option<()> {
-        let Ring { center, radius, band, .. } = self.source.scene.layout.ring;
-        let angle = (target.x - center.x).atan2(center.y - target.y).to_degrees();
-        let spot = |turn: f64, distance: f64| {
-            let (at, (sin, cos)) = (
-                center.polar(angle + turn, radius + band / 2.0 + distance),
-                (angle + turn).to_radians().sin_cos(),
-            );
-            let anchor = if sin.abs() < 0.25 {
-                Anchor::Middle
-            } else if 0.0 < sin {
-                Anchor::Start
-            } else {
-                Anchor::End
-            };
-            LabelSpot { at, anchor, down: (0.5 + cos).clamp(0.0, 1.0) }
-        };
-        let turns = [0.0, 6.0, -6.0, 12.0, -12.0, 18.0, -18.0, 26.0, -26.0, 34.0, -34.0];
-        let spots: Vec<_> =
-            turns.into_iter().flat_map(|turn| [7.0, 16.0, 28.0].map(|it| spot(turn, it))).collect();
+        let ring = self.source.scene.layout.ring;
+        let angle = (target.x - ring.center.x).atan2(ring.center.y - target.y).to_degrees();
+        let spots = outside_slot(&ring, angle + turn);
         let with_arrow =
             |area: &Area| Area { width: area.width + if is_button { 16.0 } else { 0.0 }, ..*area };
         let free = self.layout.clone();
