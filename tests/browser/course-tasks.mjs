@@ -126,8 +126,10 @@ export const tasks = {
     }
   },
   'shop-hashing.tag': async (page) => {
-    await submit(page, 'write');
+    await submit(page, 'write', { receipt: 'order:{pen}:receipt', address: 'order:{pen}:address' });
     await expect(page.locator('#input-result')).toContainText('CROSSSLOT');
+    await page.locator('.mistake p').waitFor();
+    await expect.poll(() => outOfView(page, '.input-controls input'), 'the fields below a mistake').toEqual([]);
     await submit(page, 'write', { receipt: '{order:pen}:receipt', address: '{order:pen}:address' });
   },
   'shop-hashing.checkout': (page) => submit(page, 'rename', { carts: 'cart:{1..100}', orders: 'order:{1..100}' }),

@@ -108,6 +108,7 @@ for (const { name, resume, end, checksRoom = true, ...device } of learners) {
         if (phase === 'selected' || !checksRoom) return;
         await screenshot(page, `course-${device.locale}-${step}-${phase}`);
         await expectRoom(page, at);
+        if (phase === 'result') expect.soft(await outOfView(page, '.step-rule b'), `${at}: the rule`).toEqual([]);
       });
     }
     await expect(page.locator('.course-ending h3')).toContainText(end);

@@ -48,6 +48,7 @@ pub fn StepCard(props: &StepCardProps) -> Html {
     let (screen, play) = (&*parts.lesson, (*parts.lesson_controls).clone().unwrap_or_default());
     let follow_up = follow_up(props).filter(|_| screen.shows_follow_up);
     use_focus_follow_up(follow_up.is_some());
+    use_scroll_to_mistake(play.mistake.is_some());
     // The follow-up question takes the place of the finished task.
     let shows_task = follow_up.is_none() || class.body == TaskView::Read;
     let pieces = |all: &[PieceView]| -> Html {
@@ -124,6 +125,16 @@ fn use_focus_follow_up(is_shown: bool) {
     use_effect_with(is_shown, |is_shown| {
         if *is_shown && browser::focus_matches("#lesson-main") {
             browser::focus("why");
+        }
+    });
+}
+
+/// A mistake stays at the top of the scrolled text, where it would cover the controls that correct it.
+#[hook]
+fn use_scroll_to_mistake(is_shown: bool) {
+    use_effect_with(is_shown, |is_shown| {
+        if *is_shown && !browser::is_typing() {
+            browser::scroll_to("checks", true);
         }
     });
 }

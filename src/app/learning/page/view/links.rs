@@ -89,21 +89,20 @@ fn challenge(session: &Session, lesson: &ParsedLesson, challenge: &Challenge) ->
         (None, None) => (lesson, par),
     };
     let (state, id) = match best {
-        None if is_started(session, &lesson.id) => (LinkState::Current, "challenges-begun"),
-        None if earlier.is_some() => (LinkState::Done, "challenges-solved-earlier"),
-        None => (LinkState::New, "challenges-par"),
-        Some(best) if best.is_assisted => (LinkState::Done, "challenges-assisted"),
-        Some(best) if best.score < par => (LinkState::Par, "challenges-under-par"),
-        Some(best) if best.score == par => (LinkState::Par, "challenges-at-par"),
-        Some(_) => (LinkState::Done, "challenges-over-par"),
+        None if is_started(session, &lesson.id) => (LinkState::Current, Some("challenges-begun")),
+        None if earlier.is_some() => (LinkState::Done, Some("challenges-solved-earlier")),
+        // Par can give the solution away, so it waits for the first success.
+        None => (LinkState::New, None),
+        Some(best) if best.is_assisted => (LinkState::Done, Some("challenges-assisted")),
+        Some(best) if best.score < par => (LinkState::Par, Some("challenges-under-par")),
+        Some(best) if best.score == par => (LinkState::Par, Some("challenges-at-par")),
+        Some(_) => (LinkState::Done, Some("challenges-over-par")),
     };
-    let note = [
+    let mut note = vec![
         text(lang, "play-kind", &[("key", challenge.kind.key().into())]),
         text(lang, "play-level", &[("key", challenge.level.key().into())]),
-        with_score(lang, id, scale, score),
     ];
-    // Par can give the solution away, so it waits for the first success.
-    let note = &note[..if state == LinkState::New { 2 } else { 3 }];
+    note.extend(id.map(|id| with_score(lang, id, scale, score)));
     let open = Message::Course(CourseMsg::Lesson(lesson.id.clone(), Some(0)));
     let summary = Rich::marked(&challenge.summary).to_text();
     LearnLink { summary, ..link(&lesson.title, state, note.join(" · "), open) }
