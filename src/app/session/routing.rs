@@ -89,6 +89,7 @@ impl Session {
             diagnosis::sync(self);
         }
         self.console().update_fallback_node(is_frame);
+        self.console().find_remark();
         self.navigation.sync(
             self.run.as_ref(),
             &self.playback,

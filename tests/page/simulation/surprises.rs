@@ -6,6 +6,8 @@ use slotlab::protocol::internal::REMARK_CLASS;
 use slotlab::protocol::msg::why::Question;
 use slotlab::protocol::page::ConsoleTab;
 use slotlab::session::Msg;
+use slotlab::session::class::ClassMsg;
+use slotlab::teach::LessonLine;
 
 /// Types the lines as a user does.
 fn typed(lab: &str, lines: &[&str]) -> Tab {
@@ -38,7 +40,21 @@ const BOUND: &str =
     "docker run -d --name one redis:7.0 redis-server --cluster-enabled yes --bind 127.0.0.1";
 
 /// The lab, the typed lines, a part of the reply, and a part of its explanation.
-const CASES: [(&str, &[&str], &str, &str); 19] = [
+const CASES: [(&str, &[&str], &str, &str); 24] = [
+    ("tutorial-6", &["set a 1", "set b 1", "scan 0"], "", "starts at cursor 0 on each"),
+    ("tutorial-6", &["set a 1", "set b 1", "keys -*"], "", "each master in turn"),
+    ("tutorial-6", &["config set requirepass x"], "OK", "each of the other nodes"),
+    ("tutorial-6", &["set b “{“a”:1}”"], "OK", "between single ones"),
+    (
+        "tutorial-6",
+        &[
+            "set a 1",
+            "redis-cli --cluster call 127.0.0.1:7001 config set requirepass x",
+            "redis-cli -a x -p 7002 dbsize",
+        ],
+        "0",
+        "dbsize --no-auth-warning -a x --cluster-only-masters",
+    ),
     (
         "empty",
         &["docker run -d --name one redis:7.0 redis-server /etc/redis.conf", "docker logs one"],
@@ -54,7 +70,7 @@ const CASES: [(&str, &[&str], &str, &str); 19] = [
             "get a",
         ],
         "NOAUTH Authentication required",
-        "the redirection to 7003 opened another",
+        "7003 needs a password",
     ),
     ("tutorial-6", &["redis-cli -c -p 7000"], "Connection refused", "such as 127.0.0.1:7001"),
     ("empty", &["redis-server ./redis.conf"], "can't open config file", "under Files"),
@@ -144,6 +160,11 @@ fn an_ordinary_reply_gets_no_remark() {
         "exec",
         "keys zzz*",
         "flushall",
+        "config set cluster-announce-port 7001",
+        "redis-cli -p 17001 ping",
+        "multi\ndiscard\nget b\nexec",
+        "multi\nconnect 127.0.0.1 7002\nget b\nexec",
+        "set b 1\nset a 1\nmulti\nflushall",
     ] {
         assert_eq!(why(&mut typed("tutorial-6", &["get a", line])), "", "{line}");
     }
@@ -192,4 +213,18 @@ fn a_remark_stays_below_its_reply_with_the_numbers_of_that_moment() {
     assert_eq!(tab.view().explanation.expect("an explanation").line, "keys *");
     tab.say("clear");
     assert!(tab.view().console.lines.iter().all(|it| it.class != REMARK_CLASS));
+}
+
+#[test]
+fn the_counts_are_those_of_the_reply_after_more_keys_are_added() {
+    let mut tab = typed("tutorial-6", &["set a 1", "set b 1", "dbsize"]);
+    tab.send(Msg::Class(ClassMsg::Do(LessonLine::Do("add-keys user:1..300".into()))));
+    tab.skip(3_000);
+    assert!(tab.world().nodes().all(|(_, node)| 90 < node.keyspace().len()));
+    assert_has(&why(&mut tab), "It has 1 of the cluster’s 2 keys.");
+}
+
+#[test]
+fn the_redis_command_function_is_not_the_shells_keyword() {
+    assert_has(&screen(&typed("tutorial-6", &["function list", "ping"])), "PONG");
 }

@@ -169,14 +169,16 @@ impl ConsoleHandler<'_> {
 
     pub(super) fn type_to(&mut self, client: ClientId, line: String) {
         *self.asked = None;
-        self.keep_remark();
+        self.find_remark();
         self.cx.act(Action::Type { client, line });
         self.wait_for_prompt(client);
     }
 
-    fn keep_remark(&mut self) {
+    /// Runs after every message, and before each line of a pasted text.
+    pub(crate) fn find_remark(&mut self) {
+        let has_ended = !self.prompt().is_busy();
         if let Some(run) = &self.cx.run {
-            self.remarks.keep_last(run);
+            self.remarks.follow(run, has_ended);
         }
     }
 
@@ -198,7 +200,7 @@ impl ConsoleHandler<'_> {
 
     /// Runs a shell line: records it in the run, then applies the actions that it results in.
     pub(super) fn send_to_shell(&mut self, front: Foreground, line: String) {
-        self.keep_remark();
+        self.find_remark();
         self.copy_changed_configs(&line);
         self.copy_image_tags(&line);
         let Some(run) = &self.cx.run else { return };

@@ -1,24 +1,22 @@
-//! Finds the remark below a surprising reply, and keeps it when the next line is typed.
+//! Finds the remark below a surprising reply, and keeps it.
 //!
 //! A remark depends on the cluster at the time of its reply, so it cannot be found again from a later moment.
 
 use super::shell::ShellReply;
-use crate::app::simulation::explanation::command_before;
 use crate::app::simulation::explanation::surprise::Surprise;
+use crate::app::simulation::explanation::{command_before, typed_line};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::{DockerOutput, until};
 use crate::primitives::Time;
 use crate::sim::{Entry, EntryId, What};
 
-/// The number of remarks that are kept.
-const MAX_KEPT: usize = 100;
+/// The number of typed lines whose remarks are kept.
+const MAX_KEPT: usize = 500;
 /// How many of a line's last pieces of output are searched for an error.
 const MAX_SEARCHED: usize = 40;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Remark {
-    /// The log entry of the typed line. Another branch may use the same id for another line.
-    pub(crate) typed: EntryId,
     pub(crate) line: String,
     /// When the reply ended.
     pub(crate) at: Time,
@@ -27,8 +25,9 @@ pub(crate) struct Remark {
 
 impl Remark {
     /// `None` unless the reply to the last typed line is surprising.
-    pub(crate) fn of_last_line(run: &Run) -> Option<Remark> {
-        let (log, (typed, line)) = (run.log(), command_before(run, run.world().now())?);
+    #[inline(never)]
+    fn of_last_line(run: &Run, (typed, line): (&Entry, &str)) -> Option<Remark> {
+        let log = run.log();
         let entries = until(run.index().terminals(), log.len()).iter().rev().map(|it| &log[*it]);
         let (mut at, mut printed) = (typed.at, printed_by_shell(run, typed));
         for entry in entries.take_while(|it| typed.id < it.id).take(MAX_SEARCHED) {
@@ -38,7 +37,7 @@ impl Remark {
             at = at.max(entry.at);
         }
         let surprise = Surprise::of(run, (typed, line), &printed)?;
-        Some(Remark { typed: typed.id, line: line.into(), at, surprise })
+        Some(Remark { line: line.into(), at, surprise })
     }
 }
 
@@ -61,20 +60,40 @@ fn printed_by_shell(run: &Run, typed: &Entry) -> Vec<String> {
     }
 }
 
-/// The remarks on the lines before the last one.
+/// A typed line whose reply has been judged.
+#[derive(Debug)]
+struct Judged {
+    /// Its log entry and its text. Another branch may use the same id for another line.
+    typed: (EntryId, Time, String),
+    remark: Option<Remark>,
+}
+
 #[derive(Debug, Default)]
-pub(crate) struct Remarks(Vec<Remark>);
+pub(crate) struct Remarks(Vec<Judged>);
 
 impl Remarks {
-    /// Runs before a line is typed.
-    pub(super) fn keep_last(&mut self, run: &Run) {
-        let Some((typed, _)) = command_before(run, run.world().now()) else { return };
-        self.0.retain(|it| it.typed != typed.id);
-        self.0.extend(Remark::of_last_line(run));
-        self.0.drain(..self.0.len().saturating_sub(MAX_KEPT));
+    /// Judges the last typed line, unless that is done. One without a remark is judged again until `has_ended`.
+    pub(super) fn follow(&mut self, run: &Run, has_ended: bool) {
+        let last = command_before(run, run.world().now());
+        let Some((entry, line)) = last.filter(|it| self.find(it.0).is_none()) else { return };
+        let remark = Remark::of_last_line(run, (entry, line));
+        if has_ended || remark.is_some() {
+            self.0.push(Judged { typed: (entry.id, entry.at, line.into()), remark });
+            self.0.drain(..self.0.len().saturating_sub(MAX_KEPT));
+        }
     }
 
-    pub(crate) fn all(&self) -> &[Remark] {
-        &self.0
+    fn find(&self, entry: &Entry) -> Option<&Judged> {
+        let wanted = (entry.id, entry.at, typed_line(entry)?);
+        self.0.iter().rfind(|Judged { typed: (id, at, line), .. }| (*id, *at, &line[..]) == wanted)
+    }
+
+    /// The remark on the line that was typed in this entry.
+    pub(crate) fn on(&self, entry: &Entry) -> Option<&Remark> {
+        self.find(entry)?.remark.as_ref()
+    }
+
+    pub(crate) fn all(&self) -> impl Iterator<Item = &Remark> {
+        self.0.iter().filter_map(|it| it.remark.as_ref())
     }
 }

@@ -3,15 +3,29 @@
 use crate::app::simulation::console::shell::address;
 use crate::app::simulation::console::shell::command::starts_redis_cli;
 use crate::app::simulation::run::Run;
+use crate::app::simulation::run::host_access::login_options;
+use crate::internal::key_census::KeyCensus;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Reply;
-use crate::primitives::quote::for_shell;
+use crate::primitives::quote::{self, for_shell};
 use crate::sim::history::{ClientKind, History, Operation, Outcome};
 use crate::sim::{Action, Entry, Place, What};
+use std::borrow::Cow;
 use std::net::{IpAddr, SocketAddr};
 
 /// How many operations around a line are searched.
 const NEARBY: u64 = 64;
+/// The beginnings of the settings whose values must differ between nodes.
+const OWN_SETTINGS: [&str; 8] = [
+    "port",
+    "bind",
+    "dir",
+    "dbfilename",
+    "cluster-port",
+    "cluster-announce-",
+    "replica-announce-",
+    "tls-port",
+];
 
 /// The characters that editors put in the place of command syntax, each with the text that was meant.
 const LOOKALIKES: [(char, &str); 11] = [
@@ -53,7 +67,8 @@ pub(crate) enum Surprise {
     /// A character only resembles command syntax.
     Punctuation {
         found: char,
-        corrected: String,
+        /// `None` if plain characters alone do not make the line valid, as with nested quotes.
+        corrected: Option<String>,
     },
     /// The name of a program was sent to a node.
     ProgramAtPrompt,
@@ -61,7 +76,8 @@ pub(crate) enum Surprise {
     OneNode {
         node: ContainerIx,
         scope: Scope,
-        command: String,
+        /// The arguments with which `redis-cli --cluster call` sends it to every node, if that would work.
+        call: Option<String>,
         /// The numbers of keys that the node and the cluster had afterwards.
         keys: [u64; 2],
     },
@@ -138,6 +154,7 @@ fn punctuation(line: &str) -> Option<Surprise> {
             quote = quote.xor(Some(letter));
         }
     }
+    let corrected = Some(corrected).filter(|it| quote::split(it.as_bytes()).is_some());
     Some(Surprise::Punctuation { found: found?, corrected })
 }
 
@@ -146,7 +163,10 @@ fn unused_port(run: &Run, printed: &str) -> Option<Surprise> {
         .strip_prefix("Could not connect to Redis at ")?
         .strip_suffix(": Connection refused")?;
     let (port, spec) = (target.rsplit_once(':')?.1.parse().ok(), run.world().spec());
-    let has_port = |ix| address::port(spec, ix) == port || address::published(spec, ix) == port;
+    let has_port = |ix| {
+        let bus = run.world().node(ix).map(|it| it.config().bus_port());
+        [address::port(spec, ix), address::published(spec, ix), bus].contains(&port)
+    };
     (port.is_some() && !spec.servers().any(|it| has_port(it.0))).then_some(Surprise::NoServer)
 }
 
@@ -177,6 +197,9 @@ fn one_node(run: &Run, operation: &Operation) -> Option<Surprise> {
     let scope = match (word(operation, 0).as_str(), word(operation, 1).as_str()) {
         ("keys" | "scan" | "dbsize" | "randomkey", _) | ("info", "keyspace") => Scope::Keys,
         ("flushall" | "flushdb", _) => Scope::Flush,
+        ("config", "set") if OWN_SETTINGS.iter().any(|it| word(operation, 2).starts_with(it)) => {
+            return None;
+        }
         ("config", "set")
         | ("acl", "setuser")
         | ("script" | "function", "load")
@@ -185,14 +208,41 @@ fn one_node(run: &Run, operation: &Operation) -> Option<Surprise> {
         ("publish", _) | ("pubsub", "channels" | "numsub" | "numpat") => Scope::Subscribers,
         _ => return None,
     };
-    let node = operation.node().filter(|_| operation.outcome == Outcome::Acknowledged)?;
-    let command = operation.command.iter().map(|it| for_shell(&String::from_utf8_lossy(it)));
-    let command = command.collect::<Vec<_>>().join(" ");
-    let server = run.world().node(node).filter(|it| 1 < it.cluster().size())?;
-    let keys = [server.keyspace().len() as u64, run.key_census().total().existing().into()];
+    let has_run = operation.outcome == Outcome::Acknowledged && !is_queued(operation);
+    let node = operation.node().filter(|_| has_run)?;
+    run.world().node(node).filter(|it| 1 < it.cluster().size())?;
+    let counts_keys = matches!(scope, Scope::Keys | Scope::Flush);
+    let keys = if counts_keys { keys_after(run, operation, node)? } else { [0, 0] };
     // A node that has all keys replies as a single server does.
-    let is_whole = matches!(scope, Scope::Keys | Scope::Flush) && keys[0] == keys[1];
-    (!is_whole).then_some(Surprise::OneNode { node, scope, command, keys })
+    let is_whole = counts_keys && keys[0] == keys[1];
+    let call = call_arguments(run, operation, node);
+    (!is_whole).then_some(Surprise::OneNode { node, scope, call, keys })
+}
+
+fn is_queued(operation: &Operation) -> bool {
+    matches!(operation.reply(), Some(Reply::Simple(it)) if it[..] == *b"QUEUED")
+}
+
+/// The numbers of keys of the node and of the cluster when the operation ended.
+fn keys_after(run: &Run, operation: &Operation, node: ContainerIx) -> Option<[u64; 2]> {
+    let world = run.timeline().find_world(operation.ended_at?, run.world().now(), &|_| true)?;
+    let mut census = KeyCensus::default();
+    census.update(&world);
+    Some([world.node(node)?.keyspace().len() as u64, census.total().existing().into()])
+}
+
+/// `None` for a cursor of one node, a new password, and an argument that redis-cli would take for an option.
+fn call_arguments(run: &Run, operation: &Operation, node: ContainerIx) -> Option<String> {
+    let command: Vec<_> = operation.command.iter().map(|it| String::from_utf8_lossy(it)).collect();
+    let is_password = |it: &Cow<'_, str>| it.eq_ignore_ascii_case("requirepass");
+    if word(operation, 0) == "scan"
+        || command.iter().any(|it| it.starts_with('-') || is_password(it))
+    {
+        return None;
+    }
+    let login = login_options(run.world(), node);
+    let words = command.iter().map(|it| &it[..]).chain(login.iter().map(|it| &it[..]));
+    Some(words.map(for_shell).collect::<Vec<_>>().join(" "))
 }
 
 fn missing_password(operation: &Operation) -> Option<Surprise> {
@@ -206,9 +256,13 @@ fn transaction(history: &History, exec: &Operation) -> Option<Surprise> {
     }
     let earlier = (exec.id.number().saturating_sub(NEARBY)..exec.id.number()).rev();
     let own = earlier.filter_map(|it| history.numbered(it)).filter(|it| it.client == exec.client);
-    let own: Vec<&Operation> = own.take_while(|it| word(it, 0) != "exec").collect();
-    let queued = &own[..own.iter().position(|it| word(it, 0) == "multi")?];
-    queued.iter().any(|it| it.was_redirected()).then_some(Surprise::Transaction)
+    let is_end = |it: &Operation| ["exec", "discard", "reset"].contains(&word(it, 0).as_str());
+    let own: Vec<&Operation> = own.take_while(|it| !is_end(it)).collect();
+    let multi = own.iter().position(|it| word(it, 0) == "multi")?;
+    let left_its_node = |it: &&Operation| {
+        it.was_redirected() && it.attempts.first().and_then(|it| it.node) == own[multi].node()
+    };
+    own[..multi].iter().any(left_its_node).then_some(Surprise::Transaction)
 }
 
 fn bound_to_loopback(run: &Run, operation: &Operation) -> Option<Surprise> {

@@ -77,7 +77,7 @@ pub enum Unknown {
 }
 
 /// First words that mark a line as a shell command, besides the names of the simulated shell's programs.
-const SHELL_WORDS: [&str; 45] = [
+const SHELL_WORDS: [&str; 44] = [
     "redis-cli",
     "docker",
     "docker-compose",
@@ -92,7 +92,6 @@ const SHELL_WORDS: [&str; 45] = [
     "until",
     "if",
     "case",
-    "function",
     "export",
     "unset",
     "source",
@@ -125,11 +124,15 @@ const SHELL_WORDS: [&str; 45] = [
     "redis-trib.rb",
 ];
 
+/// After any other word, `function` is the shell's keyword.
+const FUNCTION_SUBCOMMANDS: [&str; 9] =
+    ["delete", "dump", "flush", "help", "kill", "list", "load", "restore", "stats"];
+
 /// Whether a line is a shell command, wherever it is typed. At a `redis-cli` prompt, any other line goes to the node.
 pub fn is_for_a_shell(line: &str) -> bool {
     let line = line.trim_start().trim_start_matches("$ ");
     let first = line.split_whitespace().next().unwrap_or_default();
-    if is_redis(first) || first == "sort" || first.is_empty() {
+    if is_redis(first) || ["sort", "function"].contains(&first) || first.is_empty() {
         // `echo yes | redis-cli`, `echo $ID`, `set -e`, `time redis-cli`
         let second = line.split_whitespace().nth(1).unwrap_or_default();
         return match first {
@@ -138,6 +141,7 @@ pub fn is_for_a_shell(line: &str) -> bool {
             "sort" => {
                 second.starts_with('-') || line.split(' ').any(|it| it.starts_with(['|', '<', '>']))
             }
+            "function" => !FUNCTION_SUBCOMMANDS.iter().any(|it| it.eq_ignore_ascii_case(second)),
             "time" | "watch" => line.contains("redis-cli") || line.contains("docker"),
             _ => false,
         };

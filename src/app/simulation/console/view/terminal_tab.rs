@@ -6,12 +6,12 @@ use super::{
     ConsoleLine, MAX_LINES, container_names, container_progress, first_of_last, line, shell_output,
 };
 use crate::app::Session;
-use crate::app::simulation::console::remarks::Remark;
+use crate::app::simulation::console::remarks::{Remark, Remarks};
 use crate::app::simulation::console::shell::ShellReply;
 use crate::app::simulation::console::shell::notes::localize;
 use crate::app::simulation::console::shell::pipe_filters::Filter;
-use crate::app::simulation::explanation::typed_line;
 use crate::app::simulation::explanation::view::surprise;
+use crate::app::simulation::explanation::{command_before, typed_line};
 use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::requests::{latest, text};
 use crate::app::simulation::run::Run;
@@ -32,7 +32,7 @@ const MAX_ENTRIES: usize = 3 * MAX_LINES;
 pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let places = on_screen(session, run);
     let places = &places[first_of_last(places.len(), MAX_ENTRIES)..];
-    let mut lines = read(&session.page, run, places, session.remarks.all()).lines;
+    let mut lines = read(&session.page, run, places, Some(&session.remarks)).lines;
     lines.extend(remark(session, run).filter(|_| !lines.is_empty()));
     lines.extend(pressed(session, run).into_iter().flat_map(|it| it.lines));
     lines
@@ -40,8 +40,10 @@ pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
 
 /// The sentence below the reply to the last typed line, unless the screen was cleared after it.
 pub(super) fn remark(session: &Session, run: &Run) -> Option<ConsoleLine> {
-    let remark = Remark::of_last_line(run).filter(|it| session.wiped < Some(it.typed))?;
-    Some(remark_line(&session.page, run, &remark))
+    let now = run.world().now();
+    let (typed, _) = command_before(run, now).filter(|it| session.wiped < Some(it.0.id))?;
+    let remark = session.remarks.on(typed).filter(|it| it.at <= now)?;
+    Some(remark_line(&session.page, run, remark))
 }
 
 fn remark_line(page: &Page, run: &Run, remark: &Remark) -> ConsoleLine {
@@ -96,7 +98,7 @@ pub(super) fn last_without(
     let first = first.max(places.len().saturating_sub(max_entries));
     let mut places = places[first..].to_vec();
     places.retain(|&place| programs.iter().all(|&it| run.log()[place].who != Who::Client(it)));
-    read(&session.page, run, &places, &[])
+    read(&session.page, run, &places, None)
 }
 
 /// The log indexes of the terminal's entries since the screen was last cleared.
@@ -107,7 +109,7 @@ fn on_screen<'a>(session: &Session, run: &'a Run) -> &'a [usize] {
     &places[places.partition_point(|&place| log[place].id <= wiped)..]
 }
 
-fn read(page: &Page, run: &Run, places: &[usize], remarks: &[Remark]) -> Screen {
+fn read(page: &Page, run: &Run, places: &[usize], remarks: Option<&Remarks>) -> Screen {
     let log = run.log();
     let mut screen = Screen::default();
     let since = places.first().map(|&place| log[place].id);
@@ -118,8 +120,8 @@ fn read(page: &Page, run: &Run, places: &[usize], remarks: &[Remark]) -> Screen 
         while let Some(answer) = answers.next_if(|answer| answer.after < log[place].id) {
             screen.show_answer(run, answer);
         }
-        if let Some(typed) = typed_line(&log[place]) {
-            let own = remarks.iter().find(|it| it.typed == log[place].id && it.line == typed);
+        if typed_line(&log[place]).is_some() {
+            let own = remarks.and_then(|it| it.on(&log[place]));
             if let Some(previous) = std::mem::replace(&mut due, own).filter(|_| !screen.open) {
                 screen.end_pipe();
                 screen.lines.push(remark_line(page, run, previous));

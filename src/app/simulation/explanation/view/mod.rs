@@ -5,7 +5,6 @@ mod node_fields;
 pub(crate) mod surprise;
 
 use crate::app::Session;
-use crate::app::simulation::console::remarks::Remark;
 use crate::app::simulation::run::Run;
 use crate::i18n::text;
 use crate::protocol::msg::Msg;
@@ -24,8 +23,7 @@ fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanati
     let lang = session.page.lang;
     let (mut explanation, lesson) = match question {
         Question::Remark(says, at) => {
-            let last = Remark::of_last_line(run);
-            let all = session.remarks.all().iter().chain(&last).filter(|it| it.at == *at);
+            let all = session.remarks.all().filter(|it| it.at == *at);
             // The text tells apart the remarks of one moment, but it changes with the language.
             let remark = all.max_by_key(|it| surprise::remark(lang, run, &it.surprise) == *says)?;
             let (mut explanation, lesson) = surprise::draw(lang, run, remark);

@@ -8,7 +8,7 @@ use crate::i18n::{Arg, Lang, text, word};
 use crate::protocol::view::explanation::Explanation;
 use crate::protocol::view::rich;
 
-/// The id of its message, which has the attributes `title`, `cause` and `next`, and the name of the related lesson.
+/// The id of its message, which has the attributes `title`, `cause`, `next` and perhaps `by-hand`, and the name of the related lesson.
 fn kind(surprise: &Surprise) -> (&'static str, Option<&'static str>) {
     match surprise {
         Surprise::Punctuation { .. } => ("surprise-punctuation", None),
@@ -37,13 +37,19 @@ fn kind(surprise: &Surprise) -> (&'static str, Option<&'static str>) {
 fn values(run: &Run, surprise: &Surprise) -> Vec<(&'static str, Arg)> {
     match surprise {
         Surprise::Punctuation { found, corrected } => {
-            vec![("found", found.to_string().into()), ("line", corrected.as_str().into())]
+            vec![
+                ("found", found.to_string().into()),
+                ("line", corrected.clone().unwrap_or_default().into()),
+            ]
         }
-        Surprise::OneNode { node, command, keys: [own, all], .. } => {
+        Surprise::OneNode { node, call, keys: [own, all], .. } => {
             let spec = run.world().spec();
             let mut servers = spec.servers().zip(address::for_a_cluster(spec));
             let address = servers.find(|it| it.0.0 == *node).map(|it| it.1).unwrap_or_default();
-            let line = format!("redis-cli --cluster call {address} {command}");
+            let line = format!(
+                "redis-cli --cluster call {address} {}",
+                call.as_deref().unwrap_or_default()
+            );
             let who = ("who", run.name_of(*node).into());
             vec![who, ("own", (*own).into()), ("all", (*all).into()), ("line", line.into())]
         }
@@ -70,7 +76,13 @@ pub(super) fn draw(
     Remark { line, surprise, .. }: &Remark,
 ) -> (Explanation, Option<&'static str>) {
     let ((id, lesson), args) = (kind(surprise), values(run, surprise));
-    let paragraphs = ["cause", "next"].map(|it| rich::text(lang, &format!("{id}.{it}"), &args));
+    let next = match surprise {
+        Surprise::Punctuation { corrected: None, .. } | Surprise::OneNode { call: None, .. } => {
+            "by-hand"
+        }
+        _ => "next",
+    };
+    let paragraphs = ["cause", next].map(|it| rich::text(lang, &format!("{id}.{it}"), &args));
     let explanation = Explanation {
         title: word(lang, &format!("{id}.title")),
         line: line.clone(),
