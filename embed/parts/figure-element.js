@@ -41,7 +41,8 @@
     .caption button { min-height: 32px; margin-inline-start: 8px }
     .again { width: 40px }
     .is-narrow .caption { min-height: 64px; font-size: 14px; line-height: 20px }
-    @media print { :host { break-inside: avoid } .row, .status { visibility: hidden } .task { visibility: visible !important } .picture.is-outdated { opacity: 1 } }`;
+    @media print { :host { break-inside: avoid; -webkit-print-color-adjust: exact; print-color-adjust: exact }
+      .row, .status { visibility: hidden } .task { visibility: visible !important } .picture.is-outdated { opacity: 1 } }`;
   /** Below this width, the frame's caption has three lines. */
   const NARROW_PX = 520;
   const parts = (globalThis.slotlabParts ??= {});

@@ -31,7 +31,8 @@
     };
     addEventListener('message', resize);
     frame.addEventListener('load', sendTheme);
-    frame.loading = 'lazy';
+    // A figure has no still, so it must be there when the article is printed.
+    frame.loading = isFigure(options) ? 'eager' : 'lazy';
     frame.src = widgetUrl(home, { ...options, theme: theme?.current });
     frame.title = options.title ?? (options.lang?.startsWith('ko') ? '해시 슬롯 계산기' : 'Hash slot calculator');
     Object.assign(frame.style, { width: '100%', height: `${INITIAL_HEIGHT_PX[isFigure(options) ? 'figure' : 'steps']}px`, border: 0, display: 'block' });

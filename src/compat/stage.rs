@@ -18,8 +18,15 @@ pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
     let (mut stage, mut layout) = drawing::unlabelled(scene, runs, crate::sim::Place::Host, &[]);
     stage.tools = super::toolbar::of_scene(scene);
     let details = &|_| NodeDetails::default();
-    let labels =
-        LabelSource { scene, runs, part: None, hides_counts: false, fullest: None, details };
+    let labels = LabelSource {
+        scene,
+        runs,
+        part: None,
+        hides_counts: false,
+        is_figure: false,
+        fullest: None,
+        details,
+    };
     node_labels::draw(&labels, &mut stage, &mut layout);
     for named in slot_labels::of_keys(scene.keys) {
         named.draw(scene, &mut stage, &mut layout);

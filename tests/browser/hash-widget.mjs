@@ -87,6 +87,7 @@ test('as a figure it shows the slot on the bar and one caption, at a height that
   await expect(frame.locator('#steps')).toBeHidden();
   const size = () => frame.locator('body').evaluate(({ scrollWidth, offsetHeight }) => [scrollWidth <= innerWidth, offsetHeight]);
   expect(await size()).toEqual([true, 240]);
+  await expect(page.locator('iframe')).toHaveAttribute('loading', 'eager');
   await frame.locator('#key').fill('{user42}:cart');
   await expect(frame.locator('#caption')).toHaveText(/slot 14710, which 7003 serves.*braces/);
   await frame.locator('#key').fill('long'.repeat(50));

@@ -61,10 +61,18 @@ fn draw(
 fn content(svg: &str) -> Vec<String> {
     let mut all: Vec<_> = CONTENT
         .captures_iter(svg)
-        .filter_map(|it| Some(decode(it.get(1).or(it.get(2))?.as_str())))
+        .filter_map(|it| {
+            it.get(1).map(|it| decode(it.as_str())).or(it.get(2).map(|it| rounded(it.as_str())))
+        })
         .collect();
     all.sort();
     all
+}
+
+/// The last digits of a coordinate differ between a browser's sine and this program's.
+fn rounded(attribute: &str) -> String {
+    // The offset keeps round numbers such as 0.125 away from the boundary between two results.
+    attribute.parse::<f64>().map_or_else(|_| attribute.into(), |it| format!("{:.2}", it + 1e-6))
 }
 
 fn read(path: &Path) -> String {

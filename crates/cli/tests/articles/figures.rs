@@ -61,6 +61,12 @@ fn stills_are_written_for_all_figures_and_an_outdated_one_fails() {
     assert!(hosts.contains(">host-2<") && hosts.contains("prefers-color-scheme:dark"), "{hosts}");
     assert!(slotlab(&["test", &path]).1.ends_with(": 6 passed, 0 failed\n"));
 
+    let last_digits = regex_lite::Regex::new(r#"( x="\d+\.\d{9})\d+""#).expect("a pattern");
+    let ring = read_to_string(still(2)).expect("a still");
+    assert!(last_digits.is_match(&ring));
+    std::fs::write(still(2), &*last_digits.replace_all(&ring, "$1\"")).expect("it is writable");
+    assert_eq!(slotlab(&["test", &path]).0, 0, "a browser's coordinates are as good");
+
     let own_text = written.replacen("alt=\"A Redis", "alt=\"My Redis", 1);
     std::fs::write(&path, own_text.replace("kill 7002", "kill 7003")).expect("it is writable");
     let (code, out, _) = slotlab(&["test", &path]);

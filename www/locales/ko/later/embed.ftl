@@ -4,10 +4,10 @@ article-where = 게시할 플랫폼
 article-html = HTML이나 Markdown 본문에 이 한 줄을 붙여 넣으세요. Hugo는 markup.goldmark.renderer에 unsafe = true가 필요하고, Docusaurus는 스크립트를 사이트 설정에 넣어야 합니다.
 article-frame = 스크립트를 쓸 수 없는 곳에 붙여 넣으세요. 높이가 고정되며 사이트의 테마 전환을 따르지 않습니다.
 article-notion = /임베드(/embed)를 입력하고 이 주소를 붙여 넣으세요.
-article-velog = Velog에는 CodePen 프레임만 넣을 수 있습니다. CodePen에서 펜을 저장한 다음, 아래와 같은 임베드 코드를 붙여 넣으세요.
+article-velog = Velog에는 CodePen 프레임만 넣을 수 있습니다. CodePen에서 펜을 저장한 다음, 위와 같은 임베드 코드를 붙여 넣으세요.
 article-tistory = 편집기를 HTML 모드로 바꾸고 이 한 줄을 붙여 넣으세요.
 article-medium = Medium에는 CodePen을 넣을 수 있습니다. CodePen에서 펜을 저장한 다음, 그 주소만 한 줄에 붙여 넣으세요.
-article-dev = DEV에는 CodePen을 넣을 수 있습니다. CodePen에서 펜을 저장한 다음, 그 주소를 넣어 아래처럼 적으세요.
+article-dev = DEV에는 CodePen을 넣을 수 있습니다. CodePen에서 펜을 저장한 다음, 그 주소를 넣어 위처럼 적으세요.
 article-github = README에는 그림만 넣을 수 있습니다. 그림을 누르면 실행 중인 클러스터가 열립니다.
 article-pen = CodePen에서 열기
 article-picture = 그림 저장

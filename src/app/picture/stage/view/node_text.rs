@@ -41,6 +41,7 @@ pub(crate) struct LabelSource<'a> {
     pub(crate) runs: &'a [OwnedSlots],
     pub(crate) part: Option<&'a PartView>,
     pub(crate) hides_counts: bool,
+    pub(crate) is_figure: bool,
     /// The master with the most keys.
     pub(crate) fullest: Option<usize>,
     pub(crate) details: &'a dyn Fn(usize) -> NodeDetails,
@@ -73,11 +74,11 @@ impl LabelSource<'_> {
         self.has_few_shards() && !is_narrow(self.scene.size)
     }
 
-    /// A lesson's task may need the numbers on a phone too.
+    /// A lesson's task or a figure's text may need the numbers on a phone too.
     pub(super) fn numbers_boundaries(&self) -> bool {
         self.names_roles()
             || self.has_changed_slots()
-            || self.part.is_some() && self.has_few_shards()
+            || (self.part.is_some() || self.is_figure) && self.has_few_shards()
     }
 
     /// Whether the slots are not divided evenly, as create divides them.

@@ -55,6 +55,7 @@ pub(super) fn draw(
         runs: &source.runs,
         part: options.part,
         hides_counts: options.hides_keys,
+        is_figure: session.figure.is_some(),
         fullest: node_counts::fullest(&source).filter(|_| !options.hides_keys),
         details: &|node| NodeDetails {
             timer: timer_of(node),
