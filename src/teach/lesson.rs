@@ -101,6 +101,15 @@ impl ParsedLesson {
     }
 }
 
+/// A line of a `mistake` block.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct Mistake {
+    pub(crate) text: String,
+    pub(crate) check: Expression,
+    /// Whether the learner is on the right way and only has to go on, so that there is nothing to undo.
+    pub(crate) is_progress: bool,
+}
+
 /// One screen of a lesson, with at most one task.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct ParsedPart {
@@ -127,7 +136,7 @@ pub(crate) struct ParsedPart {
     pub(crate) failures: Option<FailureSpec>,
     pub(crate) score: Option<Score>,
     /// Explanations, each shown while its check holds.
-    pub(crate) mistakes: Vec<(String, Expression)>,
+    pub(crate) mistakes: Vec<Mistake>,
     pub(crate) view: PartView,
     /// The view once the prediction runs or the exercise is solved.
     pub(crate) answered_view: PartView,

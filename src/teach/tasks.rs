@@ -4,6 +4,7 @@ use super::ask::Expression;
 use super::blocks::Lines;
 use super::error::LessonError;
 use super::fill::fill;
+use super::lesson::Mistake;
 use super::lines::parse_line;
 use super::{Exercise, Predict, Why};
 
@@ -78,10 +79,13 @@ pub(super) fn why(line: usize, lines: &Lines<'_>) -> Result<Why, LessonError> {
     Ok(why)
 }
 
-pub(super) fn mistakes(lines: &Lines<'_>) -> Result<Vec<(String, Expression)>, LessonError> {
-    let mistake = |&(line, text): &(usize, &str)| match text.strip_prefix("- ") {
-        Some(text) => labelled_check(line, text),
-        None => Err(LessonError::new(line, "wrong-mistake-line")),
+pub(super) fn mistakes(lines: &Lines<'_>) -> Result<Vec<Mistake>, LessonError> {
+    let mistake = |&(line, text): &(usize, &str)| match text.split_once(' ') {
+        Some((sign @ ("-" | "+"), text)) => {
+            let (text, check) = labelled_check(line, text)?;
+            Ok(Mistake { text, check, is_progress: sign == "+" })
+        }
+        _ => Err(LessonError::new(line, "wrong-mistake-line")),
     };
     lines.iter().map(mistake).collect()
 }

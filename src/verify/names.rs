@@ -69,7 +69,10 @@ fn expressions(lesson: &ParsedLesson, nth: usize) -> Vec<Expression> {
     let checks = match &part.task {
         Task::Read => Vec::new(),
         Task::Predict(predict) => predict.choices.clone(),
-        Task::Exercise(exercise) => [&exercise.goals[..], &exercise.rules, &part.mistakes].concat(),
+        Task::Exercise(exercise) => {
+            let mistakes = part.mistakes.iter().map(|it| (it.text.clone(), it.check.clone()));
+            exercise.goals.iter().chain(&exercise.rules).cloned().chain(mistakes).collect()
+        }
     };
     let questions = lesson.questions(nth).iter().map(|it| (it.text.clone(), it.value.clone()));
     let (labels, mut all): (Vec<_>, Vec<_>) = checks.into_iter().chain(questions).unzip();

@@ -177,10 +177,11 @@ impl ExerciseRun {
         self.session.lesson_state().mistakes().into_iter().map(str::to_owned).collect()
     }
 
-    /// The first `mistake` line that was shown in this try.
+    /// The first `mistake` line that was shown in this try, except for those that say how to go on.
     pub(super) fn first_mistake(&self) -> Option<String> {
-        let index = *self.session.class.at.as_ref()?.mistakes.first()?;
-        Some(self.lesson.parts[self.part].mistakes[index].0.clone())
+        let shown = self.session.class.at.as_ref()?.mistakes.iter();
+        let mut lines = shown.map(|it| &self.lesson.parts[self.part].mistakes[*it]);
+        Some(lines.find(|it| !it.is_progress)?.text.clone())
     }
 
     /// The texts of the goals and rules that do not hold, the label of a score over its budget, and the first failure

@@ -101,14 +101,21 @@ impl<'a> LessonState<'a> {
             return Vec::new();
         };
         let all = 0..part.mistakes.len();
-        self.with_seen(|seen| all.filter(|it| part.mistakes[*it].1.holds(seen)).collect())
+        self.with_seen(|seen| all.filter(|it| part.mistakes[*it].check.holds(seen)).collect())
             .unwrap_or_default()
     }
 
     /// The texts of the mistakes that are shown, with their expressions in braces still unevaluated.
     pub(crate) fn mistakes(self) -> Vec<&'a str> {
-        let text = |index: usize| Some(self.part()?.mistakes.get(index)?.0.as_str());
+        let text = |index: usize| Some(self.part()?.mistakes.get(index)?.text.as_str());
         self.mistake_indexes().into_iter().filter_map(text).collect()
+    }
+
+    /// Whether the first of those lines only says how to go on, and no rule is broken.
+    pub(crate) fn shows_progress(self) -> bool {
+        let first = self.mistake_indexes().first().and_then(|it| self.part()?.mistakes.get(*it));
+        first.is_some_and(|it| it.is_progress)
+            && self.checks().is_some_and(|it| !it.1.contains(&false))
     }
 
     /// Whether an unsolved task has a broken rule or a mistake, or the learner has taken it over its budget.

@@ -77,7 +77,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("shop-replicas", "851ffdb9"),
     ("shop-servers", "8193361a"),
     ("shop-slots", "19dc277e"),
-    ("shop-writes", "52d6ba6f"),
+    ("shop-writes", "511bced2"),
     ("slot-allocation", "5208f563"),
     ("spare", "d3615f78 03549857"),
     ("too-stale", "177ad836 86f761ab"),

@@ -137,7 +137,7 @@ hop-label-late-write = 뒤늦게 적용
 hop-label-copy = 복제
 hop-label-no-copy = 사본 없음
 hop-label-lost = 쓰기 유실
-out-of-reach = 닿지 않음
+out-of-reach = 연결 안 됨
 
 ## 네트워크 규칙
 

@@ -21,6 +21,8 @@ pub struct LessonControlsView {
     pub challenge: Option<ChallengeHeading>,
     pub score: Option<ScoreView>,
     pub mistake: Option<Rich>,
+    /// Whether `mistake` only says how to go on, so that it is neither red nor has Undo.
+    pub is_progress: bool,
     /// The real commands of the finished part, or else of the learner's last action.
     pub commands: Vec<String>,
     pub summary: Option<StepSummary>,

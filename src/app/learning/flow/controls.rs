@@ -4,6 +4,7 @@ use crate::app::Session;
 use crate::app::controls::cluster_commands::wait_until;
 use crate::app::controls::keys::KeysPanel;
 use crate::app::effects::Effect;
+use crate::app::simulation::run::Run;
 use crate::app::simulation::run::branch_switch::RunMark;
 use crate::app::simulation::run::operations::sample::running_manager;
 use crate::internal::action::SimAction;
@@ -26,6 +27,13 @@ pub(crate) fn update(session: &mut Session, message: LessonControlsMessage) {
         }
         LessonControlsMessage::UndoMistake => {
             super::undo::undo_mistake(session);
+            let has_fault =
+                |run: &Run| run.has_open_failure() || run.world().rules().next().is_some();
+            if session.class.pace() == Some(Pace::Wait)
+                && session.run.as_ref().is_some_and(has_fault)
+            {
+                session.playback.pause();
+            }
             // The pressed button disappears.
             session.effects.push(Effect::See("checks"));
         }

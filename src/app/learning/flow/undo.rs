@@ -32,7 +32,7 @@ pub(crate) fn undo_mistake(session: &mut Session) {
     if session.class.at.iter().any(|at| at.design.is_some()) {
         return session.undo_step();
     }
-    while session.lesson_state().has_mistake() {
+    while session.lesson_state().has_mistake() && !session.lesson_state().shows_progress() {
         match session.past.undo_transition() {
             Some(way @ (Transition::Without(_) | Transition::Lane { .. })) => {
                 let branch = way.branch_id();

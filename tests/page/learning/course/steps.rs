@@ -9,6 +9,7 @@ use slotlab::model::spec::ContainerIx;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::failures::FailuresMessage;
 use slotlab::protocol::internal::keys::KeysMessage;
+use slotlab::protocol::internal::lesson_controls::LessonControlsMessage;
 use slotlab::protocol::internal::lesson_controls::LessonControlsView;
 use slotlab::protocol::internal::lesson_input::LessonInputMessage;
 use slotlab::protocol::internal::nodes::{NodesMessage, Role};
@@ -308,4 +309,42 @@ fn the_applications_map_is_drawn_and_follows_a_moved_slot() {
     assert_eq!(mapped(&tab), Some(tab.server("7002")));
     tab.answer();
     assert_eq!(mapped(&tab), Some(tab.server("7003")));
+}
+
+#[test]
+fn a_learner_who_is_on_the_right_way_is_told_to_go_on_without_undo() {
+    let cases: [(&str, &[&str], bool); 5] = [
+        ("shop-failover.timeout", &["kill 7002", "wait 30 s"], true),
+        ("shop-failover.timeout", &["kill 7001", "wait 30 s"], false),
+        (
+            "shop-failover.no-majority",
+            &["send to 7004 cluster failover takeover", "wait 10 s"],
+            true,
+        ),
+        ("shop-failover.no-majority", &["start 7001", "wait 10 s"], false),
+        (
+            "shop-servers.store-all",
+            &["add-keys user:1..300", "add-master", "add-master", "rebalance"],
+            true,
+        ),
+    ];
+    for (step, lines, is_progress) in cases {
+        let mut tab = Tab::at(&format!("course={step}"));
+        tab.run(lines);
+        let controls = tab.controls();
+        assert_eq!(
+            (controls.mistake.is_some(), controls.is_progress),
+            (true, is_progress),
+            "{lines:?}"
+        );
+    }
+}
+
+#[test]
+fn time_waits_again_when_undo_brings_a_partition_back() {
+    let mut tab = Tab::at("course=shop-writes.broken-promise");
+    tab.run(&["partition 7001 | rest", "send from 7001 set order:pen paid", "heal", "wait 1 s"]);
+    tab.session.playback.playing = true;
+    tab.dispatch(Message::LessonControls(LessonControlsMessage::UndoMistake));
+    assert!(tab.controls().awaits_play && tab.controls().mistake.is_none());
 }

@@ -5,9 +5,9 @@ use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::button::Button;
+use slotlab_protocol::internal::lesson_controls::LessonControlsView;
 use slotlab_protocol::internal::lesson_controls::{LessonControlsMessage, ScoreView, StepSummary};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::internal::{ActionButton, ManualPage};
 use yew::prelude::*;
 
@@ -59,13 +59,13 @@ pub(super) fn result(score: Option<&ScoreView>, lang: Lang, on_msg: &Callback<Ms
 
 /// The mistake notice with its Undo button. The live region is always mounted, so that a screen reader announces new
 /// content.
-pub(super) fn mistake(text: Option<&Rich>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn mistake(view: &LessonControlsView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let undo = Message::LessonControls(LessonControlsMessage::UndoMistake);
     html! {
-        <div class="mistake" aria-live="polite">
-            if let Some(text) = text {
+        <div class={classes!("mistake", view.is_progress.then_some("is-progress"))} aria-live="polite">
+            if let Some(text) = &view.mistake {
                 <p><RichText text={text.clone()} /></p>
-                <ActionButton button={Button::new(word(lang, "undo"), undo)} class="btn" {on_msg} />
+                if !view.is_progress { <ActionButton button={Button::new(word(lang, "undo"), undo)} class="btn" {on_msg} /> }
             }
         </div>
     }

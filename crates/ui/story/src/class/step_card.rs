@@ -81,7 +81,7 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                         <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
                     }
                     if shows_task { { task(props, screen, &play) } }
-                    { play::mistake(play.mistake.as_ref(), *lang, on_msg) }
+                    { play::mistake(&play, *lang, on_msg) }
                     if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &class.body, *lang, on_msg) } }
                     <ChallengeLinks {on_msg} />
                     <div class="after" id="after">{ pieces(&class.after) }</div>

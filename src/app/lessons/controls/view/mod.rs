@@ -44,6 +44,7 @@ fn of_part(session: &Session) -> Option<LessonControlsView> {
         challenge: challenge::heading(session, lesson),
         score: part.score.as_ref().map(|it| challenge::score(session, it, at.part)),
         mistake: challenge::mistake(session, part),
+        is_progress: session.lesson_state().shows_progress(),
         commands: if is_explained && !part.commands.is_empty() {
             part.commands.clone()
         } else if has_buttons && !view.offers(Control::Prompt) && part.rule.is_none() {

@@ -142,8 +142,10 @@ pub(super) fn draw_arrows(
 ) {
     let hops = arrows::between(scene, node);
     let inset = |pair: usize| 10.0 + 21.0 * pair as f64;
+    // With a retry, the last label reaches down to the numbers of the replies.
+    let margin = if 2 < hops.len() { 12.0 } else { 5.0 };
     let mut labels = Rect { y: client.bottom() + 8.0, h: card.y - client.bottom() - 14.0, ..card }
-        .inset(inset(hops.len().saturating_sub(1) / 2) + 5.0, 0.0);
+        .inset(inset(hops.len().saturating_sub(1) / 2) + margin, 0.0);
     let texts = arrow_texts(scene, node, labels.w, (labels.h / TEXT_LINE) as usize);
     for (nth, (&(index, hop), lines)) in hops.iter().zip(texts).enumerate() {
         if scene.shown_hops().len() <= index {

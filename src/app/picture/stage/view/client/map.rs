@@ -16,8 +16,10 @@ use crate::protocol::view::diagram::Shape;
 
 /// How far the map and its marks reach beyond the client's disc, in pixels.
 pub(super) const REACH: f64 = 10.0;
-/// The least length of a stale range, in pixels.
-const MIN_STALE: f64 = 6.0;
+/// The least length of a stale or a narrow range, in pixels.
+const MIN_LENGTH: f64 = 6.0;
+/// A map with more ranges has no room to widen the narrow ones.
+const MAX_WIDENED: usize = 12;
 
 #[inline(never)]
 pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLayout) -> Vec<Shape> {
@@ -32,14 +34,23 @@ pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLay
         Some(known) => known.1 += &path,
         None => paths.push((class, path)),
     };
+    let mut narrow = Vec::new();
     for range in &source.client.map {
         let shard = range.node.and_then(|it| source.scene.shards[source.index(it)?]);
         let (from, to) = (angle_of(range.first.number()), angle_of(range.last.number() + 1));
         let gap = ((to - from) / 4.0).min(1.5);
-        add(
-            format!("map-range {}", hue(shard)),
-            geometry::arc(center, radius, from + gap, to - gap),
-        );
+        let (wide_from, wide_to) = widened(from, to, radius);
+        if wide_from < from && source.client.map.len() <= MAX_WIDENED {
+            narrow.push((hue(shard), geometry::arc(center, radius, wide_from, wide_to)));
+        } else {
+            add(
+                format!("map-range {}", hue(shard)),
+                geometry::arc(center, radius, from + gap, to - gap),
+            );
+        }
+    }
+    for (hue, path) in narrow {
+        add(format!("map-range narrow {hue}"), path);
     }
     let stale = || ranges.iter().filter(|it| it.is_stale() && it.cached.is_some());
     for range in stale() {
@@ -60,8 +71,11 @@ pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLay
 }
 
 fn angles(range: &ComparedRange<'_>, radius: f64) -> (f64, f64) {
-    let (from, to) = (angle_of(range.first.number()), angle_of(range.last.number() + 1));
-    let wider = ((MIN_STALE / radius).to_degrees() - (to - from)).max(0.0) / 2.0;
+    widened(angle_of(range.first.number()), angle_of(range.last.number() + 1), radius)
+}
+
+fn widened(from: f64, to: f64, radius: f64) -> (f64, f64) {
+    let wider = ((MIN_LENGTH / radius).to_degrees() - (to - from)).max(0.0) / 2.0;
     (from - wider, to + wider)
 }
 
