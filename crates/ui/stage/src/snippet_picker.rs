@@ -47,14 +47,14 @@ pub fn SnippetPicker(
                     <button key={nth} aria-pressed={(nth == *chosen).to_string()} onclick={choose(nth)}>{ way.place }</button>
                 }) }
             </div>
+            { preparation_button(&way.first, *lang, on_picture) }
             <p class="row-of snippet">
-                <textarea class="field mono" rows="4" readonly=true value={way.code.clone()} aria-label={way.place} onfocus={Callback::from(select)} />
+                <textarea class="field mono" rows="3" readonly=true value={way.code.clone()} aria-label={way.place} onfocus={Callback::from(select)} />
                 <button class="btn pri" aria-live="polite" onclick={copy}>
                     { say(copied.message_for(&way.code, "share-code-copied").unwrap_or("share-code-copy")) }
                 </button>
             </p>
             <p class="sec" role="status">{ &way.how }</p>
-            { preparation_button(&way.first, *lang, on_picture) }
         </>
     }
 }
