@@ -40,7 +40,25 @@ const BOUND: &str =
     "docker run -d --name one redis:7.0 redis-server --cluster-enabled yes --bind 127.0.0.1";
 
 /// The lab, the typed lines, a part of the reply, and a part of its explanation.
-const CASES: [(&str, &[&str], &str, &str); 24] = [
+const CASES: [(&str, &[&str], &str, &str); 27] = [
+    (
+        "tutorial-6",
+        &["set a 1", "set b 1", "redis-cli -p 7001 --scan"],
+        "b",
+        "1 of the cluster’s 2",
+    ),
+    (
+        "tutorial-6",
+        &["redis-cli -c -p 7001 set a 1 && redis-cli -p 7001 dbsize"],
+        "0",
+        "Only 7001 answered. It has 0 of",
+    ),
+    (
+        "tutorial-6",
+        &["set a 1", "redis-cli -p 7001 flushall; redis-cli -p 7001 ping"],
+        "PONG",
+        "The cluster has 1 left.",
+    ),
     ("tutorial-6", &["set a 1", "set b 1", "scan 0"], "", "starts at cursor 0 on each"),
     ("tutorial-6", &["set a 1", "set b 1", "keys -*"], "", "each master in turn"),
     ("tutorial-6", &["config set requirepass x"], "OK", "each of the other nodes"),
@@ -155,6 +173,8 @@ fn an_ordinary_reply_gets_no_remark() {
         "set name O’Brien",
         "set range 1–5",
         "for port in 7001 7002 7003; do redis-cli -p $port dbsize; done",
+        "set a 1\nfor port in 7001 7002 7003; do redis-cli -p $port --scan; done",
+        "set a 1\nredis-cli -p 7001 dbsize; redis-cli -p 7003 keys '*'",
         "redis-cli --cluster call 127.0.0.1:7001 dbsize",
         "redis-cli -p 7002 ping",
         "exec",
@@ -227,4 +247,22 @@ fn the_counts_are_those_of_the_reply_after_more_keys_are_added() {
 #[test]
 fn the_redis_command_function_is_not_the_shells_keyword() {
     assert_has(&screen(&typed("tutorial-6", &["function list", "ping"])), "PONG");
+}
+
+#[test]
+fn a_slow_loop_over_all_masters_gets_no_remark_after_its_first_reply() {
+    let mut tab = typed("tutorial-6", &["set a 1"]);
+    tab.send(Msg::Input(
+        "for p in 7001 7002 7003; do redis-cli -p $p dbsize; sleep 1; done".into(),
+    ));
+    tab.send(Msg::Submit);
+    for _ in 0..10 {
+        tab.skip(500);
+        assert_eq!(why(&mut tab), "", "{}", screen(&tab));
+    }
+}
+
+#[test]
+fn monitor_gets_its_remark_while_it_runs() {
+    assert_has(&why(&mut typed("tutorial-6", &["monitor"])), "7001");
 }

@@ -26,7 +26,7 @@ pub(crate) struct Remark {
 impl Remark {
     /// `None` unless the reply to the last typed line is surprising.
     #[inline(never)]
-    fn of_last_line(run: &Run, (typed, line): (&Entry, &str)) -> Option<Remark> {
+    fn of_last_line(run: &Run, (typed, line): (&Entry, &str), has_ended: bool) -> Option<Remark> {
         let log = run.log();
         let entries = until(run.index().terminals(), log.len()).iter().rev().map(|it| &log[*it]);
         let (mut at, mut printed) = (typed.at, printed_by_shell(run, typed));
@@ -36,7 +36,7 @@ impl Remark {
             printed.extend(text.lines().rev().take(MAX_SEARCHED).map(str::to_owned));
             at = at.max(entry.at);
         }
-        let surprise = Surprise::of(run, (typed, line), &printed)?;
+        let surprise = Surprise::of(run, (typed, line), &printed, has_ended)?;
         Some(Remark { line: line.into(), at, surprise })
     }
 }
@@ -76,7 +76,7 @@ impl Remarks {
     pub(super) fn follow(&mut self, run: &Run, has_ended: bool) {
         let last = command_before(run, run.world().now());
         let Some((entry, line)) = last.filter(|it| self.find(it.0).is_none()) else { return };
-        let remark = Remark::of_last_line(run, (entry, line));
+        let remark = Remark::of_last_line(run, (entry, line), has_ended);
         if has_ended || remark.is_some() {
             self.0.push(Judged { typed: (entry.id, entry.at, line.into()), remark });
             self.0.drain(..self.0.len().saturating_sub(MAX_KEPT));

@@ -13,8 +13,10 @@ use crate::sim::{Action, Entry, Place, What};
 use std::borrow::Cow;
 use std::net::{IpAddr, SocketAddr};
 
-/// How many operations around a line are searched.
+/// How many operations before an `EXEC` are searched.
 const NEARBY: u64 = 64;
+/// How many operations after a line are searched. A longer line gets no remark on its commands.
+const MAX_SENT: u64 = 4096;
 /// The beginnings of the settings whose values must differ between nodes.
 const OWN_SETTINGS: [&str; 8] = [
     "port",
@@ -100,12 +102,13 @@ pub(crate) enum Surprise {
 }
 
 impl Surprise {
-    /// The surprise in the last typed line, whose output is `printed`.
+    /// The surprise in the last typed line, whose output so far is `printed`.
     #[inline(never)]
     pub(crate) fn of(
         run: &Run,
         (typed, line): (&Entry, &str),
         printed: &[String],
+        has_ended: bool,
     ) -> Option<Surprise> {
         let has = |part: &str| printed.iter().any(|it| it.contains(part));
         if matches!(typed.what, What::Action(Action::Type { .. })) && starts_redis_cli(line) {
@@ -116,12 +119,13 @@ impl Surprise {
         let error = || ERRORS.into_iter().find(|it| has(it.0)).map(|it| it.1);
         let no_server = || printed.iter().find_map(|it| unused_port(run, it));
         punctuation(line).or(comment).or_else(error).or_else(no_server).or_else(|| {
-            let operation = only_operation(run, typed)?;
-            let bind = || bound_to_loopback(run, operation);
+            let sent = operations_of(run.world().history(), typed);
+            let of_one_node = || one_node(run, &sent, has_ended);
+            let [operation] = sent[..] else { return of_one_node() };
             transaction(run.world().history(), operation)
-                .or_else(|| one_node(run, operation))
+                .or_else(of_one_node)
                 .or_else(|| missing_password(operation))
-                .or_else(bind)
+                .or_else(|| bound_to_loopback(run, operation))
                 .or_else(|| container_address(run, typed, operation))
         })
     }
@@ -170,9 +174,8 @@ fn unused_port(run: &Run, printed: &str) -> Option<Surprise> {
     (port.is_some() && !spec.servers().any(|it| has_port(it.0))).then_some(Surprise::NoServer)
 }
 
-/// The command that a line has sent, unless it sent several, as a loop over all nodes does.
-fn only_operation<'a>(run: &'a Run, typed: &Entry) -> Option<&'a Operation> {
-    let history = run.world().history();
+/// The commands that a line has sent, including each `SCAN` of `--scan`.
+fn operations_of<'a>(history: &'a History, typed: &Entry) -> Vec<&'a Operation> {
     let (mut first, mut end) = (0, history.end());
     while first < end {
         let middle = first.midpoint(end);
@@ -182,9 +185,12 @@ fn only_operation<'a>(run: &'a Run, typed: &Entry) -> Option<&'a Operation> {
             end = middle;
         }
     }
-    let later = (first..first + NEARBY).filter_map(|it| history.numbered(it));
-    let mut own = later.filter(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary);
-    own.next().filter(|_| own.next().is_none())
+    if first + MAX_SENT < history.end() {
+        return Vec::new();
+    }
+    let later = (first..history.end()).filter_map(|it| history.numbered(it));
+    let is_asked_for = |it: &Operation| !it.is_auxiliary || word(it, 0) == "scan";
+    later.filter(|it| it.kind == ClientKind::RedisCli && is_asked_for(it)).collect()
 }
 
 /// The argument with this index, in lower case.
@@ -193,8 +199,8 @@ fn word(operation: &Operation, index: usize) -> String {
     argument.unwrap_or_default().to_lowercase()
 }
 
-fn one_node(run: &Run, operation: &Operation) -> Option<Surprise> {
-    let scope = match (word(operation, 0).as_str(), word(operation, 1).as_str()) {
+fn scope(operation: &Operation) -> Option<Scope> {
+    Some(match (word(operation, 0).as_str(), word(operation, 1).as_str()) {
         ("keys" | "scan" | "dbsize" | "randomkey", _) | ("info", "keyspace") => Scope::Keys,
         ("flushall" | "flushdb", _) => Scope::Flush,
         ("config", "set") if OWN_SETTINGS.iter().any(|it| word(operation, 2).starts_with(it)) => {
@@ -207,7 +213,17 @@ fn one_node(run: &Run, operation: &Operation) -> Option<Surprise> {
         ("monitor", _) | ("slowlog", "get") => Scope::Activity,
         ("publish", _) | ("pubsub", "channels" | "numsub" | "numpat") => Scope::Subscribers,
         _ => return None,
-    };
+    })
+}
+
+/// A line that asks several nodes is no surprise, and a line that still runs may yet ask another one.
+fn one_node(run: &Run, sent: &[&Operation], has_ended: bool) -> Option<Surprise> {
+    let mut keyless = sent.iter().rev().filter_map(|it| Some((*it, scope(it)?)));
+    let (operation, scope) = keyless.next()?;
+    let is_final = has_ended || word(operation, 0) == "monitor";
+    if !is_final || keyless.any(|it| it.0.node() != operation.node()) {
+        return None;
+    }
     let has_run = operation.outcome == Outcome::Acknowledged && !is_queued(operation);
     let node = operation.node().filter(|_| has_run)?;
     run.world().node(node).filter(|it| 1 < it.cluster().size())?;
