@@ -211,7 +211,11 @@ fn a_stream_is_as_wide_as_its_share_fails_at_a_dead_master_and_moves_to_its_succ
     tab.kill("7002");
     tab.skip(1_500);
     assert_eq!(stream_nodes(&tab), ["7001", "7002!", "7003"]);
-    assert!(tab.labels().iter().any(|it| it.ends_with("% fail")), "{:?}", tab.labels());
+    assert!(
+        tab.labels().iter().any(|it| it.ends_with("% of all requests fail")),
+        "{:?}",
+        tab.labels()
+    );
     tab.skip(12_000);
     assert_eq!(stream_nodes(&tab), ["7001", "7003", "7005"]);
     let shares = tab.view().data.nodes.iter().filter_map(|it| it.share).max();

@@ -119,6 +119,7 @@ client-stale-map = its map still
     .rest = says { $who }
     .says = The map still names { $who } for slots that have another owner.
 stream-fails = { $share }% fail
+    .long = { $share }% of all requests fail
     .says = { $share }% of its requests fail at { $who }.
 hop-label-waiting = { $command }: no reply yet
     .short = waiting…

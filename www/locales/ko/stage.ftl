@@ -118,6 +118,7 @@ client-stale-map = 맵에는 아직
     .rest = { $who }
     .says = 담당이 바뀐 슬롯이 맵에는 아직 { JOSA($who, "으로", "로") } 적혀 있습니다.
 stream-fails = { $share }% 실패
+    .long = 전체 요청의 { $share }% 실패
     .says = 요청의 { $share }%가 { $who }에서 실패합니다.
 hop-label-waiting = { $command }: 응답 대기 중
     .short = 대기 중…

@@ -2,7 +2,7 @@
 
 use super::{Source, side_label};
 use crate::app::picture::stage::view::drawing::Stage;
-use crate::app::picture::stage::view::label_layout::{LabelLayout, LabelLine, LabelWords};
+use crate::app::picture::stage::view::label_layout::{Area, LabelLayout, LabelLine, LabelWords};
 use crate::app::simulation::current_client::streams::{Stream, percent};
 use crate::app::simulation::run::view::slot_owners::hue;
 use crate::app::text_width::{Typeface, width};
@@ -87,14 +87,17 @@ fn label_failures(
 ) {
     for (node, share, line, whole) in failing {
         let args = [("share", u64::from(share).into()), ("who", source.run.name_of(node).into())];
-        let says = text(source.scene.lang, "stream-fails", &args);
-        let size = (width(&says, Typeface::SmallBold), Typeface::SmallBold.height());
-        let spots =
-            [1.0, -1.0].map(|side| side_label::spots(line, side, whole / 2.0 + 4.0, size)).concat();
-        stage.labels.extend(layout.place(
-            &LabelWords::new(vec![LabelLine::new(says, Typeface::SmallBold, "bad")]),
-            &spots,
-        ));
+        // The long form says what the percentage is of, but gives way where it would cover a line.
+        let free = layout.clone();
+        let mut place = |id: &str, fits: &dyn Fn(&Area) -> bool| {
+            let says = text(source.scene.lang, id, &args);
+            let size = (width(&says, Typeface::SmallBold), Typeface::SmallBold.height());
+            let spots = [1.0, -1.0].map(|it| side_label::spots(line, it, whole / 2.0 + 4.0, size));
+            let words = LabelWords::new(vec![LabelLine::new(says, Typeface::SmallBold, "bad")]);
+            layout.place_where(&words, &spots.concat(), fits)
+        };
+        let label = place("stream-fails.long", &|it| free.is_clear(it));
+        stage.labels.extend(label.or_else(|| place("stream-fails", &|_| true)));
         stage.client.says += &format!(" {}", text(source.scene.lang, "stream-fails.says", &args));
     }
 }
