@@ -14,7 +14,7 @@ const isScriptTag = (snippet) => /^<script.*<\/script>$/s.test(snippet);
 async function expectWorking(page, snippet) {
   const frame = page.frameLocator('iframe');
   if (snippet.includes('hash')) {
-    await frame.locator('#slot', { hasText: /\d/ }).waitFor();
+    await frame.locator(snippet.includes(' figure') ? '#result' : '#slot', { hasText: /\d/ }).waitFor();
   } else if (snippet.startsWith('<iframe')) {
     await frame.locator('.unwanted').waitFor();
   } else {
@@ -22,7 +22,7 @@ async function expectWorking(page, snippet) {
     expect(nodes).toHaveLength(snippet.includes('src=') ? 3 : 6);
   }
   const { width, height } = await page.locator('iframe').boundingBox();
-  expect(Math.min(width, height)).toBeGreaterThan(350);
+  expect(Math.min(width, height)).toBeGreaterThan(snippet.startsWith('<slotlab-hash figure') ? 200 : 350);
 }
 
 test('every element and frame of the guide works', async ({ open }) => {
