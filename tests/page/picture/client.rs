@@ -464,3 +464,14 @@ fn a_redirection_that_is_not_followed_is_drawn_as_an_error() {
     assert_has(&class_of_reply("redis-cli -c -p 7001 get order:hat"), "hop reply wrn");
     assert_has(&class_of_reply("redis-cli -p 7001 get order:hat"), "hop reply bad");
 }
+
+#[test]
+fn one_of_several_failing_streams_does_not_speak_for_all_requests() {
+    let mut tab = shop();
+    traffic(&mut tab, TrafficMode::Even);
+    tab.kill("7002");
+    tab.kill("7003");
+    tab.skip(1_500);
+    let failing: Vec<_> = tab.labels().into_iter().filter(|it| it.ends_with(" fail")).collect();
+    assert!(failing.len() == 2 && failing.iter().all(|it| it.ends_with("% fail")), "{failing:?}");
+}

@@ -40,7 +40,13 @@ const BOUND: &str =
     "docker run -d --name one redis:7.0 redis-server --cluster-enabled yes --bind 127.0.0.1";
 
 /// The lab, the typed lines, a part of the reply, and a part of its explanation.
-const CASES: [(&str, &[&str], &str, &str); 27] = [
+const CASES: [(&str, &[&str], &str, &str); 28] = [
+    (
+        "tutorial-6",
+        &["set a 1", "set b 1", "redis-cli -p 7001 --scan | xargs redis-cli -p 7001 del"],
+        "1",
+        "It has 0 of the cluster’s 1 key.",
+    ),
     (
         "tutorial-6",
         &["set a 1", "set b 1", "redis-cli -p 7001 --scan"],
@@ -168,13 +174,15 @@ fn a_surprising_reply_stays_exact_and_gets_its_cause() {
 
 #[test]
 fn an_ordinary_reply_gets_no_remark() {
-    for line in [
+    let lines = [
         "set note \"she said “hi” – twice\"",
         "set name O’Brien",
         "set range 1–5",
         "for port in 7001 7002 7003; do redis-cli -p $port dbsize; done",
         "set a 1\nfor port in 7001 7002 7003; do redis-cli -p $port --scan; done",
         "set a 1\nredis-cli -p 7001 dbsize; redis-cli -p 7003 keys '*'",
+        "set a 1\nredis-cli -p 7001 dbsize; redis-cli -p 7003 info | grep db0",
+        "set a 1\nredis-cli -p 7001 flushall; redis-cli --cluster call 127.0.0.1:7001 flushall",
         "redis-cli --cluster call 127.0.0.1:7001 dbsize",
         "redis-cli -p 7002 ping",
         "exec",
@@ -185,9 +193,9 @@ fn an_ordinary_reply_gets_no_remark() {
         "multi\ndiscard\nget b\nexec",
         "multi\nconnect 127.0.0.1 7002\nget b\nexec",
         "set b 1\nset a 1\nmulti\nflushall",
-    ] {
-        assert_eq!(why(&mut typed("tutorial-6", &["get a", line])), "", "{line}");
-    }
+    ];
+    let has_remark = |line: &&str| !why(&mut typed("tutorial-6", &["get a", line])).is_empty();
+    assert_eq!(lines.into_iter().filter(has_remark).collect::<Vec<_>>(), [""; 0]);
     assert_eq!(why(&mut typed("empty", &["redis-server --daemonize yes", "redis-cli dbsize"])), "");
 }
 
@@ -265,4 +273,12 @@ fn a_slow_loop_over_all_masters_gets_no_remark_after_its_first_reply() {
 #[test]
 fn monitor_gets_its_remark_while_it_runs() {
     assert_has(&why(&mut typed("tutorial-6", &["monitor"])), "7001");
+}
+
+#[test]
+fn a_command_of_a_background_job_is_not_taken_for_the_next_lines() {
+    let job = "for p in 7001 7002 7003; do redis-cli -p $p dbsize; sleep 4; done &";
+    assert_eq!(why(&mut typed("tutorial-6", &["set a 1", job, "sleep 2"])), "");
+    let later = ["set a 1", "sleep 1 &", "redis-cli -p 7001 dbsize"];
+    assert_has(&why(&mut typed("tutorial-6", &later)), "Only 7001 answered");
 }

@@ -135,6 +135,14 @@ impl Terminals {
         })
     }
 
+    /// The scripts that were started with `&` up to the entry `last`.
+    pub(crate) fn background_jobs(&self, last: EntryId) -> impl Iterator<Item = ClientId> {
+        self.0.range(..=last).filter_map(|(_, event)| match event {
+            TerminalEvent::Background(terminal) => Some(terminal.client),
+            _ => None,
+        })
+    }
+
     fn opened(&self) -> impl DoubleEndedIterator<Item = &Terminal> {
         self.0.values().filter_map(|event| match event {
             TerminalEvent::Opened(terminal) | TerminalEvent::Background(terminal) => Some(terminal),

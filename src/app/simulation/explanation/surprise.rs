@@ -9,7 +9,7 @@ use crate::model::spec::ContainerIx;
 use crate::primitives::Reply;
 use crate::primitives::quote::{self, for_shell};
 use crate::sim::history::{ClientKind, History, Operation, Outcome};
-use crate::sim::{Action, Entry, Place, What};
+use crate::sim::{Action, Entry, EntryId, Place, What};
 use std::borrow::Cow;
 use std::net::{IpAddr, SocketAddr};
 
@@ -80,7 +80,7 @@ pub(crate) enum Surprise {
         scope: Scope,
         /// The arguments with which `redis-cli --cluster call` sends it to every node, if that would work.
         call: Option<String>,
-        /// The numbers of keys that the node and the cluster had afterwards.
+        /// The numbers of keys that the node and the cluster had after the line.
         keys: [u64; 2],
     },
     /// A redirection led to this node, to which the client has not sent its password.
@@ -119,7 +119,7 @@ impl Surprise {
         let error = || ERRORS.into_iter().find(|it| has(it.0)).map(|it| it.1);
         let no_server = || printed.iter().find_map(|it| unused_port(run, it));
         punctuation(line).or(comment).or_else(error).or_else(no_server).or_else(|| {
-            let sent = operations_of(run.world().history(), typed);
+            let sent = operations_of(run, typed)?;
             let of_one_node = || one_node(run, &sent, has_ended);
             let [operation] = sent[..] else { return of_one_node() };
             transaction(run.world().history(), operation)
@@ -174,8 +174,18 @@ fn unused_port(run: &Run, printed: &str) -> Option<Surprise> {
     (port.is_some() && !spec.servers().any(|it| has_port(it.0))).then_some(Surprise::NoServer)
 }
 
-/// The commands that a line has sent, including each `SCAN` of `--scan`.
-fn operations_of<'a>(history: &'a History, typed: &Entry) -> Vec<&'a Operation> {
+/// Whether a background job was running at this line or began with it. The history does not tell their commands apart.
+fn overlaps_job(run: &Run, typed: &Entry) -> bool {
+    let place = run.log().partition_point(|it| it.id < typed.id);
+    // A program starts in the entry after its line.
+    let mut jobs = run.branch_data().terminals.background_jobs(EntryId(typed.id.0 + 1));
+    jobs.any(|it| run.index().ended(it, place).is_none())
+}
+
+/// The commands that a line has sent, including each `SCAN` of `--scan`. `None` if they are not all known, as those of
+/// `redis-cli --cluster` are not.
+fn operations_of<'a>(run: &'a Run, typed: &Entry) -> Option<Vec<&'a Operation>> {
+    let history = run.world().history();
     let (mut first, mut end) = (0, history.end());
     while first < end {
         let middle = first.midpoint(end);
@@ -185,12 +195,15 @@ fn operations_of<'a>(history: &'a History, typed: &Entry) -> Vec<&'a Operation> 
             end = middle;
         }
     }
-    if first + MAX_SENT < history.end() {
-        return Vec::new();
+    let later = || (first..history.end()).filter_map(|it| history.numbered(it));
+    if first + MAX_SENT < history.end()
+        || overlaps_job(run, typed)
+        || later().any(|it| it.kind == ClientKind::ClusterManager)
+    {
+        return None;
     }
-    let later = (first..history.end()).filter_map(|it| history.numbered(it));
     let is_asked_for = |it: &Operation| !it.is_auxiliary || word(it, 0) == "scan";
-    later.filter(|it| it.kind == ClientKind::RedisCli && is_asked_for(it)).collect()
+    Some(later().filter(|it| it.kind == ClientKind::RedisCli && is_asked_for(it)).collect())
 }
 
 /// The argument with this index, in lower case.
@@ -218,17 +231,16 @@ fn scope(operation: &Operation) -> Option<Scope> {
 
 /// A line that asks several nodes is no surprise, and a line that still runs may yet ask another one.
 fn one_node(run: &Run, sent: &[&Operation], has_ended: bool) -> Option<Surprise> {
-    let mut keyless = sent.iter().rev().filter_map(|it| Some((*it, scope(it)?)));
-    let (operation, scope) = keyless.next()?;
+    let (operation, scope) = sent.iter().rev().find_map(|it| Some((*it, scope(it)?)))?;
     let is_final = has_ended || word(operation, 0) == "monitor";
-    if !is_final || keyless.any(|it| it.0.node() != operation.node()) {
+    if !is_final || sent.iter().any(|it| it.slot().is_none() && it.node() != operation.node()) {
         return None;
     }
     let has_run = operation.outcome == Outcome::Acknowledged && !is_queued(operation);
     let node = operation.node().filter(|_| has_run)?;
     run.world().node(node).filter(|it| 1 < it.cluster().size())?;
     let counts_keys = matches!(scope, Scope::Keys | Scope::Flush);
-    let keys = if counts_keys { keys_after(run, operation, node)? } else { [0, 0] };
+    let keys = if counts_keys { keys_after(run, sent.last()?, node)? } else { [0, 0] };
     // A node that has all keys replies as a single server does.
     let is_whole = counts_keys && keys[0] == keys[1];
     let call = call_arguments(run, operation, node);

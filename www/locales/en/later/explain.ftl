@@ -70,7 +70,10 @@ surprise-program = You are already inside redis-cli. Type exit first.
     .title = redis-cli is a program, not a Redis command
     .cause = The redis-cli that you started sends every line to its node, which knows no such command.
     .next = Type `exit` to return to the shell, and run the line there.
-surprise-keys = Only { $who } answered. It has { $own } of the cluster’s { $all } keys.
+surprise-keys = Only { $who } answered. It has { $own } of the cluster’s { $all ->
+        [one] 1 key
+       *[other] { $all } keys
+    }.
     .title = A node sees only its own keys
     .cause = This command names no key, so { $who } answers it alone and never redirects it, even with `redis-cli -c`. The other masters hold the other keys.
     .next = In the shell, ask every master: `{ $line } --cluster-only-masters`

@@ -85,9 +85,10 @@ fn label_failures(
     stage: &mut Stage,
     layout: &mut LabelLayout,
 ) {
+    let is_only = source.client.streams.iter().filter(|it| 0 < it.failed).count() == 1;
     for (node, share, line, whole) in failing {
         let args = [("share", u64::from(share).into()), ("who", source.run.name_of(node).into())];
-        // The long form says what the percentage is of, but gives way where it would cover a line.
+        // The long form reads as the total, so it needs the other streams to be served. It also needs a clear place.
         let free = layout.clone();
         let mut place = |id: &str, fits: &dyn Fn(&Area) -> bool| {
             let says = text(source.scene.lang, id, &args);
@@ -96,7 +97,7 @@ fn label_failures(
             let words = LabelWords::new(vec![LabelLine::new(says, Typeface::SmallBold, "bad")]);
             layout.place_where(&words, &spots.concat(), fits)
         };
-        let label = place("stream-fails.long", &|it| free.is_clear(it));
+        let label = place("stream-fails.long", &|it| is_only && free.is_clear(it));
         stage.labels.extend(label.or_else(|| place("stream-fails", &|_| true)));
         stage.client.says += &format!(" {}", text(source.scene.lang, "stream-fails.says", &args));
     }
