@@ -14,6 +14,7 @@ impl Session {
         if dialog == Some(Dialog::Embed) {
             let untouched = self.run.as_ref().is_some_and(|run| run.user_actions() == 0);
             let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
+            self.embed_form.resume(self.shelf.open().lab, chosen);
             chosen.first_sketch.take();
             self.embed_form.content.take();
             // When opened from a built-in lesson, preselect that lesson for the embed.
@@ -45,15 +46,28 @@ impl Session {
             }
             EmbedMsg::Lesson(_) | EmbedMsg::Task(_) | EmbedMsg::Height(_) | EmbedMsg::Theme(_) => {}
         }
+        let is_stored = matches!(pick, EmbedMsg::Task(_) | EmbedMsg::Height(_));
         if let Some(embedding) = &mut self.embedding {
             embedding.pick(pick);
+        }
+        if is_stored {
+            self.save_embed_draft();
+        }
+    }
+
+    fn save_embed_draft(&mut self) {
+        if let Some(embedding) = &self.embedding {
+            self.embed_form.save(self.shelf.open().lab, embedding, &mut self.effects);
         }
     }
 
     pub(super) fn on_embed_form(&mut self, message: EmbedFormMessage) {
         match message {
             EmbedFormMessage::Compact(is_on) => self.embed_form.is_playground = !is_on,
-            EmbedFormMessage::Buttons(text) => self.embed_form.buttons = text,
+            EmbedFormMessage::Buttons(text) => {
+                self.embed_form.buttons = text;
+                self.save_embed_draft();
+            }
             // `Backend` answers this with the still's frames.
             EmbedFormMessage::SaveStill => {}
         }

@@ -11,6 +11,7 @@ use crate::app::controls::pins::Pins;
 use crate::app::effects::{BrowserState, Effect, Effects, HistoryUpdate};
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
+use crate::app::labs::sharing::embed_options::EmbedForm;
 use crate::app::labs::storage::open_lab::Open;
 use crate::app::labs::storage::{Storage, last_moment};
 use crate::app::labs::store::LabStore;
@@ -147,6 +148,7 @@ impl Session {
         super::bar::restore(&mut session, kept);
         session.keys_panel = KeysPanel::restore(kept);
         session.pins = Pins::restore(kept);
+        session.embed_form = EmbedForm::restore(kept);
         session.challenges = Challenges::restore(kept);
         session.steps = Steps::restore(kept);
         session.playback.seen = SeenChapters::restore(kept);

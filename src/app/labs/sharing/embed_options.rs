@@ -14,7 +14,7 @@ use std::cell::OnceCell;
 /// The height of an embed that is as high as its content.
 pub(crate) const AUTO_HEIGHT: u32 = 0;
 
-/// The state of the embed dialog. It lasts until the page is closed.
+/// The state of the embed dialog.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Embedding {
     /// The options that are passed to the embedded frame.
@@ -74,6 +74,8 @@ pub(crate) struct EmbedForm {
     pub(crate) buttons: String,
     /// Computed on demand, because that needs a simulation.
     pub(crate) content: OnceCell<FigureContent>,
+    /// The draft of an earlier visit, until it is resumed or replaced.
+    pub(super) stored: Option<String>,
 }
 
 /// What a figure of the present view shows.

@@ -1,9 +1,11 @@
 //! The embed dialog writes a figure of the present view.
 
 use super::{pass, screens};
+use crate::tab::Tab;
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::figure::EmbedFormMessage;
+use slotlab::protocol::msg::embedding::EmbedMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 
@@ -65,4 +67,19 @@ fn the_hashing_topic_offers_the_widget_first() {
     assert!(address.contains("/hash/?figure=&key=cart%3A42&masters=3"), "{address}");
     page::dispatch(&mut author, Message::EmbedForm(EmbedFormMessage::Compact(false)));
     assert!(snippets(&mut author)[0].contains(r#"topic="hash""#));
+}
+
+#[test]
+fn the_caption_the_buttons_and_the_height_return_with_their_lab() {
+    let mut tab = Tab::at("lab=tutorial-6");
+    tab.say("set a 1");
+    snippets(&mut tab.session);
+    tab.send(Msg::Embed(EmbedMsg::Task("키를 읽어 보세요.".into())));
+    tab.dispatch(Message::EmbedForm(EmbedFormMessage::Buttons("Read: get a".into())));
+    tab.send(Msg::Embed(EmbedMsg::Height(360)));
+    let mut tab = tab.reopened();
+    let [element, _] = snippets(&mut tab.session);
+    for part in [r#"task="키를 읽어 보세요.""#, r#"buttons="Read: get a""#, "360"] {
+        assert!(element.contains(part), "{element}");
+    }
 }
