@@ -96,6 +96,7 @@ request-replied = { $node } replied { $response }
     .says = { $key } hashes to slot { $slot }.
 request-stale = Replica { $node } replied with an old value
     .says = It answered { $response }, because it has not received the last write to { $key }.
+request-after-loss = The confirmed write { $write } was lost.
 request-waiting = { $command } is waiting for { $node }
     .says = No reply has come yet.
 request-no-copy = The client has its reply, but the write is not on { $replicas } yet

@@ -96,6 +96,7 @@ request-replied = { $node }의 응답: { $response }
     .says = { $key } 키의 슬롯은 { $slot }입니다.
 request-stale = 레플리카 { JOSA($node, "이", "가") } 예전 값으로 응답했습니다
     .says = { $key } 키의 마지막 쓰기를 아직 받지 못해서 응답이 { $response }입니다.
+request-after-loss = 성공 응답을 받았던 쓰기({ $write })가 유실되었습니다.
 request-waiting = { $command } 명령이 { $node }의 응답을 기다립니다
     .says = 아직 응답이 오지 않았습니다.
 request-no-copy = 응답은 받았지만 { $replicas }에는 아직 사본이 없습니다

@@ -77,3 +77,16 @@ pub(crate) fn is_stale_read(world: &World, read: &Operation) -> bool {
     };
     read.outcome == Outcome::Acknowledged && read.keys().iter().any(is_stale)
 }
+
+/// The last write to a key of this read, if it was acknowledged and the node that answered has lost it.
+pub(crate) fn lost_write_before<'a>(world: &'a World, read: &Operation) -> Option<&'a Operation> {
+    let node = read.node().filter(|_| !read.is_write())?;
+    let is_lost = |write: &&Operation| {
+        write.lost_at().is_some_and(|at| at <= read.started_at)
+            && !world.node_has_write(node, write)
+    };
+    read.keys().iter().find_map(|key| {
+        let mut earlier = recent(world).filter(|it| it.id < read.id && it.is_write());
+        earlier.find(|it| 0 < it.times_applied() && it.keys().contains(key)).filter(is_lost)
+    })
+}

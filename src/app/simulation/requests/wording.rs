@@ -18,6 +18,8 @@ pub(crate) struct RequestText<'a> {
     /// The hop that is on its way.
     travelling: Option<usize>,
     is_stale_read: bool,
+    /// The lost write whose value this read would have returned.
+    lost_write: Option<&'a Operation>,
 }
 
 impl<'a> RequestText<'a> {
@@ -32,6 +34,8 @@ impl<'a> RequestText<'a> {
             travelling: requests.position().filter(|it| it.1).map(|it| it.0),
             is_stale_read: !requests.is_question_open
                 && latest::is_stale_read(run.world(), operation),
+            lost_write: latest::lost_write_before(run.world(), operation)
+                .filter(|_| !requests.is_question_open),
         })
     }
 
@@ -236,6 +240,10 @@ impl<'a> RequestText<'a> {
         }
         let [title, plain] = self
             .message(if self.is_stale_read { "request-stale" } else { "request-replied" }, reply);
+        if let Some(write) = self.lost_write {
+            let args = [("write", cli::command(&write.command).into())];
+            return [title, text(self.lang, "request-after-loss", &args)];
+        }
         let redirect = last(&[HopKind::Moved, HopKind::Ask]).map(|it| {
             text(
                 self.lang,

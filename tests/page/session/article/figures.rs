@@ -98,6 +98,28 @@ fn four_buttons_lose_a_confirmed_write() {
     assert!(captions[0].contains("7001") && captions[1].contains("7001"), "{captions:#?}");
     assert!(captions[2].contains("lost") && captions[3].contains("unpaid"), "{captions:#?}");
     assert_eq!(state(&session).1, 1);
+    assert!(
+        captions[3].ends_with("The confirmed write SET order:pen paid was lost."),
+        "{captions:#?}"
+    );
+    let rewritten = [1, 3].map(|index| press(&mut session, index));
+    assert!(!rewritten[1].contains("lost"), "{rewritten:#?}");
+}
+
+#[test]
+fn the_last_caption_of_a_redirected_request_names_the_redirection() {
+    let buttons = "A: send via 7003 get user:1 | B: send via 7002 get user:1";
+    let mut session = open(&format!("lab=tutorial-6&view=requests&buttons={buttons}"));
+    let captions = [0, 1].map(|index| {
+        press(&mut session, index);
+        pass(&mut session, 10_000);
+        caption(&session)
+    });
+    assert!(
+        captions[0].starts_with("7002 replies. 7003 does not serve slot 10778"),
+        "{captions:#?}"
+    );
+    assert_eq!(captions[1], "7002 replies. The command changed no data.");
 }
 
 #[test]

@@ -44,6 +44,10 @@ pub(super) fn phrase(scene: &Scene, hop: &Hop, part: &str) -> String {
     if part == ".says" && (scene.hides(Detail::Slots) || scene.state.is_question_open || is_early) {
         return String::new();
     }
+    formatted(scene, operation, hop, &format!("{}{part}", message(scene, hop)))
+}
+
+fn formatted(scene: &Scene, operation: &Operation, hop: &Hop, id: &str) -> String {
     let args = [
         (
             "node",
@@ -58,7 +62,7 @@ pub(super) fn phrase(scene: &Scene, hop: &Hop, part: &str) -> String {
         ("replicas", scene.names(&hop.replicas).into()),
         ("time", scene.time(hop.at).into()),
     ];
-    scene.text(&format!("{}{part}", message(scene, hop)), &args)
+    scene.text(id, &args)
 }
 
 /// The exact text of the reply or error, from the node, the operating system or the client library.
@@ -109,11 +113,22 @@ pub(super) fn caption(scene: &Scene) -> (String, String) {
     if scene.cluster.frame.is_lesson {
         return (title, sentences.join(" "));
     }
+    if is_present && let Some(route) = redirection(scene, operation) {
+        // A read's own sentence says less than its route.
+        sentences.insert(usize::from(hop.kind != HopKind::Reply), route);
+    }
     let sent = scene.hops.iter().filter(|hop| matches!(hop.kind, HopKind::Send | HopKind::Connect));
     let omitted = operation.attempts.len() - sent.map(|hop| hop.count).sum::<usize>();
     sentences.extend((0 < omitted).then(|| scene.counted("requests-omitted", omitted)));
     sentences.extend((!is_present).then(|| scene.timed("requests-rewound", scene.world.now())));
     (title, sentences.join(" "))
+}
+
+/// The sentence on the last redirection of a request that has succeeded.
+fn redirection(scene: &Scene, operation: &Operation) -> Option<String> {
+    let hop = scene.hops.iter().rfind(|it| matches!(it.kind, HopKind::Moved | HopKind::Ask))?;
+    let id = if hop.kind == HopKind::Moved { "request-moved" } else { "request-asked" };
+    (operation.outcome == Outcome::Acknowledged).then(|| formatted(scene, operation, hop, id))
 }
 
 /// The heading and explanation for an outcome that the last hop does not show, such as a duplicate write or a wait.
