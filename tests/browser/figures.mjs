@@ -83,6 +83,10 @@ test('with reduced motion a replay waits for Play, and a printed page has every 
   await page.emulateMedia({ media: 'screen' });
   await page.getByRole('button', { name: 'Play' }).click();
   await inFrame(page.locator('slotlab-lab').first(), 'Pause').waitFor();
+  const packets = page.frameLocator('iframe').first().locator('canvas.traffic');
+  await expect(packets).toBeVisible();
+  await page.emulateMedia({ media: 'print' });
+  await expect(packets).toBeHidden();
 });
 
 test('a figure without its still loads when seen, and its labels stay text', async ({ open }) => {
