@@ -31,8 +31,16 @@ function brokenRules() {
   return broken;
 }
 
+/** Runs in the page. Whether the ring, if there is one, is drawn for the stage's present size. */
+function isRedrawn() {
+  const drawing = document.querySelector('#app .stage-svg');
+  if (!drawing?.checkVisibility()) return true;
+  const [stage, { width, height }] = [drawing.closest('.stage'), drawing.getBoundingClientRect()];
+  return Math.abs(stage.clientWidth - width) <= 1.5 && Math.abs(stage.clientHeight - height) <= 1.5;
+}
+
 /**
- * Changes the window to each size, and then back.
+ * Changes the window to each size, and then back. It waits for the redrawing, so that a caller can measure the ring.
  * @param {import('@playwright/test').Page} page
  * @param {string} moment Names the failure.
  */
@@ -44,4 +52,5 @@ export async function expectRoom(page, moment) {
     await expect.configure({ soft: true }).poll(() => page.evaluate(brokenRules), { message, timeout: TIMEOUT_MS, intervals: [50] }).toEqual([]);
   }
   await page.setViewportSize(original);
+  await page.waitForFunction(isRedrawn);
 }
