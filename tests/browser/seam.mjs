@@ -8,11 +8,19 @@ test.use({ realTime: true });
 const skipWithoutWorker = (title, body) => test.skip(title, { annotation: { type: 'skip', description: 'SLOTLAB_WORKER=no' } }, body);
 const withWorker = process.env.SLOTLAB_WORKER === 'no' ? skipWithoutWorker : test;
 
-/** Lets a test come between page and worker: `lag` in milliseconds, and `garble` for the next message. */
+/**
+ * Lets a test come between page and worker: `lag` in milliseconds, and `garble` for the next message.
+ * `snapshotSeconds` is the clock of the last snapshot that the worker has sent.
+ */
 function tap() {
   if (!globalThis.Worker) return;
   const { postMessage } = Worker.prototype;
+  const noteSnapshot = ({ data }) => {
+    const clock = data.answer && new TextDecoder().decode(data.answer).match(/"clock\\*":(\d+)/);
+    if (clock) globalThis.snapshotSeconds = clock[1] / 1e6;
+  };
   Worker.prototype.postMessage = function late(message) {
+    this.addEventListener('message', noteSnapshot);
     const sent = globalThis.garble && message.said ? { said: new Uint8Array([255]) } : message;
     if (message.said) globalThis.garble = false;
     setTimeout(() => postMessage.call(this, sent), globalThis.lag ?? 0);
@@ -51,6 +59,8 @@ withWorker('after a panic of the engine the page stands, and goes on from the la
   await press(page, '7005', 'k');
   await page.locator('.transport .play').click();
   const then = await clock(page);
+  // After a slow snapshot, the engine postpones the next one.
+  await page.waitForFunction((seconds) => Math.abs(globalThis.snapshotSeconds - seconds) < 0.001, parseFloat(then));
   await page.evaluate(() => { globalThis.garble = true; });
   const goOn = page.getByRole('button', { name: /^Continue from the last moment/ });
   await goOn.waitFor();
