@@ -105,6 +105,11 @@ test('a thousand lines scroll, and stay where one reads until one types again', 
   await page.getByRole('button', { name: 'Add 300', exact: true }).click();
   await page.waitForFunction((before) => document.querySelectorAll('.con .l').length > before, before);
   check(await body.evaluate((node) => node.scrollTop) === 400, 'the reader was moved');
+  await page.locator('.state', { hasText: '300 keys' }).waitFor();
+  const heightError = await page.locator('.con .block').last().evaluate((block) => (
+    block.getBoundingClientRect().bottom - block.lastElementChild.getBoundingClientRect().bottom
+  ));
+  check(Math.abs(heightError) < 2, `a jump to the end would miss it by ${heightError} px`);
   await page.locator('#cli').press('Control+c');
   await say(page, 'ping');
   await body.getByText('PONG', { exact: true }).waitFor();
