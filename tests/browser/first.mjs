@@ -270,6 +270,8 @@ test('who keeps tapping the first step until it answers kills nothing', async ({
   await page.touchscreen.tap(x + width / 2, y + height / 2);
   await say(page, 'get user:3', '"value-');
   await page.locator('#cli').blur();
+  // The card changes with each hop of that request, and its button with it.
+  await page.getByRole('heading', { name: /replied "value-3"/ }).waitFor();
   await kill.tap({ position: { x: 20, y: 20 } });
   await nodeIs(page, '7001', 'off');
 });
