@@ -4,7 +4,7 @@
 //! same cluster, the figure gets the run's link instead.
 
 use super::animation::{self, PictureFrames};
-use super::figure::description;
+use super::figure::{describe_cluster, description};
 use crate::app::Session;
 use crate::app::labs::editor::SEED;
 use crate::app::labs::sharing::embed_options::{Embedding, FigureContent};
@@ -41,7 +41,7 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
     let view = Some(session.stage_kind()).filter(|it| *it != StageKind::Ring);
     let mut shared: Options = view.map(|it| ("view", it.name().into())).into_iter().collect();
     shared.extend(session.pins.address());
-    let describe = |it: &Session| Some(description(it, &Members::of(it.run.as_ref()?)));
+    let describe = |it: &Session| Some(describe_cluster(it, &Members::of(it.run.as_ref()?)));
     let is_same = |options: &Options| {
         let reader = session.for_figure(options, None).filter(|it| it.notice.is_none());
         reader.is_some_and(|it| describe(&it) == describe(session))
@@ -53,7 +53,8 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
     let mut content = FigureContent { options, needs_link, description: String::new() };
     if let Some(mut reader) = reader(session, chosen, &content, link) {
         skip_to_end(&mut reader);
-        content.description = describe(&reader).unwrap_or_default();
+        let members = reader.run.as_ref().map(Members::of);
+        content.description = members.map(|it| description(&reader, &it)).unwrap_or_default();
     }
     content
 }

@@ -3,14 +3,18 @@
 use super::View;
 use super::card::subject::{self, Subject};
 use crate::app::Session;
+use crate::app::controls::pins::view::ring_labels;
 use crate::app::labs::sharing::figure::Figure;
 use crate::app::session::figure::scrubber;
 use crate::app::simulation::requests::index::is_typed;
+use crate::app::simulation::requests::text::argument;
+use crate::app::simulation::requests::wording::RequestText;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members};
 use crate::app::text_width::{Typeface, width};
 use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::figure::{FigureCaption, FigureView, Player};
+use crate::protocol::page::StageKind;
 use crate::teach::LessonLine;
 
 /// With more nodes, the alternative text only counts them.
@@ -109,8 +113,25 @@ fn fitted(title: String, text: &str, window: f64) -> FigureCaption {
     FigureCaption { title, text, is_error: false }
 }
 
-/// The picture in words: the view, each node's role and state, and the number of keys.
-pub(crate) fn description(session: &Session, members: &Members) -> String {
+/// The picture in words: the cluster, and the request and the pinned values if the view draws them.
+pub(super) fn description(session: &Session, members: &Members) -> String {
+    let (lang, Some(run)) = (session.page.lang, &session.run) else { return String::new() };
+    let (kind, mut sentences) = (session.stage_kind(), vec![describe_cluster(session, members)]);
+    if matches!(kind, StageKind::Ring | StageKind::Requests) {
+        let request = RequestText::followed(lang, run, &session.navigation.requests);
+        sentences.extend(request.map(|it| it.sentences()));
+    }
+    if kind == StageKind::Ring {
+        sentences.extend(ring_labels(session, run, members).into_iter().filter_map(|pin| {
+            let args = [("key", argument(&pin.key).into()), ("value", pin.value?.into())];
+            Some(text(lang, "figure-pin", &args))
+        }));
+    }
+    sentences.join(" ")
+}
+
+/// The view, each node's role and state, and the number of keys.
+pub(super) fn describe_cluster(session: &Session, members: &Members) -> String {
     let (lang, Some(run)) = (session.page.lang, &session.run) else { return String::new() };
     let view = word(lang, session.stage_kind().label());
     let mut sentences = vec![text(lang, "figure-view", &[("view", view.into())])];

@@ -86,6 +86,7 @@ figure-node = { $name } is the master of slots { $detail }.
     .new = { $name } has not started yet.
 figure-nodes = It has { $count } nodes, of which { $down } are down.
 figure-network-fault = The network has a fault.
+figure-pin = The key { $key } has the value { $value }.
 figure-keys = { $count ->
     [one] There is one key.
    *[other] There are { $count } keys.

@@ -72,6 +72,7 @@ figure-node = { $name }: 슬롯 { $detail }의 마스터.
     .new = { $name }: 아직 시작하지 않음.
 figure-nodes = 노드 { $count }개 중 { $down }개가 응답하지 않습니다.
 figure-network-fault = 네트워크에 장애가 있습니다.
+figure-pin = 키 { $key }의 값: { $value }.
 figure-keys = 키 { $count }개.
 card-setup = Compose
     .title = 이 클러스터를 만든 과정

@@ -23,8 +23,14 @@ pub(crate) struct RequestText<'a> {
 }
 
 impl<'a> RequestText<'a> {
+    /// The request on the ring.
     pub(crate) fn of(lang: Lang, run: &'a Run, requests: &Requests) -> Option<RequestText<'a>> {
-        let operation = requests.drawn(run)?;
+        requests.drawn(run).and_then(|_| RequestText::followed(lang, run, requests))
+    }
+
+    /// The request on the ring or in the Requests view.
+    pub(crate) fn followed(lang: Lang, run: &'a Run, requests: &Requests) -> Option<Self> {
+        let operation = requests.operation(run)?;
         Some(RequestText {
             lang,
             run,
@@ -188,6 +194,11 @@ impl<'a> RequestText<'a> {
         let has_map =
             self.run.world().application(self.operation.client).is_some_and(|it| it.has_slot_map);
         text(self.lang, &format!("{}{part}", hop.message(self.operation, has_map)), &self.args(hop))
+    }
+
+    /// One sentence for each hop, for readers who cannot see the picture.
+    pub(crate) fn sentences(&self) -> String {
+        self.hops.iter().map(|it| self.phrase(it, "")).collect::<Vec<_>>().join(" ")
     }
 
     /// The title and the text of a write that only its master has.

@@ -68,9 +68,29 @@ fn every_view_is_a_figure_without_the_playgrounds_controls_and_time_stands() {
         assert_eq!((state(&session), caption(&session)), (before, "Look.".into()), "{view}");
         assert_eq!(shown.diagram.is_some(), view != "ring");
         assert!(shown.screen.is_figure && !shown.screen.has_bar() && shown.keymap.0.is_empty());
-        assert!(figure(&session).description.ends_with("There are 300 keys."));
+        assert!(figure(&session).description.contains("There are 300 keys."));
     }
     assert!(page::view(&screens::open("?embed&lab=three-hosts")).figure.is_none());
+}
+
+#[test]
+fn the_alternative_text_has_the_request_and_the_pinned_values_that_are_drawn() {
+    for (view, has_request, has_pin) in
+        [("ring", true, true), ("requests", true, false), ("hosts", false, false)]
+    {
+        let session = open(&format!("lab=tutorial-6&pin=user:1&script=set user:1 Ada&view={view}"));
+        let text = figure(&session).description;
+        let route = "7001 replies MOVED. The client sends SET again, to 7002.";
+        assert_eq!(text.contains(route), has_request, "{text}");
+        assert_eq!(text.contains("The key user:1 has the value Ada."), has_pin, "{text}");
+    }
+    let mut session = open(LOST_WRITE);
+    assert!(!figure(&session).description.contains("The client"));
+    for (index, value) in ["unpaid", "paid", "unpaid"].into_iter().enumerate() {
+        press(&mut session, index);
+        let text = figure(&session).description;
+        assert!(text.contains(&format!("The key order:pen has the value {value}.")), "{text}");
+    }
 }
 
 #[test]

@@ -80,8 +80,7 @@ pub(super) fn draw(
         });
     }
     drawing.hops.truncate(requests.position().map_or(hops.len(), |it| it.0 + 1));
-    let sentences: Vec<_> = hops.iter().map(|it| request.phrase(it, "")).collect();
-    drawing.spoken = sentences.join(" ");
+    drawing.spoken = request.sentences();
     Some(())
 }
 
