@@ -17,7 +17,8 @@ const SECTIONS = [
 
 /** @param {'en' | 'ko'} lang */
 export const sidebar = (lang) => SECTIONS.map(({ folder, first, collapsed, ...titles }) => {
-  const names = new Set([...first.split(' ').map((name) => `${name}.md`), ...readdirSync(`${ROOT}docs/${folder}`)]);
+  const pages = readdirSync(`${ROOT}docs/${folder}`).filter((name) => name.endsWith('.md'));
+  const names = new Set([...first.split(' ').map((name) => `${name}.md`), ...pages]);
   const items = [...names].map((name) => {
     const candidates = [`docs/${lang}`, 'docs'].map((docs) => posix.join(docs, folder, name));
     const file = candidates.find((it) => existsSync(ROOT + it));

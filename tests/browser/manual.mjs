@@ -31,6 +31,7 @@ test('Help leads to the manual, where blocks, search and both languages work at 
   const otherLanguage = page.locator('.VPNavBarTranslations a');
   await expect(otherLanguage).toHaveJSProperty('href', address('teach/grades.html'));
   await expect(page.locator('.VPSidebar a').first()).toHaveJSProperty('href', address('ko/learn/'));
+  await expect(page.locator('.VPSidebar a[href*=".svg"]')).toHaveCount(0);
 
   await page.locator('.VPLocalNav .menu').click();
   await page.locator('.VPSidebar a[href$="check/serve.html"]').click();
