@@ -4,6 +4,7 @@ use crate::app::simulation::narration::chapter_symbols::{self, StoryPart};
 use crate::app::simulation::run::Run;
 use crate::primitives::Time;
 use crate::primitives::order::Arrange;
+use crate::story::Fault;
 use std::ops::Range;
 
 /// The number of positions from one phase to the next.
@@ -21,7 +22,8 @@ pub(crate) struct Scrubber {
 impl Scrubber {
     pub(crate) fn new(run: &Run, span: Range<Time>) -> Scrubber {
         let mut all: Vec<(Time, StoryPart)> = Vec::new();
-        for story in run.stories().all() {
+        // A master that others cannot reach repeats the phases of the failure that cut them off.
+        for story in run.stories().all().filter(|it| it.fault != Fault::Unreached) {
             let first = all.len();
             for chapter in &story.chapters {
                 let part = chapter_symbols::of(chapter.kind, story.fault);
