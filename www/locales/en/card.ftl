@@ -77,6 +77,7 @@ figure-unchanged = Nothing has changed.
 figure-balanced = The masters are already balanced.
 figure-fault-exists = The network already has this fault.
 figure-no-fault = The network has no fault to heal.
+script-no-node = There is no node { $name }. The nodes are { $all }.
 figure-too-many-presses = A figure takes at most { $limit } presses. Start it again.
 figure-view = A Redis Cluster in the { $view } view.
 figure-node = { $name } is the master of slots { $detail }.

@@ -63,6 +63,7 @@ figure-unchanged = 달라진 것이 없습니다.
 figure-balanced = 슬롯이 이미 고르게 나뉘어 있습니다.
 figure-fault-exists = 네트워크에 이미 같은 장애가 있습니다.
 figure-no-fault = 복구할 네트워크 장애가 없습니다.
+script-no-node = { $name } 노드가 없습니다. 있는 노드는 { $all }입니다.
 figure-too-many-presses = 버튼은 { $limit }번까지 누를 수 있습니다. 처음부터 다시 시작하세요.
 figure-view = Redis Cluster의 { $view } 보기.
 figure-node = { $name }: 슬롯 { $detail }의 마스터.

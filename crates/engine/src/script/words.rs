@@ -5,7 +5,7 @@ use crate::model::spec::ContainerIx;
 use crate::primitives::quote;
 use crate::script::ScriptError;
 use crate::sim::World;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 /// About 35 years, so that adding it to a time cannot overflow.
 const MAX_DURATION_US: u64 = 1 << 50;
@@ -79,7 +79,14 @@ pub(super) fn container(world: &World, word: &str) -> Result<ContainerIx, Script
         world.container_ixs().find(|&ix| world.server(ix).is_some_and(|s| s.config.port == port))
     };
     world.find(word).or_else(by_port).ok_or_else(|| {
-        let names: Vec<&str> = world.container_ixs().map(|ix| world.name(ix)).collect();
+        let servers = || world.container_ixs().filter_map(|ix| world.server(ix));
+        let ports: BTreeSet<u16> = servers().map(|it| it.config.port).collect();
+        let has_own_ports = 1 < ports.len() && ports.len() == servers().count();
+        let names: Vec<String> = if has_own_ports && word.parse::<u16>().is_ok() {
+            ports.iter().map(u16::to_string).collect()
+        } else {
+            world.container_ixs().map(|ix| world.name(ix).to_owned()).collect()
+        };
         format!("there is no {word:?}; there are {}", names.join(", "))
     })
 }

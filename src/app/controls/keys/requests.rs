@@ -5,7 +5,7 @@ use crate::app::simulation::client_side;
 use crate::app::simulation::console::terminal::Foreground;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::login_options;
-use crate::i18n::{Lang, text, word};
+use crate::i18n::{Lang, word};
 use crate::internal::key_set::display_name;
 use crate::model::spec::ContainerIx;
 use crate::node::commands::keys_of;
@@ -26,10 +26,7 @@ pub(crate) fn send(
     request: &Request,
     front: Option<Foreground>,
 ) -> Result<(), String> {
-    let find = |name: &str| {
-        let node = run.shown_servers().iter().copied().find(|ix| run.name_of(*ix) == name);
-        node.ok_or_else(|| text(lang, "progress-no-node", &[("a", name.into())]))
-    };
+    let find = |name: &str| run.node_named(lang, name);
     let beside = match request.from.as_deref() {
         Some("host") => None,
         Some(name) => Some(find(name)?),

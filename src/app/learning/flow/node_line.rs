@@ -9,7 +9,7 @@ use crate::app::controls::nodes::form::{FormError, MoveForm, error_text};
 use crate::app::controls::{drain, open_slots};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::sample::{Transfer, open_transfers};
-use crate::i18n::{text, word};
+use crate::i18n::word;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Millis;
 use crate::protocol::internal::nodes::Role;
@@ -77,9 +77,8 @@ pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), Strin
 }
 
 fn find(session: &Session, name: &str) -> Result<ContainerIx, String> {
-    let named = |run: &Run| run.shown_servers().iter().copied().find(|ix| run.name_of(*ix) == name);
-    let missing = || text(session.page.lang, "progress-no-node", &[("a", name.into())]);
-    session.run.as_ref().and_then(named).ok_or_else(missing)
+    let lang = session.page.lang;
+    session.run.as_ref().ok_or_else(|| word(lang, "nodes-failed"))?.node_named(lang, name)
 }
 
 fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()>) -> Option<()> {

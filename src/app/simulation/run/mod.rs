@@ -32,6 +32,7 @@ pub use slotlab_protocol::view::packets::LOUD_GHOST_US;
 pub use slotlab_protocol::view::packets::{GHOST_US, IMPORTANT_GHOST_US};
 
 use crate::compose::hosts::DeclaredHost;
+use crate::i18n::{Lang, text};
 use crate::internal::action::SimAction;
 use crate::model::Spec;
 use crate::model::spec::ContainerIx;
@@ -246,6 +247,14 @@ impl Run {
             Some(place) => self.names[place].clone(),
             None => self.world().spec().container(ix).map(|c| c.name.clone()).unwrap_or_default(),
         }
+    }
+    /// The shown server with this name. The error lists the names.
+    pub(crate) fn node_named(&self, lang: Lang, name: &str) -> Result<ContainerIx, String> {
+        let nodes = self.shown_servers();
+        nodes.iter().copied().find(|ix| self.name_of(*ix) == name).ok_or_else(|| {
+            let all: Vec<String> = nodes.iter().map(|ix| self.name_of(*ix)).collect();
+            text(lang, "script-no-node", &[("name", name.into()), ("all", all.join(", ").into())])
+        })
     }
     /// The name of a container.
     pub fn container_name(&self, ix: ContainerIx) -> &str {
