@@ -4,6 +4,7 @@ use crate::app::controls::keys::actions::progress;
 use crate::app::labs::sharing::article_script;
 use crate::app::labs::sharing::article_script::{ANSWER_US, REPLAY, REPLAY_LEAD_IN_US};
 use crate::app::lessons::ClassMsg;
+use crate::app::simulation::run::Run;
 use crate::app::{Notice, Session};
 use crate::i18n::text;
 use crate::primitives::Time;
@@ -64,8 +65,13 @@ impl Session {
         let lang = self.page.lang;
         let lines = article_script::lines(script, lang)?;
         for (line, nth) in lines.iter().zip(1usize..) {
+            let mark = self.run.as_ref().map(Run::mark);
             if let Some(why) = self.perform(line) {
                 return Err(text(lang, "cue-line", &[("nth", nth.into()), ("why", why.into())]));
+            }
+            // The script may run before `self.figure` is set.
+            if super::figure::is_requested(&self.navigation.embed_address) {
+                super::figure::place_client(self, line, mark.as_ref());
             }
             if matches!(line, LessonLine::Type(_)) {
                 self.perform(&LessonLine::Wait(ANSWER_US));

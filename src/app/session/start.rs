@@ -197,7 +197,10 @@ impl Session {
         if let Some(name) = lab.filter(|it| *it != EMPTY_LAB && labs::find(it).is_none()) {
             self.navigation.needs_update = true;
             self.notice = Some(Notice::NoSuchLab(name.chars().take(40).collect()));
-        } else if has_keys || lab.or(server).or(value("seed")).is_some() {
+        } else if has_keys
+            || super::figure::repeats_script(self, pairs)
+            || lab.or(server).or(value("seed")).is_some()
+        {
             self.start_on(lab, server, value("seed"));
         }
         if is_embedded {

@@ -15,11 +15,12 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::compose::labs;
 use crate::internal::action::SimAction;
 use crate::internal::fault::FaultKind;
+use crate::model::spec::ContainerIx;
 use crate::primitives::{Slot, Time};
 use crate::protocol::internal::figure::ReelDetails;
 use crate::protocol::page::StageKind;
 use crate::script::ScriptRequest;
-use crate::sim::Action;
+use crate::sim::{Action, Place};
 use crate::teach::{LessonLine, loose_line};
 
 /// A longer script is no easier to read than a link.
@@ -41,7 +42,10 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
     let view = Some(session.stage_kind()).filter(|it| *it != StageKind::Ring);
     let mut shared: Options = view.map(|it| ("view", it.name().into())).into_iter().collect();
     shared.extend(session.pins.address());
-    let describe = |it: &Session| Some(describe_cluster(it, &Members::of(it.run.as_ref()?)));
+    let describe = |it: &Session| {
+        let run = it.run.as_ref()?;
+        Some((describe_cluster(it, &Members::of(run)), run.world().history().lost_writes().count()))
+    };
     let is_same = |options: &Options| {
         let reader = session.for_figure(options, None).filter(|it| it.notice.is_none());
         reader.is_some_and(|it| describe(&it) == describe(session))
@@ -136,11 +140,17 @@ fn line(run: &Run, action: &Action, decoded: SimAction) -> Option<String> {
         SimAction::Lift(_) => "lift".into(),
         SimAction::Rule(_) => {
             let kinds = [FaultKind::CutOff, FaultKind::CutReplication, FaultKind::SlowReplication];
-            let mut all =
-                run.shown_servers().iter().flat_map(|it| kinds.map(|kind| fault(kind, *it)));
-            all.find(|it| {
-                matches!(run.directive(it), Ok(ScriptRequest::Act(own)) if own.first() == Some(action))
-            })?
+            let mut all = run.shown_servers().iter().flat_map(|it| kinds.map(|kind| (kind, *it)));
+            let (kind, node) = all.find(|(kind, node)| {
+                let parsed = run.directive(&fault(*kind, *node));
+                matches!(parsed, Ok(ScriptRequest::Act(own)) if own.first() == Some(action))
+            })?;
+            // In a figure, `cut-off` takes the client along.
+            if kind == FaultKind::CutOff && !has_had_client(run, node) {
+                on("partition", node) + " | rest"
+            } else {
+                fault(kind, node)
+            }
         }
         SimAction::AddKeys { spec, .. } => format!("add-keys {}", spec.keys),
         // Unlike a typed line, this word waits until the slots have moved.
@@ -158,6 +168,12 @@ fn line(run: &Run, action: &Action, decoded: SimAction) -> Option<String> {
         SimAction::AddServer { .. } => "add-master".into(),
         _ => return None,
     })
+}
+
+fn has_had_client(run: &Run, node: ContainerIx) -> bool {
+    let opens =
+        |it: &Action| matches!(it, Action::OpenClient { at, .. } if *at == Place::Container(node));
+    run.timeline().actions_played().iter().any(|(_, it)| opens(it))
 }
 
 /// The wait between two actions. The author's idle time is left out, unless a failure is still going on.

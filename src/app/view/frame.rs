@@ -83,7 +83,9 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     };
     let is_at_rest =
         session.figure.is_some() || session.class.at.as_ref().is_some_and(|at| is_still(at.stage));
-    if !session.playback.playing && is_at_rest {
+    // A figure shows one thing, so a request's hops replace the packets.
+    let has_hops = session.figure.is_some() && session.navigation.requests.drawn(run).is_some();
+    if has_hops || !session.playback.playing && is_at_rest {
         return Packets::default();
     }
     let map = StagePositions { run, stage };

@@ -101,6 +101,6 @@ request-waiting = { $command } is waiting for { $node }
     .says = No reply has come yet.
 request-no-copy = The client has its reply, but the write is not on { $replicas } yet
     .says = { $node } does not wait for a replica. If the copy never arrives and that replica takes over, this write is lost.
-request-moved = { $node } does not serve slot { $slot } and does not forward commands, so the client sent { $command } again.
+request-moved = { $node } does not serve slot { $slot }, so it replied MOVED, and the client sent { $command } again.
 request-asked = Slot { $slot } is migrating and { $node } does not have the key, so the client asked the target once.
 request-copied = The reply did not wait for the copy to { $replicas }.

@@ -101,6 +101,6 @@ request-waiting = { $command } 명령이 { $node }의 응답을 기다립니다
     .says = 아직 응답이 오지 않았습니다.
 request-no-copy = 응답은 받았지만 { $replicas }에는 아직 사본이 없습니다
     .says = { JOSA($node, "은", "는") } 레플리카를 기다리지 않습니다. 사본이 끝내 도착하지 않고 그 레플리카가 승격되면 이 쓰기는 유실됩니다.
-request-moved = { JOSA($node, "은", "는") } 슬롯 { $slot }의 담당이 아니고 명령을 대신 전달하지도 않으므로, 클라이언트가 { $command } 명령을 다시 보냈습니다.
+request-moved = { JOSA($node, "은", "는") } 슬롯 { $slot }의 담당이 아니어서 MOVED로 응답했고, 클라이언트가 { $command } 명령을 다시 보냈습니다.
 request-asked = 슬롯 { JOSA($slot, "을", "를") } 옮기는 중이고 { $node }에는 키가 없어서, 클라이언트가 이번만 대상 노드에 물었습니다.
 request-copied = 응답은 { $replicas }에 복제되기를 기다리지 않았습니다.

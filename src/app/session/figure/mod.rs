@@ -5,9 +5,11 @@
 
 mod press;
 
+pub(super) use press::place_client;
+
 use super::keys;
 use crate::app::controls::keys::actions;
-use crate::app::labs::sharing::article_script::REPLAY;
+use crate::app::labs::sharing::article_script::{self, REPLAY};
 use crate::app::labs::sharing::figure::{Figure, Start, Timing, parse_buttons};
 use crate::app::simulation::playback::scrubber::Scrubber;
 use crate::app::simulation::run::Run;
@@ -28,11 +30,22 @@ const AFTER_REQUEST: Millis = Millis::from_s(3);
 const PRESSED: &str = "pressed";
 const POSITION: &str = "position";
 
+pub(super) fn is_requested(pairs: &[(String, String)]) -> bool {
+    address::value(pairs, "figure").is_some_and(|it| !["no", "false"].contains(&it))
+}
+
+/// Whether the script has to run again, because it ran before the address was read and a figure places its client.
+pub(super) fn repeats_script(session: &Session, pairs: &[(String, String)]) -> bool {
+    let script = session.article.as_ref().filter(|_| is_requested(pairs)).map(|it| &it.script);
+    let lines = script.and_then(|it| article_script::lines(it, session.page.lang).ok());
+    lines.iter().flatten().any(press::cuts_off)
+}
+
 /// Reads the options `figure` and `buttons`.
 pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) {
     let value = |name: &str| address::value(pairs, name).filter(|it| !it.is_empty());
     let lang = session.page.lang;
-    let error = if address::value(pairs, "figure").is_none_or(|it| ["no", "false"].contains(&it)) {
+    let error = if !is_requested(pairs) {
         value("buttons").map(|_| word(lang, "figure-missing"))
     } else if value("lesson").or(value("topic").filter(|it| *it != "failover")).is_some() {
         Some(word(lang, "figure-not-a-view"))

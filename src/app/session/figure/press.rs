@@ -7,6 +7,7 @@ use crate::app::labs::sharing::figure::{Press, Start, Timing};
 use crate::app::session::keys::follow_client_side;
 use crate::app::simulation::console;
 use crate::app::simulation::run::Run;
+use crate::app::simulation::run::branch_switch::RunMark;
 use crate::app::{Notice, Session};
 use crate::i18n::{text, word};
 use crate::internal::fault::FaultKind;
@@ -83,9 +84,13 @@ fn start_after_requests(session: &mut Session) -> Option<()> {
 
 /// Plays what a press has done between these moments.
 fn show(session: &mut Session, at: Time, end: Time) -> Option<()> {
-    let has_beats = session.run.as_ref()?.beats().last().is_some_and(|it| at < it.at);
+    let run = session.run.as_ref()?;
+    let has_beats = run.beats().last().is_some_and(|it| at < it.at);
     let is_played = (has_beats || at + MIN_PLAYED < end) && !session.page.still;
-    session.playback_handler().seek(if is_played { at } else { end });
+    // The hops of a write hide the election that loses it, so the press begins at the loss.
+    let drawn = session.navigation.requests.drawn(run).filter(|it| it.started_at < at);
+    let first = drawn.and_then(|it| it.lost_at()).unwrap_or(at).max(at);
+    session.playback_handler().seek(if is_played { first } else { end });
     session.playback.play();
     Some(())
 }
@@ -133,12 +138,21 @@ fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), Notice> {
     if let Some(why) = session.notice.take().or(error.map(Notice::Miscued)) {
         return Err(why);
     }
-    let cuts_off = directive.split_whitespace().next() == Some(FaultKind::CutOff.names().name);
-    if cuts_off {
+    place_client(session, line, mark.as_ref());
+    Ok(())
+}
+
+/// Runs after a line of a figure's script or button. `cut-off` keeps the client with the nodes that it names.
+pub(crate) fn place_client(session: &mut Session, line: &LessonLine, before: Option<&RunMark>) {
+    if cuts_off(line) {
         session.route_basic(Msg::ClientBehind(true));
     }
-    follow_client_side(session, mark.as_ref(), cuts_off);
-    Ok(())
+    follow_client_side(session, before, cuts_off(line));
+}
+
+pub(super) fn cuts_off(line: &LessonLine) -> bool {
+    let name = Some(FaultKind::CutOff.names().name);
+    matches!(line, LessonLine::Do(it) if it.split_whitespace().next() == name)
 }
 
 /// The id of the reason, if the simulation would accept this directive although it changes nothing.

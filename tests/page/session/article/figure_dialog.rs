@@ -25,7 +25,8 @@ fn a_run_of_a_built_in_lab_becomes_readable_attributes() {
             "keys=user:1..300&script=kill 7002; wait 60 s",
             r#"keys="user:1..300" script="kill 7002; wait 1"#,
         ),
-        ("script=set a 1; cut-off 7001; wait 2 s", r#"script="set a 1; cut-off 7001; wait 2"#),
+        // Outside a figure, this word leaves the client with the other nodes.
+        ("script=cut-off 7001; wait 2 s", r#"script="partition 7001 | rest; wait 2"#),
         ("lab=three-masters&script=add-master; rebalance", r#"script="add-master; rebalance""#),
         ("script=slow 200ms 7001 | rest", r##"run="#"##),
     ] {
@@ -38,6 +39,22 @@ fn a_run_of_a_built_in_lab_becomes_readable_attributes() {
         let description = page::view(&reader).figure.expect("a figure").description;
         assert!(element.contains(&format!(r#".svg" alt="{description}""#)), "{element}");
     }
+}
+
+#[test]
+fn the_figure_of_a_lost_write_loses_it_too() {
+    let mut tab = Tab::new();
+    tab.session = screens::open(
+        "?embed&lab=tutorial-6&pin=order:pen&script=set order:pen unpaid; cut-off 7001",
+    );
+    tab.send(Msg::ClientBehind(true));
+    tab.say("set order:pen paid");
+    tab.skip(15_000);
+    let [element, address] = snippets(&mut tab.session);
+    assert!(element.contains("cut-off 7001; set order:pen paid; wait"), "{element}");
+    let mut reader = screens::open(&address);
+    pass(&mut reader, 100);
+    assert_eq!(reader.run.expect("a run").world().history().lost_writes().count(), 1);
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! A figure: one picture, one caption and the author's buttons.
 
 use super::{ask, pass, screens};
+use crate::view;
 use serde_json::json;
 use slotlab::api::{ArticleConnection, ClusterStatus};
 use slotlab::internal::page;
@@ -127,6 +128,59 @@ fn four_buttons_lose_a_confirmed_write() {
 }
 
 #[test]
+fn a_script_loses_the_write_that_the_same_buttons_lose() {
+    let script =
+        "set order:pen unpaid; cut-off 7001; set order:pen paid; wait 15 s; heal; wait 5 s";
+    for at in ["", "&at=replay"] {
+        let mut session = open(&format!("lab=tutorial-6&pin=order:pen&script={script}{at}"));
+        finish(&mut session);
+        assert_eq!(state(&session).1, 1, "{at}");
+        assert!(caption(&session).contains("lost"), "{}", caption(&session));
+    }
+}
+
+#[test]
+fn the_press_that_loses_the_drawn_write_shows_the_loss_without_the_election() {
+    let mut session = open(LOST_WRITE);
+    (0..2).for_each(|it| _ = press(&mut session, it));
+    send(&mut session, FigureMessage::Press(2));
+    let mut captions = Vec::new();
+    while session.playback.playing {
+        pass(&mut session, 50);
+        let packets = view::moment(&session, &view::of(&session)).packets;
+        let has_hops = figure(&session).description.contains("SET");
+        assert!(!has_hops || packets.flights.is_empty() && packets.ghosts.is_empty());
+        captions.push(figure(&session).caption.title);
+    }
+    captions.dedup();
+    assert_eq!(captions.last().expect("a caption"), "A confirmed write was lost.");
+    assert!(
+        captions.iter().all(|it| !it.contains("vote") && !it.contains("FAIL")),
+        "{captions:#?}"
+    );
+}
+
+#[test]
+fn a_replay_does_not_deny_its_failover_when_other_masters_become_reachable() {
+    let script = "partition 7001 host | rest; wait 15 s; heal; wait 5 s";
+    let mut session = open(&format!("lab=tutorial-6&script={script}&at=replay"));
+    let phases = figure(&session).player.expect("a player").phases;
+    assert!(phases.windows(2).all(|it| it[0] != it[1]), "{phases:?}");
+    while session.playback.playing {
+        pass(&mut session, 50);
+        assert!(!caption(&session).contains("no failover"), "{}", caption(&session));
+    }
+}
+
+#[test]
+fn a_figure_without_keys_counts_slots() {
+    for (options, expected) in [("", "5,462 slots"), ("&script=set user:1 Ada", "1 key")] {
+        let labels = page::view(&open(&format!("lab=tutorial-6{options}"))).stage.labels;
+        assert!(labels.iter().flat_map(|it| &it.lines).any(|it| it.text == expected), "{options}");
+    }
+}
+
+#[test]
 fn the_last_caption_of_a_redirected_request_names_the_redirection() {
     let buttons = "A: send via 7003 get user:1 | B: send via 7002 get user:1";
     let mut session = open(&format!("lab=tutorial-6&view=requests&buttons={buttons}"));
@@ -136,7 +190,8 @@ fn the_last_caption_of_a_redirected_request_names_the_redirection() {
         caption(&session)
     });
     assert!(
-        captions[0].starts_with("7002 replies. 7003 does not serve slot 10778"),
+        captions[0]
+            .starts_with("7002 replies. 7003 does not serve slot 10778, so it replied MOVED"),
         "{captions:#?}"
     );
     assert_eq!(captions[1], "7002 replies. The command changed no data.");
@@ -149,7 +204,10 @@ fn a_press_that_cannot_work_says_why_and_changes_nothing() {
         (LOST_WRITE, &[0, 0], "already has this fault"),
         (LOST_WRITE, &[2], "no fault to heal"),
         ("buttons=Kill: wait 1 s; kill 7002; kill 7002", &[0], "7002"),
-        ("buttons=Kill: kill 7009", &[0], "7009"),
+        ("lab=tutorial-6&buttons=Kill: kill 7009", &[0], "7001, 7002, 7003"),
+        ("lab=three-masters&buttons=Kill: kill 7009", &[0], "node-1, node-2, node-3"),
+        ("lab=three-masters&buttons=Ask: send to 7002 get a", &[0], "node-1, node-2, node-3"),
+        ("lab=three-masters&buttons=Add: add-replica 7002", &[0], "node-1, node-2, node-3"),
     ] {
         let (mut session, (last, earlier)) =
             (open(options), presses.split_last().expect("a press"));
@@ -194,7 +252,7 @@ fn the_result_depends_on_the_order_of_the_presses_and_not_on_their_timing() {
 fn a_new_master_gets_a_quarter_of_the_slots_and_again_takes_it_away() {
     let mut session = open(&format!("{GROWTH} | Reset: again"));
     assert_eq!(figure(&session).again, None);
-    assert!(press(&mut session, 0).contains("node-4"));
+    assert!(press(&mut session, 0).starts_with("node-4 joined as a master."));
     press(&mut session, 1);
     assert_eq!(state(&session).0.nodes[3].slots, "0-1364 5461-6826 10923-12287");
     press(&mut session, 2);

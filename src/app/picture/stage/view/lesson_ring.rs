@@ -32,6 +32,7 @@ pub(super) struct RingOptions<'a> {
     pub(super) election: Option<Election>,
     /// Whether "Hash a key" writes its slot in the centre.
     pub(super) is_center_taken: bool,
+    pub(super) is_figure: bool,
     facts: Option<NodeFacts<'a>>,
 }
 
@@ -42,6 +43,7 @@ impl<'a> RingOptions<'a> {
             .part_view()
             .map(|part| Self::of_part(session, run, part))
             .unwrap_or_default();
+        let options = RingOptions { is_figure: session.figure.is_some(), ..options };
         match hashing::view::ring_keys(session) {
             Some(keys) => {
                 RingOptions { named: slot_labels::of_keys(&keys), is_center_taken: true, ..options }

@@ -28,8 +28,9 @@ pub(super) fn details(source: &Source<'_>, options: &RingOptions<'_>, index: usi
                 == SlotAnswer::Silent(Silence::Cut),
         ..NodeDetails::default()
     };
-    // A lesson without keys is about slots, which the labels then count.
-    if options.hides_keys || options.is_annotated() && source.census.total().total() == 0 {
+    // A lesson or a figure without keys is about slots, which the labels then count.
+    let is_about_slots = options.is_annotated() || options.is_figure && node.share.is_none();
+    if options.hides_keys || is_about_slots && source.census.total().total() == 0 {
         return details;
     }
     let (keys, master) = (source.census.node(node.ix), members.master_of(&members.0[index]));
