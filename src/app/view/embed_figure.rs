@@ -171,9 +171,8 @@ fn line(run: &Run, action: &Action, decoded: SimAction) -> Option<String> {
 }
 
 fn has_had_client(run: &Run, node: ContainerIx) -> bool {
-    let opens =
-        |it: &Action| matches!(it, Action::OpenClient { at, .. } if *at == Place::Container(node));
-    run.timeline().actions_played().iter().any(|(_, it)| opens(it))
+    let mut played = run.timeline().actions_played().iter().map(|(_, it)| SimAction::decode(it));
+    played.any(|it| matches!(it, SimAction::OpenClient { at, .. } if at == Place::Container(node)))
 }
 
 /// The wait between two actions. The author's idle time is left out, unless a failure is still going on.

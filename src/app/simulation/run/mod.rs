@@ -18,6 +18,7 @@ pub(crate) mod keys;
 pub mod log_importance;
 pub mod log_index;
 pub(crate) mod log_limit;
+mod names;
 pub(crate) mod operations;
 pub(crate) mod pending_branches;
 pub mod placement;
@@ -32,7 +33,6 @@ pub use slotlab_protocol::view::packets::LOUD_GHOST_US;
 pub use slotlab_protocol::view::packets::{GHOST_US, IMPORTANT_GHOST_US};
 
 use crate::compose::hosts::DeclaredHost;
-use crate::i18n::{Lang, text};
 use crate::internal::action::SimAction;
 use crate::model::Spec;
 use crate::model::spec::ContainerIx;
@@ -240,25 +240,6 @@ impl Run {
     /// The name of the server at index `place` of `servers`.
     pub fn name(&self, place: usize) -> &str {
         &self.names[place]
-    }
-    /// The name of whatever runs in a container.
-    pub fn name_of(&self, ix: ContainerIx) -> String {
-        match self.servers.iter().position(|&server| server == ix) {
-            Some(place) => self.names[place].clone(),
-            None => self.world().spec().container(ix).map(|c| c.name.clone()).unwrap_or_default(),
-        }
-    }
-    /// The shown server with this name. The error lists the names.
-    pub(crate) fn node_named(&self, lang: Lang, name: &str) -> Result<ContainerIx, String> {
-        let nodes = self.shown_servers();
-        nodes.iter().copied().find(|ix| self.name_of(*ix) == name).ok_or_else(|| {
-            let all: Vec<String> = nodes.iter().map(|ix| self.name_of(*ix)).collect();
-            text(lang, "script-no-node", &[("name", name.into()), ("all", all.join(", ").into())])
-        })
-    }
-    /// The name of a container.
-    pub fn container_name(&self, ix: ContainerIx) -> &str {
-        self.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or_default()
     }
     /// The index of this branch's log, which locates the entries that the page shows.
     pub fn index(&self) -> &Index {
