@@ -50,6 +50,21 @@ for (const [name, [attributes, selector]] of Object.entries(SCREENS)) {
   });
 }
 
+test('the panel of a sandbox covers no node, and the frame fits a phone', async ({ open }) => {
+  const sandbox = element('lab="tutorial-6" keys="user:1..300" view="ring" steps="no" task="Try anything."');
+  const { page, frame } = await openArticle(open, sandbox, 390);
+  await started(frame, '.collapsed');
+  for (const name of ['Nodes', 'Keys', 'Failures']) {
+    await frame.getByRole('tab', { name }).click();
+    await expect(frame.locator('.overlay .tab-panel')).toBeVisible();
+    await expect.poll(() => frame.locator('.app').evaluate((app) => {
+      const panel = app.querySelector('.text-column').getBoundingClientRect();
+      return [...app.querySelectorAll('.node .disc')].filter((it) => it.getBoundingClientRect().bottom < panel.top).length;
+    })).toBe(6);
+    expect(await heightOf(page)).toBeLessThanOrEqual(664);
+  }
+});
+
 test('a height from the attribute or a style sheet stays', async ({ open }) => {
   for (const height of ['height="400"', 'style="height: 400px"']) {
     const { page, frame } = await openArticle(open, element(`topic="hash" ${height}`));
