@@ -20,7 +20,7 @@ pub const BUTTON_IDS: [&str; 8] = [
 pub const PLAY_ID: &str = "figure-play";
 
 /// The sizes of a still's two drawings, in pixels: for a blog's column, and for a phone.
-pub const STILL_SIZES: [(f64, f64); 2] = [(680.0, 380.0), (384.0, 300.0)];
+pub const STILL_SIZES: [(f64, f64); 2] = [(680.0, 380.0), (388.0, 364.0)];
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct FigureView {
