@@ -24,6 +24,7 @@ pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
         part: None,
         hides_counts: false,
         is_figure: false,
+        is_about_requests: false,
         fullest: None,
         details,
     };

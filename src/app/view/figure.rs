@@ -35,6 +35,10 @@ pub(super) fn draw(
     let caption = match (error.or_else(|| super::notice(session)), result) {
         (Some(text), _) => FigureCaption { text, is_error: true, ..FigureCaption::default() },
         (None, Some([title, text])) => fitted(title, &text, session.page.window.0),
+        (None, None) if figure.is_replay && task.is_empty() => {
+            let text = word(session.page.lang, "figure-start");
+            FigureCaption { text, ..FigureCaption::default() }
+        }
         (None, None) => FigureCaption { text: task.clone(), ..FigureCaption::default() },
     };
     let has_own_again = figure.buttons.iter().any(|it| it.lines == [LessonLine::Again]);

@@ -2,6 +2,7 @@
 //! controls it.
 
 mod figure_dialog;
+mod figure_failover;
 mod figures;
 mod options;
 mod reload;

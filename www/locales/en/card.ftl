@@ -73,6 +73,7 @@ figure-again = Again
 figure-play = Play
 figure-pause = Pause
 figure-position = Position in the replay
+figure-start = This is the cluster at the start.
 figure-unchanged = Nothing has changed.
 figure-balanced = The masters are already balanced.
 figure-fault-exists = The network already has this fault.

@@ -44,6 +44,7 @@ master-read-only = rejects writes
 no-replica = no replica
 new-master = promoted
 timer-ping = waited { $elapsed } of { $total } s
+    .short = { $elapsed } of { $total } s
 timer-election = rank { $rank }: { $delay } s delay
     .short = waits { $delay } s
 timer-unanswered = ping?

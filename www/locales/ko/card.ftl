@@ -59,6 +59,7 @@ figure-again = 처음부터
 figure-play = 재생
 figure-pause = 일시 정지
 figure-position = 재생 위치
+figure-start = 시작할 때의 클러스터입니다.
 figure-unchanged = 달라진 것이 없습니다.
 figure-balanced = 슬롯이 이미 고르게 나뉘어 있습니다.
 figure-fault-exists = 네트워크에 이미 같은 장애가 있습니다.

@@ -44,6 +44,7 @@ master-read-only = 쓰기를 거부함
 no-replica = 레플리카 없음
 new-master = 승격됨
 timer-ping = 대기 { $elapsed }/{ $total }초
+    .short = { $elapsed }/{ $total }초
 timer-election = 순위 { $rank }: { $delay }초 대기
     .short = { $delay }초 대기
 timer-unanswered = ping?

@@ -126,3 +126,18 @@ fn an_element_that_closes_itself_gets_a_warning() {
     let (code, printed, errors) = test("self-closing", "<slotlab-lab figure />\n\nText.\n", &[]);
     assert!(code == 0 && (printed + &errors).contains("hides what follows it"));
 }
+
+#[test]
+fn both_drawings_of_a_write_name_its_copy_and_every_rectangle_has_a_style() {
+    let figure = "<slotlab-lab figure lab=\"tutorial-6\" script=\"set user:1 Ada\"></slotlab-lab>";
+    let path = temporary_file("stills/write.md", figure);
+    assert_eq!(slotlab(&["stills", &path]).0, 0);
+    let still = read_to_string(path.replace(".md", "-1.svg")).expect("a still");
+    assert_eq!(still.matches(">copy<").count(), 2);
+    let rectangles = regex_lite::Regex::new(r#"<rect[^>]* class="([\w-]+)"#).expect("a pattern");
+    let classes: Vec<_> =
+        rectangles.captures_iter(&still).map(|it| format!(".{}", &it[1])).collect();
+    let (styles, _) = still.split_once("</style>").expect("a style sheet");
+    assert!(classes.contains(&".hop-backing".into()), "{classes:?}");
+    assert!(classes.iter().all(|it| styles.contains(it)), "{classes:?}");
+}

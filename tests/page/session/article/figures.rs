@@ -9,11 +9,12 @@ use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::figure::{FigureMessage, FigureView};
 use slotlab::session::{Msg, Session};
 
-const LOST_WRITE: &str = "lab=tutorial-6&pin=order:pen&script=set order:pen unpaid&task=Press them.&buttons=\
+pub(super) const LOST_WRITE: &str = "lab=tutorial-6&pin=order:pen&script=set order:pen unpaid&task=Press them.&buttons=\
     Cut off 7001: cut-off 7001 | Pay: set order:pen paid | Heal: wait 15 s; heal; wait 5 s | Read: get order:pen";
 const GROWTH: &str =
     "lab=three-masters&keys=user:1..300&buttons=Add a master: add-master | Rebalance: rebalance";
-const REPLAY: &str = "lab=tutorial-6&keys=user:1..300&script=kill 7002; wait 15 s&at=replay";
+pub(super) const REPLAY: &str =
+    "lab=tutorial-6&keys=user:1..300&script=kill 7002; wait 15 s&at=replay";
 
 pub(super) fn open(options: &str) -> Session {
     let mut session = screens::open(&format!("?embed&figure&{options}"));
@@ -24,21 +25,21 @@ pub(super) fn open(options: &str) -> Session {
     session
 }
 
-fn figure(session: &Session) -> FigureView {
+pub(super) fn figure(session: &Session) -> FigureView {
     page::view(session).figure.expect("a figure")
 }
 
-fn caption(session: &Session) -> String {
+pub(super) fn caption(session: &Session) -> String {
     let caption = figure(session).caption;
     format!("{} {}", caption.title, caption.text).trim().to_owned()
 }
 
-fn send(session: &mut Session, message: FigureMessage) {
+pub(super) fn send(session: &mut Session, message: FigureMessage) {
     page::dispatch(session, Message::Figure(message));
 }
 
 /// Plays until the figure pauses, and returns the wall time in milliseconds.
-fn finish(session: &mut Session) -> u64 {
+pub(super) fn finish(session: &mut Session) -> u64 {
     let mut millis = 0;
     while session.playback.playing {
         pass(session, 50);
@@ -48,7 +49,7 @@ fn finish(session: &mut Session) -> u64 {
     millis
 }
 
-fn press(session: &mut Session, index: usize) -> String {
+pub(super) fn press(session: &mut Session, index: usize) -> String {
     send(session, FigureMessage::Press(index));
     finish(session);
     caption(session)
@@ -178,6 +179,20 @@ fn a_figure_without_keys_counts_slots() {
         let labels = page::view(&open(&format!("lab=tutorial-6{options}"))).stage.labels;
         assert!(labels.iter().flat_map(|it| &it.lines).any(|it| it.text == expected), "{options}");
     }
+}
+
+#[test]
+fn a_figure_of_a_request_with_few_keys_has_no_other_numbers() {
+    let texts = |options: &str| -> Vec<String> {
+        let labels = page::view(&open(options)).stage.labels;
+        labels.into_iter().flat_map(|it| it.lines).map(|it| it.text).collect()
+    };
+    let mut few = texts("lab=tutorial-6&script=set user:1 Ada");
+    few.sort();
+    few.dedup();
+    assert_eq!(few, ["1 key", "master", "replica", "user:1"]);
+    let many = texts("lab=tutorial-6&keys=user:1..300&script=set user:1 Ada");
+    assert!(["95 keys", "5461"].iter().all(|it| many.contains(&(*it).into())), "{many:?}");
 }
 
 #[test]

@@ -27,7 +27,12 @@ pub(crate) fn draw(session: &Session, members: &Members) -> (Stage, LabelLayout,
     let shards = slot_owners::shard_numbers(run, members, &service);
     let parts =
         &lesson_ring::roles(session, members, current_roles::of(run, members, &service, &shards));
-    let mut layout = Layout::new(size.0, size.1, parts, &[]);
+    // A figure needs the upper corners for the masters' labels, unless a pin's label needs the sides.
+    let mut layout = if session.figure.is_some() && session.pins.selected().is_none() {
+        Layout::with_replicas_aside(size, parts)
+    } else {
+        Layout::new(size.0, size.1, parts, &[])
+    };
     let involved = client::request_nodes(session, run);
     let index = |ix: &_| members.0.iter().position(|it| it.ix == *ix);
     if let Some(node) = session.unfolded.as_ref().and_then(index) {

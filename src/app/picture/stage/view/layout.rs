@@ -73,10 +73,10 @@ impl<'a> Placement<'a> {
         size: (f64, f64),
         parts: &'a [FutureRole],
         moved: &[(usize, usize)],
+        is_low: bool,
     ) -> Placement<'a> {
         let host =
             |node: usize| if density == Density::Ticks { parts[node].host(node) } else { node };
-        let is_low = size.1 < MIN_HIGH && size.1 < size.0;
         let mut homes = node_angles::homes(parts, &|node| host(node) == node, is_low);
         // A position that a node has left stays empty, because a node there would be mistaken for the one that left.
         let mut left = Vec::new();
@@ -249,18 +249,31 @@ impl Layout {
     /// Lays out servers with the roles `parts` on a stage of this size in pixels. `moved` pairs each server that has
     /// changed shard with a server of its new shard.
     pub fn new(width: f64, height: f64, parts: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
-        let size = (width, height);
+        Layout::of((width, height), parts, moved, height < MIN_HIGH && height < width)
+    }
+
+    /// Like `new`, but as on a low stage, no replica stands above the ring if there is room beside it.
+    pub(crate) fn with_replicas_aside(size: (f64, f64), parts: &[FutureRole]) -> Layout {
+        Layout::of(size, parts, &[], true)
+    }
+
+    fn of(
+        size: (f64, f64),
+        parts: &[FutureRole],
+        moved: &[(usize, usize)],
+        is_low: bool,
+    ) -> Layout {
         let shards = parts.iter().filter(|it| matches!(it, FutureRole::Master { .. })).count();
         let limits = if is_narrow(size) { [4, 6] } else { [6, 12] };
         for (density, limit) in [Density::Named, Density::SmallReplicas].into_iter().zip(limits) {
             if shards <= limit && parts.len() <= MAX_DISCS {
-                let placement = Placement::new(density, size, parts, moved);
+                let placement = Placement::new(density, size, parts, moved, is_low);
                 if let Some(ring) = placement.fitting_ring() {
                     return placement.layout(ring);
                 }
             }
         }
-        let placement = Placement::new(Density::Ticks, size, parts, &[]);
+        let placement = Placement::new(Density::Ticks, size, parts, &[], is_low);
         let ring = placement.ring(placement.max_radius());
         placement.layout(ring)
     }

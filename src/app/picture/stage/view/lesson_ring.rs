@@ -22,7 +22,7 @@ use crate::teach::part_view::{Detail, PartView};
 /// The maximum number of recently used keys that are labelled when the lesson part names none itself.
 const MAX_RECENT_KEYS: usize = 3;
 
-/// What a lesson's part or the topic "Hash a key" adds to the ring, or hides on it.
+/// What a lesson's part, a figure or the topic "Hash a key" adds to the ring, or hides on it.
 #[derive(Default)]
 pub(super) struct RingOptions<'a> {
     pub(super) part: Option<&'a PartView>,
@@ -38,12 +38,15 @@ pub(super) struct RingOptions<'a> {
 
 impl<'a> RingOptions<'a> {
     pub(super) fn of(session: &'a Session, run: &'a Run) -> RingOptions<'a> {
-        let options = session
+        let mut options = session
             .class
             .part_view()
             .map(|part| Self::of_part(session, run, part))
             .unwrap_or_default();
-        let options = RingOptions { is_figure: session.figure.is_some(), ..options };
+        options.is_figure = session.figure.is_some();
+        if options.is_figure && session.navigation.requests.drawn(run).is_none() {
+            options.election = votes::of_caption(session, run);
+        }
         match hashing::view::ring_keys(session) {
             Some(keys) => {
                 RingOptions { named: slot_labels::of_keys(&keys), is_center_taken: true, ..options }

@@ -42,6 +42,8 @@ pub(crate) struct LabelSource<'a> {
     pub(crate) part: Option<&'a PartView>,
     pub(crate) hides_counts: bool,
     pub(crate) is_figure: bool,
+    /// Whether a figure follows requests for a few keys, from which other numbers would distract.
+    pub(crate) is_about_requests: bool,
     /// The master with the most keys.
     pub(crate) fullest: Option<usize>,
     pub(crate) details: &'a dyn Fn(usize) -> NodeDetails,
@@ -76,9 +78,9 @@ impl LabelSource<'_> {
 
     /// A lesson's task or a figure's text may need the numbers on a phone too.
     pub(super) fn numbers_boundaries(&self) -> bool {
-        self.names_roles()
-            || self.has_changed_slots()
-            || (self.part.is_some() || self.is_figure) && self.has_few_shards()
+        let is_explained = self.part.is_some() || self.is_figure;
+        let has_room = self.names_roles() || is_explained && self.has_few_shards();
+        has_room && !self.is_about_requests || self.has_changed_slots()
     }
 
     /// Whether the slots are not divided evenly, as create divides them.
@@ -135,8 +137,9 @@ impl LabelSource<'_> {
                 [("votes", u64::from(it.votes).into()), ("needed", u64::from(it.needed).into())];
             return (None, Some(text(lang, "candidate-votes", &args)));
         }
+        let hides_slots = self.hides_counts || self.is_about_requests && !self.has_changed_slots();
         let slots =
-            (0 < count && !self.hides_counts).then(|| text(lang, "data-slots", &count_args(count)));
+            (0 < count && !hides_slots).then(|| text(lang, "data-slots", &count_args(count)));
         match (details.share.filter(|_| !is_out), details.keys.clone()) {
             (Some(share), _) if self.names_roles() => {
                 (Some(text(lang, "data-share", &count_args(u32::from(share)))), role)
@@ -156,12 +159,13 @@ impl LabelSource<'_> {
         }
     }
 
-    /// Its role, if the stage names all roles, or the node is in focus or not where that role usually stands.
+    /// Its role, if the stage names all roles or is a figure, or if the node is in focus or not where that role usually stands.
     fn role(&self, node: usize) -> Option<String> {
         let Scene { members, layout, selected, lang, .. } = *self.scene;
         let (member, has_slots) = (&members.0[node], 0 < self.slots(node));
         let is_highlighted = self.part.is_some_and(|part| part.highlights(&member.name));
         let is_wanted = self.names_roles()
+            || self.is_figure && self.has_few_shards()
             || is_highlighted
             || selected == Some(member.ix)
             || layout.seats[node].on_ring != has_slots;

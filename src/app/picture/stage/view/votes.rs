@@ -1,15 +1,18 @@
-//! The votes of an election as arrows that stay on the ring, so that a lesson's result shows who decided.
+//! The votes of an election as arrows that stay on the ring, so that the result of a lesson or a figure shows who decided.
 
 use super::drawing::Stage;
 use super::geometry::Chord;
 use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
 use super::replication_links::Stem;
+use crate::app::Session;
 use crate::app::picture::diagrams::view::canvas::arrow_path;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::app::view::card::subject::{self, Subject};
 use crate::i18n::{Lang, text, word};
 use crate::model::Fact;
 use crate::model::spec::ContainerIx;
+use crate::story::{ChapterKind, StoryOutcome};
 
 /// The number of a node's latest log entries that are searched for votes.
 const RECENT_ENTRIES: usize = 4096;
@@ -21,33 +24,53 @@ pub(super) struct Election {
 
 /// The last election in which a vote arrived after the log had `since` entries.
 pub(super) fn last(run: &Run, since: usize) -> Option<Election> {
-    let log = run.log();
-    let of = |&candidate: &ContainerIx| {
-        let entries = until(run.index().of(candidate), log.len()).iter().rev().take(RECENT_ENTRIES);
-        let is_later = |index: &&usize| {
-            since <= **index && !matches!(log[**index].fact(), Some(Fact::ElectionStarted { .. }))
-        };
-        let vote = |index: &usize| match log[*index].fact()? {
-            Fact::VoteReceived { from, .. } => Some((*index, run.world().had_id(*from)?)),
-            _ => None,
-        };
-        let (indexes, voters): (Vec<usize>, _) =
-            entries.take_while(is_later).filter_map(vote).unzip();
-        Some((*indexes.first()?, Election { candidate, voters }))
+    let elections = run.shown_servers().iter().filter_map(|it| last_of(run, *it, since));
+    elections.max_by_key(|(index, _)| *index).map(|(_, it)| it)
+}
+
+/// The election of the promotion that a figure's caption tells.
+pub(super) fn of_caption(session: &Session, run: &Run) -> Option<Election> {
+    session.figure.as_ref()?;
+    let story = match subject::newest(session, run)[0].subject {
+        Subject::Outcome { story } => subject::known_story(run, story)?,
+        Subject::Chapter { story, chapter } => subject::known_story(run, story)
+            .filter(|it| it.chapters[chapter].kind == ChapterKind::Promoted)?,
+        _ => return None,
     };
-    run.shown_servers().iter().filter_map(of).max_by_key(|(index, _)| *index).map(|(_, it)| it)
+    let StoryOutcome::TookOver { by, .. } = story.outcome else { return None };
+    Some(last_of(run, by, run.log().partition_point(|it| it.at < story.began))?.1)
+}
+
+/// The last election of one candidate, with the log index of its last vote.
+fn last_of(run: &Run, candidate: ContainerIx, since: usize) -> Option<(usize, Election)> {
+    let log = run.log();
+    let entries = until(run.index().of(candidate), log.len()).iter().rev().take(RECENT_ENTRIES);
+    let is_later = |index: &&usize| {
+        since <= **index && !matches!(log[**index].fact(), Some(Fact::ElectionStarted { .. }))
+    };
+    let vote = |index: &usize| match log[*index].fact()? {
+        Fact::VoteReceived { from, .. } => Some((*index, run.world().had_id(*from)?)),
+        _ => None,
+    };
+    let (indexes, voters): (Vec<usize>, _) = entries.take_while(is_later).filter_map(vote).unzip();
+    Some((*indexes.first()?, Election { candidate, voters }))
 }
 
 impl Election {
     pub(super) fn draw(&self, lang: Lang, run: &Run, stage: &mut Stage, layout: &mut LabelLayout) {
         let seat = |ix| stage.seats.iter().find(|seat| seat.0 == ix).copied();
         let Some((_, to, radius)) = seat(self.candidate) else { return };
+        let is_on_ring = to.distance(stage.ring.center) < stage.ring.radius + stage.ring.master;
+        let first_share = if is_on_ring { 0.45 } else { 0.25 };
         for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| seat(*ix)) {
-            // They cross the ring at the candidate's angle, where its failed master is not in the way.
+            // To a candidate outside the ring they cross it at the candidate's angle, clear of its failed master.
             let bend = stage.ring.center.toward(to, 0.25);
-            let curve = Chord::through(from, bend, to)
-                .around(stage.ring.center)
-                .trimmed(from_radius + 6.0, radius + 10.0);
+            let curve = if is_on_ring {
+                Chord::new(from, to, stage.ring.center)
+            } else {
+                Chord::through(from, bend, to).around(stage.ring.center)
+            };
+            let curve = curve.trimmed(from_radius + 6.0, radius + 10.0);
             let (at, tip) = (|share| curve.at(share), curve.at(1.0));
             let path = curve.path() + &arrow_path(tip.step_to(at(0.9), 8.0), tip);
             stage.stems.push(Stem { hue: "vote-arrow", path, ends: (from, to) });
@@ -56,7 +79,7 @@ impl Election {
                 ("candidate", run.name_of(self.candidate).into()),
             ];
             stage.spoken += &format!(" {}.", text(lang, "picture-voted", &args));
-            let spots = [0.25, 0.35, 0.15, 0.45, 0.55].map(|it| LabelSpot {
+            let spots = [first_share, 0.35, 0.15, 0.45, 0.55].map(|it| LabelSpot {
                 at: at(it),
                 anchor: Anchor::Middle,
                 down: 0.5,

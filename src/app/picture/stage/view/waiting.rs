@@ -45,7 +45,8 @@ pub(super) fn label(scene: &Scene<'_>, timer: Timer) -> String {
             let total = (timer.total.0 as f64 / 1e3).to_string();
             let elapsed =
                 if timer.elapsed < timer.total { seconds(timer.elapsed) } else { total.clone() };
-            text(lang, "timer-ping", &[("elapsed", elapsed.into()), ("total", total.into())])
+            let id = if is_narrow(scene.size) { "timer-ping.short" } else { "timer-ping" };
+            text(lang, id, &[("elapsed", elapsed.into()), ("total", total.into())])
         }
         TimerKind::Election { rank } => {
             let args = [("delay", seconds(timer.total).into()), ("rank", u64::from(rank).into())];

@@ -5,7 +5,7 @@ use super::side_label::{self, aside};
 use crate::app::picture::diagrams::view::canvas::{arrow_path, at, label, line, pill};
 use crate::app::picture::stage::view::geometry::Point;
 use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
-use crate::app::picture::stage::view::layout::Seat;
+use crate::app::picture::stage::view::layout::{Ring, Seat};
 use crate::app::simulation::requests::hops::{Hop, HopKind};
 use crate::app::simulation::requests::wording::RequestText;
 use crate::app::text_width::{Typeface, fit, width};
@@ -66,10 +66,10 @@ pub(super) fn draw(
                 is_fast: requests.is_fast(),
             });
         }
-        let label = placed
-            .iter()
-            .flat_map(|(area, text)| numbered(index, text, tone, *area, "halo"))
-            .collect();
+        let label = placed.iter().flat_map(|(area, text)| {
+            backing(source, *area).into_iter().chain(numbered(index, text, tone, *area, "halo"))
+        });
+        let label = label.collect();
         let [text, _] = texts;
         drawing.hops.push(DrawnHop {
             nodes,
@@ -263,7 +263,12 @@ fn place(
 ) -> Option<(Area, String)> {
     let find = |text: &str, side: f64, is_clear: bool| {
         let (width, height) = size(text);
-        let spots = side_label::spots(line, side, 4.0, (width, height)).into_iter();
+        let spots = if side == 0.0 {
+            side_label::level_spots(line, width)
+        } else {
+            side_label::spots(line, side, 4.0, (width, height))
+        }
+        .into_iter();
         let mut areas = spots.map(|it| Area {
             x: it.at.x - width / 2.0,
             y: it.at.y - height / 2.0,
@@ -274,12 +279,14 @@ fn place(
             |area: &Area| if is_clear { layout.is_clear(area) } else { layout.is_free(area) };
         Some((areas.find(fits)?, text.to_owned()))
     };
+    // The sides are right (1), left (-1) and level with the middle (0).
     let attempts = [
         (&long[..], 1.0, true),
         (short, 1.0, true),
         (short, 1.0, false),
         (short, -1.0, true),
         (short, -1.0, false),
+        (short, 0.0, true),
         ("", 1.0, false),
         ("", -1.0, false),
     ];
@@ -287,6 +294,14 @@ fn place(
         attempts.into_iter().find_map(|(text, side, is_clear)| find(text, side, is_clear))?;
     layout.keep(placed.0);
     Some(placed)
+}
+
+/// A background for a label that lies on the ring's band, where it could not be read otherwise.
+fn backing(source: &Source<'_>, area: Area) -> Option<Shape> {
+    let Ring { center, radius, band, .. } = source.scene.layout.ring;
+    let is_on_band =
+        area.distance(center) < radius + band / 2.0 && radius - band / 2.0 < area.reach(center);
+    is_on_band.then(|| pill("hop-backing", area.middle(), area.width + 6.0, area.height + 4.0))
 }
 
 fn numbered(index: usize, text: &str, tone: &str, area: Area, class: &str) -> Vec<Shape> {

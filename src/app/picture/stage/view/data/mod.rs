@@ -55,7 +55,8 @@ pub(super) fn draw(
         runs: &source.runs,
         part: options.part,
         hides_counts: options.hides_keys,
-        is_figure: session.figure.is_some(),
+        is_figure: options.is_figure,
+        is_about_requests: node_counts::is_about_requests(&source, options),
         fullest: node_counts::fullest(&source).filter(|_| !options.hides_keys),
         details: &|node| NodeDetails {
             timer: timer_of(node),
@@ -75,10 +76,15 @@ pub(super) fn draw(
             ring.boundaries = shards::boundaries(&source);
         }
     }
-    ring.foreground.extend(legend::draw(&source, &ring, &mut layout));
-    // The captions of packets may cover keys.
-    let Ring { center, radius, band, .. } = stage.ring;
-    layout.avoid_ring(center, radius - band / 2.0, radius + band / 2.0);
+    let keys = source.census.total();
+    if !labels.is_about_requests || keys.served < keys.total() {
+        ring.foreground.extend(legend::draw(&source, &ring, &mut layout));
+    }
+    // The captions of packets may cover keys, except in a figure, whose own caption says the same.
+    if !options.is_figure {
+        let Ring { center, radius, band, .. } = stage.ring;
+        layout.avoid_ring(center, radius - band / 2.0, radius + band / 2.0);
+    }
 
     let mut data = DataView { is_own_view: current.own_view.is_some(), ..DataView::default() };
     if !options.hides_keys {

@@ -9,6 +9,15 @@ use crate::app::picture::stage::view::node_text::NodeDetails;
 use crate::i18n::word;
 use crate::sim::service::{Silence, SlotAnswer};
 
+/// Up to this many keys, a figure with a client is about its requests and not about how the keys are spread.
+const MAX_FOLLOWED_KEYS: u32 = 3;
+
+pub(super) fn is_about_requests(source: &Source<'_>, options: &RingOptions<'_>) -> bool {
+    options.is_figure
+        && !source.scene.client.name.is_empty()
+        && source.census.total().total() <= MAX_FOLLOWED_KEYS
+}
+
 /// The master with the most keys.
 pub(super) fn fullest(source: &Source<'_>) -> Option<usize> {
     let keys = |node: &usize| source.nodes[*node].keys;
@@ -43,6 +52,8 @@ pub(super) fn details(source: &Source<'_>, options: &RingOptions<'_>, index: usi
     NodeDetails {
         keys: if source.has_unknown_keys {
             has_slots.then(|| word(source.lang, "data-keys-unknown"))
+        } else if is_about_requests(source, options) && node.keys == Some(0) && !differs {
+            None
         } else if let Some(had) = keys.had.filter(|_| is_narrow(source.scene.size)) {
             // The second line says that it is down.
             has_slots.then(|| counted(source.lang, "data-keys", had))

@@ -2,10 +2,13 @@
 //! view. A client's packets are drawn as hops and streams instead.
 
 use crate::app::Session;
+use crate::app::picture::stage::view::node_facts::promoted_at;
+use crate::app::picture::stage::view::votes;
 use crate::app::simulation::run::story_steps::Pace;
 use crate::app::simulation::run::{GHOST_US, Run};
 use crate::internal::traffic;
 use crate::model::message::MessageKind;
+use crate::primitives::Time;
 use crate::sim::{PacketKind, PacketNote, Place};
 use crate::teach::part_view;
 
@@ -19,6 +22,7 @@ pub(crate) struct PacketFilter<'a> {
     is_narrated: bool,
     /// Whether there is heavy traffic, a bulk write or a rebalance. The keys show these, and packets would cover them.
     is_busy: bool,
+    figure: Option<FigureFilter>,
 }
 
 impl<'a> PacketFilter<'a> {
@@ -30,6 +34,10 @@ impl<'a> PacketFilter<'a> {
             recent.filter(|(_, it)| it.kind == PacketKind::Request && !is_between_servers(run, it));
         PacketFilter {
             run,
+            figure: session.figure.as_ref().map(|_| FigureFilter {
+                untold: run.beats().get(director.told()).map(|it| it.at),
+                has_vote_arrows: votes::of_caption(session, run).is_some(),
+            }),
             shows_all: session.class.part_view().is_some_and(|part| !part.has_data)
                 && session.class.pace() == Some(part_view::Pace::Slow),
             is_narrated: !director.is_done()
@@ -42,6 +50,7 @@ impl<'a> PacketFilter<'a> {
     pub(crate) fn shows(&self, note: &PacketNote) -> bool {
         match note.kind {
             _ if !is_between_servers(self.run, note) => false,
+            _ if self.figure.as_ref().is_some_and(|it| it.hides(self.run, note)) => false,
             _ if self.shows_all || note.lost_at.is_some() => true,
             PacketKind::Bus(MessageKind::Ping | MessageKind::Pong) => self.is_narrated,
             PacketKind::Bus(MessageKind::Update) => self.is_narrated || !self.is_busy,
@@ -50,6 +59,36 @@ impl<'a> PacketFilter<'a> {
                 self.is_narrated
             }
             PacketKind::Request | PacketKind::Reply => false,
+        }
+    }
+}
+
+/// A figure draws only the packets that its caption is about.
+struct FigureFilter {
+    /// The time of the first event whose caption is yet to be shown.
+    untold: Option<Time>,
+    has_vote_arrows: bool,
+}
+
+impl FigureFilter {
+    fn hides(&self, run: &Run, note: &PacketNote) -> bool {
+        let (Place::Container(from), Place::Container(to)) = (note.from, note.to) else {
+            return false;
+        };
+        let is_to_voter =
+            run.world().node(to).is_some_and(|it| !it.cluster().me().slots().is_empty());
+        match note.kind {
+            _ if self.untold.is_some_and(|it| it <= note.sent_at) => true,
+            PacketKind::Bus(MessageKind::Ping) => true,
+            // Only the PONG that announces a promotion is news.
+            PacketKind::Bus(MessageKind::Pong) => {
+                !is_to_voter || promoted_at(run, from, note.sent_at) != Some(note.sent_at)
+            }
+            PacketKind::Bus(MessageKind::Fail | MessageKind::AuthRequest) => {
+                !is_to_voter || self.has_vote_arrows
+            }
+            PacketKind::Bus(MessageKind::AuthAck) => self.has_vote_arrows,
+            _ => false,
         }
     }
 }
