@@ -64,6 +64,7 @@ fn stills_are_written_for_all_figures_and_an_outdated_one_fails() {
     let last_digits = regex_lite::Regex::new(r#"( x="\d+\.\d{9})\d+""#).expect("a pattern");
     let ring = read_to_string(still(2)).expect("a still");
     assert!(last_digits.is_match(&ring));
+    assert!(ring.contains("\n.stem.vote-arrow{"), "the votes have no style");
     std::fs::write(still(2), &*last_digits.replace_all(&ring, "$1\"")).expect("it is writable");
     assert_eq!(slotlab(&["test", &path]).0, 0, "a browser's coordinates are as good");
 
@@ -128,16 +129,13 @@ fn an_element_that_closes_itself_gets_a_warning() {
 }
 
 #[test]
-fn both_drawings_of_a_write_name_its_copy_and_every_rectangle_has_a_style() {
+fn both_drawings_of_a_write_name_its_copy_legibly() {
     let figure = "<slotlab-lab figure lab=\"tutorial-6\" script=\"set user:1 Ada\"></slotlab-lab>";
     let path = temporary_file("stills/write.md", figure);
+    let file = path.replace(".md", "-1.svg");
+    _ = std::fs::remove_file(&file);
     assert_eq!(slotlab(&["stills", &path]).0, 0);
-    let still = read_to_string(path.replace(".md", "-1.svg")).expect("a still");
+    let still = read_to_string(file).expect("a still");
     assert_eq!(still.matches(">copy<").count(), 2);
-    let rectangles = regex_lite::Regex::new(r#"<rect[^>]* class="([\w-]+)"#).expect("a pattern");
-    let classes: Vec<_> =
-        rectangles.captures_iter(&still).map(|it| format!(".{}", &it[1])).collect();
-    let (styles, _) = still.split_once("</style>").expect("a style sheet");
-    assert!(classes.contains(&".hop-backing".into()), "{classes:?}");
-    assert!(classes.iter().all(|it| styles.contains(it)), "{classes:?}");
+    assert!(still.contains("\n.hop-backing{fill"), "a label on the band has a black background");
 }

@@ -20,6 +20,9 @@ const BADGE: f64 = 17.0;
 const LANE: f64 = 9.0;
 /// A shorter gap between two discs gets a curved arrow beside it. In pixels.
 const MIN_STRAIGHT: f64 = 44.0;
+/// The least gaps between an arrow and its label, in pixels: the usual one, and one that passes a disc.
+const NEAR: f64 = 4.0;
+const BEYOND_DISC: f64 = 36.0;
 
 type Line = (Point, Point);
 
@@ -261,14 +264,9 @@ fn place(
     [long, short]: &[String; 2],
     layout: &mut LabelLayout,
 ) -> Option<(Area, String)> {
-    let find = |text: &str, side: f64, is_clear: bool| {
+    let find = |text: &str, side: f64, gap: f64, is_clear: bool| {
         let (width, height) = size(text);
-        let spots = if side == 0.0 {
-            side_label::level_spots(line, width)
-        } else {
-            side_label::spots(line, side, 4.0, (width, height))
-        }
-        .into_iter();
+        let spots = side_label::spots(line, side, gap, (width, height)).into_iter();
         let mut areas = spots.map(|it| Area {
             x: it.at.x - width / 2.0,
             y: it.at.y - height / 2.0,
@@ -279,19 +277,20 @@ fn place(
             |area: &Area| if is_clear { layout.is_clear(area) } else { layout.is_free(area) };
         Some((areas.find(fits)?, text.to_owned()))
     };
-    // The sides are right (1), left (-1) and level with the middle (0).
     let attempts = [
-        (&long[..], 1.0, true),
-        (short, 1.0, true),
-        (short, 1.0, false),
-        (short, -1.0, true),
-        (short, -1.0, false),
-        (short, 0.0, true),
-        ("", 1.0, false),
-        ("", -1.0, false),
+        (&long[..], 1.0, NEAR, true),
+        (short, 1.0, NEAR, true),
+        (short, 1.0, NEAR, false),
+        (short, -1.0, NEAR, true),
+        (short, -1.0, NEAR, false),
+        (short, 1.0, BEYOND_DISC, false),
+        (short, -1.0, BEYOND_DISC, false),
+        ("", 1.0, NEAR, false),
+        ("", -1.0, NEAR, false),
     ];
-    let placed =
-        attempts.into_iter().find_map(|(text, side, is_clear)| find(text, side, is_clear))?;
+    let placed = attempts
+        .into_iter()
+        .find_map(|(text, side, gap, is_clear)| find(text, side, gap, is_clear))?;
     layout.keep(placed.0);
     Some(placed)
 }

@@ -29,17 +29,3 @@ pub(super) fn spots(
         .flat_map(|farther| shares.map(|share| spot((farther, share))))
         .collect()
 }
-
-/// Positions for a label of this width to the left and right of the middle of a short line, such as the top of a curve.
-pub(super) fn level_spots(line: (Point, Point), width: f64) -> Vec<LabelSpot> {
-    let middle = line.0.toward(line.1, 0.5);
-    let spot = |shift: f64| LabelSpot {
-        at: Point { x: middle.x + shift, y: middle.y },
-        anchor: Anchor::Middle,
-        down: 0.5,
-    };
-    [16.0, 26.0, 36.0]
-        .into_iter()
-        .flat_map(|gap| [-1.0, 1.0].map(|side| spot(side * (gap + width / 2.0))))
-        .collect()
-}
