@@ -17,6 +17,11 @@ pub(crate) fn needs_drain(world: &World, node: ContainerIx) -> bool {
     drain::has_slots(world, node) && world.service().owners().contains(&node)
 }
 
+/// Whether the node cannot be asked to leave, and has no slots that would be left without a master.
+pub(crate) fn can_only_be_forgotten(world: &World, node: ContainerIx) -> bool {
+    !is_connected(world, node) && !world.service().owners().contains(&node)
+}
+
 /// The commands after which no connected node knows this one. Returns `None` if it is the last master, or if it never
 /// joined the cluster.
 pub(super) fn commands(run: &Run, node: ContainerIx) -> Option<Vec<String>> {

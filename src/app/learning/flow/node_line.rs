@@ -6,6 +6,7 @@ use crate::app::controls::cluster_commands::{self, is_running};
 use crate::app::controls::nodes::add::add;
 use crate::app::controls::nodes::cluster::{self, Blocker};
 use crate::app::controls::nodes::form::{FormError, MoveForm, error_text};
+use crate::app::controls::nodes::removal;
 use crate::app::controls::{drain, open_slots};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::sample::{Transfer, open_transfers};
@@ -24,6 +25,15 @@ const MAX_POLLS: usize = 1_200;
 #[inline(never)]
 pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), String> {
     settle(session, None);
+    if let NodeLine::Remove { node } = &line {
+        let node = find(session, node)?;
+        let is_unreachable =
+            |run: &Run| run.hides_removed() && removal::can_only_be_forgotten(run.world(), node);
+        if session.run.iter().any(is_unreachable) {
+            let done = removal::remove(&mut session.context(), node);
+            return done.ok_or_else(|| word(session.page.lang, "nodes-failed"));
+        }
+    }
     let is_step = matches!(line, NodeLine::MoveNextKey | NodeLine::FinishMove);
     match session.layout_blocker() {
         // A replica can move while other nodes are down.
@@ -41,15 +51,7 @@ pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), Strin
         NodeLine::Rebalance => command(session, |run| cluster::rebalance_command(run.world())),
         NodeLine::Remove { node } => {
             let node = find(session, &node)?;
-            let has_slots = session.run.iter().any(|run| drain::has_slots(run.world(), node));
-            // The first call moves the node's slots away, or removes the node if it has none. Once its slots are gone,
-            // the second call removes it.
-            let first = program(session, |cx| drain::advance(cx, node));
-            if has_slots && session.run.iter().any(|run| drain::is_drained(run.world(), node)) {
-                program(session, |cx| drain::advance(cx, node))
-            } else {
-                first
-            }
+            remove(session, node)
         }
         NodeLine::Replicate { node, master } => {
             let (node, master) = (find(session, &node)?, find(session, &master)?);
@@ -79,6 +81,19 @@ pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), Strin
 fn find(session: &Session, name: &str) -> Result<ContainerIx, String> {
     let lang = session.page.lang;
     session.run.as_ref().ok_or_else(|| word(lang, "nodes-failed"))?.node_named(lang, name)
+}
+
+fn remove(session: &mut Session, node: ContainerIx) -> Option<()> {
+    let run = session.run.as_ref()?;
+    let has_slots = drain::has_slots(run.world(), node);
+    // The first call moves the node's slots away, or removes the node if it has none. Once its slots are gone, the
+    // second call removes it.
+    let first = program(session, |cx| drain::advance(cx, node));
+    if has_slots && drain::is_drained(session.run.as_ref()?.world(), node) {
+        program(session, |cx| drain::advance(cx, node))
+    } else {
+        first
+    }
 }
 
 fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()>) -> Option<()> {
