@@ -267,7 +267,7 @@ export interface HashOptions extends Pick<Options, 'home' | 'lang' | 'theme' | '
   task?: string;
   /** The initial key. */
   key?: string;
-  /** The number of masters, from 1 to 1000. Default: 3. */
+  /** The number of masters, from 1 to 1000. In a figure, 0 shows only the slot. Default: 3. */
   masters?: number;
 }
 

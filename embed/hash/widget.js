@@ -30,6 +30,8 @@ const STEPS = [
 const options = new URLSearchParams(location.search);
 const lang = /^ko\b/i.test(options.get('lang') || navigator.language) ? 'ko' : 'en';
 const isFigure = !['null', 'no', 'false'].includes(String(options.get('figure')));
+/** A figure for a text that has not introduced masters yet. */
+const isSlotOnly = isFigure && options.get('masters')?.trim() === '0';
 /** @type {Map<string, string>} */
 const messages = new Map();
 
@@ -107,6 +109,7 @@ function drawKey({ hash, ranges, slotCount }) {
   const key = hash(field.value);
   const { parts: [before, hashed, after], checksum, slot, master } = key;
   const range = message('hash-serves', ranges[master]);
+  const result = message(isSlotOnly ? 'hash-widget-slot' : 'hash-widget-result', { slot, master: FIRST_PORT + master });
   fill({
     before, hashed, after, checksum, slot, range,
     'tag-note': message(tagNote(key.parts)),
@@ -116,21 +119,21 @@ function drawKey({ hash, ranges, slotCount }) {
     'master': FIRST_PORT + master,
     'argument': hashed,
     'result': slot,
-    'caption': `${message('hash-widget-result', { slot, master: FIRST_PORT + master })} ${before ? message('hash-tag-found') : ''}`,
+    'caption': `${result} ${before ? message('hash-tag-found') : ''}`,
   });
   byId('bytes').replaceChildren(...byteCells(key));
   byId('bits').replaceChildren(...bitCells(checksum, slotCount));
   byId('master').className = hue(master);
   byId('marker').style.left = `${(100 * (slot + 0.5)) / slotCount}%`;
   byId('open').setAttribute('href', `../?${new URLSearchParams({ topic: 'hash', key: field.value })}`);
-  return `${message('hash-slot-number', { slot })}: ${FIRST_PORT + master} ${range}`;
+  return isSlotOnly ? result : `${message('hash-slot-number', { slot })}: ${FIRST_PORT + master} ${range}`;
 }
 
 /** Draws what does not depend on the key. @param {Calculator} calculator */
 function drawLabels({ ranges, slotCount }) {
-  document.title = message('hash-title');
+  document.title = message(isSlotOnly ? 'hash-widget-slot-title' : 'hash-title');
   fill({
-    'title': message('hash-title'),
+    'title': document.title,
     'try': message('hash-try'),
     'last-slot': slotCount - 1,
     'slot-count': slotCount,
@@ -141,9 +144,9 @@ function drawLabels({ ranges, slotCount }) {
     byId('steps').children[step].children[child].textContent = message(id);
   }));
   byId('bar').append(...ranges.map(({ first, last }, master) => {
-    const segment = create('div', '', hue(master));
+    const segment = create('div', '', isSlotOnly ? 'sh-none' : hue(master));
     segment.style.flexGrow = String(last - first + 1);
-    segment.append(create('span', String(FIRST_PORT + master)));
+    if (!isSlotOnly) segment.append(create('span', String(FIRST_PORT + master)));
     return segment;
   }));
 }
@@ -189,7 +192,7 @@ function connectToArticle() {
 async function start() {
   document.documentElement.lang = lang;
   connectToArticle();
-  const wanted = Number(options.get('masters') || DEFAULT_MASTERS);
+  const wanted = isSlotOnly ? 1 : Number(options.get('masters') || DEFAULT_MASTERS);
   const masters = Number.isInteger(wanted) && wanted >= 1 && wanted <= MAX_MASTERS ? wanted : DEFAULT_MASTERS;
   const loadingMessages = loadMessages();
   // The messages are awaited even if the program fails, since one of them says so.

@@ -93,3 +93,10 @@ test('as a figure it shows the slot on the bar and one caption, at a height that
   await frame.locator('#key').fill('long'.repeat(50));
   expect(await size()).toEqual([true, 240]);
 });
+
+test('a figure without masters shows only the slot', async ({ open }) => {
+  const body = `${embedScript}<slotlab-hash figure data-key="user:1" masters="0"></slotlab-hash>`;
+  const frame = (await open({ path: await serve({ 'index.html': html(body) }) })).frameLocator('iframe');
+  await expect(frame.locator('#caption')).toHaveText('The key is in slot 10778.');
+  await expect(frame.locator('body')).not.toContainText(/master|700\d/, { useInnerText: true });
+});

@@ -14,6 +14,7 @@ use std::ops::RangeInclusive;
 /// The attributes that an element takes besides the options of a block.
 const ELEMENT_ATTRIBUTES: &str =
     "home lesson start sketch timeout roles class classname id style hidden slot role tabindex";
+const WIDGET_OPTIONS: &str = "figure task key masters lang theme title height";
 /// The numbers of masters that the hashing widget takes.
 const WIDGET_MASTERS: RangeInclusive<u32> = 1..=1000;
 
@@ -41,9 +42,23 @@ pub(super) fn run(elements: &[Element], site: &Site<'_>, options: &TestOptions) 
 }
 
 fn check_widget(element: &Element) -> Result<(), String> {
-    let is_valid = |it: &&String| it.trim().parse().is_ok_and(|it| WIDGET_MASTERS.contains(&it));
+    let is_own = |name: &str| WIDGET_OPTIONS.split(' ').any(|it| it == name);
+    if let Some(name) = unknown_attribute(element, is_own) {
+        return Err(format!("<slotlab-hash> has no attribute `{name}`"));
+    }
+    let is_count = |count| WIDGET_MASTERS.contains(&count) || count == 0 && element.is_figure();
+    let is_valid = |it: &&String| it.trim().parse().is_ok_and(is_count);
     let invalid = element.attributes.get("masters").filter(|it| !is_valid(it));
     invalid.map_or(Ok(()), |it| Err(format!("masters=\"{it}\" is no number from 1 to 1000")))
+}
+
+fn unknown_attribute(element: &Element, is_option: impl Fn(&str) -> bool) -> Option<&String> {
+    let is_known = |name: &str| {
+        is_option(name)
+            || ELEMENT_ATTRIBUTES.split(' ').any(|it| it == name)
+            || ["data-", "aria-", "on", "@"].iter().any(|it| name.starts_with(it))
+    };
+    element.attributes.keys().find(|it| !is_known(it))
 }
 
 impl Findings {
@@ -60,12 +75,7 @@ impl Findings {
     }
 
     fn check_lab(&mut self, element: &Element, site: &Site<'_>, options: &TestOptions) {
-        let is_known = |name: &&String| {
-            is_option(name)
-                || ELEMENT_ATTRIBUTES.split(' ').any(|it| it == *name)
-                || ["data-", "aria-", "on", "@"].iter().any(|it| name.starts_with(it))
-        };
-        let unknown = element.attributes.keys().find(|it| !is_known(it));
+        let unknown = unknown_attribute(element, is_option);
         let mut attributes = frame_options(element, options);
         attributes.extend(options.server.clone().map(|server| ("server".into(), server)));
         let started = match unknown {

@@ -6,3 +6,5 @@ hash-widget-open = Slotlab에서 열기(새 탭)
 hash-widget-failed = 슬롯 계산기를 불러오지 못했습니다. 페이지를 새로 고쳐 보세요.
 hash-slot-number = 슬롯 { $slot }
 hash-widget-result = 이 키는 { $slot }번 슬롯에 속하고, 담당 마스터는 { $master }입니다.
+hash-widget-slot-title = 이 키는 어느 슬롯에 속할까요?
+hash-widget-slot = 이 키는 { $slot }번 슬롯에 속합니다.
