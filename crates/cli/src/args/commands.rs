@@ -190,7 +190,7 @@ fn stills() -> Command {
     .args([
         path(Arg::new("FILE").help("A Markdown or HTML file").required(true).action(ArgAction::Append)),
         path(option("root", "FOLDER", "The folder that the site serves as /, where new stills go")),
-        switch("korean", "Write new stills in Korean"),
+        switch("korean", "Write the stills in Korean"),
     ])
 }
 

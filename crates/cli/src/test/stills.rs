@@ -9,6 +9,7 @@ use super::site::Site;
 use super::{MAX_FILE_BYTES, Problem, TestOptions, normalize, update};
 use crate::text_file;
 use regex_lite::Regex;
+use slotlab::i18n::Lang;
 use slotlab::internal::page;
 use slotlab_ui_stage::still;
 use std::fs;
@@ -38,7 +39,7 @@ struct Drawing {
     description: String,
 }
 
-/// Draws the element as a figure. Unless it names a language, it keeps that of its `old` still.
+/// Draws the element as a figure. Unless it or `--korean` names a language, it keeps that of its `old` still.
 fn draw(
     element: &Element,
     site: &Site<'_>,
@@ -47,8 +48,8 @@ fn draw(
 ) -> Result<Drawing, String> {
     let mut attributes = frame_options(element, options);
     attributes.insert("figure".into(), String::new());
-    if let Some(header) = HEADER.captures(old).filter(|_| !element.attributes.contains_key("lang"))
-    {
+    let has_language = element.attributes.contains_key("lang") || options.lang == Lang::Ko;
+    if let Some(header) = HEADER.captures(old).filter(|_| !has_language) {
         attributes.insert("lang".into(), header[1].into());
     }
     let mut cluster = Cluster::start(&attributes, site)?;

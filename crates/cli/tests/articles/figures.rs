@@ -139,3 +139,26 @@ fn both_drawings_of_a_write_name_its_copy_legibly() {
     assert_eq!(still.matches(">copy<").count(), 2);
     assert!(still.contains("\n.hop-backing{fill"), "a label on the band has a black background");
 }
+
+#[test]
+fn the_option_korean_translates_a_still_that_exists_and_it_then_stays_korean() {
+    let path = temporary_file("stills/language.md", "<slotlab-lab figure></slotlab-lab>");
+    let file = path.replace(".md", "-1.svg");
+    _ = std::fs::remove_file(&file);
+    for (flags, is_korean) in [(&[][..], false), (&["--korean"], true), (&[], true)] {
+        assert_eq!(slotlab(&[&["stills", &path], flags].concat()).0, 0);
+        for written in [&path, &file] {
+            assert_eq!(read_to_string(written).expect("it exists").contains("마스터"), is_korean);
+        }
+    }
+}
+
+#[test]
+fn the_hashing_widgets_attributes_are_checked() {
+    for (attributes, code) in
+        [("figure masters=0 data-key=a class=b", 0), ("masters=0", 1), ("figure master=4", 1)]
+    {
+        let text = format!("<slotlab-hash {attributes}></slotlab-hash>");
+        assert_eq!(test("widget-attributes", &text, &[]).0, code, "{attributes}");
+    }
+}
