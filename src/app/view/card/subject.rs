@@ -106,7 +106,15 @@ pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
 /// The candidates of a figure, whose one caption answers the last press even while an earlier failure goes on.
 pub(crate) fn newest(session: &Session, run: &Run) -> Vec<Candidate> {
     let mut all: Vec<_> = ranked(session, run).into_iter().enumerate().collect();
-    all.arrange_by(|(index, it)| (Reverse(it.at), *index));
+    // Failures that have stopped the whole cluster end together, so the last promotion decides among them.
+    let promoted_at = |it: &Candidate| {
+        let Subject::Outcome { story } = it.subject else { return None };
+        let StoryOutcome::TookOver { at, .. } = run.stories().all().nth(story)?.outcome else {
+            return None;
+        };
+        Some(at)
+    };
+    all.arrange_by(|(index, it)| (Reverse((it.at, promoted_at(it).unwrap_or(it.at))), *index));
     all.into_iter().map(|(_, it)| it).collect()
 }
 

@@ -37,8 +37,13 @@ pub(super) fn of_caption(session: &Session, run: &Run) -> Option<Election> {
             .filter(|it| it.chapters[chapter].kind == ChapterKind::Promoted)?,
         _ => return None,
     };
-    let StoryOutcome::TookOver { by, .. } = story.outcome else { return None };
-    Some(last_of(run, by, run.log().partition_point(|it| it.at < story.began))?.1)
+    let StoryOutcome::TookOver { by, at } = story.outcome else { return None };
+    let log = run.log();
+    // A takeover wins no election, but may follow one that has failed.
+    let mut promotion =
+        log[log.partition_point(|it| it.at < at)..].iter().take_while(|it| it.at == at);
+    promotion.find(|it| matches!(it.fact(), Some(Fact::ElectionWon { .. })))?;
+    Some(last_of(run, by, 0)?.1)
 }
 
 /// The last election of one candidate, with the log index of its last vote.
