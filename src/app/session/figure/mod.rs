@@ -138,7 +138,9 @@ pub(crate) fn work(session: &Session) -> Option<String> {
     let figure = session.figure.as_ref().filter(|it| !it.is_driven)?;
     let presses: Vec<String> = figure.presses.iter().map(usize::to_string).collect();
     let mut pairs = vec![(PRESSED, presses.join(","))];
-    if let Some((scrubber, run)) = scrubber(session).zip(session.run.as_ref()) {
+    // A replay that is left while it plays has not been seen, and begins again.
+    let stopped = scrubber(session).filter(|_| !session.playback.playing);
+    if let Some((scrubber, run)) = stopped.zip(session.run.as_ref()) {
         pairs.push((POSITION, scrubber.position(run.world().now()).to_string()));
     }
     Some(address::query(&pairs))

@@ -1,9 +1,12 @@
 //! The picture of a failover in a figure, on a phone and in a blog's column.
 
-use super::figures::{REPLAY, caption, finish, open, press};
-use super::pass;
+use super::figures::{REPLAY, caption, figure, finish, open, press, send};
+use super::{ask, pass};
 use crate::view;
+use serde_json::json;
+use slotlab::api::ArticleConnection;
 use slotlab::internal::page;
+use slotlab::protocol::internal::figure::FigureMessage;
 use slotlab::protocol::view::packets::Glyph;
 use slotlab::session::{Msg, Session};
 
@@ -83,10 +86,54 @@ fn the_result_of_a_failover_keeps_its_votes_until_something_else_happens() {
 
 #[test]
 fn a_takeover_shows_no_votes_of_an_earlier_election() {
-    let script = "kill 7002; wait 15 s; start 7002; wait 10 s; send to 7002 cluster failover takeover; \
-        wait 5 s; send to 7005 cluster failover takeover; wait 5 s";
+    for before in [
+        "kill 7001; wait 15 s; start 7001; wait 10 s; send to 7001 cluster failover takeover; wait 5 s",
+        "partition 7004 | 7003; kill 7001; wait 15 s; heal; wait 1 s",
+    ] {
+        let script = format!("{before}; send to 7004 cluster failover takeover; wait 30 s");
+        let mut session = open(&format!("lab=tutorial-6&keys=user:1..300&script={script}"));
+        finish(&mut session);
+        assert!(caption(&session).starts_with("7004"), "{}", caption(&session));
+        assert_eq!(votes(&session), 0, "{}", caption(&session));
+    }
+}
+
+#[test]
+fn the_votes_lead_to_the_replica_that_was_promoted_last() {
+    let script = "freeze 7004; kill 7001; wait 10 s; send to 7005 cluster failover force; wait 10 s; \
+        resume 7004; wait 20 s";
     let mut session = open(&format!("lab=tutorial-6&script={script}"));
     finish(&mut session);
-    assert!(caption(&session).contains("7005"), "{}", caption(&session));
-    assert_eq!(votes(&session), 0);
+    let spoken = page::view(&session).stage.spoken;
+    assert!(
+        spoken.contains("7003 voted for 7004. 7005 voted for 7004."),
+        "{spoken} {}",
+        caption(&session)
+    );
+}
+
+#[test]
+fn a_replay_that_was_left_while_it_played_plays_again_and_a_paused_one_keeps_its_place() {
+    for is_paused in [false, true] {
+        let mut session = open(REPLAY);
+        pass(&mut session, 3000);
+        if is_paused {
+            send(&mut session, FigureMessage::TogglePlay);
+        }
+        let request = json!({ "id": 1, "do": "figure" });
+        let reply = ask(&mut ArticleConnection::default(), &mut session, &request);
+        let returned = open(&format!("{REPLAY}&{}", reply["work"].as_str().expect("a query")));
+        let player = figure(&returned).player.expect("a player");
+        assert_eq!((player.is_playing, 0 < player.position), (!is_paused, is_paused));
+    }
+}
+
+#[test]
+fn a_failure_without_keys_has_no_text_in_the_centre() {
+    let has_text =
+        |session: &Session| format!("{:?}", page::view(session).data.ring).contains("hashes");
+    assert!(has_text(&open("lab=tutorial-6")));
+    let mut session = open("lab=tutorial-6&script=kill 7002; wait 15 s&at=replay");
+    pass(&mut session, 3000);
+    assert!(!has_text(&session));
 }

@@ -275,6 +275,22 @@ fn a_new_master_gets_a_quarter_of_the_slots_and_again_takes_it_away() {
 }
 
 #[test]
+fn a_button_removes_a_node_that_cannot_be_reached_unless_it_still_owns_slots() {
+    for (fault, node, nodes) in [
+        ("kill 7001; wait 15 s", 7001, 5),
+        ("freeze 7004; wait 15 s", 7004, 5),
+        ("cut-off 7001; wait 15 s", 7001, 5),
+        ("kill 7001 7004; wait 15 s", 7001, 6),
+    ] {
+        let buttons = format!("Remove: remove {node}; wait 5 s");
+        let mut session = open(&format!("lab=tutorial-6&script={fault}&buttons={buttons}"));
+        let said = press(&mut session, 0);
+        assert_eq!(page::view(&session).stage.discs.len(), nodes, "{fault}: {said}");
+        assert_eq!(figure(&session).caption.is_error, nodes == 6, "{fault}: {said}");
+    }
+}
+
+#[test]
 fn a_command_without_hops_shows_its_reply() {
     let mut session = open("keys=user:1..300&buttons=Count: dbsize | Wait: wait 2 s");
     assert_eq!(press(&mut session, 0), "dbsize (integer) 95");
@@ -373,7 +389,7 @@ fn a_semicolon_inside_a_quoted_argument_does_not_split_a_script() {
 
 #[test]
 fn a_pinned_key_shows_its_value_at_every_press_and_its_setup_is_not_drawn() {
-    for (width, stage) in [(680.0, 380.0), (388.0, 364.0), (356.0, 364.0)] {
+    for (width, stage) in [(680.0, 380.0), (388.0, 364.0), (356.0, 364.0), (356.0, 318.0)] {
         let mut session = open(LOST_WRITE);
         session.update(Msg::Resized { window: (width, 480.0), stage: (width, stage), track: 0.0 });
         let values = ["unpaid", "unpaid", "paid on 7001 only", "unpaid on 7004 only"];
@@ -386,5 +402,16 @@ fn a_pinned_key_shows_its_value_at_every_press_and_its_setup_is_not_drawn() {
             assert!(0 < index || view.data.ring.expect("a ring").client.hops.is_empty());
             press(&mut session, index);
         }
+    }
+}
+
+#[test]
+fn three_pinned_keys_show_their_values_on_a_phone() {
+    let script = "set {u}:a one; set {u}:b two; set c three";
+    let mut session = open(&format!("pin={{u}}:a {{u}}:b c&script={script}&buttons=Read: get c"));
+    session.update(Msg::Resized { window: (356.0, 480.0), stage: (356.0, 364.0), track: 0.0 });
+    let labels = page::view(&session).stage.labels;
+    for value in ["one", "two", "three"] {
+        assert!(labels.iter().flat_map(|it| &it.lines).any(|it| it.text == value), "{value}");
     }
 }

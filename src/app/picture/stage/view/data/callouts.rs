@@ -175,9 +175,11 @@ impl Callouts<'_> {
         let gets_half =
             self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
         let id = if gets_half { "data-hot-key" } else { "hash-slot-number" };
+        // A small ring has little room for three values, but a figure has no other place for them.
+        let is_only_place = pin.is_some() && self.source.is_figure;
+        let has_only_name = self.source.is_small() && 1 < self.source.pins.len() && !is_only_place;
         let (details, detail_tone) = match pin {
-            // A small ring has room for three names, but not for their details.
-            Some(_) if self.source.is_small() && 1 < self.source.pins.len() => (Vec::new(), tone),
+            Some(_) if has_only_name => (Vec::new(), tone),
             Some(pin) if !gets_half => (self.value_lines(pin), tone),
             _ => (vec![text(self.source.lang, id, &[("slot", u64::from(number).into())])], "sec"),
         };
@@ -190,10 +192,11 @@ impl Callouts<'_> {
         // Hops may fill the inside, and a pin's value matters more than a short line to it.
         let is_crowded = pin.is_some() && 1 < lines.len() && !self.ring.client.hops.is_empty();
         let turns: &[f64] = if is_crowded { &[0.0, 36.0, -36.0] } else { &[0.0] };
-        if turns
+        let is_placed = turns
             .iter()
-            .all(|it| self.place_outside((target, *it), gap, &lines, is_button).is_none())
-        {
+            .any(|it| self.place_outside((target, *it), gap, &lines, is_button).is_some())
+            || is_only_place && self.place_whole(target, gap, &lines).is_some();
+        if !is_placed {
             self.place(target, gap, lines, true);
         }
         if let Some(is_open) = pin.and_then(|it| it.opens_row) {
@@ -252,6 +255,21 @@ impl Callouts<'_> {
         let words = LabelWords::new(lines.to_vec()).off_ring();
         let placed = self.layout.place_where(&words, &spots, &fits)?;
         self.layout.keep(with_arrow(&placed.area));
+        self.add(target, gap, placed);
+        Some(())
+    }
+
+    /// Places all lines anywhere inside the ring, as near to `target` as possible. They may cover keys.
+    fn place_whole(&mut self, target: Point, gap: f64, lines: &[LabelLine]) -> Option<()> {
+        let (center, radius) = (self.ring.center, self.ring.radii.1);
+        let sides = [0.0, 90.0, 180.0, 270.0].map(|it| center.polar(it, radius / 2.0));
+        let mut spots: Vec<_> = sides.into_iter().flat_map(|it| self.spots_near(it)).collect();
+        spots.arrange_by(|it| it.at.distance(target) as u32);
+        let words = LabelWords::new(lines.to_vec());
+        let placed = self
+            .layout
+            .place(&words.off_ring(), &spots)
+            .or_else(|| self.layout.place(&words, &spots))?;
         self.add(target, gap, placed);
         Some(())
     }

@@ -33,7 +33,10 @@ pub(super) fn draw(
     let adding = actions::progress(source.run).filter(|it| {
         it.is_running() && (session.awaits_keys() || !session.shows_tab(ControlTab::Keys))
     });
-    if !is_empty && adding.is_none() || !ring.client.hops.is_empty() {
+    // Once something has happened, a figure is about that.
+    let has_subject =
+        session.figure.iter().any(|it| it.is_replay || !source.run.beats().is_empty());
+    if !is_empty && adding.is_none() || !ring.client.hops.is_empty() || has_subject {
         return;
     }
     let (center, clear) = (ring.center, client_sign::radius(source.scene.client) + GAP);
