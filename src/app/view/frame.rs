@@ -2,6 +2,7 @@
 
 pub use slotlab_protocol::view::moment::Moment;
 
+use super::card::subject::promotion_in_caption;
 use crate::app::Session;
 use crate::app::lessons::PartPhase;
 use crate::app::picture::stage::view::label_layout::LabelLayout;
@@ -92,7 +93,7 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     let now = run.world().now();
     let wall = session.playback.wall;
     let flying = run.world().packets();
-    let filter = PacketFilter::new(session, run);
+    let filter = PacketFilter::new(session, run, promotion_in_caption(session).is_some());
     // While paused, any packet can be dropped or delayed.
     let flying = flying.iter().filter(|(note, _)| !session.playback.playing || filter.shows(note));
     let flying = flying.filter_map(|(note, _)| visible_packet(&map, note, now)).collect();

@@ -73,7 +73,8 @@ crate::protocol::with_view_parts!(define_view);
 #[expect(clippy::too_many_lines, reason = "a table: one line for each part")]
 pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
-    let (stage, taken, data) = current::draw(session, &members);
+    let (stage, taken, data) =
+        current::draw(session, &members, card::subject::promotion_in_caption(session));
     let (hashing, key_list) = hashing::view::draw(session, &members, &stage);
     let (builder, preview) = builder::draw(session).unzip();
     let diagram = preview.or_else(|| diagrams::view::draw(session, &members));

@@ -118,6 +118,19 @@ pub(crate) fn newest(session: &Session, run: &Run) -> Vec<Candidate> {
     all.into_iter().map(|(_, it)| it).collect()
 }
 
+/// The replica and the time of the promotion that a figure's caption tells.
+pub(crate) fn promotion_in_caption(session: &Session) -> Option<(ContainerIx, Time)> {
+    let run = session.run.as_ref().filter(|_| session.figure.is_some())?;
+    let story = match newest(session, run)[0].subject {
+        Subject::Outcome { story } => known_story(run, story)?,
+        Subject::Chapter { story, chapter } => known_story(run, story)
+            .filter(|it| it.chapters[chapter].kind == ChapterKind::Promoted)?,
+        _ => return None,
+    };
+    let StoryOutcome::TookOver { by, at } = story.outcome else { return None };
+    Some((by, at))
+}
+
 /// The beats (narrated events) shown so far. At the speed Auto, beats of the same instant are shown one by one.
 fn shown_beats<'a>(run: &'a Run, director: &Director) -> &'a [Beat] {
     let beats = run.beats();

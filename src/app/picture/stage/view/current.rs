@@ -12,11 +12,17 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
+use crate::model::spec::ContainerIx;
+use crate::primitives::Time;
 use crate::protocol::internal::data::DataView;
 use crate::sim::Service;
 
-/// Returns the stage, the areas that its labels occupy, and the key data.
-pub(crate) fn draw(session: &Session, members: &Members) -> (Stage, LabelLayout, DataView) {
+/// Returns the stage, the areas that its labels occupy, and the key data. The votes for `promotion` are drawn.
+pub(crate) fn draw(
+    session: &Session,
+    members: &Members,
+    promotion: Option<(ContainerIx, Time)>,
+) -> (Stage, LabelLayout, DataView) {
     let size = session.page.stage;
     let Some(run) = &session.run else {
         let stage = Stage { width: size.0, height: size.1, ..Stage::default() };
@@ -44,7 +50,7 @@ pub(crate) fn draw(session: &Session, members: &Members) -> (Stage, LabelLayout,
             layout = layout.unfolded_aside(node, Some(1.5));
         }
     }
-    let options = RingOptions::of(session, run);
+    let options = RingOptions::of(session, run, promotion);
     let client = client::sign(session, &current, &layout, &options);
     let scene = Scene {
         members,

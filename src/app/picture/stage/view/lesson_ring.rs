@@ -16,7 +16,7 @@ use crate::app::simulation::run::forecast::FutureRole;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::word;
 use crate::model::spec::ContainerIx;
-use crate::primitives::Slot;
+use crate::primitives::{Slot, Time};
 use crate::teach::part_view::{Detail, PartView};
 
 /// The maximum number of recently used keys that are labelled when the lesson part names none itself.
@@ -37,15 +37,19 @@ pub(super) struct RingOptions<'a> {
 }
 
 impl<'a> RingOptions<'a> {
-    pub(super) fn of(session: &'a Session, run: &'a Run) -> RingOptions<'a> {
+    pub(super) fn of(
+        session: &'a Session,
+        run: &'a Run,
+        promotion: Option<(ContainerIx, Time)>,
+    ) -> RingOptions<'a> {
         let mut options = session
             .class
             .part_view()
             .map(|part| Self::of_part(session, run, part))
             .unwrap_or_default();
         options.is_figure = session.figure.is_some();
-        if options.is_figure && session.navigation.requests.drawn(run).is_none() {
-            options.election = votes::of_caption(session, run);
+        if let Some(it) = promotion.filter(|_| session.navigation.requests.drawn(run).is_none()) {
+            options.election = votes::of_promotion(run, it);
         }
         match hashing::view::ring_keys(session) {
             Some(keys) => {

@@ -4,15 +4,13 @@ use super::drawing::Stage;
 use super::geometry::Chord;
 use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
 use super::replication_links::Stem;
-use crate::app::Session;
 use crate::app::picture::diagrams::view::canvas::arrow_path;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
-use crate::app::view::card::subject::{self, Subject};
 use crate::i18n::{Lang, text, word};
 use crate::model::Fact;
 use crate::model::spec::ContainerIx;
-use crate::story::{ChapterKind, StoryOutcome};
+use crate::primitives::Time;
 
 /// The number of a node's latest log entries that are searched for votes.
 const RECENT_ENTRIES: usize = 4096;
@@ -28,16 +26,8 @@ pub(super) fn last(run: &Run, since: usize) -> Option<Election> {
     elections.max_by_key(|(index, _)| *index).map(|(_, it)| it)
 }
 
-/// The election of the promotion that a figure's caption tells.
-pub(super) fn of_caption(session: &Session, run: &Run) -> Option<Election> {
-    session.figure.as_ref()?;
-    let story = match subject::newest(session, run)[0].subject {
-        Subject::Outcome { story } => subject::known_story(run, story)?,
-        Subject::Chapter { story, chapter } => subject::known_story(run, story)
-            .filter(|it| it.chapters[chapter].kind == ChapterKind::Promoted)?,
-        _ => return None,
-    };
-    let StoryOutcome::TookOver { by, at } = story.outcome else { return None };
+/// The election with which this replica was promoted at that time.
+pub(super) fn of_promotion(run: &Run, (by, at): (ContainerIx, Time)) -> Option<Election> {
     let log = run.log();
     // A takeover wins no election, but may follow one that has failed.
     let mut promotion =

@@ -3,7 +3,6 @@
 
 use crate::app::Session;
 use crate::app::picture::stage::view::node_facts::promoted_at;
-use crate::app::picture::stage::view::votes;
 use crate::app::simulation::run::story_steps::Pace;
 use crate::app::simulation::run::{GHOST_US, Run};
 use crate::internal::traffic;
@@ -26,7 +25,7 @@ pub(crate) struct PacketFilter<'a> {
 }
 
 impl<'a> PacketFilter<'a> {
-    pub(crate) fn new(session: &Session, run: &'a Run) -> PacketFilter<'a> {
+    pub(crate) fn new(session: &Session, run: &'a Run, has_vote_arrows: bool) -> PacketFilter<'a> {
         let director = &session.playback.director;
         let recent =
             run.arrived().rev().take_while(|(at, _)| session.playback.wall < at + GHOST_US);
@@ -36,7 +35,7 @@ impl<'a> PacketFilter<'a> {
             run,
             figure: session.figure.as_ref().map(|_| FigureFilter {
                 untold: run.beats().get(director.told()).map(|it| it.at),
-                has_vote_arrows: votes::of_caption(session, run).is_some(),
+                has_vote_arrows,
             }),
             shows_all: session.class.part_view().is_some_and(|part| !part.has_data)
                 && session.class.pace() == Some(part_view::Pace::Slow),
