@@ -9,6 +9,8 @@
   const HEIGHT_PX = { picture: 428, row: 52 };
   /** A figure that was used loads again within the first distance of the window, and is released beyond the second. */
   const MARGIN = { near: '50%', far: '100%' };
+  /** A replay begins once this share of it is in view, so that the reader does not miss it. */
+  const REPLAY_SHARE = 0.6;
   /** A pointer that leaves the buttons sooner has only passed over them. */
   const INTENT_MS = 150;
   const TEXTS = {
@@ -67,6 +69,7 @@
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(rules);
     root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+    return sheet;
   };
 
   /** @param {Element} element @param {string} margin @param {(isInside: boolean) => void} listener */
@@ -80,6 +83,7 @@
     /** Whether the frame has its picture. It stays covered until the reader or a script uses it. */
     #isReady = false;
     #isSeen = false;
+    #isMostlySeen = false;
     #isFar = false;
     /** Whether it has been released with presses or a position, which come back with it. */
     #hasWork = false;
@@ -135,6 +139,18 @@
       buttons.forEach(({ label }, index) => addButton(row, label, index));
       // The place of the frame's button Again.
       if (!isReplay && buttons.every(({ script }) => script !== 'again')) add(row, 'span', 'again');
+      if (!this.#options.height) this.#growWith(row);
+    }
+
+    /** Adds the height of buttons that wrap to the element's, so that the picture keeps its room. @param {HTMLElement} row */
+    #growWith(row) {
+      const sheet = addStyle(this.#root, '');
+      new ResizeObserver(() => {
+        // The row is hidden while the frame is live.
+        if (!row.offsetHeight) return;
+        const extra = row.offsetHeight - HEIGHT_PX.row;
+        sheet.replaceSync(extra > 0 ? `:host { box-sizing: content-box !important; padding-bottom: ${extra}px !important }` : '');
+      }).observe(row);
     }
 
     /** Pointing at a row or moving the focus into it starts the download. */
@@ -173,6 +189,10 @@
         this.#isSeen = isSeen;
         this.#loadIfDue();
       });
+      new IntersectionObserver((changes) => {
+        this.#isMostlySeen = (changes.at(-1)?.intersectionRatio ?? 0) >= REPLAY_SHARE;
+        this.#loadIfDue();
+      }, { threshold: REPLAY_SHARE }).observe(this.#element);
       observe(this.#element, MARGIN.near, (isNear) => isNear && this.#hasWork && this.#state === 'still' && this.#show());
       observe(this.#element, MARGIN.far, (isInside) => {
         this.#isFar = !isInside;
@@ -189,7 +209,7 @@
       const image = this.#element.querySelector('img');
       const isBroken = Boolean(image?.complete && !image.naturalWidth);
       const lacksStill = image ? isBroken : document.readyState !== 'loading';
-      const plays = at === 'replay' && start !== 'click' && !matchMedia('(prefers-reduced-motion)').matches;
+      const plays = at === 'replay' && this.#isMostlySeen && start !== 'click' && !matchMedia('(prefers-reduced-motion)').matches;
       this.#picture.style.visibility = isBroken ? 'hidden' : '';
       if (this.#isSeen && this.#state === 'still' && (lacksStill || plays || start === 'seen' || start === 'now')) this.#show();
     }

@@ -73,6 +73,31 @@ test('a replay plays when it comes into view, and can be paused, scrubbed and pl
   await expect(caption(figure)).not.toContainText('took over');
 });
 
+test('buttons that wrap take no room from the picture', async ({ open }) => {
+  const reset = '<style>* { box-sizing: border-box; padding: 0 } slotlab-lab[figure] { display: block; height: 480px }</style>';
+  const page = await open({ path: await site(reset + LOST_WRITE.replace('Heal:', 'Wait and then heal:')), viewport: phone });
+  const figure = page.locator('slotlab-lab');
+  const height = async (part) => (await part.boundingBox()).height;
+  await expect.poll(() => height(figure)).toBeGreaterThan(480);
+  const before = await height(figure);
+  await figure.getByRole('button', { name: 'Cut off 7001' }).click();
+  await expect(caption(figure)).toContainText('cut off');
+  expect(await height(figure.locator('iframe').contentFrame().locator('.figure-picture'))).toBe(364);
+  expect(await height(figure)).toBe(before);
+});
+
+test('a replay waits while only its top is in view', async ({ open }) => {
+  const page = await open({ path: await site(`<svg height="500"></svg>${REPLAY}${GAP}`), viewport: phone });
+  const figure = page.locator('slotlab-lab');
+  await figure.getByRole('button', { name: 'Play' }).waitFor();
+  // An observer that is added later reports after those of the element.
+  await figure.evaluate((it) => new Promise((resolve) => { new IntersectionObserver(resolve).observe(it); }));
+  await expect(figure.locator('.status')).toBeEmpty();
+  expect(page.frames()).toHaveLength(1);
+  await page.evaluate(() => scrollTo(0, 400));
+  await inFrame(figure, 'Pause').waitFor();
+});
+
 test('with reduced motion a replay waits for Play, and a printed page has every still', async ({ open }) => {
   const page = await open({ path: await site(FIGURES.join('')), reducedMotion: 'reduce' });
   await page.locator('slotlab-lab').last().getByRole('button', { name: 'Pay' }).waitFor();
