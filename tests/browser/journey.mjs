@@ -164,7 +164,9 @@ async function journey(driver, { hasHttpCache = true } = {}) {
     expect((await user.observed()).errors).toEqual([]);
     // The service worker takes the small files, which the browser loaded itself, from the HTTP cache.
     const copiesSmallFiles = !hasHttpCache && server.requests(/keeper\.js/).length > 0;
-    const repeated = server.repeated().filter((path) => !(copiesSmallFiles && /\.(html|js|css|svg)$/.test(path)));
+    // The page copies itself before it registers the service worker.
+    const isCopy = (path) => (copiesSmallFiles && /\.(html|js|css|svg)$/.test(path)) || (!hasHttpCache && path === 'index.html');
+    const repeated = server.repeated().filter((path) => !isCopy(path));
     expect.soft(repeated, `${title}: files fetched twice`).toEqual([]);
     return result;
   });
