@@ -25,19 +25,12 @@ const MAX_POLLS: usize = 1_200;
 #[inline(never)]
 pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), String> {
     settle(session, None);
-    if let NodeLine::Remove { node } = &line {
-        let node = find(session, node)?;
-        let is_unreachable =
-            |run: &Run| run.hides_removed() && removal::can_only_be_forgotten(run.world(), node);
-        if session.run.iter().any(is_unreachable) {
-            let done = removal::remove(&mut session.context(), node);
-            return done.ok_or_else(|| word(session.page.lang, "nodes-failed"));
-        }
-    }
     let is_step = matches!(line, NodeLine::MoveNextKey | NodeLine::FinishMove);
     match session.layout_blocker() {
         // A replica can move while other nodes are down.
         _ if matches!(line, NodeLine::Replicate { .. }) => {}
+        _ if matches!(&line, NodeLine::Remove { node } if is_only_forgotten(session, find(session, node)?)) =>
+            {}
         Some(Blocker::OpenSlots) if is_step => {}
         Some(blocker) => return Err(blocker.text(session)),
         None => {}
@@ -83,7 +76,17 @@ fn find(session: &Session, name: &str) -> Result<ContainerIx, String> {
     session.run.as_ref().ok_or_else(|| word(lang, "nodes-failed"))?.node_named(lang, name)
 }
 
+/// Whether the node is removed without being asked, which also works while it or others are down.
+fn is_only_forgotten(session: &Session, node: ContainerIx) -> bool {
+    let applies =
+        |run: &Run| run.hides_removed() && removal::can_only_be_forgotten(run.world(), node);
+    session.run.iter().any(applies)
+}
+
 fn remove(session: &mut Session, node: ContainerIx) -> Option<()> {
+    if is_only_forgotten(session, node) {
+        return removal::remove(&mut session.context(), node);
+    }
     let run = session.run.as_ref()?;
     let has_slots = drain::has_slots(run.world(), node);
     // The first call moves the node's slots away, or removes the node if it has none. Once its slots are gone, the

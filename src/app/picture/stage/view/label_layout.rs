@@ -33,6 +33,11 @@ const LABEL_MARGIN: f64 = 3.0;
 /// The horizontal and vertical padding of a pill, in pixels.
 const PILL: (f64, f64) = (10.0, 4.0);
 
+/// Whether the area covers a part of the ring with this centre, inner radius and outer radius.
+pub(super) fn meets_ring(area: &Area, (center, inner, outer): (Point, f64, f64)) -> bool {
+    area.distance(center) < outer && inner < area.reach(center)
+}
+
 impl LabelLayout {
     /// An empty layout for a stage of this size.
     pub fn new(width: f64, height: f64) -> LabelLayout {
@@ -105,10 +110,8 @@ impl LabelLayout {
     }
     /// The cost of the lines and the ring that the area covers.
     fn cost(&self, area: &Area) -> u32 {
-        let (center, inner, outer) = self.ring;
-        let on_ring = area.distance(center) < outer && inner < area.reach(center);
         let crossed = self.lines.iter().filter(|line| area.is_crossed(**line)).count() as u32;
-        crossed + if on_ring { RING_COST } else { 0 }
+        crossed + if meets_ring(area, self.ring) { RING_COST } else { 0 }
     }
     /// Places `words` at the best of these positions and reserves its area; `None` if none is acceptable.
     pub fn place(&mut self, words: &LabelWords, spots: &[LabelSpot]) -> Option<Label> {

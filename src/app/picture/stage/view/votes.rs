@@ -4,10 +4,11 @@ use super::drawing::Stage;
 use super::geometry::Chord;
 use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
 use super::replication_links::Stem;
+use super::scene::Scene;
 use crate::app::picture::diagrams::view::canvas::arrow_path;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
-use crate::i18n::{Lang, text, word};
+use crate::i18n::{text, word};
 use crate::model::Fact;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
@@ -52,10 +53,16 @@ fn last_of(run: &Run, candidate: ContainerIx, since: usize) -> Option<(usize, El
 }
 
 impl Election {
-    pub(super) fn draw(&self, lang: Lang, run: &Run, stage: &mut Stage, layout: &mut LabelLayout) {
+    pub(super) fn draw(
+        &self,
+        scene: &Scene<'_>,
+        run: &Run,
+        stage: &mut Stage,
+        layout: &mut LabelLayout,
+    ) {
         let seat = |ix| stage.seats.iter().find(|seat| seat.0 == ix).copied();
         let Some((_, to, radius)) = seat(self.candidate) else { return };
-        let is_on_ring = to.distance(stage.ring.center) < stage.ring.radius + stage.ring.master;
+        let is_on_ring = scene.layout.seats.iter().any(|it| it.at == to && it.on_ring);
         let first_share = if is_on_ring { 0.45 } else { 0.25 };
         for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| seat(*ix)) {
             // To a candidate outside the ring they cross it at the candidate's angle, clear of its failed master.
@@ -73,13 +80,13 @@ impl Election {
                 ("voter", run.name_of(voter).into()),
                 ("candidate", run.name_of(self.candidate).into()),
             ];
-            stage.spoken += &format!(" {}.", text(lang, "picture-voted", &args));
+            stage.spoken += &format!(" {}.", text(scene.lang, "picture-voted", &args));
             let spots = [first_share, 0.35, 0.15, 0.45, 0.55].map(|it| LabelSpot {
                 at: at(it),
                 anchor: Anchor::Middle,
                 down: 0.5,
             });
-            let words = LabelWords::pill(word(lang, "picture-vote"), "plain", "");
+            let words = LabelWords::pill(word(scene.lang, "picture-vote"), "plain", "");
             stage.labels.extend(layout.place(&words, &spots));
         }
     }

@@ -4,7 +4,7 @@ use super::Source;
 use super::side_label::{self, aside};
 use crate::app::picture::diagrams::view::canvas::{arrow_path, at, label, line, pill};
 use crate::app::picture::stage::view::geometry::Point;
-use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
+use crate::app::picture::stage::view::label_layout::{Area, LabelLayout, meets_ring};
 use crate::app::picture::stage::view::layout::{Ring, Seat};
 use crate::app::simulation::requests::hops::{Hop, HopKind};
 use crate::app::simulation::requests::wording::RequestText;
@@ -298,8 +298,7 @@ fn place(
 /// A background for a label that lies on the ring's band, where it could not be read otherwise.
 fn backing(source: &Source<'_>, area: Area) -> Option<Shape> {
     let Ring { center, radius, band, .. } = source.scene.layout.ring;
-    let is_on_band =
-        area.distance(center) < radius + band / 2.0 && radius - band / 2.0 < area.reach(center);
+    let is_on_band = meets_ring(&area, (center, radius - band / 2.0, radius + band / 2.0));
     is_on_band.then(|| pill("hop-backing", area.middle(), area.width + 6.0, area.height + 4.0))
 }
 

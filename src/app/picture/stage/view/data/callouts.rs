@@ -75,6 +75,7 @@ pub(super) fn fullest_spike(ring: &DataRing) -> Option<&Column> {
 
 pub(super) fn draw(
     source: &Source<'_>,
+    is_figure: bool,
     ring: &mut DataRing,
     layout: &mut LabelLayout,
 ) -> Vec<Label> {
@@ -84,7 +85,7 @@ pub(super) fn draw(
         layout.avoid_ring(ring.center, ring.radii.1, geometry.radius + geometry.band / 2.0);
         ring.dots.iter().for_each(|dot| layout.keep(square(dot.at, 5.0)));
     }
-    let mut callouts = Callouts { source, ring, layout, labels: Vec::new() };
+    let mut callouts = Callouts { source, is_figure, ring, layout, labels: Vec::new() };
     let mut marked = Vec::new();
     for key in source.pins.iter().map(|it| &it.key[..]).chain(source.hot_key).chain(source.selected)
     {
@@ -125,6 +126,7 @@ pub(super) fn draw(
 
 struct Callouts<'a> {
     source: &'a Source<'a>,
+    is_figure: bool,
     ring: &'a mut DataRing,
     layout: &'a mut LabelLayout,
     labels: Vec<Label>,
@@ -176,7 +178,7 @@ impl Callouts<'_> {
             self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
         let id = if gets_half { "data-hot-key" } else { "hash-slot-number" };
         // A small ring has little room for three values, but a figure has no other place for them.
-        let is_only_place = pin.is_some() && self.source.is_figure;
+        let is_only_place = pin.is_some() && self.is_figure;
         let has_only_name = self.source.is_small() && 1 < self.source.pins.len() && !is_only_place;
         let (details, detail_tone) = match pin {
             Some(_) if has_only_name => (Vec::new(), tone),

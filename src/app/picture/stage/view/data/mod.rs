@@ -121,14 +121,14 @@ fn draw_inside(
             named.draw(source.scene, stage, layout);
         }
     }
-    options.election.iter().for_each(|it| it.draw(source.lang, source.run, stage, layout));
+    options.election.iter().for_each(|it| it.draw(source.scene, source.run, stage, layout));
     if options.hides_keys {
         return ring;
     }
     if options.named.is_empty() && options.election.is_none() {
         empty_ring::draw(session, source, &mut ring, layout);
     }
-    stage.labels.extend(callouts::draw(source, &mut ring, layout));
+    stage.labels.extend(callouts::draw(source, options.is_figure, &mut ring, layout));
     stage.keys.extend(callouts::selected_tick(source));
     let total = source.census.total();
     for disc in stage.discs.iter_mut().filter(|_| 0 < total.total()) {

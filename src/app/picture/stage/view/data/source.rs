@@ -36,7 +36,6 @@ pub(super) struct Source<'a> {
     /// The number of typed keys in each slot, sorted by slot.
     pub(super) preview: &'a [(Slot, u32)],
     pub(super) pins: Vec<RingLabel>,
-    pub(super) is_figure: bool,
     pub(super) selected: Option<&'a [u8]>,
     pub(super) hot_key: Option<&'a [u8]>,
 }
@@ -79,7 +78,6 @@ impl<'a> Source<'a> {
                 typed => typed,
             },
             pins: ring_labels(session, run, scene.members),
-            is_figure: session.figure.is_some(),
             selected: session.lesson_input.key().or(session.keys_panel.selected()),
             hot_key: traffic::traffic(run.world()).and_then(|it| it.hot_key.as_deref()),
         }
