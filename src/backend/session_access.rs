@@ -70,6 +70,8 @@ pub fn mistyped_lines(session: &Session) -> Vec<String> {
     let failed = session.run.iter().flat_map(|run| failures(run, 0));
     let is_mistyped = |(line, failure): &(&str, Failure<'_>)| match failure {
         Failure::ExitStatus => true,
+        // A script's `wait` without a unit reaches Redis as `WAIT`.
+        Failure::Rejected(Some("ERR")) if line.split_whitespace().next() == Some("wait") => true,
         Failure::Rejected(_) => !line.split_whitespace().next().is_some_and(is_redis),
     };
     failed.filter(is_mistyped).map(|(line, _)| line.to_owned()).collect()

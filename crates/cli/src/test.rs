@@ -111,13 +111,13 @@ fn test_file(path: &Path, options: &TestOptions) -> Result<Outcome, Problem> {
     if document.blocks.is_empty() && is_class_file(&text) {
         return class::test(path, &text, options);
     }
-    let elements = elements::find(&text);
+    let site = site::Site::of(path, options.root.as_deref());
+    let elements = elements::find(&text, site.markup);
     if document.blocks.is_empty() && elements.is_empty() {
         return Ok(Outcome::NothingToTest(
             "it has no redis-cluster block or Slotlab element, and is no exercise or class",
         ));
     }
-    let site = site::Site::of(path, options.root.as_deref());
     test_article(path, &text, &document, figures::run(&elements, &site, options), options)
 }
 

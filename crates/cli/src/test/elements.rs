@@ -3,13 +3,15 @@
 use super::TestOptions;
 use super::fences;
 use super::markdown::is_option;
-use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
+use super::site::Markup;
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 use regex_lite::{Captures, Regex};
 use slotlab::internal::article::BlockOptions;
+use std::ops::Range;
 use std::sync::LazyLock;
 
-/// The attributes of a tag, whose quoted values may contain `>`.
-const ATTRIBUTES: &str = r#"((?:"[^"]*"|'[^']*'|[^>"'])*)"#;
+/// The attributes of a tag, whose quoted values may contain `>`. As in a browser, a quote only counts after `=`.
+const ATTRIBUTES: &str = r#"((?:=\s*"[^"]*"|=\s*'[^']*'|[^>])*)"#;
 
 static OPENING: LazyLock<Regex> =
     LazyLock::new(|| regex(&format!(r"(?i)<slotlab-(lab|hash)\b{ATTRIBUTES}>")));
@@ -25,6 +27,8 @@ static LITERAL: LazyLock<Regex> = LazyLock::new(|| {
         r#"(?is){ranges}|\{{% highlight.*?endhighlight|\\<slotlab-|=\s*["'`{{]+<slotlab-"#
     ))
 });
+static EMPTY_SCRIPT: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)<script\b[^>]*/>"));
+static QUOTATION_MARK: LazyLock<Regex> = LazyLock::new(|| regex(r"(\n[ \t]*)>"));
 static ENTITY: LazyLock<Regex> = LazyLock::new(|| regex(r"&(#?\w+);"));
 
 fn regex(source: &str) -> Regex {
@@ -41,6 +45,8 @@ pub(super) struct Element {
     /// Whether a template or a framework computes an attribute.
     pub(super) is_computed: bool,
     pub(super) has_closing_tag: bool,
+    /// Whether Markdown takes the opening tag for text, usually because a paragraph or a table cell ends inside it.
+    pub(super) is_split: bool,
     /// Whether Markdown shows it as code, unless the indentation belongs to an extension such as a note.
     is_indented: bool,
     has_comment: bool,
@@ -54,22 +60,63 @@ impl Element {
     }
 }
 
-pub(super) fn find(text: &str) -> Vec<Element> {
-    let (_, mut text) = fences::extract(text);
-    let spans: Vec<_> = Parser::new(&text).into_offset_iter().collect();
-    let ranges = |is_wanted: fn(&Event<'_>) -> bool| {
-        spans.iter().filter(move |it| is_wanted(&it.0)).map(|it| it.1.clone()).collect::<Vec<_>>()
-    };
-    let mut indented =
-        ranges(|it| matches!(it, Event::Start(Tag::CodeBlock(CodeBlockKind::Indented))));
-    let is_html = text.trim_start().starts_with('<') && text.trim_end().ends_with('>');
-    indented.retain(|_| !is_html);
-    for range in ranges(|it| matches!(it, Event::Code(_))) {
-        let hidden = text[range.clone()].replace('<', " ");
-        text.replace_range(range, &hidden);
+/// The parts of a text that Markdown treats in a way of its own, as byte ranges.
+#[derive(Default)]
+struct Structure {
+    code_spans: Vec<Range<usize>>,
+    indented: Vec<Range<usize>>,
+    quotations: Vec<Range<usize>>,
+    tables: Vec<Range<usize>>,
+    html: Vec<Range<usize>>,
+}
+
+impl Structure {
+    fn of(text: &str, markup: Markup) -> Structure {
+        let mut all = Structure::default();
+        for (event, range) in Parser::new_ext(text, Options::ENABLE_TABLES).into_offset_iter() {
+            let ranges = match event {
+                Event::Code(_) => &mut all.code_spans,
+                _ if markup == Markup::Html => continue,
+                Event::Start(Tag::CodeBlock(CodeBlockKind::Indented))
+                    if markup == Markup::Markdown =>
+                {
+                    &mut all.indented
+                }
+                Event::Start(Tag::BlockQuote(_)) => &mut all.quotations,
+                Event::Start(Tag::Table(_)) => &mut all.tables,
+                Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => &mut all.html,
+                _ => continue,
+            };
+            ranges.push(range);
+        }
+        all
     }
-    let text =
-        LITERAL.replace_all(&text, |it: &Captures<'_>| it[0].replace("<slotlab-", " slotlab-"));
+
+    /// The text with spaces in place of what only looks like the start or the end of a tag. Every byte keeps its place.
+    fn visible(&self, mut text: String, markup: Markup) -> String {
+        for range in &self.code_spans {
+            let hidden = text[range.clone()].replace('<', " ");
+            text.replace_range(range.clone(), &hidden);
+        }
+        for range in &self.quotations {
+            let hidden = QUOTATION_MARK.replace_all(&text[range.clone()], "$1 ").into_owned();
+            text.replace_range(range.clone(), &hidden);
+        }
+        if markup == Markup::Mdx {
+            text = EMPTY_SCRIPT
+                .replace_all(&text, |it: &Captures<'_>| it[0].replace('<', " "))
+                .into_owned();
+        }
+        LITERAL
+            .replace_all(&text, |it: &Captures<'_>| it[0].replace("<slotlab-", " slotlab-"))
+            .into_owned()
+    }
+}
+
+pub(super) fn find(text: &str, markup: Markup) -> Vec<Element> {
+    let (_, text) = fences::extract(text);
+    let structure = Structure::of(&text, markup);
+    let text = structure.visible(text, markup);
     let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
     let openings: Vec<_> = OPENING.captures_iter(&text).collect();
     let span = |it: &Captures<'_>| it.get(0).map_or(0..0, |it| it.range());
@@ -85,13 +132,18 @@ pub(super) fn find(text: &str) -> Vec<Element> {
                 || it[0].contains("{{")
                 || it[0].contains("{%")
         };
+        let is_in = |ranges: &[Range<usize>]| {
+            ranges.iter().any(|it| it.start <= own.start && own.end <= it.end)
+        };
+        // In a row of a Markdown table, a bar is escaped.
+        let bar = if is_in(&structure.tables) { "|" } else { r"\|" };
         Element {
             line,
             earlier_in_line: CLOSING.find_iter(&text[line_start..own.start]).count(),
             is_hash_widget: opening[1].eq_ignore_ascii_case("hash"),
-            // In a row of a Markdown table, a bar is escaped.
-            attributes: attributes(&opening[2].replace(r"\|", "|")),
-            is_indented: indented.iter().any(|it| it.contains(&own.start)),
+            attributes: attributes(&opening[2].replace(r"\|", bar)),
+            is_indented: structure.indented.iter().any(|it| it.contains(&own.start)),
+            is_split: markup == Markup::Markdown && !is_in(&structure.html),
             has_comment: inside.is_some_and(|it| it.contains("<!--")),
             is_computed: ATTRIBUTE.captures_iter(&opening[2]).any(is_computed),
             has_closing_tag: inside.is_some(),

@@ -3,7 +3,7 @@
 use super::cluster::Cluster;
 use super::elements::{Element, frame_options, unchecked_reason};
 use super::markdown::is_option;
-use super::site::Site;
+use super::site::{Markup, Site};
 use super::{TestOptions, stills};
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
@@ -17,6 +17,9 @@ const ELEMENT_ATTRIBUTES: &str =
 const WIDGET_OPTIONS: &str = "figure task key masters lang theme title height";
 /// The numbers of masters that the hashing widget takes.
 const WIDGET_MASTERS: RangeInclusive<u32> = 1..=1000;
+
+const SPLIT_TAG: &str = "Markdown shows this tag as text; check its quotes, and remove any empty line in it, \
+    any line break before its `>`, and in a table any `|` without a backslash";
 
 /// The result for the elements of an article. Each text has the index of its element's first line.
 #[derive(Default)]
@@ -32,7 +35,10 @@ pub(super) fn run(elements: &[Element], site: &Site<'_>, options: &TestOptions) 
     for element in elements {
         if let Some(reason) = unchecked_reason(element) {
             findings.skip(element, reason);
-        } else if element.is_hash_widget {
+            continue;
+        }
+        findings.warnings.extend(element.is_split.then(|| (element.line, SPLIT_TAG.into())));
+        if element.is_hash_widget {
             findings.count(element, check_widget(element));
         } else {
             findings.check_lab(element, site, options);
@@ -87,7 +93,7 @@ impl Findings {
             Err(error) => return self.count(element, Err(error)),
         };
         self.passed += 1;
-        if !element.has_closing_tag && !site.is_mdx {
+        if !element.has_closing_tag && site.markup != Markup::Mdx {
             let says = "this element has no </slotlab-lab>, so in HTML it hides what follows it";
             self.warnings.push((element.line, says.into()));
         }
@@ -110,7 +116,7 @@ fn mistyped(session: &Session, known: usize) -> Result<(), String> {
 }
 
 /// A button passes if it works after the buttons before it. One that is refused there may also work at the beginning, or
-/// after any one later button.
+/// after any one other button.
 fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
     let labels = page::view(session).figure.map(|it| it.buttons).unwrap_or_default();
     let in_order: Vec<_> = (0..labels.len())
@@ -118,7 +124,8 @@ fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
         .collect();
     let check = |(index, (result, is_refused)): (usize, (Result<(), String>, bool))| {
         let Err(error) = result else { return Ok(()) };
-        let mut earlier = [None].into_iter().chain((index + 1..labels.len()).map(Some));
+        let mut earlier =
+            [None].into_iter().chain((0..labels.len()).filter(|it| *it != index).map(Some));
         let works_after = |first: Option<usize>| {
             page::dispatch(session, Message::Figure(FigureMessage::Again));
             first.is_none_or(|it| press(session, it).is_ok()) && press(session, index).is_ok()
@@ -126,7 +133,10 @@ fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
         if is_refused && earlier.any(works_after) {
             return Ok(());
         }
-        Err(format!("the button \"{}\" never works: {error}", labels[index]))
+        Err(format!(
+            "the button \"{}\" does not work in any order that was tried: {error}",
+            labels[index]
+        ))
     };
     in_order.into_iter().enumerate().map(check).collect()
 }

@@ -17,6 +17,17 @@ const FOLDER_GENERATORS: [&str; 3] = ["mkdocs.yml", "hugo.toml", "hugo.yaml"];
 /// Source folders that are no part of a page's URL.
 const CONTENT_FOLDERS: [&str; 3] = ["src/content/docs", "src/pages", "content"];
 
+const MARKDOWN_EXTENSIONS: [&str; 4] = ["md", "markdown", "qmd", "rmd"];
+
+/// The language of an article, which decides how its tags are read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Markup {
+    Markdown,
+    /// An element may close itself, and indentation makes no code sample.
+    Mdx,
+    Html,
+}
+
 pub(super) struct Site<'a> {
     /// The article's folder.
     folder: PathBuf,
@@ -24,8 +35,7 @@ pub(super) struct Site<'a> {
     name: String,
     /// Whether the site publishes the article as a folder of that name.
     is_own_folder: bool,
-    /// Whether the article is MDX, in which an element may close itself.
-    pub(super) is_mdx: bool,
+    pub(super) markup: Markup,
     /// The folder that the site serves as `/`.
     root: Option<&'a Path>,
 }
@@ -36,8 +46,15 @@ impl<'a> Site<'a> {
         folder.pop();
         let name = article.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         let is_index = ["index", "_index", "README"].contains(&name.as_str());
-        let is_mdx = article.extension().is_some_and(|it| it == "mdx");
-        let mut site = Site { folder, name, is_own_folder: false, is_mdx, root };
+        let extension = article.extension().unwrap_or_default().to_string_lossy().to_lowercase();
+        let mut site = Site { folder, name, is_own_folder: false, markup: Markup::Html, root };
+        let is_markdown = MARKDOWN_EXTENSIONS.contains(&extension.as_str());
+        let is_docusaurus = site.has("docusaurus.config.js") || site.has("docusaurus.config.ts");
+        if extension == "mdx" || is_markdown && is_docusaurus {
+            site.markup = Markup::Mdx;
+        } else if is_markdown {
+            site.markup = Markup::Markdown;
+        }
         site.is_own_folder = !is_index && FOLDER_GENERATORS.iter().any(|it| site.has(it));
         site
     }

@@ -127,7 +127,8 @@ fn write_all(
     earlier: &mut Vec<(PathBuf, String)>,
 ) -> Result<String, Problem> {
     let text = normalize(&text_file::read(path, MAX_FILE_BYTES).map_err(Problem::new)?);
-    let (site, all) = (Site::of(path, options.root.as_deref()), elements::find(&text));
+    let site = Site::of(path, options.root.as_deref());
+    let all = elements::find(&text, site.markup);
     let is_wanted = |it: &&Element| !it.is_hash_widget && (it.is_figure() || it.image.is_some());
     let mut taken: Vec<String> =
         all.iter().filter_map(|it| it.image.as_ref()?.get("src").cloned()).collect();

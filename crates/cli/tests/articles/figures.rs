@@ -18,8 +18,11 @@ fn an_element_and_each_of_its_buttons_is_a_test() {
         ("view=", "veiw=", "`veiw`"),
         ("keys=", "script=\"kill 7009\" keys=", "7009"),
         ("keys=", "script=\"kil host-1a\" keys=", "`kil host-1a`"),
-        ("kill host-1a", "kill host-9a", "\"Kill\" never works"),
-        ("start host-1a", "sett a 1", "\"Start\" never works"),
+        ("kill host-1a", "kill host-9a", "\"Kill\" does not work"),
+        ("start host-1a", "sett a 1", "\"Start\" does not work"),
+        ("wait 25 s", "wait 25", "`wait 25`"),
+        ("keys=", "task='It's down' keys=", "`down`"),
+        ("host-1a |", "host-1a \\|", "\"Start\" does not work"),
         ("Start: ", "Start:", "has no label"),
         (" figure", "", "needs the option"),
     ] {
@@ -100,7 +103,7 @@ fn a_tag_that_is_only_text_gets_no_still() {
         "---\ntitle: {tag}\n---\n\n<script>it.innerHTML = \"a {tag}\";</script>\n\n<textarea>{tag}</textarea>\n\n\
         <a data-copy='{tag}'>Copy</a> \\{tag} <!-- {tag} -->\n\n{{% highlight html %}}\n{tag}\n{{% endhighlight %}}\n\nCode:\n\n    {tag}\n\n"
     );
-    let table = "| <slotlab-lab figure buttons=\"A &rarr; B: kill 7001 \\| C: kill 7002\"></slotlab-lab> |\n";
+    let table = "| A |\n|---|\n| <slotlab-lab figure buttons=\"A &rarr; B: kill 7001 \\| C: kill 7002\"></slotlab-lab> |\n";
     let path = temporary_file("stills/samples.md", &(samples.clone() + table));
     assert_eq!(slotlab(&["stills", &path]).0, 0);
     assert!(read_to_string(&path).expect("it exists").starts_with(&samples));
@@ -160,5 +163,62 @@ fn the_hashing_widgets_attributes_are_checked() {
     {
         let text = format!("<slotlab-hash {attributes}></slotlab-hash>");
         assert_eq!(test("widget-attributes", &text, &[]).0, code, "{attributes}");
+    }
+}
+
+#[test]
+fn a_button_may_need_any_other_button_first() {
+    let figure = "<slotlab-lab figure buttons=\"Kill: kill 7001 | Start: start 7001 | Wipe: wipe-disk 7001; start 7001\"></slotlab-lab>";
+    assert_eq!(test("two-restarts", figure, &[]).1, "FILE: 4 passed, 0 failed\n");
+}
+
+#[test]
+fn an_element_in_a_quotation_has_the_attributes_of_all_its_lines() {
+    for margin in ["> ", "> > ", "- > "] {
+        let next = margin.replace('-', " ");
+        let text = format!(
+            "{margin}<slotlab-lab figure\n{next}  script=\"kill 7001; wait 15 s\"></slotlab-lab>\n"
+        );
+        let path = temporary_file("stills/quotation.md", &text);
+        _ = std::fs::remove_file(path.replace(".md", "-1.svg"));
+        assert_eq!(slotlab(&["stills", &path]).0, 0);
+        assert!(read_to_string(&path).expect("it exists").contains("7001 is down"), "{margin}");
+        assert!(slotlab(&["test", &path]).1.ends_with(": 2 passed, 0 failed\n"));
+    }
+}
+
+#[test]
+fn a_tag_that_markdown_splits_gets_a_warning() {
+    let warns = |extension: &str, text: &str| {
+        let path = temporary_file(&format!("articles/split.{extension}"), text);
+        let (_, out, errors) = slotlab(&["test", &path]);
+        (out + &errors).contains("shows this tag as text")
+    };
+    for text in [
+        "<slotlab-lab figure\n></slotlab-lab>",
+        "<slotlab-lab figure\n\n  view=\"hosts\"></slotlab-lab>",
+        "<slotlab-hash figure\n></slotlab-hash>",
+        "| A |\n|---|\n| <slotlab-lab figure buttons=\"A: kill 7001 | B: kill 7002\"></slotlab-lab> |",
+    ] {
+        assert!(warns("md", text) && !warns("html", text), "{text}");
+    }
+    assert!(!warns("mdx", "<slotlab-lab figure\n></slotlab-lab>"));
+    assert!(!warns("md", "<div>\n<slotlab-lab figure\n  view=\"hosts\"></slotlab-lab>\n</div>"));
+}
+
+#[test]
+fn the_extension_decides_what_hides_an_element() {
+    let broken = "<slotlab-lab figure script=\"kill 7009\"></slotlab-lab>";
+    let indented = format!("<p>Hello</p>\n\n    {broken}\n\n<p>Bye</p>");
+    let script = format!("<script src=\"a.js\" />\n\n{broken}\n\n<script src=\"b.js\"></script>");
+    for (extension, text, counts) in [
+        ("md", &indented, "0 passed, 0 failed, 1 not checked"),
+        ("html", &indented, "0 passed, 1 failed"),
+        ("mdx", &indented, "0 passed, 1 failed"),
+        ("mdx", &script, "0 passed, 1 failed"),
+    ] {
+        let path = temporary_file(&format!("articles/hidden.{extension}"), text);
+        let printed = slotlab(&["test", &path]).1;
+        assert!(printed.trim_end().ends_with(counts), "{extension}: {printed}");
     }
 }
