@@ -87,11 +87,13 @@
     .edited { padding: 1px 8px; border-radius: 10px; background: #e0a10040 }
     .edited, .status, small { font-size: 13px }
     small { display: block; margin-block: 2px }
-    textarea, .results:not(:empty), .error, .place { border: 1px solid #8886; border-radius: 8px }
+    textarea, .draft, .results:not(:empty), .error, .place { border: 1px solid #8886; border-radius: 8px }
     .error, .place { margin-top: 8px }
     .place.figure { border: 0; border-radius: 12px }
     textarea { display: block; width: 100%; max-height: 60vh; padding: 8px 12px; border-color: #5b82f0; background: none;
       color: inherit; white-space: pre; overflow-wrap: normal; resize: vertical }
+    textarea.commands { white-space: pre-wrap; overflow-wrap: anywhere; field-sizing: content; min-height: calc(2lh + 18px) }
+    .draft { display: block; margin-bottom: 8px; padding: 8px 12px; background: #8881; white-space: pre-wrap }
     textarea:focus-visible { outline-offset: -1px }
     .results:not(:empty) { margin-bottom: 8px; padding-block: 6px; background: #8881 }
     .result { padding: 2px 12px }
@@ -132,12 +134,12 @@
     #original;
     /** @type {string | undefined} */
     #discardedEdit;
-    #lang; #store; #actions; #onChange; #run; #toggle; #restore; #edited; #status; #editor; #field; #error; #results;
+    #lang; #store; #actions; #onChange; #run; #toggle; #restore; #edited; #status; #editor; #draft; #field; #error; #results;
 
     /**
      * @param {import('./parts.js').Source} source @param {string} lang
      * @param {import('./parts.js').EditStore} store @param {import('./parts.js').Actions} actions
-     * @param {() => void} onChange Called when the editor or the results appear or go.
+     * @param {() => void} onChange Called when the editor, the reader's text or the results appear or go.
      */
     constructor({ file, body, options }, lang, store, actions, onChange) {
       this.#lang = /^ko/i.test(lang) ? 'ko' : 'en';
@@ -155,6 +157,7 @@
       const button = (id, onclick) => Object.assign(add(this.bar, 'button', named(id), this.text(id)), { onclick });
 
       this.#editor = add(panel, 'div');
+      this.#draft = add(panel, 'code', { class: 'draft' });
       this.#results = add(panel, 'div', { ...named('results'), role: 'log' });
       this.bar = add(panel, 'div', { class: 'bar' });
       if (file) add(this.bar, 'code', { class: 'file' }, file);
@@ -165,7 +168,7 @@
       this.#edited = add(this.bar, 'span', { class: 'edited' }, this.text('edited'));
       this.#status = add(this.bar, 'span', { class: 'status', role: 'status' });
       this.#field = add(this.#editor, 'textarea', {
-        ...named('edit'), class: 'field', 'aria-describedby': 'hint', spellcheck: 'false', autocapitalize: 'off', autocorrect: 'off',
+        ...named('edit'), class: file ? 'field' : 'field commands', 'aria-describedby': 'hint', spellcheck: 'false', autocapitalize: 'off', autocorrect: 'off',
       });
       add(this.#editor, 'small', { id: 'hint' }, this.text(file ? 'fileHint' : 'commandsHint'));
       this.#error = add(panel, 'div', { class: 'error' });
@@ -184,7 +187,7 @@
     }
 
     get isReplacing() {
-      return this.hasResults || !this.#editor.hidden;
+      return this.hasResults || !this.#editor.hidden || !this.#draft.hidden;
     }
 
     /** @param {string} id @param {string | number} value */
@@ -233,7 +236,7 @@
         this.#showEditor(undefined);
         if (hasFocus) this.#toggle.focus({ preventScroll: true });
       }
-      this.#onChange?.();
+      this.#updateDraft();
     }
 
     /** @param {string} original */
@@ -292,6 +295,13 @@
       this.#field.value = text ?? '';
       this.#field.setSelectionRange(0, 0);
       this.#fitEditor();
+      this.#updateDraft();
+    }
+
+    /** Run uses the reader's edit, so that is shown while neither the editor nor results are. */
+    #updateDraft() {
+      this.#draft.hidden = this.edit === undefined || this.hasResults || !this.#editor.hidden;
+      this.#draft.textContent = this.#draft.hidden ? '' : this.edit ?? '';
       this.#onChange?.();
     }
 

@@ -81,6 +81,24 @@ test('a block is run, edited and reset, and an edit survives a reload', async ({
   expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('slotlab.edit');
 });
 
+test('an edited block never shows the author\'s text, and its editor wraps on a phone', async ({ open }) => {
+  const page = await article(open, script + marked('lab=tutorial-6', '7001> set fruit apple') + marked('', '7001> get fruit'), '', { viewport: phone });
+  const [first, second] = [blockOf(page), blockOf(page, 1)];
+  const edit = `7001> set fruit "${'banana '.repeat(12)}"`;
+  await first.locator('.edit').click();
+  await first.getByRole('textbox').fill(edit);
+  expect(await first.getByRole('textbox').evaluate((it) => [it.scrollWidth - it.clientWidth, it.scrollHeight - it.clientHeight])).toEqual([0, 0]);
+  const showsEdit = async () => {
+    await expect(first.getByText(edit)).toBeVisible();
+    await expect(page.locator('pre').first()).toBeHidden();
+  };
+  await first.locator('.edit').click();
+  await showsEdit();
+  await runBlock(first);
+  await second.locator('.reset').click();
+  await showsEdit();
+});
+
 test('an edited file starts the cluster again, and without storage the page asks before it is left', async ({ open }) => {
   const body = marked('file=a.conf', 'port 7000\nmaxclients 50') + marked('', '$ redis-server a.conf --daemonize yes')
     + marked('', '$ redis-cli -p 7000 config get maxclients') + marked('output', '1) "maxclients"\n2) "50"');
