@@ -63,6 +63,10 @@ test('the panel of a sandbox covers no node, and the frame fits a phone', async 
     })).toBe(6);
     expect(await heightOf(page)).toBeLessThanOrEqual(664);
   }
+  await frame.locator('[data-node="7002"]').press('Alt+k');
+  await frame.locator('.is-summary').waitFor({ timeout: 120_000 });
+  expect(await heightOf(page)).toBeLessThanOrEqual(664);
+  await expect(frame.locator('.card-actions')).toBeInViewport({ ratio: 0.95 });
 });
 
 test('a height from the attribute or a style sheet stays', async ({ open }) => {
