@@ -17,6 +17,8 @@ pub(crate) struct LostWrites<'a> {
     pub(crate) is_takeover: bool,
     /// Whether the node that acknowledged the first write still has it.
     pub(crate) is_held: bool,
+    /// Whether another incident has begun since the last loss.
+    pub(crate) is_earlier: bool,
 }
 
 impl LostWrites<'_> {
@@ -43,7 +45,8 @@ impl LostWrites<'_> {
         });
         let (is_takeover, is_held) =
             (has_one_cause && last.node != last.owner, is_held(writes.first()?));
-        Some(LostWrites { writes, last, is_takeover, is_held })
+        let is_earlier = last_fault.is_some_and(|it| last.at < it.at);
+        Some(LostWrites { writes, last, is_takeover, is_held, is_earlier })
     }
 }
 

@@ -208,6 +208,7 @@ pub(crate) fn known_story(run: &Run, story: usize) -> Option<Story> {
 fn lost_writes(run: &Run, others: &[Candidate]) -> Option<Candidate> {
     let lost = LostWrites::recent(run)?;
     let is_related = |it: &&Candidate| match it.subject {
+        _ if lost.is_earlier => false,
         Subject::Chapter { .. } | Subject::Outcome { .. } | Subject::Remedy => true,
         Subject::Action(index) => !is_fault(&run.log()[index].what),
         _ => false,
