@@ -35,7 +35,7 @@ pub(crate) fn draw(
         &lesson_ring::roles(session, members, current_roles::of(run, members, &service, &shards));
     // A figure needs the upper corners for the masters' labels, unless a pin's label needs the sides.
     let mut layout = if session.figure.is_some() && session.pins.selected().is_none() {
-        Layout::with_replicas_aside(size, parts)
+        Layout::with_replicas_aside(size, parts, members.0.iter().map(|it| it.name.as_str()))
     } else {
         Layout::new(size.0, size.1, parts, &[])
     };

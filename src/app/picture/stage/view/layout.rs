@@ -9,6 +9,7 @@ use super::geometry::Point;
 use super::node_angles;
 use super::node_angles::Home;
 use crate::app::simulation::run::forecast::FutureRole;
+use crate::app::text_width::{Typeface, width};
 
 /// The maximum radius of the ring, in pixels.
 const MAX_RING_RADIUS: f64 = 420.0;
@@ -65,6 +66,8 @@ struct Placement<'a> {
     parts: &'a [FutureRole],
     homes: Vec<Home>,
     host: Vec<usize>,
+    /// The room that names need on each side of the ring, in pixels.
+    margin: f64,
 }
 
 impl<'a> Placement<'a> {
@@ -89,7 +92,14 @@ impl<'a> Placement<'a> {
                 homes[node] = near;
             }
         }
-        Placement { density, size, parts, homes, host: (0..parts.len()).map(host).collect() }
+        Placement {
+            density,
+            size,
+            parts,
+            homes,
+            host: (0..parts.len()).map(host).collect(),
+            margin: 0.0,
+        }
     }
 
     /// The nodes that decide the ring's size. It does not shrink for those that joined later.
@@ -102,7 +112,7 @@ impl<'a> Placement<'a> {
     fn max_radius(&self) -> f64 {
         let (width, height) = self.size;
         let (beside, above) = match self.density {
-            Density::Named => (0.0, 0.0),
+            Density::Named => (self.margin, 0.0),
             Density::SmallReplicas => (104.0, 0.0),
             Density::Ticks => (92.0, (height * 0.2).min(68.0)),
         };
@@ -249,12 +259,26 @@ impl Layout {
     /// Lays out servers with the roles `parts` on a stage of this size in pixels. `moved` pairs each server that has
     /// changed shard with a server of its new shard.
     pub fn new(width: f64, height: f64, parts: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
-        Layout::of((width, height), parts, moved, height < MIN_HIGH && height < width)
+        Layout::of((width, height), parts, moved, height < MIN_HIGH && height < width, 0.0)
     }
 
-    /// Like `new`, but as on a low stage, no replica stands above the ring if there is room beside it.
-    pub(crate) fn with_replicas_aside(size: (f64, f64), parts: &[FutureRole]) -> Layout {
-        Layout::of(size, parts, &[], true)
+    /// Like `new`, but as on a low stage, no replica stands above the ring if there is room beside it. The
+    /// ring leaves room there for the widest of `names` that costs it little.
+    pub(crate) fn with_replicas_aside<'a>(
+        size: (f64, f64),
+        parts: &[FutureRole],
+        names: impl Iterator<Item = &'a str>,
+    ) -> Layout {
+        /// The room beside a name, and the most that a name gets with it, in pixels.
+        const NAME_ROOM: (f64, f64) = (16.0, 70.0);
+        let margins = names.map(|it| width(it, Typeface::MonoSmall) + NAME_ROOM.0);
+        Layout::of(
+            size,
+            parts,
+            &[],
+            true,
+            margins.filter(|it| *it <= NAME_ROOM.1).fold(0.0, f64::max),
+        )
     }
 
     fn of(
@@ -262,12 +286,14 @@ impl Layout {
         parts: &[FutureRole],
         moved: &[(usize, usize)],
         is_low: bool,
+        margin: f64,
     ) -> Layout {
         let shards = parts.iter().filter(|it| matches!(it, FutureRole::Master { .. })).count();
         let limits = if is_narrow(size) { [4, 6] } else { [6, 12] };
         for (density, limit) in [Density::Named, Density::SmallReplicas].into_iter().zip(limits) {
             if shards <= limit && parts.len() <= MAX_DISCS {
-                let placement = Placement::new(density, size, parts, moved, is_low);
+                let placement =
+                    Placement { margin, ..Placement::new(density, size, parts, moved, is_low) };
                 if let Some(ring) = placement.fitting_ring() {
                     return placement.layout(ring);
                 }
