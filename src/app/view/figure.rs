@@ -126,10 +126,12 @@ pub(super) fn description(session: &Session, members: &Members) -> String {
         sentences.extend(request.map(|it| it.sentences()));
     }
     if kind == StageKind::Ring {
-        sentences.extend(ring_labels(session, run, members).into_iter().filter_map(|pin| {
-            let args = [("key", argument(&pin.key).into()), ("value", pin.value?.into())];
-            Some(text(lang, "figure-pin", &args))
-        }));
+        for pin in ring_labels(session, run, members) {
+            for (id, value) in [("figure-pin", pin.value), ("figure-pin.lost", pin.lost_value)] {
+                let key = ("key", argument(&pin.key).into());
+                sentences.extend(value.map(|it| text(lang, id, &[key, ("value", it.into())])));
+            }
+        }
     }
     sentences.join(" ")
 }

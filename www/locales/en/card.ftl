@@ -89,6 +89,7 @@ figure-node = { $name } is the master of slots { $detail }.
 figure-nodes = It has { $count } nodes, of which { $down } are down.
 figure-network-fault = The network has a fault.
 figure-pin = The key { $key } has the value { $value }.
+    .lost = The last confirmed write to { $key }, “{ $value }”, was lost.
 figure-keys = { $count ->
     [one] There is one key.
    *[other] There are { $count } keys.

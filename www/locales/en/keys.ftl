@@ -82,6 +82,7 @@ pin-on-its-way = copy on its way
 pin-missing = missing
 pin-not-owner = not the owner
 pin-lost = lost
+pin-lost-value = “{ $value }” was lost
 pin-only-on = { $value } on { $who } only
     .place = on { $who } only
 pin-collection = { $type } of { $number }

@@ -75,6 +75,7 @@ figure-node = { $name }: 슬롯 { $detail }의 마스터.
 figure-nodes = 노드 { $count }개 중 { $down }개가 응답하지 않습니다.
 figure-network-fault = 네트워크에 장애가 있습니다.
 figure-pin = 키 { $key }의 값: { $value }.
+    .lost = 키 { $key }에 대해 마지막으로 성공 응답을 받은 쓰기(“{ $value }”)는 유실됐습니다.
 figure-keys = 키 { $count }개.
 card-setup = Compose
     .title = 이 클러스터를 만든 과정

@@ -72,6 +72,7 @@ pin-on-its-way = 복제 중
 pin-missing = 누락
 pin-not-owner = 담당 아님
 pin-lost = 유실
+pin-lost-value = “{ $value }” 유실됨
 pin-only-on = { $who }에만 { $value }
     .place = { $who }에만 있음
 pin-collection = { $type }, 항목 { $number }개

@@ -1,6 +1,6 @@
 //! The picture of a failover in a figure, on a phone and in a blog's column.
 
-use super::figures::{REPLAY, caption, figure, finish, open, press, send};
+use super::figures::{LOST_WRITE, REPLAY, caption, figure, finish, open, press, send};
 use super::{ask, pass};
 use crate::view;
 use serde_json::json;
@@ -136,4 +136,38 @@ fn a_failure_without_keys_has_no_text_in_the_centre() {
     let mut session = open("lab=tutorial-6&script=kill 7002; wait 15 s&at=replay");
     pass(&mut session, 3000);
     assert!(!has_text(&session));
+}
+
+#[test]
+fn a_lost_value_stays_in_the_picture_until_the_key_is_written_again() {
+    let script = "cut-off 7001; set order:pen paid; wait 15 s; heal; wait 15 s";
+    for size in SIZES {
+        let options =
+            format!("lab=tutorial-6&pin=order:pen&script={script}&buttons=Pay: set order:pen new");
+        let mut session = open_at(&options, size);
+        finish(&mut session);
+        assert_eq!(count(&session, |it| it == "“paid” was lost"), 1, "{size:?}");
+        assert!(figure(&session).description.contains("order:pen, “paid”, was lost."));
+        press(&mut session, 0);
+        assert_eq!(count(&session, |it| it.contains("lost")), 0, "{size:?}");
+    }
+}
+
+#[test]
+fn an_earlier_loss_is_not_the_caption_of_a_later_fault() {
+    let mut session = open(LOST_WRITE);
+    let captions = [0, 1, 2, 0, 1, 2].map(|index| press(&mut session, index));
+    assert_eq!(
+        captions.each_ref().map(|it| it.contains("was lost")),
+        [false, false, true, false, false, false],
+        "{captions:#?}"
+    );
+}
+
+#[test]
+fn names_of_seven_letters_stay_whole() {
+    for size in SIZES.into_iter().chain([(366.0, 364.0)]) {
+        let session = open_at("lab=three-hosts&view=ring&script=set user:1 Ada", size);
+        assert_eq!(count(&session, |it| it.starts_with("host-")), 6, "{size:?}");
+    }
 }

@@ -392,7 +392,7 @@ fn a_pinned_key_shows_its_value_at_every_press_and_its_setup_is_not_drawn() {
     for (width, stage) in [(680.0, 380.0), (388.0, 364.0), (356.0, 364.0), (356.0, 318.0)] {
         let mut session = open(LOST_WRITE);
         session.update(Msg::Resized { window: (width, 480.0), stage: (width, stage), track: 0.0 });
-        let values = ["unpaid", "unpaid", "paid on 7001 only", "unpaid on 7004 only"];
+        let values = ["unpaid", "unpaid", "paid on 7001 only", "unpaid “paid” was lost"];
         for (index, value) in values.into_iter().enumerate() {
             let view = page::view(&session);
             let label = view.stage.labels.iter().find(|it| it.lines[0].text == "order:pen");

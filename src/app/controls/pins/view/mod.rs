@@ -31,6 +31,8 @@ pub(crate) struct RingLabel {
     pub(crate) value: Option<String>,
     /// The master's name, if no other node has its value.
     pub(crate) only_on: Option<String>,
+    /// In a figure, which has no row for it, the value of the key's last acknowledged write if that is lost.
+    pub(crate) lost_value: Option<String>,
     /// If a press on the label opens the key's row, whether that is open.
     pub(crate) opens_row: Option<bool>,
 }
@@ -55,7 +57,10 @@ fn presented_key(session: &Session, run: &Run) -> Option<Vec<u8>> {
 
 #[inline(never)]
 fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> RingLabel {
-    let (lang, copies) = (session.page.lang, Copies::of(session, run, members, key).all);
+    let lang = session.page.lang;
+    let Copies { all: copies, lost_write } = Copies::of(session, run, members, key);
+    let is_lost = copies.first().is_some_and(|it| it.state == CopyState::Lost);
+    let lost_write = lost_write.filter(|_| is_lost && session.figure.is_some());
     let only_on = copies.split_first().and_then(|(master, others)| {
         let lag = others.iter().all(|it| matches!(it.state, CopyState::Stale | CopyState::Missing));
         (lag && !others.is_empty()).then(|| run.name_of(master.node))
@@ -72,6 +77,7 @@ fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Ri
         tone: copies.iter().map(|it| wording::state(it.state).1).max().unwrap_or_default(),
         value: value.map(|it| wording::summary(lang, it)),
         only_on,
+        lost_value: lost_write.map(|it| wording::written(lang, it)),
     }
 }
 

@@ -142,8 +142,12 @@ impl Callouts<'_> {
         LabelLine::new(fit(&argument(key), face, most), face, tone)
     }
 
-    /// On a narrow stage, the node that alone has a pin's value gets a line of its own.
+    /// A lost value gets a line of its own. On a narrow stage, so does the node that alone has a pin's value.
     fn value_lines(&self, pin: &RingLabel) -> Vec<String> {
+        if let Some(lost) = &pin.lost_value {
+            let lost = text(self.source.lang, "pin-lost-value", &[("value", lost.as_str().into())]);
+            return pin.value.iter().cloned().chain([lost]).collect();
+        }
         let (Some(value), Some(node)) = (&pin.value, &pin.only_on) else {
             return Vec::from_iter(pin.value.clone());
         };
