@@ -15,7 +15,7 @@ use crate::primitives::order::Arrange;
 
 /// The maximum number of labels when shards are drawn as ticks, on a narrow and on a wide stage.
 const MAX_TICK_LABELS: (usize, usize) = (4, 8);
-/// The number of trailing characters that are kept of a name that does not fit.
+/// The number of characters that are kept of a name that does not fit.
 const SHORT_NAME: usize = 5;
 
 pub(crate) fn draw(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
@@ -43,9 +43,26 @@ pub(crate) fn draw(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut Lab
         let replicas = texts.iter().filter(is_quiet_replica).filter_map(|it| disc_of(it.node));
         let shard: Vec<&Disc> = replicas.chain([disc]).collect();
         let name = &scene.members.0[text.node].name;
-        labels.extend(NodeLabel { stage, density, text, name, disc }.place(&shard, layout));
+        let short = &short_name(name, scene.members.0.iter().map(|it| it.name.as_str()));
+        labels.extend(NodeLabel { stage, density, text, name, short, disc }.place(&shard, layout));
     }
     stage.labels.extend(labels);
+}
+
+/// The end of a long name, or else its start or both if another of the names has the same end.
+fn short_name<'a>(name: &str, all: impl Iterator<Item = &'a str> + Clone) -> String {
+    let letters: Vec<char> = name.chars().collect();
+    if letters.len() <= SHORT_NAME + 1 {
+        return name.to_owned();
+    }
+    let parts = [0, SHORT_NAME, 3, 2, 1].map(|head| {
+        let tail = letters.len() - (SHORT_NAME - head);
+        [&letters[..head], &letters[tail..]].map(String::from_iter)
+    });
+    let is_unique = |[head, tail]: &&[String; 2]| {
+        all.clone().all(|it| it == name || !(it.starts_with(head) && it.ends_with(tail)))
+    };
+    parts.iter().find(is_unique).unwrap_or(&parts[0]).join("…")
 }
 
 /// The selected node, those that have failed and the fullest master; one of each shard.
@@ -69,6 +86,7 @@ struct NodeLabel<'a> {
     density: Density,
     text: &'a NodeText,
     name: &'a str,
+    short: &'a str,
     disc: &'a Disc,
 }
 
@@ -141,10 +159,7 @@ impl NodeLabel<'_> {
             }
             Density::Named | Density::Ticks => true,
         };
-        let name = match self.name.char_indices().rev().nth(SHORT_NAME - 1) {
-            Some((start @ 2.., _)) if level == 4 => format!("…{}", &self.name[start..]),
-            _ => self.name.to_owned(),
-        };
+        let name = if level == 4 { self.short } else { self.name }.to_owned();
         let is_only_name = 2 < level && self.disc.face.is_none();
         let lines = [
             is_named.then(|| LabelLine::new(name, Typeface::MonoSmall, "")),
@@ -244,4 +259,20 @@ fn below_or_above(badge: Area, node: Point) -> [LabelSpot; 2] {
         anchor,
         down,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::short_name;
+
+    #[test]
+    fn shortened_names_stay_distinct() {
+        for (names, expected) in [
+            (["redis-node-1", "redis-node-2", "cache"], ["…ode-1", "…ode-2", "cache"]),
+            (["seoul-copy", "busan-copy", "seoul"], ["seo…py", "busan…", "seoul"]),
+            (["east-node-1", "east-node-2", "west-node-1"], ["eas…-1", "…ode-2", "west-…"]),
+        ] {
+            assert_eq!(names.map(|it| short_name(it, names.into_iter())), expected);
+        }
+    }
 }
