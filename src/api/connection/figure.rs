@@ -40,6 +40,8 @@ impl PressRequest {
             Some(index) => return Err(format!("the figure has no button {index}")),
             None => (FigureMessage::Again, PLAY_ID),
         };
+        // A script is told of a refusal even while the last press still plays.
+        figure::skip_to_end(session);
         session.dispatch(Message::Figure(message));
         if self.focus {
             session.context().effects.push(Effect::Focus(id));

@@ -28,6 +28,7 @@ const MIN_PLAYED: Millis = Millis(1000);
 
 pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
     let lines = session.figure.as_ref()?.buttons.get(index)?.lines.clone();
+    let interrupted = playing_at(session, index);
     skip_to_end(session);
     start_after_requests(session);
     let again = lines.iter().rposition(|it| *it == LessonLine::Again);
@@ -48,7 +49,13 @@ pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
             run.rewind_to_mark(&mark);
             run.refresh_derived_state();
             skip_to_end(session);
-            session.notice = Some(why);
+            // A double press would otherwise replace what the first one shows with a refusal.
+            if let Some(moment) = interrupted.filter(|_| again.is_none()) {
+                session.playback_handler().seek(moment);
+                session.playback.play();
+            } else {
+                session.notice = Some(why);
+            }
             return None;
         }
     };
@@ -56,6 +63,12 @@ pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
     figure.presses.push(index);
     (figure.timing, figure.last_press) = (Timing::Until(end), Some(Press { at, reply }));
     show(session, at, end)
+}
+
+/// The moment that is shown, if the last press was of this button and has not been played to its end.
+fn playing_at(session: &Session, index: usize) -> Option<Time> {
+    let (figure, now) = (session.figure.as_ref()?, session.run.as_ref()?.world().now());
+    (figure.presses.last() == Some(&index) && now < figure.end()?).then_some(now)
 }
 
 /// Returns to the end of the figure's script, and takes back every press.

@@ -171,3 +171,16 @@ fn names_of_seven_letters_stay_whole() {
         assert_eq!(count(&session, |it| it.starts_with("host-")), 6, "{size:?}");
     }
 }
+
+#[test]
+fn a_second_press_that_cannot_work_lets_the_first_one_play_on() {
+    let options = "lab=tutorial-6&buttons=Kill: kill 7002; wait 15 s";
+    let (expected, mut session) = (press(&mut open(options), 0), open(options));
+    send(&mut session, FigureMessage::Press(0));
+    pass(&mut session, 300);
+    send(&mut session, FigureMessage::Press(0));
+    assert!(session.playback.playing && caption(&session) != expected, "{}", caption(&session));
+    finish(&mut session);
+    assert_eq!(caption(&session), expected);
+    assert_eq!(press(&mut session, 0), "7002 is not running.");
+}
