@@ -61,6 +61,7 @@ test('the panel of a sandbox covers no node, and the frame fits a phone', async 
       const panel = app.querySelector('.text-column').getBoundingClientRect();
       return [...app.querySelectorAll('.node .disc')].filter((it) => it.getBoundingClientRect().bottom < panel.top).length;
     })).toBe(6);
+    expect((await frame.getByRole('tab', { name }).boundingBox()).y).toBeLessThan(480);
     expect(await heightOf(page)).toBeLessThanOrEqual(664);
   }
   await frame.locator('[data-node="7002"]').press('Alt+k');
