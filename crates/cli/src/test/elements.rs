@@ -28,7 +28,7 @@ static LITERAL: LazyLock<Regex> = LazyLock::new(|| {
     ))
 });
 static EMPTY_SCRIPT: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)<script\b[^>]*/>"));
-static QUOTATION_MARK: LazyLock<Regex> = LazyLock::new(|| regex(r"(\n[ \t]*)>"));
+static BLOCK_QUOTE_MARKER: LazyLock<Regex> = LazyLock::new(|| regex(r"(\n[ \t]*)>"));
 static ENTITY: LazyLock<Regex> = LazyLock::new(|| regex(r"&(#?\w+);"));
 
 fn regex(source: &str) -> Regex {
@@ -99,7 +99,7 @@ impl Structure {
             text.replace_range(range.clone(), &hidden);
         }
         for range in &self.quotations {
-            let hidden = QUOTATION_MARK.replace_all(&text[range.clone()], "$1 ").into_owned();
+            let hidden = BLOCK_QUOTE_MARKER.replace_all(&text[range.clone()], "$1 ").into_owned();
             text.replace_range(range.clone(), &hidden);
         }
         if markup == Markup::Mdx {
@@ -136,12 +136,16 @@ pub(super) fn find(text: &str, markup: Markup) -> Vec<Element> {
             ranges.iter().any(|it| it.start <= own.start && own.end <= it.end)
         };
         // In a row of a Markdown table, a bar is escaped.
-        let bar = if is_in(&structure.tables) { "|" } else { r"\|" };
+        let source = if is_in(&structure.tables) {
+            opening[2].replace(r"\|", "|")
+        } else {
+            opening[2].to_owned()
+        };
         Element {
             line,
             earlier_in_line: CLOSING.find_iter(&text[line_start..own.start]).count(),
             is_hash_widget: opening[1].eq_ignore_ascii_case("hash"),
-            attributes: attributes(&opening[2].replace(r"\|", bar)),
+            attributes: attributes(&source),
             is_indented: structure.indented.iter().any(|it| it.contains(&own.start)),
             is_split: markup == Markup::Markdown && !is_in(&structure.html),
             has_comment: inside.is_some_and(|it| it.contains("<!--")),

@@ -5,12 +5,14 @@ use std::path::{Path, PathBuf};
 
 /// Generators publish the content of these folders unchanged.
 const STATIC_FOLDERS: [&str; 2] = ["public", "static"];
+/// The configuration of Docusaurus, which reads Markdown files as MDX.
+const DOCUSAURUS: [&str; 2] = ["docusaurus.config.js", "docusaurus.config.ts"];
 /// The configuration of generators that publish no file from beside an article, and their static folder.
 const BUNDLERS: [(&str, &str); 4] = [
     (".vitepress", "public"),
     ("astro.config.mjs", "public"),
-    ("docusaurus.config.js", "static"),
-    ("docusaurus.config.ts", "static"),
+    (DOCUSAURUS[0], "static"),
+    (DOCUSAURUS[1], "static"),
 ];
 /// The configuration of generators that publish `page.md` as `page/`.
 const FOLDER_GENERATORS: [&str; 3] = ["mkdocs.yml", "hugo.toml", "hugo.yaml"];
@@ -49,7 +51,7 @@ impl<'a> Site<'a> {
         let extension = article.extension().unwrap_or_default().to_string_lossy().to_lowercase();
         let mut site = Site { folder, name, is_own_folder: false, markup: Markup::Html, root };
         let is_markdown = MARKDOWN_EXTENSIONS.contains(&extension.as_str());
-        let is_docusaurus = site.has("docusaurus.config.js") || site.has("docusaurus.config.ts");
+        let is_docusaurus = DOCUSAURUS.iter().any(|it| site.has(it));
         if extension == "mdx" || is_markdown && is_docusaurus {
             site.markup = Markup::Mdx;
         } else if is_markdown {

@@ -26,11 +26,13 @@ const MAX_POLLS: usize = 1_200;
 pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), String> {
     settle(session, None);
     let is_step = matches!(line, NodeLine::MoveNextKey | NodeLine::FinishMove);
-    match session.layout_blocker() {
+    let ignores_blockers = match &line {
         // A replica can move while other nodes are down.
-        _ if matches!(line, NodeLine::Replicate { .. }) => {}
-        _ if matches!(&line, NodeLine::Remove { node } if is_only_forgotten(session, find(session, node)?)) =>
-            {}
+        NodeLine::Replicate { .. } => true,
+        NodeLine::Remove { node } => is_only_forgotten(session, find(session, node)?),
+        _ => false,
+    };
+    match session.layout_blocker().filter(|_| !ignores_blockers) {
         Some(Blocker::OpenSlots) if is_step => {}
         Some(blocker) => return Err(blocker.text(session)),
         None => {}
