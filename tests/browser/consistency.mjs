@@ -4,7 +4,7 @@
 import { expect } from '@playwright/test';
 import { fastForward } from './clock.mjs';
 import { becomes, check, patience, test } from './harness.mjs';
-import { button, controlTab, details, node, nodeIs, ready, say, speed, story, told, traffic } from './learner.mjs';
+import { button, controlTab, details, node, nodeIs, ready, say, speed, told, traffic } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -87,7 +87,8 @@ async function loseWrite(page) {
   await page.locator('.is-editor .main-action').click();
   await say(page, 'set name ada', 'OK');
   await button(page, 'Play (Space)').click();
-  await fastForward(page, () => story(page).getByRole('heading', { name: /writes were lost/ }).waitFor({ timeout: 2 * patience }));
+  // Whether the application loses a write too depends on the moment of the cut, so only the typed write is certain.
+  await fastForward(page, () => page.locator('#card.is-loss', { hasText: 'set name ada' }).waitFor({ timeout: 2 * patience }));
   await page.locator('.state', { hasText: 'Network split' }).waitFor();
   await nodeIs(page, '7002', 'cutoff');
   await nodeIs(page, '7005', 'master');
