@@ -1,7 +1,8 @@
 // The console: the cursor is where one types, Ctrl-C ends what runs, and a long answer reads well.
 
+import { expect } from '@playwright/test';
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { speed, toggleConsole } from './learner.mjs';
+import { press, speed, toggleConsole } from './learner.mjs';
 
 const prompt = '#cli';
 const focused = (page) => page.evaluate(() => document.activeElement?.id);
@@ -166,6 +167,23 @@ test('past a node that is down one goes after the prompt, and nothing is asked a
   await page.locator('.type', { hasText: '7002>' }).waitFor();
   check(await focused(page) === 'cli', 'the cursor is not in the prompt');
 });
+
+for (const viewport of [phone, { width: 650, height: 500 }]) {
+  test(`a reply stays readable with the buttons for an unreachable node at ${viewport.width} px`, async ({ open }) => {
+    for (const locale of ['en-US', 'ko-KR']) {
+      const page = await open({ realTime: true, viewport, locale, pace: 'step' });
+      await say(page, 'set score 42');
+      await page.locator('.answer', { hasText: 'OK' }).waitFor();
+      await press(page, '7001', 'i');
+      await page.locator(prompt).focus();
+      await expect(page.locator('.choice .btn')).toHaveCount(2);
+      for (const part of await page.locator('.answer > div, .choice .btn, #cli').all()) await expect(part).toBeInViewport({ ratio: 0.99 });
+      expect((await page.locator('.answer > div').boundingBox()).width, locale).toBeGreaterThan(160);
+      expect(await page.locator('.prompt-row').evaluate((it) => it.scrollWidth - it.clientWidth), 'the overflow').toBe(0);
+      await page.close();
+    }
+  });
+}
 
 test('on a phone every node is one tap away in the panel of nodes', async ({ open }) => {
   const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
