@@ -198,6 +198,7 @@ pub(crate) fn skip_to_end(session: &mut Session) -> Option<()> {
     let figure = session.figure.as_mut()?;
     figure.holds_until = 0;
     let end = figure.end().unwrap_or(session.run.as_ref()?.world().now());
+    end_brief_refusal(session);
     session.playback_handler().seek(end);
     Some(())
 }
@@ -226,6 +227,7 @@ pub(crate) fn release_time(session: &mut Session) {
 
 /// Runs after every message. Sets how far time may run, and pauses when everything has been shown.
 pub(super) fn limit_time(session: &mut Session) {
+    end_brief_refusal(session);
     let (Some(figure), Some(run)) = (&session.figure, &session.run) else { return };
     let (now, playback) = (run.world().now(), &session.playback);
     let is_showing = playback.director.told() < run.beats().len()
@@ -239,6 +241,16 @@ pub(super) fn limit_time(session: &mut Session) {
     session.playback.limit = limit;
     if is_over && !is_showing {
         session.playback.pause();
+    }
+}
+
+/// Gives the caption back to the press that a refusal has interrupted, once playback no longer waits.
+fn end_brief_refusal(session: &mut Session) {
+    let waits_no_more = |it: &&mut Figure| it.holds_until <= session.playback.wall;
+    if let Some(figure) = session.figure.as_mut().filter(waits_no_more)
+        && std::mem::take(&mut figure.is_refusal_brief)
+    {
+        session.notice = None;
     }
 }
 

@@ -25,6 +25,8 @@ pub(super) const MAX_PRESSES: usize = 100;
 const GAP: Millis = Millis(1);
 /// A shorter press without a failure or a change of the layout is not played, so that its last request is drawn at once.
 const MIN_PLAYED: Millis = Millis(1000);
+/// How long a refusal interrupts the press that is playing, in wall microseconds.
+const BRIEF_REFUSAL_US: u64 = 2_000_000;
 
 pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
     let lines = session.figure.as_ref()?.buttons.get(index)?.lines.clone();
@@ -49,12 +51,14 @@ pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
             run.rewind_to_mark(&mark);
             run.refresh_derived_state();
             skip_to_end(session);
-            // A double press would otherwise replace what the first one shows with a refusal.
+            session.notice = Some(why);
+            // A double press would otherwise skip what the first one shows.
             if let Some(moment) = interrupted.filter(|_| again.is_none()) {
                 session.playback_handler().seek(moment);
                 session.playback.play();
-            } else {
-                session.notice = Some(why);
+                let figure = session.figure.as_mut()?;
+                figure.holds_until = session.playback.wall + BRIEF_REFUSAL_US;
+                figure.is_refusal_brief = true;
             }
             return None;
         }

@@ -173,14 +173,28 @@ fn names_of_seven_letters_stay_whole() {
 }
 
 #[test]
-fn a_second_press_that_cannot_work_lets_the_first_one_play_on() {
+fn a_second_press_that_cannot_work_says_why_and_lets_the_first_one_play_on() {
     let options = "lab=tutorial-6&buttons=Kill: kill 7002; wait 15 s";
     let (expected, mut session) = (press(&mut open(options), 0), open(options));
     send(&mut session, FigureMessage::Press(0));
     pass(&mut session, 300);
     send(&mut session, FigureMessage::Press(0));
-    assert!(session.playback.playing && caption(&session) != expected, "{}", caption(&session));
+    let moment = session.run.as_ref().unwrap().world().now();
+    pass(&mut session, 1000);
+    assert_eq!(caption(&session), "7002 is not running.");
+    assert_eq!(session.run.as_ref().unwrap().world().now(), moment);
     finish(&mut session);
     assert_eq!(caption(&session), expected);
     assert_eq!(press(&mut session, 0), "7002 is not running.");
+}
+
+#[test]
+fn a_refusal_of_another_button_stays_after_a_double_press() {
+    let mut session = open("lab=tutorial-6&buttons=Kill: kill 7002; wait 15 s | Stop: kill 7002");
+    for index in [0, 0, 1] {
+        send(&mut session, FigureMessage::Press(index));
+        pass(&mut session, 300);
+    }
+    pass(&mut session, 5000);
+    assert_eq!(caption(&session), "7002 is not running.");
 }
