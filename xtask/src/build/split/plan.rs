@@ -114,7 +114,8 @@ impl CallGraph {
                 parts.entry(name).and_modify(|listed| *listed = part.min(*listed));
             }
         }
-        parts.retain(|_, part| 0 < *part);
+        // A checkpoint clones whatever exists at its moment, so no trace can show that a clone is not needed.
+        parts.retain(|name, part| 0 < *part && !name.contains(" as core::clone::Clone>::"));
         LateFunctions(parts)
     }
 
@@ -214,6 +215,12 @@ mod tests {
             &[0],
         );
         assert_eq!(graph.late_functions(&[vec![0], vec![]]), list("[rest] c d"));
+    }
+
+    #[test]
+    fn a_clone_is_never_listed() {
+        let functions = ["<A as core::clone::Clone>::clone", "b"].map(|it| (it, LARGE, &[][..]));
+        assert_eq!(graph(&functions, &[]).late_functions(&[vec![], vec![]]), list("[rest] b"));
     }
 
     #[test]
