@@ -183,6 +183,9 @@ fn a_second_press_that_cannot_work_says_why_and_lets_the_first_one_play_on() {
     pass(&mut session, 1000);
     assert_eq!(caption(&session), "7002 is not running.");
     assert_eq!(session.run.as_ref().unwrap().world().now(), moment);
+    pass(&mut session, 1500);
+    assert_ne!(caption(&session), "7002 is not running.");
+    assert!(session.playback.playing && caption(&session) != expected, "{}", caption(&session));
     finish(&mut session);
     assert_eq!(caption(&session), expected);
     assert_eq!(press(&mut session, 0), "7002 is not running.");
