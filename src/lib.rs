@@ -90,6 +90,8 @@ mod compat;
 mod design;
 mod facade;
 mod hosts;
+#[doc(hidden)]
+pub mod redact;
 mod server_names;
 mod table_text;
 #[doc(hidden)]

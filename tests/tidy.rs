@@ -42,7 +42,7 @@ const LAYERS: &[&[&str]] = &[
     &["story"],
     &["script"],
     &["export"],
-    &["design", "facade", "hosts", "server_names", "table_text"],
+    &["design", "facade", "hosts", "redact", "server_names", "table_text"],
     // A check can ask for a report, and a search can have a check as its goal.
     &["teach", "what_if"],
     &["app"],

@@ -2,7 +2,6 @@
 
 pub mod article;
 pub mod design;
-pub mod diagnostic;
 pub mod lesson;
 pub mod outage;
 pub mod page;

@@ -3,11 +3,11 @@
 
 use super::Cluster;
 use super::cluster::Member;
-use super::secrets::logins;
 use crate::client::{ApplicationSpec, ClientConfig, WaitReason, WorkloadKind};
 use crate::primitives::{Millis, Rng, Seed, Time};
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{Action, ClientId, Place, World};
+use crate::what_if::logins::logins;
 use serde::{Deserialize, Serialize};
 
 /// An application that cannot write for this long has not recovered.

@@ -2,7 +2,6 @@
 
 use super::application;
 use super::cluster::{Cluster, Member};
-use super::secrets::logins;
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::model::spec::ContainerIx;
 use crate::model::writer::Writer;
@@ -10,6 +9,7 @@ use crate::model::{Config, Fact};
 use crate::primitives::{Argv, Millis, Slot};
 use crate::sim::history::{ClientKind, Operation, Outcome, Survival};
 use crate::sim::{Action, Entry, Log, Place, World};
+use crate::what_if::logins::logins;
 
 /// A connection's interval is whole milliseconds. From this length on, rounding changes the rate by 1% at most.
 const MIN_INTERVAL: Millis = Millis(50);

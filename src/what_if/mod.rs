@@ -45,7 +45,6 @@ mod cause;
 mod clients;
 mod cluster;
 mod compare;
-mod conf_text;
 mod copy;
 mod data;
 mod equivalence;
@@ -55,6 +54,7 @@ mod fix;
 mod gaps;
 mod job;
 pub(crate) mod listing;
+mod logins;
 mod node_state;
 pub(crate) mod outage;
 pub(crate) mod output;
@@ -64,7 +64,6 @@ pub(crate) mod rehearsal;
 pub(crate) mod remedy;
 pub(crate) mod report;
 mod search;
-pub(crate) mod secrets;
 mod service;
 mod settings;
 mod simulation;
@@ -90,15 +89,12 @@ pub use procedure::{Script, ScriptError};
 pub use rehearsal::Rehearsal;
 pub use report::Report;
 pub use search::Search;
+#[doc(hidden)]
+pub use settings::{Configured, configure};
 pub use settings::{parse_directives, parse_seeds};
 pub use simulation::start_cluster;
 pub use tally::{Tally, Verdict};
 pub use thresholds::Thresholds;
-#[doc(hidden)]
-pub use {
-    secrets::{mask_line, mask_remarks},
-    settings::{Configured, configure},
-};
 
 pub(crate) use advice::candidates::strictest;
 pub(crate) use clients::{command, credentials};
@@ -109,9 +105,7 @@ pub(crate) use report::OPTIONAL_FAULTS;
 pub(crate) use search::goal::Goal;
 pub(crate) use search::run::RUNS_PER_SEED;
 pub(crate) use search::schedule::SearchFault;
-pub(crate) use secrets::{Secrets, replace_in_directives};
 pub(crate) use settings::client::{CLIENT, CLIENT_OPTION, option_setting};
 pub(crate) use settings::{
     LATENCY, NODE_TIMEOUT, REPLICAS, SERVER, WAIT, WRITE_RATE, parse_number,
 };
-pub(crate) use trial::record_idle;

@@ -152,6 +152,12 @@ impl Script {
         actions
     }
 
+    /// What a message about its run on `spec` must not show.
+    #[doc(hidden)]
+    pub fn secrets(&self, spec: &crate::model::Spec) -> crate::redact::Secrets {
+        crate::redact::Secrets::of(spec, self.actions())
+    }
+
     /// A line without its indentation; empty if there is none with this number.
     pub(crate) fn line(&self, number: u32) -> &str {
         self.text.lines().nth((number as usize).wrapping_sub(1)).unwrap_or_default().trim()

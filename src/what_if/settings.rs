@@ -5,12 +5,12 @@ pub(super) mod client;
 mod directives;
 mod left_out;
 
-pub use super::conf_text::parse_directives;
+pub use crate::redact::conf_text::parse_directives;
 pub(super) use directives::is_per_node;
 pub use directives::{Configured, configure};
 
-use super::conf_text::{MASK, is_password_directive, name_and_value};
 use super::{Cluster, Error};
+use crate::redact::conf_text::{MASK, is_password_directive, name_and_value};
 use client::is_client_setting;
 
 use crate::internal::duration;

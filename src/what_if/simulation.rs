@@ -112,10 +112,10 @@ impl Simulation {
         self.actions.iter().map(|(at, action)| (start.plus_micros(*at), action.clone())).collect()
     }
 
-    /// A recording of the run so far. Its displayed clock reads 0 at the time `zero`.
+    /// A redacted recording of the run so far. Its displayed clock reads 0 at the time `zero`.
     pub(super) fn recording(self, cluster: &Cluster, zero: Time) -> Recording {
         let start = cluster.spec.start;
-        Recording {
+        let recording = Recording {
             at: self.world.now().micros_since(start),
             zero: zero.micros_since(start),
             fingerprint: Some(fingerprint(&self.world, &[])),
@@ -124,7 +124,8 @@ impl Simulation {
                 cluster.runtime_settings.startup_spec(&cluster.spec),
                 self.world.seed(),
             )
-        }
+        };
+        crate::redact::redact(recording).0
     }
 }
 

@@ -8,7 +8,6 @@ use super::case::{Case, Fault, isolation};
 use super::cause::{self, Cause, Impact};
 use super::clients::{self, RunLog};
 use super::cluster::Member;
-use super::secrets::Secrets;
 use super::service::DowntimeMeter;
 use super::simulation::{Simulation, TICK};
 use super::{Cluster, data};
@@ -136,7 +135,6 @@ pub(super) fn run(cluster: &Cluster, copy: Simulation, case: &Case) -> (Outcome,
 /// Runs a case and records it for replay. A partition is healed at the end, so that the viewer sees the lost writes
 /// disappear.
 pub(super) fn record(cluster: &Cluster, case: &Case, seed: u64) -> Recording {
-    let cluster = &Secrets::of(cluster).cluster(cluster);
     let copy = Simulation::settled(cluster, seed);
     let zero = copy.world.now();
     let (outcome, mut copy) = run(cluster, copy, case);
@@ -363,12 +361,4 @@ impl Trial {
         }
         (!causes.is_empty()).then_some(causes)
     }
-}
-
-/// A recording of a settled copy without a fault, with placeholders for its passwords.
-pub(crate) fn record_idle(cluster: &Cluster) -> Recording {
-    let cluster = &Secrets::of(cluster).cluster(cluster);
-    let copy = Simulation::settled(cluster, 0);
-    let zero = copy.world.now();
-    copy.recording(cluster, zero)
 }

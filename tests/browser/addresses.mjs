@@ -39,6 +39,16 @@ test('a reload while a long run is being replayed reports no crash', async ({ op
   await say(page, 'get mine', '"intact"');
 });
 
+test('pinned keys stay after the #, and a second link in the same tab brings its own', async ({ open }) => {
+  const run = LINK.split('#')[1];
+  const page = await open({ path: `?pin=order:pen#${run}` });
+  await expect(page.locator('.pin-strip')).toContainText('order:pen');
+  await expect(page).toHaveURL(/\?pin=#\?pin=order:pen/);
+  await page.evaluate((link) => { location.hash = `?pin=order:hat&${link}`; }, run);
+  await expect(page.locator('.pin-strip')).toContainText('order:hat');
+  await say(page, 'get harbour', '"busan"');
+});
+
 test('a link with an encoded separator opens its run, which keeps its pins on a reload and a return', async ({ open }) => {
   const page = await open({ path: LINK.replace('#run=', '#run%3D'), locale: 'ko-KR' });
   await say(page, 'get harbour', '"busan"');

@@ -9,6 +9,8 @@ mod browser;
 mod layout;
 #[path = "../support/parallel.rs"]
 mod parallel;
+#[path = "../support/planted.rs"]
+mod planted;
 #[path = "../support/seeds.rs"]
 mod seeds;
 

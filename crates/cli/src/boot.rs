@@ -17,14 +17,15 @@ use slotlab::cli::pins;
 use slotlab::compose::server_choice::{self, ServerChoice};
 use slotlab::compose::{self, Files, Severity};
 use slotlab::i18n::Lang;
-use slotlab::internal::diagnostic::{LoadedProject, mask_args};
+use slotlab::internal::diagnostic::LoadedProject;
 use slotlab::model::Profile;
 use slotlab::model::Spec;
 use slotlab::model::spec::{ContainerIx, Program};
 use slotlab::primitives::{Time, quote};
+use slotlab::redact::{mask_diagnostics, mask_line};
 use slotlab::script;
 use slotlab::sim::{Action, Place};
-use slotlab::what_if::{Host, mask_line};
+use slotlab::what_if::Host;
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, SocketAddrV4};
 use std::path::Path;
@@ -176,7 +177,7 @@ pub(crate) fn read_lab(
     }
     let setup = Setup::read_for_project(setup, &mut files, &caller, lang)?;
     let LoadedProject { reading, mut diagnostics } = LoadedProject::read_for(&caller, &files, None);
-    mask_args(diagnostics.iter_mut().flat_map(|it| &mut it.args), reading.spec.as_ref());
+    mask_diagnostics(&mut diagnostics, reading.spec.as_ref());
     diagnostics.into_iter().for_each(|diagnostic| notes.add_diagnostic(diagnostic, lang));
     if let (None, Some(setup)) = (&reading.spec, &setup) {
         // The script may have failed before it generated the project.

@@ -6,6 +6,7 @@ use slotlab::export;
 use slotlab::i18n::Lang;
 use slotlab::model::Spec;
 use slotlab::primitives::{Seed, Time};
+use slotlab::redact::redact;
 use slotlab::script::{fingerprint, line, recording_error, told as stories_told};
 use slotlab::session::replay::Replay;
 use slotlab::sim::service::Samples;
@@ -77,17 +78,15 @@ impl Recorder {
         eprintln!("slotlab: the recording is full and ends here, after {count} actions");
     }
 
-    /// The recording up to now, or up to the point where it became full. All events that are due now must have been
+    /// The redacted recording up to now, or up to the point where it became full. All events that are due now must have been
     /// run.
     pub(crate) fn snapshot(&self, world: &World) -> Recording {
-        if self.bytes_left.is_none() {
-            return self.recording.clone();
+        let mut recording = self.recording.clone();
+        if self.bytes_left.is_some() {
+            recording.at = world.now().micros_since(self.start);
+            recording.fingerprint = Some(fingerprint(world, &[]));
         }
-        Recording {
-            at: world.now().micros_since(self.start),
-            fingerprint: Some(fingerprint(world, &[])),
-            ..self.recording.clone()
-        }
+        redact(recording).0
     }
 
     /// Writes the recording to a file, and returns a summary of what was written.
@@ -127,7 +126,7 @@ pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
     let named = |why: String| format!("{}: {why}", path.display());
     let text = read_text(path).map_err(named)?;
     let recording = Recording::read(&text).map_err(|why| named(error_message(&why)))?;
-    let address = link(&recording, page).map_err(named)?;
+    let address = link(&redact(recording).0, page).map_err(named)?;
     if let Some(warning) = length_warning(Lang::En, &address) {
         eprintln!("slotlab: {warning}");
     }

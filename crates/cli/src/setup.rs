@@ -80,7 +80,8 @@ impl Setup {
                 None => world.run_until(world.now() + STEP, log),
             };
         };
-        let (path, mask) = (self.path.display(), |text: &str| self.script.mask(world.spec(), text));
+        let secrets = self.script.secrets(world.spec());
+        let (path, mask) = (self.path.display(), |text: &str| secrets.mask(text));
         for (line, text) in Script::warnings(world) {
             self.notes.add_at(format!("{path}:{line}: warning"), Severity::Warning, mask(&text));
         }

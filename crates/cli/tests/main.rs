@@ -24,11 +24,14 @@ mod memory;
 mod orders;
 mod pasted_settings;
 mod picture;
+#[path = "../../../tests/support/planted.rs"]
+mod planted;
 mod protocol;
 mod redis_cli;
 mod rehearsal;
 mod released;
 mod report;
+mod secrets;
 mod setup;
 mod sockets;
 mod state;

@@ -13,12 +13,14 @@ pub fn has_link(text: &str) -> bool {
     LINK_MARKS.iter().any(|mark| text.contains(mark))
 }
 
-/// Begins a fragment that holds options, which were too long for the query. A link may follow them after `&`.
+/// Begins a fragment that holds options that are private or too long for the query. A link may follow them after `&`.
 const OPTIONS_MARK: &str = "#?";
 /// Servers refuse a request line of about 8,000 bytes. `embed/embed.js` has the same two limits.
 const MAX_QUERY_BYTES: usize = 2_000;
 /// In a query over that limit, a longer value moves to the fragment.
 const MAX_VALUE_BYTES: usize = 40;
+/// The options with the names of the user's keys, which no server may see.
+const PRIVATE_OPTIONS: [&str; 3] = ["pin", "key", "keys"];
 
 /// The options in a fragment, still percent-encoded, and the rest of it from `#` on.
 pub fn split_fragment(fragment: &str) -> (&str, String) {
@@ -46,18 +48,20 @@ pub fn options<'a>(query: &'a str, fragment: &'a str) -> Vec<&'a str> {
     [all, moved].concat()
 }
 
-/// The URL with the long values of a long query in its fragment. Their names stay, for the scripts that start the page.
+/// The URL with key names, and the long values of a long query, in its fragment. The options' names stay, for the scripts
+/// that start the page.
 pub fn with_short_query(url: &str) -> String {
     let (before, link) = url.split_once('#').unwrap_or((url, ""));
-    let Some((page, query)) = before.split_once('?').filter(|it| MAX_QUERY_BYTES < it.1.len())
-    else {
-        return url.to_owned();
-    };
+    let Some((page, query)) = before.split_once('?') else { return url.to_owned() };
+    let is_long = |value: &str| MAX_QUERY_BYTES < query.len() && MAX_VALUE_BYTES < value.len();
     let (mut kept, mut moved) = (Vec::new(), Vec::new());
     for pair in query.split('&') {
         match pair.split_once('=') {
             // `www/poster.js` reads the sketch from the query.
-            Some((name, value)) if MAX_VALUE_BYTES < value.len() && name != "sketch" => {
+            Some((name, value))
+                if is_long(value) && name != "sketch"
+                    || PRIVATE_OPTIONS.contains(&name) && !value.is_empty() =>
+            {
                 kept.push(&pair[..=name.len()]);
                 moved.push(pair);
             }

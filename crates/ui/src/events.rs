@@ -68,8 +68,12 @@ const EVENTS: [(&str, EventMapper); 9] = [
     ("hashchange", |_| {
         check_link_kind();
         // Ignore history entries that this page made: they already have a lab.
-        let link = transfer::link().filter(|_| transfer::lab().is_none())?;
-        Some(PageEvent::from(Msg::Open(link)))
+        let location = web_sys::window().filter(|_| transfer::lab().is_none())?.location();
+        if !split_fragment(&location.hash().ok()?).0.is_empty() {
+            // Options are read when the page loads, as they would be in the query.
+            return location.reload().ok().and(None);
+        }
+        Some(PageEvent::from(Msg::Open(transfer::link()?)))
     }),
     ("storage", |event| browser::storage_event_message(event.unchecked_ref()).map(PageEvent::from)),
     // `www/wire.js` dispatches these two events.

@@ -9,10 +9,12 @@ pub use slotlab_protocol::msg::author::Draw;
 pub use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
 
 use crate::app::effects::{Effect, Effects};
+use crate::app::labs::sharing::recording::SharedMoment;
 use crate::app::lessons::{Begin, with_check_context};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::replay::played;
 use crate::primitives::Time;
+use crate::redact::Secrets;
 use crate::sim::World;
 use crate::teach::{CheckContext, Expression, LessonError, parse_exercise};
 use crate::timeline::Recording;
@@ -30,6 +32,9 @@ pub struct ExerciseDraft {
     pub checks: Vec<DraftCheck>,
     /// The starting moment as a run link.
     link: String,
+    /// The passwords that have placeholders in `link`, and so get them in the texts.
+    #[serde(default)]
+    secrets: Secrets,
     /// The world at the starting moment. After a reload it is replayed from `link`.
     #[serde(skip)]
     world: OnceCell<Option<World>>,
@@ -51,9 +56,13 @@ pub enum CheckStatus {
 }
 
 impl ExerciseDraft {
-    /// Creates a draft that starts at the cursor, of which `link` is the run link. It copies the text and checks of
+    /// Creates a draft that starts at the cursor, to which `moment` links. It copies the text and checks of
     /// `words_of`.
-    pub(crate) fn new(run: &Run, link: String, words_of: Option<ExerciseDraft>) -> ExerciseDraft {
+    pub(crate) fn new(
+        run: &Run,
+        moment: SharedMoment,
+        words_of: Option<ExerciseDraft>,
+    ) -> ExerciseDraft {
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let (title, task, checks) =
             words_of.map(|it| (it.title, it.task, it.checks)).unwrap_or_default();
@@ -62,7 +71,8 @@ impl ExerciseDraft {
             title,
             task,
             checks,
-            link,
+            link: moment.link,
+            secrets: moment.secrets,
             world,
             begin,
             life: run.instance_id(),
@@ -148,13 +158,21 @@ impl ExerciseDraft {
     }
     /// The draft as the text of an exercise file.
     pub fn text(&self) -> String {
-        let line = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let line = |text: &str| {
+            self.secrets.replace(text).split_whitespace().collect::<Vec<_>>().join(" ")
+        };
         let checks = self.checks.iter().map(|own| {
             let (mark, says) = (if own.stays { '!' } else { '-' }, escape_braces(&line(&own.says)));
             format!("{mark} {says} => {}\n", line(&own.ask))
         });
         let title = line(&self.title);
-        let task = self.task.lines().map(without_block_marks).collect::<Vec<_>>().join("\n");
+        let task = self
+            .secrets
+            .replace(&self.task)
+            .lines()
+            .map(without_block_marks)
+            .collect::<Vec<_>>()
+            .join("\n");
         let task = task.split("\n\n").map(escape_braces).collect::<Vec<_>>().join("\n\n");
         let (link, checks) = (&self.link, checks.collect::<String>());
         format!(

@@ -3,7 +3,6 @@
 use crate::app::Session;
 use crate::app::labs::pasted_cluster::PasteMsg;
 use crate::app::labs::sharing::embed_options::{EmbedMsg, Embedding};
-use crate::app::labs::sharing::recording::SharedMoment;
 use crate::protocol::internal::figure::EmbedFormMessage;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
@@ -24,9 +23,8 @@ impl Session {
                 chosen.pick(EmbedMsg::Lesson(id.clone()));
             }
         }
-        self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| SharedMoment {
-            link: self.recording().map(|recording| recording.to_short_link()).unwrap_or_default(),
-        });
+        self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed))
+            .then(|| self.shared_moment().unwrap_or_default());
         self.page.update(Msg::Dialog(dialog));
         (self.pasted, self.question) = (None, None);
         self.shelf.listed &= dialog.is_none();

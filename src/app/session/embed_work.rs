@@ -23,7 +23,7 @@ impl Session {
         {
             Some(run) if !recording::is_quick_to_link(run) => EmbedWork::Unlinkable,
             Some(_) => {
-                self.recording().map_or(EmbedWork::Nothing, |it| EmbedWork::Link(it.to_link()))
+                self.own_recording().map_or(EmbedWork::Nothing, |it| EmbedWork::Link(it.to_link()))
             }
             None => EmbedWork::Nothing,
         }

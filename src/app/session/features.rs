@@ -159,11 +159,7 @@ impl Session {
         match msg {
             WhatIfMsg::Wait => self.wait_for_cluster(),
             WhatIfMsg::OpenExampleProject => self.open_example_project(),
-            WhatIfMsg::Share => {
-                if !what_if.share_without_passwords(files, &mut cx) {
-                    self.show_dialog(Some(Dialog::Share));
-                }
-            }
+            WhatIfMsg::Share => self.show_dialog(Some(Dialog::Share)),
             msg => {
                 let applies = msg == WhatIfMsg::ApplyFix;
                 if let Some((recording, title)) = what_if.update(msg, files, &mut cx) {

@@ -490,7 +490,8 @@ impl Session {
 
     /// Opens this moment in the full page in a new window, where the run is saved.
     pub(crate) fn open_in_new_window(&mut self) {
-        let link = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
+        let link =
+            self.own_recording().map(|recording| recording.to_short_link()).unwrap_or_default();
         let pins = self.pins.query('?');
         self.effects
             .push(Effect::Window(with_short_query(&format!("{}{pins}{link}", self.page.address))));

@@ -10,6 +10,7 @@ use crate::app::labs::config_sync;
 use crate::app::labs::config_sync::ConfigSync;
 use crate::app::labs::opening::{Opening, RecordingOrigin};
 use crate::app::labs::sharing::recording;
+use crate::app::labs::sharing::recording::SharedMoment;
 use crate::app::labs::storage::last_moment;
 use crate::app::labs::undo::history::Transition;
 use crate::app::labs::undo::page_steps::Depth;
@@ -38,6 +39,7 @@ use crate::protocol::internal::screen::ScreenOptions;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{NarrationPace, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
+use crate::redact::redact;
 use crate::teach::{CheckContext, LessonLine, ParsedLesson, Submission, Task};
 use crate::timeline::Recording;
 use crate::timeline::link::LONGEST_LINK;
@@ -71,8 +73,17 @@ impl Session {
     pub fn config_edit_to_copy(&self) -> Option<ConfigSync> {
         config_sync::spread(&self.bench, &self.past)
     }
-    /// The run up to the cursor, as a recording that can be shared.
+    /// The run up to the cursor, as others may get it.
     pub fn recording(&self) -> Option<Recording> {
+        Some(redact(self.own_recording()?).0)
+    }
+    /// The link to [`Session::recording`].
+    pub(crate) fn shared_moment(&self) -> Option<SharedMoment> {
+        let (recording, secrets) = redact(self.own_recording()?);
+        Some(SharedMoment { link: recording.to_short_link(), secrets })
+    }
+    /// The run up to the cursor with all of its files and passwords, for the user's own labs.
+    pub(crate) fn own_recording(&self) -> Option<Recording> {
         let name = self.shelf.get(self.shelf.open().lab).map_or("", |lab| &lab.name);
         Some(recording::of(self.original_run()?, name, self.bench.files(), &self.page))
     }
@@ -428,7 +439,12 @@ impl Session {
                 pairs.extend(self.builder.shared_address().unwrap_or_default());
             }
             Topic::Build => pairs.extend(self.builder.address()),
-            Topic::WhatIf => pairs.extend(self.what_if.address()),
+            Topic::WhatIf => {
+                let shared = self.share.as_ref().filter(|_| audience == Audience::Others);
+                pairs.extend(
+                    self.what_if.address(&shared.map(|it| it.secrets.clone()).unwrap_or_default()),
+                );
+            }
             _ => pairs.extend(self.application_address()),
         }
         if state.view() != default_view(state.topic) {

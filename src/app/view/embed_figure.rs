@@ -22,6 +22,7 @@ use crate::protocol::page::StageKind;
 use crate::script::ScriptRequest;
 use crate::sim::{Action, Place};
 use crate::teach::{LessonLine, loose_line};
+use crate::timeline::Recording;
 
 /// A longer script is no easier to read than a link.
 const MAX_LINES: usize = 20;
@@ -50,7 +51,7 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
         let reader = session.for_figure(options, None).filter(|it| it.notice.is_none());
         reader.is_some_and(|it| describe(&it) == describe(session))
     };
-    let readable = readable(session).map(|it| [it, shared.clone()].concat()).filter(is_same);
+    let readable = readable(session, link).map(|it| [it, shared.clone()].concat()).filter(is_same);
     let needs_link = readable.is_none();
     let mut options = readable.unwrap_or(shared);
     options.extend((!chosen.article.at.is_empty()).then(|| ("at", chosen.article.at.clone())));
@@ -97,12 +98,15 @@ pub(crate) fn still(session: &Session) -> Option<(PictureFrames, ReelDetails)> {
 }
 
 /// The options that probably repeat the run, if its lab is a built-in one and every action has a script line.
-fn readable(session: &Session) -> Option<Options> {
+fn readable(session: &Session, link: &str) -> Option<Options> {
     let (lab, run) = (labs::find_unmodified(session.bench.files())?, session.run.as_ref()?);
     let mut options = vec![("lab", lab.name.to_owned())];
     let seed = run.world().seed().0;
     options.extend((seed != SEED).then(|| ("seed", seed.to_string())));
-    let played = run.timeline().actions_played().iter().filter(|(at, _)| run.zero() <= *at);
+    // The link's actions have placeholders for passwords.
+    let actions = Recording::read(link).ok()?.actions.into_iter();
+    let played = actions.map(|(since, it)| (run.start().plus_micros(since), it));
+    let played = played.filter(|(at, _)| run.zero() <= *at);
     let played: Vec<_> = played.filter(|_| 0 < run.user_actions()).collect();
     let mut lines: Vec<String> = Vec::new();
     for (index, (at, action)) in played.iter().enumerate() {

@@ -144,6 +144,7 @@ impl<'a> Embedded<'a> {
             ("theme", article.theme.map(|it| it.name())),
         ];
         options.extend(non_empty_options(&look));
+        replace_passwords(session, &mut options);
         let sizes_itself = chosen.height == AUTO_HEIGHT || kind == EmbedKind::HashWidget;
         let height = if sizes_itself { height } else { chosen.height };
         let (home, launch) = (home(session), LoadWhen::Seen);
@@ -199,10 +200,12 @@ impl<'a> Embedded<'a> {
             ("theme", article.theme.map(|theme| theme.name())),
             ("sketch", Some(&sketch)),
         ];
+        let mut options = [non_empty_options(&content), screen, non_empty_options(&look)].concat();
+        replace_passwords(session, &mut options);
         Embedded {
             home: home(session),
             run: if free && ready.is_none() { link } else { "" },
-            options: [non_empty_options(&content), screen, non_empty_options(&look)].concat(),
+            options,
             launch: chosen.launch.unwrap_or(if has_picture {
                 LoadWhen::Click
             } else {
@@ -278,6 +281,14 @@ impl<'a> Embedded<'a> {
             }
         };
         format!("<script src=\"{home}/embed.js\" async></script>{element}")
+    }
+}
+
+/// Gives the author's texts the placeholders that the run has.
+fn replace_passwords(session: &Session, options: &mut [(&str, String)]) {
+    let Some(shared) = &session.share else { return };
+    for (_, text) in options.iter_mut().filter(|it| ["task", "buttons"].contains(&it.0)) {
+        *text = shared.secrets.replace(text);
     }
 }
 

@@ -19,13 +19,13 @@ pub(super) use new_node::{Launch, NewNode, can_add_host};
 pub(crate) use step::{Setting, Step};
 
 use super::cause::Cause;
-use super::conf_text::USER;
-use super::secrets::Secrets;
 use super::simulation::Simulation;
 use super::{Cluster, Error, Script, ScriptError};
 use crate::hosts::Host;
 use crate::i18n::{Lang, word};
 use crate::model::spec::{ContainerIx, Program};
+use crate::redact::Secrets;
+use crate::redact::conf_text::USER;
 use plan::Plan;
 use serde::{Deserialize, Serialize};
 
@@ -129,7 +129,7 @@ fn rejection(id: &str) -> Error {
 /// The error for a fix whose script failed. It names no line, because the user never sees a failing script.
 fn script_failure(cluster: &Cluster, error: &ScriptError) -> Error {
     let output = match error {
-        ScriptError::Failed { output, .. } => Secrets::of(cluster).mask(output),
+        ScriptError::Failed { output, .. } => Secrets::of(&cluster.spec, Vec::new()).mask(output),
         _ => String::new(),
     };
     let message = |lang| format!("{} {output}", word(lang, "what-if-fix-failed")).trim_end().into();

@@ -10,7 +10,7 @@ use crate::model::config::AclUser;
 use crate::model::spec::ContainerIx;
 use crate::primitives::quote::for_shell;
 use crate::sim::{Place, World};
-use crate::what_if::secrets::logins;
+use crate::what_if::logins::logins;
 use crate::what_if::{Cluster, Script, ScriptError};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;

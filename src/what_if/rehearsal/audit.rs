@@ -320,7 +320,7 @@ impl<'a> Audit<'a> {
     ) -> Error {
         let node_name =
             node.map_or("", |ix| self.cluster.member(ix).map_or(world.name(ix), |it| &it.name));
-        let name = self.script.mask(&self.cluster.spec, name);
+        let name = self.script.secrets(&self.cluster.spec).mask(name);
         let args = [
             ("line", line.to_string().into()),
             ("node", node_name.into()),

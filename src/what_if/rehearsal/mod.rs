@@ -12,10 +12,10 @@ pub(crate) mod run;
 mod snapshot;
 
 use super::job::{Analysis, Job, Output, Product, Work, total_time};
-use super::secrets::Secrets;
 use super::trial::Outcome;
-use super::{Case, Cluster, Error, Script, ScriptError, Tally, Thresholds, Verdict, equivalence};
+use super::{Case, Cluster, Error, Script, ScriptError, Tally, Thresholds, equivalence};
 use crate::i18n::{Lang, text};
+use crate::redact::Secrets;
 use crate::timeline::Recording;
 use run::{Moment, Undisturbed};
 use std::collections::BTreeMap;
@@ -176,15 +176,13 @@ impl Rehearsal {
     pub(crate) fn recording(&self, index: usize) -> Option<Recording> {
         let key = self.key(index);
         let runs = key.and_then(|key| self.runs.get(&key));
-        let (seed, worst) = runs.map_or(&self.undisturbed, |runs| &runs.tally).worst()?;
+        let (seed, _) = runs.map_or(&self.undisturbed, |runs| &runs.tally).worst()?;
         let seed =
             self.exit_error.as_ref().filter(|_| key.is_none()).map_or(*seed, |(seed, _)| *seed);
         let failure = key
             .zip(runs)
             .map(|((_, case), runs)| (runs.step, &self.cases[case], self.waits_long(seed)));
-        let (outcome, recording) = run::record(&self.cluster, &self.script, seed, failure)?;
-        (Verdict::of(&outcome) == Verdict::of(worst) || self.exit_error.is_some())
-            .then_some(recording)
+        run::record(&self.cluster, &self.script, seed, failure)
     }
 
     /// The cluster that knows the names of all nodes, also of those that the script adds.
@@ -193,7 +191,7 @@ impl Rehearsal {
     }
 
     pub(crate) fn secrets(&self) -> Secrets {
-        run::secrets(&self.cluster, &self.script)
+        self.script.secrets(&self.cluster.spec)
     }
 
     fn seed_count(&self) -> u64 {

@@ -13,7 +13,6 @@ use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Slot, SlotSet, Time};
 use crate::sim::World;
 use crate::timeline::Recording;
-use crate::what_if::secrets::Secrets;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::trial::{Limits, Outcome, Trial, WATCHED_AFTER};
 use crate::what_if::{Case, Cluster, Error, Script, ScriptError, clients, data};
@@ -308,7 +307,7 @@ fn exit_error(
         error @ (None | Some(ScriptError::Failed { .. })) => Ok(error),
         Some(error) => {
             let (secrets, has_variables) =
-                (secrets(cluster, script), script.line(progress.line).contains('$'));
+                (script.secrets(&cluster.spec), script.line(progress.line).contains('$'));
             let call = ScriptView::of(world).map(ScriptView::refused).unwrap_or_default();
             let hint = |lang| replacement::hint(lang, cluster, world, call, has_variables);
             Err(Error::Script(
@@ -316,12 +315,6 @@ fn exit_error(
             ))
         }
     }
-}
-
-/// The passwords of the cluster, the script and its files.
-pub(super) fn secrets(cluster: &Cluster, script: &Script) -> Secrets {
-    let texts = [&script.text].into_iter().chain(script.files.values());
-    texts.fold(Secrets::of(cluster), |secrets, text| secrets.with_script(text))
 }
 
 fn longest_gap(steps: &[(Moment, ScriptTrial)], end: Time) -> Millis {
@@ -334,26 +327,33 @@ fn too_many_steps() -> Error {
     Error::Script(Lang::ALL.map(|lang| text(lang, "what-if-too-many-steps", &args)).into())
 }
 
-/// Records a run for replay, with placeholders for its passwords, and returns it with its outcome. `failure` has the
-/// arguments of [`Baseline::disturb`].
+/// Records a run for replay; `None` if it ends differently once it is redacted. `failure` has the arguments of
+/// [`Baseline::disturb`].
 pub(super) fn record(
     cluster: &Cluster,
     script: &Script,
     seed: u64,
     failure: Option<(usize, &Case, bool)>,
-) -> Option<(Outcome, Recording)> {
-    let secrets = secrets(cluster, script);
-    let (cluster, mut script) = (&secrets.cluster(cluster), script.clone());
-    for text in script.files.values_mut().chain([&mut script.text]) {
-        *text = secrets.replace(text);
-    }
-    let mut baseline = Baseline::new(cluster, &Simulation::settled(cluster, seed), &script).ok()?;
+) -> Option<Recording> {
+    let mut baseline = Baseline::new(cluster, &Simulation::settled(cluster, seed), script).ok()?;
     let zero = baseline.steps[0].1.trial.world().now();
-    let (outcome, mut trial) = match failure {
+    let mut trial = match failure {
         Some((step, ..)) if baseline.steps.len() <= step => return None,
-        Some((step, case, waits_long)) => baseline.disturb(step, case, waits_long).ok()?,
-        None => (baseline.result.outcome, baseline.steps.pop()?.1.trial),
+        Some((step, case, waits_long)) => baseline.disturb(step, case, waits_long).ok()?.1,
+        None => baseline.steps.pop()?.1.trial,
     };
     trial.copy.advance(WATCHED_AFTER, &mut ());
-    Some((outcome, trial.copy.recording(cluster, zero)))
+    let expected = topologies(trial.world());
+    let recording = trial.copy.recording(cluster, zero);
+    let (mut world, start) = (World::new(&recording.spec, recording.seed), recording.spec.start);
+    for (since, action) in &recording.actions {
+        world.run_until(start.plus_micros(*since), &mut ());
+        world.apply(action, &mut ()).ok()?;
+    }
+    world.run_until(start.plus_micros(recording.at), &mut ());
+    (topologies(&world) == expected).then_some(recording)
+}
+
+fn topologies(world: &World) -> Vec<String> {
+    world.nodes().map(|(_, node)| node.cluster().topology().to_string()).collect()
 }

@@ -9,7 +9,6 @@ use crate::sim::{Action, ClientId, ContainerState, World};
 use crate::teach::{CheckContext, Expression};
 use crate::timeline::Recording;
 use crate::what_if::clients::{RunLog, lost_writes};
-use crate::what_if::secrets::Secrets;
 use crate::what_if::service::unserved;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::{Cluster, Error, application, data, survival};
@@ -82,7 +81,6 @@ pub(in crate::what_if) fn shrink(
 
 /// The run of a schedule, for replay.
 pub(super) fn record(cluster: &Cluster, seed: u64, goal: &Goal, schedule: &Schedule) -> Recording {
-    let cluster = &Secrets::of(cluster).cluster(cluster);
     let mut copy = Simulation::settled(cluster, seed);
     let zero = copy.world.now();
     play(cluster, &mut copy, goal, schedule);

@@ -8,8 +8,8 @@ use crate::internal::variables::{Json, ListedServer, Variables};
 use crate::model::spec::Program;
 use crate::model::{Config, Profile, Spec};
 use crate::primitives::glob::matches;
+use crate::redact::conf_text::{USER, mask_name, mask_value, user_lines, words};
 use crate::what_if::Error;
-use crate::what_if::conf_text::{USER, mask_name, mask_value, user_lines, words};
 
 /// Patterns of the directives that give one server its addresses, role and files.
 const PER_NODE: &str = "port bind bind-source-addr cluster-port cluster-announce-* \

@@ -4,7 +4,7 @@
 use super::directives::{is_listed, key};
 use crate::compose::gaps::REQUIRED_COMMANDS;
 use crate::i18n::{Lang, text};
-use crate::what_if::conf_text::words;
+use crate::redact::conf_text::words;
 use crate::what_if::{Cluster, Error, listing};
 use std::net::IpAddr;
 

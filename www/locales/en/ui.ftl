@@ -279,7 +279,7 @@ ledger-absent = not simulated
 
 share-open = Share this moment, or open a recording
 share-title = Share this moment
-share-note = The link contains the whole run so far: your files and everything you typed, including passwords. The run is stored after the # in the URL, so it is not sent to a server.
+share-note = The link holds the run so far, with the commands that you typed. Passwords get placeholders, and whatever the run does not read in your files is left out. Nothing after the # is sent to a server.
 share-link = Link to this moment
 share-copy = Copy the link
 share-copied = Link copied.

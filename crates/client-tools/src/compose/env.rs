@@ -4,7 +4,7 @@
 //! `${NAME:+x}`, `${NAME+x}`, `$$`. The word after an operator may contain further variables. The process's own
 //! environment is never read, because a web page has none.
 
-mod file;
+pub(super) mod file;
 
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use std::collections::BTreeMap;

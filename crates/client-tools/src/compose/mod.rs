@@ -22,6 +22,8 @@ mod host_paths;
 pub mod hosts;
 mod image;
 mod image_contents;
+#[doc(hidden)]
+pub mod inputs;
 pub mod lab;
 pub mod labs;
 mod mentions;
@@ -145,7 +147,7 @@ pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String
         return BTreeMap::new();
     };
     let around = BuildInputs { files, lab: &lab, env: &env, running: None, server: None };
-    build::service_images(&project, &around).into_iter().gather()
+    build::service_images(&project, &around).into_iter().map(|(name, it)| (name, it.name)).gather()
 }
 
 fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedProject {

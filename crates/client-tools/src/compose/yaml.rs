@@ -7,6 +7,7 @@
 //! Scalars are untyped: a number is kept as the text in the file.
 
 mod reindent;
+pub(super) mod rewrite;
 
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use reindent::Reindented;

@@ -46,6 +46,7 @@ mod wrappers;
 
 #[doc(hidden)]
 pub use interactive::{NOTE_PREFIX, not_simulated, note};
+pub use parse::outline::{Outline, outline};
 pub use program_name::program;
 #[doc(hidden)]
 pub use session::{ProgramCall, ShellSession, is_incomplete, literal_command};
@@ -98,6 +99,14 @@ pub struct ScriptRun {
 #[doc(hidden)]
 pub fn check_syntax(text: &str) -> Result<bool, u32> {
     parse::parse_procedure(text).map(|list| !list.is_empty())
+}
+
+/// Whether the shell runs this command itself, instead of passing it to its caller.
+pub fn is_built_in(name: &str) -> bool {
+    let start = Start { argv: vec![name.to_owned()], ..Start::default() };
+    let run =
+        || ScriptRun::in_session(&ShellSession::new(&start), start.clone(), Some("")).resume();
+    is_program(name) || run() != Pause::Ask(Syscall::Unknown(name.to_owned()))
 }
 
 impl ScriptRun {

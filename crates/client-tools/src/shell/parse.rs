@@ -5,6 +5,7 @@
 //! a whole.
 
 mod lex;
+pub(super) mod outline;
 
 use super::limit::Limit;
 use super::syntax::{
@@ -341,6 +342,7 @@ impl Parser<'_> {
 
     fn simple(&mut self, line: u32) -> ParseResult<ShellCommand> {
         let (mut assigns, mut words, mut redirects) = (Vec::new(), Vec::new(), Vec::new());
+        let mut places = Vec::new();
         loop {
             if let Some(redirect) = self.redirect()? {
                 redirects.push(redirect);
@@ -348,6 +350,8 @@ impl Parser<'_> {
             }
             let ShellToken::Word(_) = self.peek()? else { break };
             let ShellToken::Word(word) = self.next()? else { break };
+            places
+                .extend(self.lexer.outline.as_ref().map(|_| self.lexer.token_start..self.lexer.at));
             if words.is_empty()
                 && let Some(assign) = self.assign(&word)?
             {
@@ -380,6 +384,9 @@ impl Parser<'_> {
             return Err(SyntaxError);
         }
         self.lexer.depth -= 1;
+        if let Some(outline) = &mut self.lexer.outline {
+            outline.commands.push(places);
+        }
         Ok(ShellCommand { kind: CommandKind::Simple { assigns, words }, redirects, line })
     }
 

@@ -61,8 +61,6 @@ pub struct WhatIfView {
     pub applied_script: String,
     /// The risks of that script.
     pub applied_warnings: Vec<String>,
-    /// The result of the last press on one of `buttons`.
-    pub feedback: String,
     /// Whether a lesson has chosen the tool and its options, so that most controls begin collapsed.
     pub is_collapsible: bool,
 }

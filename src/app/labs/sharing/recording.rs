@@ -6,14 +6,17 @@
 use crate::app::simulation::run::Run;
 use crate::compose::{Files, labs};
 use crate::protocol::page::Page;
+use crate::redact::{Secrets, redact};
 use crate::script::fingerprint;
 use crate::timeline::{Recording, Setting};
 
 /// The link to the current moment. It is built once when the dialog opens, because time is paused meanwhile.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SharedMoment {
     /// The link's fragment, from the `#` on.
     pub link: String,
+    /// What the link leaves out. Texts that go with it need the same placeholders.
+    pub(crate) secrets: Secrets,
 }
 
 /// The maximum number of actions in a crash report link. The link is rebuilt after each action, so more take too long.
@@ -53,5 +56,5 @@ pub(crate) fn is_quick_to_link(run: &Run) -> bool {
 
 /// A link to the current moment for a crash report; `None` if the run has too many actions.
 pub(crate) fn report(run: &Run) -> Option<String> {
-    is_quick_to_link(run).then(|| run.with_zero(run.timeline().recording()).to_link())
+    is_quick_to_link(run).then(|| redact(run.with_zero(run.timeline().recording())).0.to_link())
 }

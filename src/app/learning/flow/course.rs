@@ -415,9 +415,8 @@ impl Session {
             self.draft.as_mut().filter(|own| own.life == life && msg != AuthorMsg::Anew)
         else {
             let before = self.draft.take().filter(|it| msg == AuthorMsg::Anew && !it.is_handed_out);
-            let moment = self.run.as_ref().zip(self.recording());
-            self.draft =
-                moment.map(|(run, it)| ExerciseDraft::new(run, it.to_short_link(), before));
+            let moment = self.run.as_ref().zip(self.shared_moment());
+            self.draft = moment.map(|(run, it)| ExerciseDraft::new(run, it, before));
             return self.show_dialog(Some(Dialog::Author));
         };
         let (opens, hands_out) = (msg == AuthorMsg::Open, msg == AuthorMsg::HandOut);

@@ -128,7 +128,7 @@ fn open_in_playground(session: &mut Session) {
     let step = lesson.parts.get(at.part).filter(|_| lesson.is_excerpt());
     let title = step.map_or(&lesson.title, |it| &it.title).clone();
     let spare_servers = spare_servers_notice(session);
-    let Some(run) = session.recording().and_then(played) else {
+    let Some(run) = session.own_recording().and_then(played) else {
         session.notice = Some(Notice::Full);
         return;
     };

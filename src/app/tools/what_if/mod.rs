@@ -15,7 +15,6 @@ pub(crate) mod view;
 use crate::app::Notice;
 use crate::app::context::Context;
 use crate::app::effects::{BrowserState, Effect};
-use crate::app::links;
 use crate::app::simulation::application::address_of;
 use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::simulation::run::Run;
@@ -25,6 +24,7 @@ use crate::i18n::{Lang, text, word};
 use crate::internal::client::changed_options;
 use crate::primitives::{Millis, from_json};
 use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::redact::Secrets;
 use crate::sim::{Action, World};
 use crate::timeline::Recording;
 use crate::what_if::output::fix::FixText;
@@ -64,10 +64,6 @@ pub(crate) struct WhatIf {
     /// In the order of [`Tool::ALL`].
     tasks: [Option<Task>; 4],
     pub(crate) scripts: Scripts,
-    /// The id of the message that answers the last press of a button.
-    feedback: Option<&'static str>,
-    /// The link without passwords that goes with the feedback. Safari copies only during a press, so it gets a button.
-    link_to_copy: Option<String>,
     /// A case of the open tool.
     selected: Option<usize>,
     pub(crate) watching: Option<Watching>,
@@ -122,7 +118,7 @@ impl WhatIf {
     pub(crate) fn follow_address(&mut self, pairs: &[(String, String)]) {
         let options = Options::of_pairs(pairs);
         // After a reload it is this page's own address, which lacks passwords and long texts.
-        if options != link::shareable(&self.options).0 {
+        if options != link::shareable(&self.options, &Secrets::default()).0 {
             (self.options, self.selected) = (options, None);
         }
         self.has_given_options = true;
@@ -131,8 +127,8 @@ impl WhatIf {
 
     /// The options that the page's address names.
     #[inline(never)]
-    pub(crate) fn address(&self) -> Vec<(&'static str, String)> {
-        link::shareable(&self.options).0.pairs()
+    pub(crate) fn address(&self, secrets: &Secrets) -> Vec<(&'static str, String)> {
+        link::shareable(&self.options, secrets).0.pairs()
     }
 
     fn script<'a>(&'a self, files: &'a Files) -> &'a str {
@@ -247,7 +243,7 @@ impl WhatIf {
     }
 
     fn replace_task(&mut self, task: Option<Task>) {
-        (self.selected, self.feedback) = (None, None);
+        self.selected = None;
         *self.task_mut() = task;
         self.revision += 1;
     }
@@ -261,7 +257,6 @@ impl WhatIf {
         cx: &mut Context<'_>,
     ) -> Option<(Recording, String)> {
         let lang = cx.page.lang;
-        self.feedback = None;
         match msg {
             WhatIfMsg::Type(name, text) if name == SCRIPT => {
                 self.scripts.save(ScriptChoice::of(&self.options), Some(&text), cx.effects)
@@ -312,22 +307,6 @@ impl WhatIf {
         }
         self.set(name, value, cx);
         self.refresh();
-    }
-
-    /// If the lab has passwords, offers a link without them and returns true.
-    #[inline(never)]
-    pub(crate) fn share_without_passwords(&mut self, files: &Files, cx: &mut Context<'_>) -> bool {
-        let cluster = capture(cx.run.as_ref()).ok().filter(|it| link::lab_has_password(it, files));
-        let Some(cluster) = cluster else { return false };
-        self.link_to_copy = None;
-        self.feedback = Some(match link::without_passwords(cluster, &self.options) {
-            Some(link) => {
-                self.link_to_copy = Some(links::prefix(cx.page) + &link);
-                "what-if-link-without-passwords"
-            }
-            None => "what-if-link-impossible",
-        });
-        true
     }
 
     fn set(&mut self, name: &str, value: &str, cx: &mut Context<'_>) {

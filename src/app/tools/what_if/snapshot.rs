@@ -30,7 +30,7 @@ impl WhatIf {
             self.selected = None;
             self.set("tool", wanted.get("tool"), cx);
         }
-        let shown = link::shareable(&self.options).0;
+        let shown = link::shareable(&self.options, &Default::default()).0;
         for (name, _) in [shown.pairs(), wanted.pairs()].concat() {
             let is_omitted = name == link::OMITTED || wanted.list(link::OMITTED).contains(&name);
             if shown.get(name) != wanted.get(name) && !is_omitted {

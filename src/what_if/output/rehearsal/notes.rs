@@ -2,11 +2,11 @@
 
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
+use crate::redact::Secrets;
 use crate::what_if::output::list;
 use crate::what_if::rehearsal::changes::Line;
 use crate::what_if::rehearsal::restart::Harm;
 use crate::what_if::rehearsal::run::Undisturbed;
-use crate::what_if::secrets::Secrets;
 use crate::what_if::{Analysis, Rehearsal};
 
 /// The maximum number of script lines that one sentence names.

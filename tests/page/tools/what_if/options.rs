@@ -69,10 +69,7 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
         send(&mut tab, WhatIfMsg::Choose("conf".into(), conf.into()));
         let title = cases(&mut tab).title;
         tab.session.update(Msg::WhatIf(WhatIfMsg::Share));
-        let Some(Msg::Copy(link)) = column(&tab).buttons.pop().and_then(|it| it.msg) else {
-            panic!("no link")
-        };
-        assert_has(&column(&tab).feedback, "placeholders");
+        let link = share::share(&tab.session).and_then(|share| share.link).expect("a link");
         let (query, run) = link.split_at(link.find('#').expect("a run"));
         let content = Recording::read(run).expect("it opens").to_json() + query;
         assert!(!content.contains("hunter2") && !content.contains("wrong-one"));

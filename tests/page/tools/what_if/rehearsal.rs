@@ -64,7 +64,10 @@ fn a_line_that_cannot_be_simulated_gives_no_verdict() {
 
 #[test]
 fn a_run_that_cannot_be_recorded_says_so() {
-    let mut tab = open("PASSWORD=hunter2\n[ ${#PASSWORD} = 7 ] || kubectl version");
+    let mut tab = open(
+        "P=hunter2\nredis-cli -p 7001 --no-auth-warning -a $P ping || true\n\
+         [ ${#P} = 7 ] || docker compose kill",
+    );
     choose(&mut tab, "Without failures");
     let view = run(&mut tab);
     send(&mut tab, WhatIfMsg::WatchCase(view.groups[0].rows[0].index));

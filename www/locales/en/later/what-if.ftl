@@ -535,5 +535,3 @@ what-if-save-script = Download script
 what-if-link-no-script = Links do not contain the script that you typed. Send it separately.
 what-if-link-omits = Left out of links, because it is too long or a password: { $names }. It still applies here.
 what-if-link-lacked = The link that you opened left out options of its sender ({ $names }), so these results may differ from theirs.
-what-if-link-without-passwords = The link is ready to copy. This lab has passwords, so the link holds a copy of the cluster with placeholders for them, and none of your files or commands.
-what-if-link-impossible = This lab has passwords, and no link could be made without them: the cluster is too large, or a directive is invalid. Download the CSV file instead.

@@ -442,8 +442,6 @@ what-if-save-script = 스크립트 내려받기
 what-if-link-no-script = 입력한 스크립트는 링크에 들어가지 않습니다. 따로 전달하세요.
 what-if-link-omits = 너무 길거나 비밀번호여서 링크에서 빠지는 항목: { $names }. 이 분석에는 그대로 적용됩니다.
 what-if-link-lacked = 열어 본 링크에는 보낸 사람의 설정 일부({ $names })가 빠져 있어 결과가 다를 수 있습니다.
-what-if-link-without-passwords = 링크를 복사할 수 있습니다. 이 실습에는 비밀번호가 있어, 링크에는 비밀번호를 다른 값으로 바꾼 클러스터 복사본만 담았습니다. 파일과 입력한 명령은 들어가지 않습니다.
-what-if-link-impossible = 클러스터가 너무 크거나 지시어가 잘못되어 비밀번호를 뺀 링크를 만들지 못했습니다. 대신 CSV 파일을 내려받으세요.
 
 ## Client libraries
 

@@ -23,6 +23,7 @@ use super::Configs;
 
 use super::diagnostics::{Code, Diagnostics};
 use super::env::{Env, shorten};
+use super::image_contents::ImageContents;
 use super::lab::LabFile;
 use super::model::fields::PlacedText;
 use super::model::{ComposeService, Project};
@@ -153,11 +154,14 @@ pub(super) fn service_start(project: &Project, around: &BuildInputs, name: &str)
     Some(launch::recipe(service, image, variables).start(mounted))
 }
 
-pub(super) fn service_images(project: &Project, around: &BuildInputs) -> Vec<(String, String)> {
+pub(super) fn service_images(
+    project: &Project,
+    around: &BuildInputs,
+) -> Vec<(String, ImageContents)> {
     let diagnostics = &mut Diagnostics::default();
     let prefix = project_name(project, around.lab, around.env, diagnostics);
     let store = ImageStore { project, prefix: &prefix, around };
-    project.services.iter().map(|it| (it.name.clone(), store.of(it, diagnostics).name)).collect()
+    project.services.iter().map(|it| (it.name.clone(), store.of(it, diagnostics))).collect()
 }
 
 /// The project's name, from `COMPOSE_PROJECT_NAME`, the Compose file or the directory, in that order.

@@ -4,6 +4,18 @@ use super::{Env, shorten};
 use crate::compose::causes::compose_text;
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 
+/// The name and the text of each valid assignment in an env file.
+pub fn assignments(mut text: &str) -> Vec<(String, &str)> {
+    let mut found = Vec::new();
+    while !text.is_empty() {
+        let mut env = Env::default();
+        let rest = env.statement(text, &FilePlace::default(), &mut Diagnostics::default());
+        found.extend(env.values.into_keys().map(|name| (name, &text[..text.len() - rest.len()])));
+        text = rest;
+    }
+    found
+}
+
 impl Env {
     /// Reads the variables of an env file. During interpolation, those of `outer` override the file's own.
     pub(in crate::compose) fn read(

@@ -4,6 +4,7 @@
 //! here-document is read at its `<<` operator, and skipped when the lexer reaches its lines.
 
 use super::SyntaxError;
+use super::outline::Outline;
 use crate::shell::syntax::{CommandList, ParameterOp, Word, WordPart, unescaped};
 use std::collections::BTreeMap;
 
@@ -31,7 +32,7 @@ pub(super) struct Lexer {
     pub(super) text: Vec<char>,
     pub(super) at: usize,
     /// For each newline that a here-document follows, the position after that document.
-    jumps: BTreeMap<usize, usize>,
+    pub(super) jumps: BTreeMap<usize, usize>,
     pub(super) depth: u32,
     /// Whether a here-document lacks its last line.
     pub(super) is_unfinished: bool,
@@ -41,6 +42,10 @@ pub(super) struct Lexer {
     pub(super) token_line: u32,
     /// Whether it reads a procedure, whose commands keep their lines.
     pub(super) is_procedure: bool,
+    /// The position at which the last token began.
+    pub(super) token_start: usize,
+    /// What has been read so far, by positions in `text`, if that is wanted.
+    pub(super) outline: Option<Outline>,
 }
 
 impl Lexer {
@@ -60,6 +65,8 @@ impl Lexer {
             line_starts,
             token_line: 1,
             is_procedure: false,
+            token_start: 0,
+            outline: None,
         }
     }
 
@@ -93,24 +100,24 @@ impl Lexer {
         while let Some(' ' | '\t') = self.peek() {
             self.at += 1;
         }
-        let line = self.line();
+        let (line, start) = (self.line(), self.at);
         self.token_line = line;
         // A substitution has tokens of its own.
-        self.read_token().inspect(|_| self.token_line = line)
+        self.read_token().inspect(|_| (self.token_line, self.token_start) = (line, start))
     }
 
     fn read_token(&mut self) -> Result<ShellToken, SyntaxError> {
         match self.peek() {
             None => return Ok(ShellToken::End),
             Some('#') => {
-                while self.peek().is_some_and(|letter| letter != '\n') {
+                let (start, mut has_ended) = (self.at, false);
+                while !has_ended && self.peek().is_some_and(|letter| letter != '\n') {
                     self.at += 1;
                     // A backslash does not continue a comment.
-                    if self.line() != self.token_line {
-                        return Ok(ShellToken::Operator("\n"));
-                    }
+                    has_ended = self.line() != self.token_line;
                 }
-                return self.token();
+                self.outline.iter_mut().for_each(|it| it.comments.push(start..self.at));
+                return if has_ended { Ok(ShellToken::Operator("\n")) } else { self.token() };
             }
             Some('\n') => {
                 self.at = self.jumps.get(&self.at).copied().unwrap_or(self.at + 1);

@@ -83,7 +83,7 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
                 if !view.story.is_empty() { <ol class="found">{ for view.story.iter().map(|(at, step)| html! { <li><b>{ at }</b>{ " " }<span>{ step }</span></li> }) }</ol> }
                 <div>{ for view.notes.iter().map(|note| html! { <p class="note">{ note }</p> }) }</div>
                 { buttons(&view.buttons, on_msg) }
-                <p role="status" class="feedback">{ copied.message("what-if-copied").map_or_else(|| view.feedback.clone(), |id| word(lang, id)) }</p>
+                <p role="status" class="feedback">{ copied.message("what-if-copied").map(|id| word(lang, id)).unwrap_or_default() }</p>
                 if *is_open { { ManualPage::Check.link(lang) } }
             </TopicCard>
         </section>

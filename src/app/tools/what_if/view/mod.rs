@@ -175,17 +175,11 @@ fn add_link_notes(view: &mut WhatIfView, session: &Session) {
         (!names.is_empty()).then(|| text(lang, id, &[("names", names.join(", ").into())]))
     };
     view.details.extend(note("what-if-link-lacked", state.options.list(OMITTED)));
-    if let Some(note) = note("what-if-link-omits", shareable(&state.options).1) {
+    if let Some(note) = note("what-if-link-omits", shareable(&state.options, &Default::default()).1)
+    {
         view.assumption_fields.push(Field::Hint(note.clone(), Vec::new()));
         view.notes.push(note);
     }
-    view.feedback = state.feedback.map(|id| word(lang, id)).unwrap_or_default();
-    let address = state.link_to_copy.clone().filter(|_| state.feedback.is_some());
-    view.buttons.extend(address.map(|it| button_to_copy(lang, it)));
-}
-
-fn button_to_copy(lang: Lang, address: String) -> Choice {
-    Choice { on: true, ..link(lang, "what-if-copy-link", Msg::Copy(address)) }
 }
 
 /// The width of the card's text, as in `www/css/layout.css` and `www/css/card.css`.

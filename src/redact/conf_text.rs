@@ -4,15 +4,15 @@ use crate::model::Profile;
 use crate::primitives::quote;
 
 /// The text that is shown in place of a password.
-pub(super) const MASK: &str = "***";
-pub(super) const USER: &str = "user";
+pub(crate) const MASK: &str = "***";
+pub(crate) const USER: &str = "user";
 /// The directives whose value is a password.
-pub(super) const PASSWORD_DIRECTIVES: [&str; 5] =
+pub(crate) const PASSWORD_DIRECTIVES: [&str; 5] =
     ["requirepass", "masterauth", "primaryauth", "tls-key-file-pass", "tls-client-key-file-pass"];
 /// The first characters of the ACL rules that add or remove a password or its hash.
-pub(super) const PASSWORD_RULES: [char; 4] = ['>', '<', '#', '!'];
+pub(crate) const PASSWORD_RULES: [char; 4] = ['>', '<', '#', '!'];
 
-/// Splits `redis.conf` text into names and values for [`Cluster::assume_all`](super::Cluster::assume_all),
+/// Splits `redis.conf` text into names and values for [`Cluster::assume_all`](crate::what_if::Cluster::assume_all),
 /// without validating them.
 ///
 /// A semicolon also ends a directive, except in quotes or inside a password. Blank lines and comment
@@ -36,7 +36,7 @@ fn trim(line: &str) -> &str {
     line.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}')
 }
 
-pub(super) fn name_and_value(line: &str) -> (&str, &str) {
+pub(crate) fn name_and_value(line: &str) -> (&str, &str) {
     line.split_once(char::is_whitespace).unwrap_or((line, ""))
 }
 
@@ -63,29 +63,29 @@ fn directive_end(line: &str) -> usize {
 }
 
 /// The words of a value; None if its quotes are unbalanced.
-pub(super) fn words(value: &str) -> Option<Vec<String>> {
+pub(crate) fn words(value: &str) -> Option<Vec<String>> {
     let words = quote::split(value.as_bytes())?;
     Some(words.iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect())
 }
 
-pub(super) fn quoted(word: &str) -> String {
+pub(crate) fn quoted(word: &str) -> String {
     let mut text = Vec::new();
     quote::quoted(word.as_bytes(), &mut text);
     String::from_utf8_lossy(&text).into_owned()
 }
 
 /// The name and the rules of each user in `Config::others`.
-pub(super) fn user_lines(others: &[(String, String)]) -> impl Iterator<Item = Vec<String>> {
+pub(crate) fn user_lines(others: &[(String, String)]) -> impl Iterator<Item = Vec<String>> {
     let lines = others.iter().filter(|(name, _)| name == USER);
     lines.filter_map(|(_, line)| words(line)).filter(|words| !words.is_empty())
 }
 
-pub(super) fn is_password_directive(name: &str) -> bool {
+pub(crate) fn is_password_directive(name: &str) -> bool {
     PASSWORD_DIRECTIVES.iter().any(|known| known.eq_ignore_ascii_case(name))
 }
 
 /// A directive's value with each password or hash changed by `change`.
-pub(super) fn map_passwords(
+pub(crate) fn map_passwords(
     name: &str,
     value: &str,
     change: &mut dyn FnMut(&str) -> String,
@@ -108,11 +108,11 @@ pub(super) fn map_passwords(
 }
 
 /// A directive's value with its passwords masked.
-pub(super) fn mask_value(name: &str, value: &str) -> String {
+pub(crate) fn mask_value(name: &str, value: &str) -> String {
     map_passwords(name, value, &mut |_| MASK.into())
 }
 
 /// Masks the value that a typo such as `requirepass=secret` has joined to a directive's name.
-pub(super) fn mask_name(name: &str) -> String {
+pub(crate) fn mask_name(name: &str) -> String {
     name.find(['=', ':', '"', '\'']).map_or(name.into(), |at| format!("{}{MASK}", &name[..=at]))
 }

@@ -3,7 +3,7 @@
 //! It looks for keywords instead of parsing, because these formats are nested in each other, and a
 //! text that does not parse holds passwords too.
 
-use crate::what_if::conf_text::{PASSWORD_RULES, is_password_directive, words};
+use super::conf_text::{PASSWORD_RULES, is_password_directive, words};
 use std::ops::Range;
 
 const QUOTES: [char; 2] = ['"', '\''];
@@ -13,6 +13,8 @@ const MAX_CONTEXT: usize = 4096;
 /// A word in the place of a password.
 #[derive(Debug)]
 pub(super) struct Candidate {
+    /// The word that announces it, such as `-a` or the name of a variable.
+    pub(super) keyword: String,
     /// The word's byte range in the text, without its quotes.
     pub(super) range: Range<usize>,
     /// The word with its escapes resolved.
@@ -32,8 +34,8 @@ struct Keyword<'a> {
     after: &'a str,
 }
 
-/// Finds every word in `text` that may be a password. `variables` are further names that are known to hold one.
-pub(super) fn candidates(text: &str, variables: &[String]) -> Vec<Candidate> {
+/// Finds every word in `text` that may be a password. `is_source` knows the variables that are used as one.
+pub(super) fn candidates(text: &str, is_source: &dyn Fn(&str) -> bool) -> Vec<Candidate> {
     let (mut found, mut start, mut line_start) = (Vec::new(), 0, 0);
     let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-';
     for piece in text.split_inclusive(is_separator) {
@@ -43,7 +45,7 @@ pub(super) fn candidates(text: &str, variables: &[String]) -> Vec<Candidate> {
             let first = line_start.max(start.saturating_sub(MAX_CONTEXT));
             let before = (first..=start).find_map(|at| text.get(at..start)).unwrap_or_default();
             let after = rest_of_line(text, end);
-            found.extend(Keyword { text, word, end, before, after }.candidates(variables));
+            found.extend(Keyword { text, word, end, before, after }.candidates(is_source));
         }
         start += piece.len();
         if piece.ends_with('\n') && !text[..end].trim_end_matches('\r').ends_with('\\') {
@@ -60,13 +62,12 @@ fn rest_of_line(text: &str, start: usize) -> &str {
 }
 
 impl Keyword<'_> {
-    fn candidates(&self, variables: &[String]) -> Vec<Candidate> {
+    fn candidates(&self, is_source: &dyn Fn(&str) -> bool) -> Vec<Candidate> {
         let lower = self.word.to_ascii_lowercase();
         let found = match lower.as_str() {
             _ if self.after.starts_with("://") => self.url_password(),
             _ if self.after.trim_start_matches(QUOTES).starts_with(['=', ':']) => {
-                let is_known = variables.iter().any(|name| name == self.word);
-                (is_known || is_secret_name(self.word)).then(|| self.assigned_value()).flatten()
+                is_source(self.word).then(|| self.assigned_value()).flatten()
             }
             "user" | "--user" | "setuser" => return self.acl_rules(),
             "-a" => {
@@ -74,6 +75,10 @@ impl Keyword<'_> {
                 self.argument(self.end, is_assigned || self.is_client_argument())
             }
             "--pass" | "--password" | "--cluster-from-pass" => self.argument(self.end, true),
+            // Whoever knows the new name may run the command.
+            "rename-command" | "--rename-command" => {
+                self.argument(self.end, true).and_then(|it| self.argument(it.range.end, true))
+            }
             "auth" | "auth2" => self.auth_password(),
             name if is_password_directive(name.trim_start_matches("--")) => {
                 let is_set = name.starts_with("--")
@@ -166,6 +171,7 @@ impl Keyword<'_> {
         let end = self.end + 3 + login.len();
         let decoded = words(&format!("\"{}\"", password.replace('%', "\\x")))?.pop()?;
         Some(Candidate {
+            keyword: self.word.into(),
             range: end - password.len()..end,
             value: decoded,
             is_expanded: password.contains(['$', '}']),
@@ -211,6 +217,7 @@ impl Keyword<'_> {
         let unescaped = (quote != "'").then(|| words(&format!("\"{raw}\""))?.pop()).flatten();
         let expands = raw.starts_with(['$', '`', '%']) || raw.contains("${") || raw.contains("$(");
         (!raw.is_empty()).then(|| Candidate {
+            keyword: self.word.into(),
             range: start..start + length,
             value: unescaped.unwrap_or_else(|| raw.into()),
             is_expanded: expands && (quote != "'" || raw.starts_with("${")),
@@ -230,24 +237,8 @@ impl Keyword<'_> {
     }
 }
 
-/// Whether a variable's name suggests that it holds a password, a token or a key.
-pub(super) fn is_secret_name(name: &str) -> bool {
-    const SECRET: &str =
-        "PASS PASSWORD PASSWD PASSPHRASE PWD PW SECRET TOKEN AUTH CREDENTIALS APIKEY";
-    const KEYS: &str =
-        "API_KEY ACCESS_KEY PRIVATE_KEY APP_KEY ENCRYPTION_KEY SIGNING_KEY LICENSE_KEY";
-    const OTHER: &str = "FILE PATH DIR USER USERNAME HOST PORT URL COUNT METHOD BYPASS OLDPWD";
-    let name = name.to_ascii_uppercase().replace('-', "_");
-    let ends_with = |text: &str, list: &str| list.split(' ').any(|it| text.ends_with(it));
-    let is_secret =
-        |part: &str| ends_with(part.trim_end_matches(|c: char| c.is_ascii_digit()), SECRET);
-    (name.split('_').any(is_secret) || ends_with(&name, KEYS))
-        && !ends_with(&name, OTHER)
-        && name != "PWD"
-}
-
-/// False for the switches, counters and options that such a variable may hold instead.
-pub(super) fn may_be_secret(value: &str) -> bool {
+/// False for the switches, counters and options that a variable may hold instead.
+fn may_be_secret(value: &str) -> bool {
     let is_switch = ["yes", "no", "true", "false"].iter().any(|it| it.eq_ignore_ascii_case(value));
     1 < value.len() && !is_switch && !value.starts_with("-a") && !value.starts_with("--")
 }

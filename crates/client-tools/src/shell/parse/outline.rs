@@ -1,0 +1,41 @@
+//! Locates a script's comments, commands and here-documents in its text, so that the text can be edited.
+
+use super::lex::Lexer;
+use super::parse_all;
+use std::ops::Range;
+
+/// The byte ranges of the parts of a script.
+#[derive(Clone, Debug, Default)]
+pub struct Outline {
+    /// Each comment, from its `#` on.
+    pub comments: Vec<Range<usize>>,
+    /// The assignments and words of each simple command, without its redirections.
+    pub commands: Vec<Vec<Range<usize>>>,
+    /// The lines of each here-document.
+    pub documents: Vec<Range<usize>>,
+}
+
+/// The outline of a script, up to its first syntax error.
+pub fn outline(text: &str) -> Outline {
+    let mut lexer = Lexer::new(text);
+    lexer.outline = Some(Outline::default());
+    let _partly_read = parse_all(&mut lexer);
+    // The lexer counts characters, and has joined continued lines.
+    let (mut letters, mut start) = (Vec::new(), 0);
+    for line in text.split_inclusive('\n') {
+        let own = line.strip_suffix("\\\n").unwrap_or(line).char_indices();
+        letters.extend(own.map(|(at, letter)| start + at..start + at + letter.len_utf8()));
+        start += line.len();
+    }
+    let in_bytes = |range: Range<usize>| {
+        let own = letters.get(range.start..range.end.min(letters.len()))?;
+        Some(own.first()?.start..own.last()?.end)
+    };
+    let all = |ranges: Vec<Range<usize>>| ranges.into_iter().filter_map(in_bytes).collect();
+    let found = lexer.outline.unwrap_or_default();
+    Outline {
+        comments: all(found.comments),
+        commands: found.commands.into_iter().map(all).collect(),
+        documents: all(lexer.jumps.into_iter().map(|(start, end)| start..end).collect()),
+    }
+}

@@ -1,0 +1,183 @@
+//! Visits every text in a recording that came from the user.
+
+use super::requests::Requests;
+use crate::compose::{Files, HOME};
+use crate::internal::action::SimAction;
+use crate::model::Spec;
+use crate::model::spec::{Program, Server};
+use crate::primitives::order::Gather;
+use crate::timeline::Recording;
+use std::collections::BTreeMap;
+
+pub(super) type Texts = BTreeMap<String, String>;
+
+/// A text, by what reads it.
+pub(super) enum Item<'a> {
+    /// Files by path.
+    Files(&'a mut Texts),
+    /// A shell's command line.
+    Line(&'a mut String),
+    /// What is typed or piped into a program.
+    Input(&'a mut String),
+    /// The arguments of a program.
+    Argv(&'a mut [String]),
+    /// A command for a server.
+    Command(&'a mut [String]),
+    Password(&'a mut String),
+    /// Environment variables by name.
+    Variables(&'a mut Texts),
+    Server(&'a mut Server),
+}
+
+/// A recording with its actions decoded.
+pub(super) struct Content {
+    recording: Recording,
+    actions: Vec<SimAction>,
+    requests: Requests,
+}
+
+impl Content {
+    pub(super) fn new(recording: Recording) -> Content {
+        let actions: Vec<_> = recording.actions.iter().map(|it| SimAction::decode(&it.1)).collect();
+        Content { requests: Requests::read(&actions), actions, recording }
+    }
+
+    pub(super) fn into_recording(mut self) -> Recording {
+        self.requests.write(&mut self.actions);
+        for ((_, stored), action) in self.recording.actions.iter_mut().zip(self.actions) {
+            if SimAction::decode(stored) != action {
+                *stored = action.encode();
+            }
+        }
+        self.recording
+    }
+
+    pub(super) fn spec(&self) -> &Spec {
+        &self.recording.spec
+    }
+
+    /// The tag of the sender's language.
+    pub(super) fn lang(&self) -> &str {
+        self.recording.setting.as_ref().map_or("", |it| &it.lang)
+    }
+
+    /// Where the project is on the simulated host, with a slash.
+    pub(super) fn root(&self) -> String {
+        format!("{HOME}/{}/", self.recording.spec.project)
+    }
+
+    /// Each state of the project's files: those of the lab, and the host's copy after each update.
+    pub(super) fn projects(&self) -> Vec<Files> {
+        let (root, mut copy) = (self.root(), Files::new());
+        let mut all: Vec<_> = self.recording.setting.iter().map(|it| it.files.clone()).collect();
+        for action in &self.actions {
+            let SimAction::CopyFiles { files, .. } = action else { continue };
+            for (path, text) in files {
+                text.iter().for_each(|it| copy.insert(path.trim_start_matches(&root), it));
+            }
+            all.push(copy.clone());
+        }
+        all.retain(|it| !it.is_empty());
+        all
+    }
+
+    pub(super) fn visit(&mut self, visit: &mut dyn FnMut(Item<'_>)) {
+        visit_spec(&mut self.recording.spec, visit);
+        if let Some(setting) = self.recording.setting.as_mut().filter(|it| !it.files.is_empty()) {
+            let mut files = setting.files.iter().map(|it| (it.0.into(), it.1.into())).gather();
+            visit(Item::Files(&mut files));
+            setting.files = Files::from(files);
+        }
+        self.actions.iter_mut().for_each(|action| visit_action(action, visit));
+        self.requests.commands().for_each(|words| visit(Item::Command(words)));
+    }
+}
+
+pub(super) fn visit_spec(spec: &mut Spec, visit: &mut dyn FnMut(Item<'_>)) {
+    for container in &mut spec.containers {
+        match &mut container.program {
+            Program::Server(server) => visit(Item::Server(server)),
+            Program::Cli { argv, stdin, .. } => {
+                visit(Item::Argv(argv));
+                stdin.iter_mut().for_each(|it| visit(Item::Input(it)));
+            }
+            Program::Shell(start) => {
+                visit(Item::Argv(&mut start.argv));
+                visit(Item::Input(&mut start.input));
+                visit(Item::Files(&mut start.files));
+                visit(Item::Variables(&mut start.variables));
+            }
+            Program::Other { .. } => {}
+        }
+        visit(Item::Variables(&mut container.variables));
+    }
+}
+
+fn visit_action(action: &mut SimAction, visit: &mut dyn FnMut(Item<'_>)) {
+    let mut login = |words: &mut Vec<String>| {
+        words.last_mut().into_iter().for_each(|it| visit(Item::Password(it)));
+    };
+    match action {
+        SimAction::StartApplication { spec, .. } => login(&mut spec.credentials),
+        SimAction::StartWriter { writer, .. } => login(&mut writer.credentials),
+        SimAction::AddKeys { spec, .. } => login(&mut spec.access.credentials),
+        SimAction::SetTraffic { spec, .. } => login(&mut spec.access.credentials),
+        SimAction::OpenClient { argv, .. } => visit(Item::Argv(argv)),
+        SimAction::RunJob { argv, stdin, .. } => {
+            visit(Item::Argv(argv));
+            stdin.iter_mut().for_each(|it| visit(Item::Input(it)));
+        }
+        SimAction::Script { line, .. } | SimAction::Shell { line, .. } => visit(Item::Line(line)),
+        SimAction::Type { line, .. } => visit(Item::Input(line)),
+        SimAction::Command { argv, .. } => visit(Item::Command(argv)),
+        SimAction::CopyFiles { files, .. } => visit_copied(files, visit),
+        SimAction::Pin(pins) => {
+            let orders = &mut std::sync::Arc::make_mut(pins).orders;
+            orders.iter_mut().for_each(|(argv, _)| visit(Item::Argv(argv)));
+        }
+        // `Requests` has its text.
+        SimAction::Bytes { .. }
+        | SimAction::Kill(_)
+        | SimAction::Crash(_)
+        | SimAction::KillProcess(_)
+        | SimAction::Terminate(_)
+        | SimAction::Stop(_)
+        | SimAction::Start(_)
+        | SimAction::Restart(_)
+        | SimAction::Remove { .. }
+        | SimAction::Pause(_)
+        | SimAction::Resume(_)
+        | SimAction::LoseDisk(_)
+        | SimAction::LosePower(_)
+        | SimAction::Clock { .. }
+        | SimAction::AddServer { .. }
+        | SimAction::NewAddress(_)
+        | SimAction::Rule(_)
+        | SimAction::Lift(_)
+        | SimAction::Heal
+        | SimAction::Latency(_)
+        | SimAction::DropPacket(_)
+        | SimAction::DelayPacket(..)
+        | SimAction::DeliverNow(_)
+        | SimAction::StartLoad { .. }
+        | SimAction::CancelAddKeys
+        | SimAction::Dial { .. }
+        | SimAction::Took { .. }
+        | SimAction::CloseClient(_)
+        | SimAction::Interrupt(_)
+        | SimAction::InvalidScript { .. } => {}
+    }
+}
+
+#[inline(never)]
+fn visit_copied(files: &mut Vec<(String, Option<String>)>, visit: &mut dyn FnMut(Item<'_>)) {
+    let Some((first, Some(_))) = files.first().cloned() else { return };
+    let mut written: Texts =
+        files.drain(..).filter_map(|(path, text)| Some((path, text?))).gather();
+    visit(Item::Files(&mut written));
+    // The action must stay, and cannot be empty.
+    if written.is_empty() {
+        written.insert(first, String::new());
+    }
+    files.extend(written.into_iter().map(|(path, text)| (path, Some(text))));
+}

@@ -1,0 +1,114 @@
+//! Decides what leaves the user's machine in a link, an embed, a recording or a report.
+//!
+//! [`redact`] leaves out what the simulation does not read (`usage`), and gives the passwords that it does read
+//! placeholders (`passwords`), so that a login succeeds or fails as before. A password is recognised by where it is
+//! used, never by a variable's name. Keys and values that were sent to a server are the run itself, and stay.
+//!
+//! Saved labs and backups do not pass through here.
+
+mod compose_file;
+pub(crate) mod conf_text;
+mod content;
+mod passwords;
+mod report;
+mod requests;
+mod scan;
+mod script;
+mod usage;
+
+pub use passwords::Secrets;
+pub(crate) use passwords::passwords;
+pub use report::{mask_diagnostics, mask_line};
+
+use crate::compose::{self, Files};
+use crate::model::Spec;
+use crate::model::spec::Program;
+use crate::timeline::Recording;
+use content::{Content, Item};
+use usage::Usage;
+
+/// The recording as others may get it, and the secrets that it no longer has.
+///
+/// ```
+/// use slotlab::model::{Config, Spec};
+/// use slotlab::primitives::{Seed, Time};
+/// use slotlab::timeline::Recording;
+///
+/// let config = Config { requirepass: Some("hunter2".into()), ..Config::default() };
+/// let spec = Spec::loopback(Time::from_unix_s(0), &config, &[([127, 0, 0, 1].into(), 7001)]);
+/// let (shared, secrets) = slotlab::redact::redact(Recording::new(spec, Seed(1)));
+///
+/// assert!(!shared.to_json().contains("hunter2"));
+/// assert_eq!(secrets.replace("AUTH hunter2"), "AUTH password-1");
+/// ```
+pub fn redact(recording: Recording) -> (Recording, Secrets) {
+    let files = recording.setting.as_ref().map(|it| &it.files).filter(|it| !it.is_empty());
+    let is_from_files =
+        files.is_some_and(|it| compose::read(it).spec.as_ref() == Some(&recording.spec));
+    let mut content = Content::new(recording);
+    let usage = Usage::apply(&mut content);
+    let secrets = Secrets::apply(&mut content, usage);
+    // A fingerprint covers the configuration that CONFIG REWRITE has saved, with its passwords.
+    let has_rewrite = secrets.has_passwords() && content.mentions("rewrite");
+    let mut recording = content.into_recording();
+    recording.fingerprint.take_if(|_| has_rewrite);
+    if is_from_files {
+        agree_with_files(&mut recording);
+    }
+    (recording, secrets)
+}
+
+/// Makes the spec that of the remaining files, which differs in line numbers and in values that are not read. If the
+/// files would now give another cluster, they are left out.
+#[inline(never)]
+fn agree_with_files(recording: &mut Recording) {
+    let Some(setting) = &mut recording.setting else { return };
+    let of_files = compose::read(&setting.files).spec;
+    match of_files.filter(|it| cluster_of(it.clone()) == cluster_of(recording.spec.clone())) {
+        Some(spec) => recording.spec = spec,
+        None => setting.files = Files::new(),
+    }
+}
+
+/// The spec without the texts that it quotes from the files.
+fn cluster_of(mut spec: Spec) -> Spec {
+    for container in &mut spec.containers {
+        container.variables.clear();
+        match &mut container.program {
+            Program::Server(server) => {
+                server.fatal.iter_mut().chain(&mut server.aborts).for_each(String::clear);
+            }
+            Program::Shell(start) => {
+                (start.argv, start.variables) = Default::default();
+                // Files that the image brings come back whether or not they are read.
+                start.files.retain(|path, text| {
+                    !std::mem::take(text).is_empty() && !path.starts_with("/opt/bitnami/")
+                });
+            }
+            Program::Cli { .. } | Program::Other { .. } => {}
+        }
+    }
+    spec
+}
+
+impl Content {
+    /// Whether a command or script has this lower-case word in any case.
+    #[inline(never)]
+    fn mentions(&mut self, word: &str) -> bool {
+        let has = |text: &String| {
+            text.to_ascii_lowercase()
+                .split(|it: char| it.is_whitespace() || "\"';".contains(it))
+                .any(|it| it == word)
+        };
+        let mut found = false;
+        self.visit(&mut |item| {
+            found |= match item {
+                Item::Files(files) => files.values().any(has),
+                Item::Line(text) | Item::Input(text) => has(text),
+                Item::Argv(words) | Item::Command(words) => words.iter().any(has),
+                Item::Password(_) | Item::Variables(_) | Item::Server(_) => false,
+            }
+        });
+        found
+    }
+}
