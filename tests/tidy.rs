@@ -158,6 +158,20 @@ fn only_the_page_knows_the_browser() {
 }
 
 #[test]
+fn the_command_line_writes_files_in_one_place() {
+    const NAMES: [&str; 6] =
+        ["fs::write", "fs::copy", "fs::rename", "File::create", "File::options", "OpenOptions"];
+    let offences = each_line(&["crates/cli/src"], |file, line| {
+        let name = NAMES.iter().find(|name| line.contains(**name))?;
+        (!file.path.ends_with("src/output.rs")).then(|| (*name).to_owned())
+    });
+    report(
+        "use crates/cli/src/output.rs, which replaces only files that the user named",
+        &offences,
+    );
+}
+
+#[test]
 fn the_page_is_built_without_the_engine() {
     let packages = [&PAGE[..], &["crates/common/src", "crates/ui-protocol/src"]].concat();
     let offences = built_on_more_than(&packages, &["-common ", "-protocol ", "-ui-"]);

@@ -50,7 +50,7 @@
   const parts = (globalThis.slotlabParts ??= {});
 
   /** Each button's label and script, by the rule of src/app/labs/sharing/figure.rs. @param {string} [option] */
-  const readButtons = (option = '') => option.split('|').flatMap((piece) => {
+  const readButtons = (option = '') => (option.match(/(?: (["'])(?:\\[^]|(?!\1)[^\\])*\1(?![^;| \r\n])|[^|])+/g) ?? []).flatMap((piece) => {
     const [, label, script] = /^([^;]*?):(\s[^]*|)$/.exec(piece) ?? [];
     return label === undefined ? [] : [{ label: label.trim().replace(/\s+/g, ' '), script: script.trim() }];
   });

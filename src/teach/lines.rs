@@ -6,13 +6,34 @@ use super::client_line::ClientLine;
 use super::data_line::DataLine;
 use super::design_blocks;
 use super::error::LessonError;
+use super::hand_in::MAX_PART_US;
 use super::node_line::NodeLine;
 use super::tokens::span;
 use crate::node::commands;
 use crate::script::DIRECTIVES;
 
 pub(super) fn script(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonError> {
-    lines.iter().map(|&(line, text)| parse_line(line, text.trim())).collect()
+    parse_block(lines, parse_any_line)
+}
+
+/// Parses the lines of a block, whose waits must fit into a part.
+fn parse_block(
+    lines: &Lines<'_>,
+    parse: impl Fn(usize, &str) -> Result<LessonLine, LessonError>,
+) -> Result<Vec<LessonLine>, LessonError> {
+    let mut left_us = MAX_PART_US;
+    let limited = |&(line, text): &(usize, &str)| {
+        let parsed = parse(line, text.trim())?;
+        if let LessonLine::Wait(span) = parsed {
+            left_us = left_us.checked_sub(span).ok_or_else(|| too_long(line))?;
+        }
+        Ok(parsed)
+    };
+    lines.iter().map(limited).collect()
+}
+
+fn too_long(line: usize) -> LessonError {
+    LessonError::new(line, "wrong-long-wait").with("hours", MAX_PART_US / 3_600_000_000)
 }
 
 /// The lines of a `do` block. Only they may show settings or leave the lesson.
@@ -24,10 +45,18 @@ pub(super) fn buttons(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonError>
         None if text == EXPORT_LINE => Ok(LessonLine::Do(text.to_owned())),
         Some(ClientLine::Application(_)) | None => parse_line(line, text),
     };
-    lines.iter().map(|&(line, text)| button(line, text.trim())).collect()
+    parse_block(lines, button)
 }
 
 pub(super) fn parse_line(line: usize, text: &str) -> Result<LessonLine, LessonError> {
+    match parse_any_line(line, text)? {
+        LessonLine::Wait(span) if MAX_PART_US < span => Err(too_long(line)),
+        parsed => Ok(parsed),
+    }
+}
+
+/// Parses a line without limiting its wait.
+fn parse_any_line(line: usize, text: &str) -> Result<LessonLine, LessonError> {
     if let Some(typed) = text.strip_prefix("$ ") {
         return Ok(LessonLine::Type(typed.trim().to_owned()));
     }
@@ -89,7 +118,7 @@ pub fn loose_line(text: &str) -> LessonLine {
     let for_redis = |line: &LessonLine| {
         matches!(line, LessonLine::Do(_)) && commands::find(name.as_bytes()).is_some()
     };
-    parse_line(1, text)
+    parse_any_line(1, text)
         .ok()
         // Running it reports what is wrong with its arguments.
         .or_else(|| (name == "application").then(|| LessonLine::Do(text.to_owned())))

@@ -5,7 +5,7 @@ use super::blocks::Lines;
 use super::error::LessonError;
 use super::fill::fill;
 use super::lesson::Mistake;
-use super::lines::parse_line;
+use super::lines::script;
 use super::{Exercise, Predict, Why};
 
 /// Validates the `{…}` expressions in a text, so that errors are found when the file is parsed.
@@ -27,17 +27,19 @@ pub(super) fn labelled_check(line: usize, text: &str) -> Result<(String, Express
 
 pub(super) fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, LessonError> {
     let mut predict = Predict { question: String::new(), choices: Vec::new(), run: Vec::new() };
+    let mut run = Vec::new();
     for &(line, text) in lines {
         if let Some(choice) = text.strip_prefix("- ") {
             predict.choices.push(labelled_check(line, choice)?);
         } else if let Some(done) = text.strip_prefix("> ") {
-            predict.run.push(parse_line(line, done)?);
+            run.push((line, done));
         } else if predict.choices.is_empty() {
             predict.question = format!("{} {}", predict.question, text.trim()).trim().to_owned();
         } else {
             return Err(LessonError::new(line, "wrong-predict-line"));
         }
     }
+    predict.run = script(&run)?;
     if predict.choices.len() < 2 || predict.question.is_empty() || predict.run.is_empty() {
         let why = "wrong-predict";
         return Err(LessonError::new(line, why));

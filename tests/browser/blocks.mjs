@@ -54,11 +54,11 @@ test('marked blocks stay and get buttons below them, and others are not touched'
 });
 
 test('a block is run, edited and reset, and an edit survives a reload', async ({ open }) => {
-  const text = '# Who has the key?\n7001> set score 42\nOK\n7001> kill 7001\n7001> cluster dance';
+  const text = '# Who has the key?\n7001> set score 42\nOK\n7001> kill 7001\n7002> cluster dance';
   const page = await article(open, script + marked('lab=tutorial-6 height=500 home=/elsewhere/', text), '', { expected: /unknown option "home"/ });
   const [block, field] = [blockOf(page), page.getByRole('textbox')];
   expect(await runBlock(block)).toEqual(['OK', '', expect.stringMatching(/ERR Unknown subcommand/i)]);
-  await expect(block.locator('.failed code')).toHaveText('7001> cluster dance');
+  await expect(block.locator('.failed code')).toHaveText('7002> cluster dance');
   check(page.frames()[1].url().startsWith(home.href), 'a block has chosen its home');
   expect((await page.locator('iframe').boundingBox()).height).toBe(500);
   expect((await block.evaluate(({ lab }) => lab.state())).nodes).toHaveLength(6);

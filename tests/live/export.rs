@@ -1,6 +1,8 @@
 //! Tests an exported lab with a real shell and with Docker Compose.
 
-use crate::support::export::{run, text};
+mod script;
+
+use crate::support::export::text;
 use crate::support::needs::{Need, skipped};
 use crate::support::programs;
 use slotlab::compose::labs::LABS;
@@ -15,40 +17,6 @@ use std::fs;
 use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::process::Command;
-
-/// Runs the script with a fake `docker` that only records its arguments.
-#[test]
-fn the_script_does_the_same_to_real_containers() {
-    if skipped(&[Need::Shell]) {
-        return;
-    }
-    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("export");
-    fs::create_dir_all(&folder).expect("a folder");
-    fs::write(folder.join("lab.sh"), text(&run(), "lab.sh")).expect("a file");
-    let told = r#"sleep() { :; }
-sudo() { echo "sudo $*"; }
-docker() { case $1 in inspect) echo "of-$4";; compose) [ "$2" = ps ] && echo one || echo "docker $*";; *) printf 'docker'; printf ' <%s>' "$@"; echo;; esac; }
-. ./lab.sh
-"#;
-    let played = Command::new("sh").args(["-c", told, "./lab.sh"]).current_dir(&folder).output();
-    let played = played.expect("there is a shell");
-    assert_eq!(String::from_utf8_lossy(&played.stderr), "");
-    let said = String::from_utf8_lossy(&played.stdout).into_owned();
-    let did: Vec<&str> = said.lines().filter(|line| !line.starts_with('+')).collect();
-    assert_eq!(
-        did,
-        [
-            "docker compose up -d",
-            "docker <exec> <-i> <three-hosts-host-1a-1> <redis-cli> <-p> <6379> <SET> <name> <it's>",
-            "docker <kill> <three-hosts-host-1a-1>",
-            "docker <exec> <-i> <three-hosts-host-2a-1> <redis-cli> <cluster> <nodes>",
-            "sudo nsenter -t of-three-hosts-host-3b-1 -n iptables -I INPUT -s of-three-hosts-host-2a-1 -j DROP",
-            "sudo nsenter -t of-one -n iptables -F INPUT",
-            "docker <start> <three-hosts-host-1a-1>",
-        ],
-        "{said}"
-    );
-}
 
 #[test]
 fn the_script_uses_the_real_node_id_also_of_a_stopped_server() {
@@ -71,7 +39,7 @@ fn the_script_uses_the_real_node_id_also_of_a_stopped_server() {
     let real = "ab".repeat(20);
     let script = format!(
         r#"sleep() {{ :; }}
-docker() {{ case $* in *host-2a*myid) [ -z "$killed" ] && echo {real};; kill*) killed=1;; exec*) echo "$8 $9";; esac; }}
+docker() {{ case $* in *inspect*) false;; *config) echo name: three-hosts;; *host-2a*myid) [ -z "$killed" ] && echo {real};; kill*) killed=1;; exec*) echo "$8 $9";; esac; }}
 {}"#,
         text(&export::folder(&files, &world, &log, Lang::En), "lab.sh")
     );

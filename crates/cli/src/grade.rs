@@ -65,7 +65,7 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
         return Err(format!("{} is also an input: give --output another name", file.display()));
     }
     let (text, code) = output(options)?;
-    std::fs::write(file, text).map_err(|error| format!("{}: {error}", file.display()))?;
+    crate::output::write_named(file, &text)?;
     Ok((String::new(), code))
 }
 

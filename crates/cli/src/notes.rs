@@ -48,6 +48,14 @@ impl Notes {
         });
     }
 
+    /// Whether a buffered error of the project can explain why a server does not run.
+    pub(crate) fn has_server_error(&self) -> bool {
+        let Notes::Held(all) = self else { return false };
+        let all = all.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut diagnostics = all.iter().filter_map(|note| note.diagnostic.as_ref());
+        diagnostics.any(|it| it.severity() == Severity::Error && !it.is_about_creation())
+    }
+
     /// Removes and returns the project's errors among the buffered notes.
     pub(crate) fn take_errors(&self) -> Vec<Diagnostic> {
         let (errors, others): (Vec<_>, Vec<_>) =

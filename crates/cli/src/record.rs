@@ -1,6 +1,7 @@
 //! Records a served run (its spec, its seed, and every action with its time), and implements `slotlab replay`, `link`
 //! and `export`.
 
+use crate::output;
 use slotlab::compose::labs::{self, ReadyLab};
 use slotlab::export;
 use slotlab::i18n::Lang;
@@ -18,7 +19,6 @@ use slotlab::timeline::{Recording, RecordingError};
 use slotlab::view::console::transcript;
 use slotlab::view::share::length_warning;
 use std::fmt::Write;
-use std::fs;
 use std::path::Path;
 
 /// The bytes of JSON around each action: its time, brackets and commas.
@@ -92,8 +92,7 @@ impl Recorder {
     /// Writes the recording to a file, and returns a summary of what was written.
     pub(crate) fn save(&self, world: &World, path: &Path) -> Result<String, String> {
         let recording = self.snapshot(world);
-        fs::write(path, recording.to_json())
-            .map_err(|error| format!("{}: {error}", path.display()))?;
+        output::write_named(path, &recording.to_json())?;
         let end = if self.bytes_left.is_some() {
             fingerprint_text(world)
         } else {
@@ -164,8 +163,7 @@ pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Resu
     }
 }
 
-/// `slotlab export`: writes a recorded run as a project folder for real containers. Existing files are kept unless they
-/// have the same names.
+/// `slotlab export`: writes a recorded run as a project folder for real containers.
 pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     let recording = read(path).map_err(|why| format!("{}: {why}", path.display()))?;
     let setting = recording.setting.as_deref();
@@ -179,12 +177,7 @@ pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     };
     let mut files = export::folder(&files, run.world(), run.log(), Lang::En);
     files.push((export::TRANSCRIPT.into(), transcript(Lang::En, &run)));
-    for (name, text) in files {
-        let file = folder.join(&name);
-        let inside = file.parent().unwrap_or(folder);
-        let written = fs::create_dir_all(inside).and_then(|()| fs::write(&file, text));
-        written.map_err(|error| format!("{}: {error}", file.display()))?;
-    }
+    output::write_new(files.into_iter().map(|(name, text)| (folder.join(name), text)).collect())?;
     eprintln!("slotlab: wrote {}", folder.display());
     Ok(())
 }

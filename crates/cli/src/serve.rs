@@ -1,21 +1,23 @@
-//! `slotlab serve`: starts the simulation thread and the sockets, and shuts them down on Ctrl-C.
+//! `slotlab serve`: starts the simulation thread and the sockets, and shuts them down on a signal.
 
 use crate::addresses;
 use crate::args::ServeOptions;
 use crate::boot::{self, PortMap, ServePlan};
 use crate::host::Host;
-use crate::sockets;
 use crate::source::ClusterSource;
 use crate::world::{Simulation, SocketEvent};
+use crate::{output, signals, sockets};
 use slotlab::internal::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
+use std::io::{self, Write};
 use std::net::{SocketAddr, TcpListener};
 use std::sync::mpsc;
 use std::thread;
 use tokio::net::TcpSocket;
 use tokio::sync::mpsc::unbounded_channel;
 
-/// Serves until Ctrl-C.
+/// Serves until a signal ends it.
 pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
+    options.record.as_deref().map_or(Ok(()), output::check_named)?;
     let mut plan = boot::plan(options)?;
     let (control_address, control) = open_control_port(&plan.port_maps, options)?;
     let (port_changes, port_receiver) = unbounded_channel();
@@ -43,22 +45,27 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(|error| error.to_string())?;
     let on_open = || print_startup_banner(&plan, control_address, options);
-    runtime.block_on(async {
+    let served: io::Result<()> = runtime.block_on(async {
+        let shutdown = signals::shutdown()?;
         tokio::select! {
             () = sockets::manage_listeners((control_address, control), port_receiver, to_world.clone(), on_open) => {}
-            _ = tokio::signal::ctrl_c() => {}
+            () = shutdown => {}
         }
+        Ok(())
     });
+    served.map_err(|error| error.to_string())?;
     // If the simulation thread has already stopped, joining it reports why.
     _ = to_world.send(SocketEvent::Stop);
     let (record, world) = world.join().map_err(|_| "the simulation panicked")?;
+    // After a hangup there is no terminal to print to.
+    if let Some(path) = &options.record {
+        _ = writeln!(io::stderr(), "slotlab: {}", record.save(&world, path)?);
+    }
     if world.nodes().any(|(_, node)| exceeds_eviction_samples(node.config())) {
-        eprintln!(
+        _ = writeln!(
+            io::stderr(),
             "slotlab: maxmemory-samples was limited to {MAX_EVICTION_SAMPLES} keys per eviction"
         );
-    }
-    if let Some(path) = &options.record {
-        eprintln!("slotlab: {}", record.save(&world, path)?);
     }
     Ok(())
 }
@@ -87,7 +94,7 @@ fn open_control_port(
 
 /// Checks that an address is free by binding it without listening. A client that waits for the server would connect to
 /// a listener, and lose its request.
-fn probe(address: SocketAddr) -> std::io::Result<TcpSocket> {
+fn probe(address: SocketAddr) -> io::Result<TcpSocket> {
     let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
     // Set `SO_REUSEADDR` as a listener does, except on Windows, where it would allow a port that is in use.
     socket.set_reuseaddr(cfg!(unix))?;

@@ -2,14 +2,14 @@
 //!
 //! Only the framing of a request is parsed here: where it ends, and whether its first word is `SLOTLAB`. A `SLOTLAB`
 //! request is held back until it is complete. Bytes that violate the protocol are passed on unchanged, with all that
-//! follows, so that the node can reply with its own error.
+//! follows, so that the node can reply with its own error. So is an HTTP request, whose body must not inject a fault.
 
 use bytes::{Bytes, BytesMut};
 use slotlab::primitives::Argv;
-use slotlab::primitives::request::{Limits, Requests};
+use slotlab::primitives::request::{HTTP_WORDS, Limits, Requests};
 
 /// The command's name, which is matched case-insensitively.
-const NAME: &[u8] = b"slotlab";
+const NAME: &str = "slotlab";
 
 /// The maximum number of words in a `SLOTLAB` request.
 const MAX_WORDS: u64 = 64;
@@ -38,7 +38,7 @@ enum ParserState {
     Word { words: u64, bytes: u64 },
     /// In a `SLOTLAB` request.
     SlotlabRequest(Requests),
-    /// After a protocol error. Everything else is passed on.
+    /// After a protocol error or an HTTP request. Everything else is passed on.
     Malformed,
 }
 
@@ -97,21 +97,20 @@ impl Splitter {
 
     /// Chooses the next state from the first bytes of a request, and returns the bytes that remain to be parsed.
     fn begin(&mut self, all: BytesMut) -> Bytes {
-        match recipient_of(&all) {
-            Recipient::Unknown => self.0 = ParserState::Start(all),
-            Recipient::Slotlab => {
-                self.0 = ParserState::SlotlabRequest(Requests::default());
-                return all.freeze();
-            }
-            Recipient::Node => {
-                self.0 = match all[0] {
-                    b'*' => ParserState::Header { words: 0, line: Vec::new() },
-                    _ => ParserState::Line,
-                };
-                return all.freeze();
-            }
-        }
-        Bytes::new()
+        let (own, http) = (begins_with(&all, NAME), HTTP_WORDS.map(|it| begins_with(&all, it)));
+        self.0 = if own == Some(true) {
+            ParserState::SlotlabRequest(Requests::default())
+        } else if http.contains(&Some(true)) {
+            ParserState::Malformed
+        } else if own.is_none() || http.contains(&None) {
+            self.0 = ParserState::Start(all);
+            return Bytes::new();
+        } else if all[0] == b'*' {
+            ParserState::Header { words: 0, line: Vec::new() }
+        } else {
+            ParserState::Line
+        };
+        all.freeze()
     }
 
     /// Advances through a request for the node, and returns how many bytes of `input` belong to it.
@@ -199,54 +198,39 @@ fn after_header(words: u64, line: &[u8]) -> ParserState {
     }
 }
 
-/// The recipient of a request, judged by its first bytes.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Recipient {
-    Slotlab,
-    Node,
-    Unknown,
-}
-
-/// Classifies an incomplete header line: undecided while it is short and matches `expected` so far, and otherwise for
-/// the node.
-fn classify_partial_line(line: &[u8], expected: &[u8]) -> Recipient {
+/// Judges an incomplete header line: undecided while it is short and matches `expected` so far, and otherwise no match.
+fn match_partial_line(line: &[u8], expected: &[u8]) -> Option<bool> {
     let common = line.len().min(expected.len());
-    if line[..common] == expected[..common] && line.len() < 8 {
-        Recipient::Unknown
-    } else {
-        Recipient::Node
-    }
+    (line[..common] != expected[..common] || 8 <= line.len()).then_some(false)
 }
 
-fn recipient_of(bytes: &[u8]) -> Recipient {
+/// Whether the first word of a request is `name`, which has under ten letters. `None` if more bytes are needed to tell.
+fn begins_with(bytes: &[u8], name: &str) -> Option<bool> {
     let word = match bytes {
-        [] => return Recipient::Unknown,
+        [] => return None,
         [b'*', ..] => {
             let mut lines = bytes.splitn(3, |&byte| byte == b'\n');
             let count = lines.next().unwrap_or_default();
-            let Some(len) = lines.next() else { return classify_partial_line(count, b"*") };
+            let Some(len) = lines.next() else { return match_partial_line(count, b"*") };
             let words =
                 std::str::from_utf8(&count[1..]).ok().and_then(|n| n.trim_end().parse().ok());
             if words.is_none_or(|words: u64| words == 0 || MAX_WORDS < words) {
-                return Recipient::Node;
+                return Some(false);
             }
-            let Some(word) = lines.next() else { return classify_partial_line(len, b"$7\r") };
-            if len != b"$7\r" {
-                return Recipient::Node;
+            let expected = [b'$', b'0' + name.len() as u8, b'\r'];
+            let Some(word) = lines.next() else { return match_partial_line(len, &expected) };
+            if len != expected {
+                return Some(false);
             }
             word
         }
         line => line,
     };
-    let start = &word[..word.len().min(NAME.len())];
-    if !NAME[..start.len()].eq_ignore_ascii_case(start) {
-        return Recipient::Node;
+    let start = &word[..word.len().min(name.len())];
+    if !name.as_bytes()[..start.len()].eq_ignore_ascii_case(start) {
+        return Some(false);
     }
-    match word.get(NAME.len()) {
-        None => Recipient::Unknown,
-        Some(byte) if byte.is_ascii_whitespace() => Recipient::Slotlab,
-        Some(_) => Recipient::Node,
-    }
+    word.get(name.len()).map(u8::is_ascii_whitespace)
 }
 
 #[cfg(test)]
@@ -293,9 +277,14 @@ mod tests {
 
     #[test]
     fn garbage_goes_through_with_all_that_follows() {
-        for input in
-            ["*x\r\nslotlab heal\r\n", "*65\r\n", "*1\r\nx", "*1\r\n$8", "*1\r\n$7\r\nslotx"]
-        {
+        for input in [
+            "*x\r\nslotlab heal\r\n",
+            "GET /\r\nHost: a\r\nslotlab heal\r\n",
+            "*65\r\n",
+            "*1\r\nx",
+            "*1\r\n$8",
+            "*1\r\n$7\r\nslotx",
+        ] {
             check(input, input);
         }
     }

@@ -7,7 +7,7 @@ mod diagnosis;
 mod printing;
 mod threads;
 
-use crate::{record, terminal};
+use crate::{output, record, terminal};
 use args::{Format, Tool, WhatIfOptions};
 use diagnosis::Diagnosed;
 use printing::Answer;
@@ -17,6 +17,7 @@ use slotlab::timeline::Recording;
 use slotlab::what_if::{
     Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds,
 };
+use std::collections::BTreeMap;
 use std::fs;
 use std::ops::Range;
 use std::path::Path;
@@ -113,6 +114,7 @@ fn analyse(
     let mut thresholds =
         Thresholds::parse(options.max_downtime.as_deref().unwrap_or_default(), "")?;
     thresholds.max_lost_writes = options.max_lost_writes;
+    options.save_fix.as_deref().map_or(Ok(()), output::check_named)?;
     let input = cluster::read(options, &mut diagnosed.findings.outage);
     // A comparison gives no pass that a project error could prevent, so its errors stay ordinary remarks.
     if !matches!(options.tool, Tool::Compare { .. }) {
@@ -248,7 +250,7 @@ fn save_fix(report: &Report, path: &Path) -> Result<(), String> {
         terminal::warn(&format!("no fix, so {} was not written", path.display()));
         return Ok(());
     };
-    fs::write(path, script).map_err(|error| format!("{}: {error}", path.display()))
+    output::write_named(path, &script)
 }
 
 fn rehearse(
@@ -292,17 +294,18 @@ fn save_all(
     folder: &Path,
     runs: impl Iterator<Item = (String, Option<Recording>)>,
 ) -> Result<(), String> {
+    let mut files = BTreeMap::new();
     for (id, recording) in runs {
         let name =
             id.replace(|letter: char| !letter.is_alphanumeric() && !".+_".contains(letter), "-");
         match recording {
-            Some(recording) => save(&recording, &folder.join(name + ".json"))?,
+            Some(recording) => _ = files.insert(folder.join(name + ".json"), recording.to_json()),
             None => eprintln!(
                 "slotlab: {id} is not saved: it ends differently without the real passwords"
             ),
         }
     }
-    Ok(())
+    output::write_new(files)
 }
 
 fn compare(
@@ -334,11 +337,12 @@ fn search(
     diagnosed: &Diagnosed,
     options: &WhatIfOptions,
 ) -> Result<(String, Status), Failure> {
+    options.record.as_deref().map_or(Ok(()), output::check_named)?;
     finish(&mut search, options)?;
     diagnosed.check_pass(!search.has_hit())?;
     let recording = search.recording();
     if let Some((recording, path)) = recording.as_ref().zip(options.record.as_ref()) {
-        save(recording, path)?;
+        output::write_named(path, &recording.to_json())?;
     }
     let link = recording.and_then(|recording| {
         let link = record::link(&recording, page)
@@ -351,8 +355,4 @@ fn search(
         _ => search.to_text(options.lang, link.as_deref()),
     };
     Ok((output, Status::of(!search.has_hit())))
-}
-
-fn save(recording: &Recording, path: &Path) -> Result<(), String> {
-    fs::write(path, recording.to_json()).map_err(|error| format!("{}: {error}", path.display()))
 }

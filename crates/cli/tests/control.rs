@@ -1,6 +1,7 @@
 //! The control port of `slotlab serve`.
 
-use crate::support::{Served, ask, ports, slotlab};
+use crate::support::needs::{Need, skipped};
+use crate::support::{Real, Served, ask, ports, slotlab, talk, text};
 
 #[test]
 fn the_control_port_answers_while_no_server_runs() {
@@ -34,4 +35,25 @@ fn a_node_at_a_new_address_keeps_its_real_port() {
     assert!(inside.contains("MOVED 15495") && !inside.contains("127.0.0.1:"), "{inside}");
     assert_eq!(ask(first, "GET a"), format!("-MOVED 15495 127.0.0.1:{last}"));
     assert_eq!(ask(last, "SET a 1"), "+OK");
+}
+
+#[test]
+fn a_connection_that_speaks_http_is_closed_as_in_redis() {
+    if skipped(&[Need::Server]) {
+        return;
+    }
+    let (real, control) = (Real::start(1, false), ports::free("127.0.0.1", 1));
+    let served = Served::start(1, &["--empty", "--control-port", &control.to_string()]);
+    for head in [
+        "POST / HTTP/1.1\r\nHost: localhost\r\nContent-Type: text/plain\r\n\r\n",
+        "PUT / HTTP/1.1\r\nhost: localhost\r\n\r\n",
+        "PING\r\n*1\r\n$4\r\npost\r\n",
+    ] {
+        let request = format!("{head}SLOTLAB KILL {}\r\nQUIT\r\n", served.port);
+        let expected = text(&talk(real.port, request.as_bytes()));
+        for port in [served.port, control] {
+            assert_eq!(text(&talk(port, request.as_bytes())), expected, "{head}");
+            assert_eq!(ask(served.port, "PING"), "+PONG", "{head}");
+        }
+    }
 }

@@ -58,7 +58,13 @@ fn a_recorded_run_leaves_as_a_folder_that_becomes_the_same_cluster() {
         .spawn()
         .expect("slotlab starts");
     (port..port + 3).for_each(|port| drop(connect(port)));
-    let script = "docker() { :; }; . ./lab.sh";
+    let script = r#"docker() {
+        case "$* " in
+        *inspect*) false ;;
+        *config*) echo name: loopback ;;
+        "run --rm -i "*) shift 6; "$@" ;;
+        esac
+    }; . ./lab.sh"#;
     let played = Command::new("sh").args(["-c", script, "./lab.sh"]).current_dir(&folder).output();
     let played = played.expect("there is a shell");
     let ok = is_ok(port);

@@ -22,6 +22,7 @@ mod limits;
 mod manual;
 mod memory;
 mod orders;
+mod output;
 mod pasted_settings;
 mod picture;
 #[path = "../../../tests/support/planted.rs"]
@@ -34,6 +35,7 @@ mod report;
 mod secrets;
 mod setup;
 mod sockets;
+mod startup;
 mod state;
 mod support;
 mod tracking;

@@ -2,8 +2,10 @@
 //! and `block`.
 
 use super::block::delay::Delay;
+use super::block::execution::interrupt;
 use super::block::{BlockCommand, BlockReply, Refusals, RunningCommand};
 use crate::app::Session;
+use crate::app::simulation::console::queue::is_question;
 use crate::app::simulation::console::view::bytes_note;
 use crate::article::block::{BlockKind, push_block};
 use crate::article::project::Project;
@@ -20,9 +22,9 @@ const MAX_NOTES: usize = 5;
 #[derive(Debug)]
 pub struct BlockRunner {
     project: Project,
-    /// Whether a command goes to its prompt's node even if that is stopped.
-    is_strict: bool,
     refusals: Refusals,
+    /// Whether the last command ended at a question. The reader may answer it until the next command starts.
+    has_question: bool,
     /// Whether a join must settle before the next command.
     has_join: bool,
     index: usize,
@@ -117,7 +119,7 @@ impl ArticleRequest {
             editable: block.editable(),
         });
         let reply = ArticleReply { id, blocks: summaries.collect() };
-        let runner = BlockRunner::new(project, false);
+        let runner = BlockRunner::new(project);
         if !self.resumed {
             runner.prepare(session)?;
         }
@@ -127,7 +129,7 @@ impl ArticleRequest {
 
 impl BlockRunner {
     /// A runner that has run nothing yet.
-    pub fn new(project: Project, is_strict: bool) -> BlockRunner {
+    pub fn new(project: Project) -> BlockRunner {
         let starts_servers = project.starts_servers();
         let refusals = Refusals {
             stopped_node: starts_servers,
@@ -135,8 +137,8 @@ impl BlockRunner {
         };
         BlockRunner {
             project,
-            is_strict,
             refusals,
+            has_question: false,
             has_join: false,
             index: 0,
             commands: Vec::new(),
@@ -180,6 +182,11 @@ impl BlockRunner {
         while let Some(command) = self.commands.get(self.results.len()) {
             let next = match &mut self.progress {
                 Progress::NotStarted => {
+                    if std::mem::take(&mut self.has_question)
+                        && session.run.as_ref().is_some_and(is_question)
+                    {
+                        interrupt(session);
+                    }
                     let stated = match command.timing {
                         Timing::Stated(length) => length,
                         Timing::Searched { .. } => Millis(0),
@@ -201,6 +208,7 @@ impl BlockRunner {
                     let mut reply = running.poll(0, session)?;
                     reply.waited += delay.0;
                     self.has_join |= reply.has_join;
+                    self.has_question = reply.unanswered.is_some();
                     self.results.push(Ok(reply));
                     Ok(Progress::NotStarted)
                 }
@@ -234,7 +242,7 @@ impl BlockRunner {
         if let Some(run) = &session.run {
             container_names::translate(&mut command, &self.project, run.world().spec());
         }
-        let running = BlockCommand::of(&command, self.refusals, self.is_strict).start(session)?;
+        let running = BlockCommand::of(&command, self.refusals).start(session)?;
         Ok(Progress::Running(Box::new(running), delay))
     }
 

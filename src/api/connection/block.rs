@@ -5,7 +5,7 @@
 
 mod activity;
 pub(super) mod delay;
-mod execution;
+pub(super) mod execution;
 mod join;
 mod later_log;
 mod pause;
@@ -25,8 +25,8 @@ use serde::{Deserialize, Serialize};
 /// The number of simulation events after which control returns to the page for a frame.
 const EVENTS_PER_POLL: u64 = 300_000;
 
-/// The cases in which a command gets a connection error instead of going to another node: its prompt names a stopped or
-/// an unknown node.
+/// The cases in which a command is refused before it is typed: its prompt stands for a stopped or an unknown node. A
+/// prompt that names a stopped node gets redis-cli's connection error in any case.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Refusals {
     pub(super) stopped_node: bool,
@@ -41,10 +41,6 @@ pub(super) struct BlockCommand {
     target: String,
     /// The article's output, which includes what was typed in answer to questions.
     output: Vec<String>,
-    /// Whether it goes to its prompt's node even if that is stopped. Readers stop nodes, and published articles keep one
-    /// prompt across a failover, so the page does not ask for this.
-    #[serde(default)]
-    strict: bool,
     /// Whether it may be delayed until it would print the article's output.
     #[serde(skip)]
     may_pause: bool,
@@ -130,7 +126,7 @@ enum Phase {
 }
 
 impl BlockCommand {
-    pub(super) fn of(command: &Command, refusals: Refusals, strict: bool) -> BlockCommand {
+    pub(super) fn of(command: &Command, refusals: Refusals) -> BlockCommand {
         let Command { text, target, .. } = command;
         let is_v1_table =
             text.contains("docker-compose ") && command.output.iter().any(|it| is_v1_heading(it));
@@ -146,7 +142,6 @@ impl BlockCommand {
             refusals,
             is_other_host: command.is_other_host,
             output: command.output.clone(),
-            strict,
             may_pause: command.skip_reason.is_none(),
             needs_answers: !command.is_answered_next,
             is_excerpt: command.is_excerpt,

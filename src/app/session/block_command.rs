@@ -58,13 +58,12 @@ fn ended_terminal(run: &Run) -> Option<ContainerIx> {
     run.world().clients().all(|it| it.id != client).then_some(node)
 }
 
-/// Types a command at the prompt `target`. If `target` names no node, or names a stopped one and `is_strict` is false,
-/// a running node gets the command instead. With `ignores_redirects`, a new redis-cli starts without `-c`.
+/// Types a command at the prompt `target`. If `target` names no node, a running node gets the command.
+/// With `ignores_redirects`, a new redis-cli starts without `-c`.
 pub(crate) fn type_command(
     session: &mut Session,
     text: String,
     target: &str,
-    is_strict: bool,
     ignores_redirects: bool,
 ) {
     let is_command = is_request(&text);
@@ -83,8 +82,7 @@ pub(crate) fn type_command(
         return enter(session, Command { text, reader: Reader::Shell });
     }
     let Some(run) = &session.run else { return };
-    let Some(node) = node_at(run, target).filter(|it| is_strict || run.world().node(*it).is_some())
-    else {
+    let Some(node) = node_at(run, target) else {
         // The article started redis-cli in its text, not in a code block.
         if in_shell && is_command {
             session.asked = suggest::default_server(run);

@@ -7,9 +7,11 @@ mod listed;
 pub(crate) mod next_step;
 mod output;
 pub(crate) mod pasted;
+mod startup;
 mod terminal;
 
 pub use findings::{Findings, project_error};
+pub use startup::{missing_servers, start_error};
 
 use super::remedy::{Remedies, Source};
 use super::service::DowntimeMeter;

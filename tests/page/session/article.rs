@@ -1,6 +1,7 @@
 //! Tests the page embedded in an article: the author's options, and the message API through which the article's script
 //! controls it.
 
+mod blocks;
 mod figure_dialog;
 mod figure_failover;
 mod figures;

@@ -41,7 +41,7 @@ fn serve() -> Command {
     command(
         "serve",
         "Run a simulated cluster on real ports, for any Redis client",
-        "Runs until Ctrl-C. SLOTLAB HELP on any connection lists the faults to inject.",
+        "Runs until Ctrl-C, SIGTERM or SIGHUP. SLOTLAB HELP on any connection lists the faults to inject.",
         &["serve --nodes 6 --replicas 1", "serve --lab . --setup create-cluster.sh"],
     )
     .args(source::args())
@@ -63,7 +63,7 @@ fn serve() -> Command {
             .value_parser(|text: &str| text.parse::<f64>().map_err(|_| "expected a number"))
             .default_value("1"),
         option("seed", "N", "The random seed").value_parser(number(0, u64::MAX)).default_value("1"),
-        path(option("record", "FILE", "Save the run on exit (Ctrl-C), for replay and the page")),
+        path(option("record", "FILE", "Save the run on exit, for replay and the page")),
         switch("logs", "Print the servers' own logs instead of cluster events"),
         switch("quiet", "Print neither logs nor events"),
     ])
@@ -89,7 +89,7 @@ fn recordings() -> [Command; 4] {
             "export",
             "Write a recorded run as a project for real containers",
             "Writes the Compose project, a script that repeats the run (lab.sh), a transcript and the log.\n\
-             Files with the same names are overwritten.",
+             Nothing is written if one of these files exists with other content.",
             &["export run.json my-lab"],
         )
         .args([run.clone(), folder].map(|arg| arg.allow_hyphen_values(true))),

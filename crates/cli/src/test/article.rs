@@ -42,8 +42,7 @@ pub(super) fn run<'a>(
         }
         let problem = |error| Problem::at(line, error);
         let mut cluster = start(&site, project, options).map_err(problem)?;
-        findings.warnings.extend(cluster.warning.take().map(|it| (line, it)));
-        let mut runner = BlockRunner::new(project.clone(), true);
+        let mut runner = BlockRunner::new(project.clone());
         cluster.prepare(&runner).map_err(problem)?;
         let mut mismatches = Vec::new();
         for (index, block) in project.blocks.iter().enumerate() {

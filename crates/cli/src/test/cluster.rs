@@ -28,8 +28,6 @@ pub(super) struct Cluster {
     connection: ArticleConnection,
     /// The last `error` event.
     error: Option<String>,
-    /// Why readers may not get the file in `src`.
-    pub(super) warning: Option<String>,
 }
 
 impl Cluster {
@@ -54,8 +52,7 @@ impl Cluster {
         let error = slotlab::view::notice(&session);
         session.update(Msg::from(Navigation::Start(pairs, NarrationPace::stored(None))));
         let error = error.or_else(|| slotlab::view::notice(&session));
-        let mut cluster =
-            Cluster { session, connection: ArticleConnection::default(), error, warning: None };
+        let mut cluster = Cluster { session, connection: ArticleConnection::default(), error };
         if let Some(source) = source {
             cluster.load(&source, options, site)?;
         }
@@ -92,7 +89,7 @@ impl Cluster {
         site: &Site<'_>,
     ) -> Result<(), String> {
         let path = site.find(source)?;
-        self.warning = site.unpublished(source, &path);
+        site.unpublished(source, &path).map_or(Ok(()), Err)?;
         let option = |name: &str| options.get(name).map_or("", String::as_str);
         let listed = option("files").split(',').map(|it| it.trim().trim_start_matches("./"));
         let mut missing = vec![path.file_name().unwrap_or_default().to_string_lossy().into_owned()];

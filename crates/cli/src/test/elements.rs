@@ -18,6 +18,7 @@ static OPENING: LazyLock<Regex> =
 pub(super) static IMAGE: LazyLock<Regex> =
     LazyLock::new(|| regex(&format!(r"(?i)<img\b{ATTRIBUTES}>")));
 pub(super) static CLOSING: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)</slotlab-lab\s*>"));
+static WIDGET_CLOSING: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)</slotlab-hash\s*>"));
 static ATTRIBUTE: LazyLock<Regex> =
     LazyLock::new(|| regex(r#"([^\s=/"']+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(\S+)))?"#));
 /// The places in which a tag is only text: front matter, comments, raw text, samples, and attributes of other tags.
@@ -48,7 +49,7 @@ pub(super) struct Element {
     /// Whether Markdown takes the opening tag for text, usually because a paragraph or a table cell ends inside it.
     pub(super) is_split: bool,
     /// Whether Markdown shows it as code, unless the indentation belongs to an extension such as a note.
-    is_indented: bool,
+    pub(super) is_indented: bool,
     has_comment: bool,
     /// The attributes of its child `<img>`.
     pub(super) image: Option<BlockOptions>,
@@ -123,7 +124,9 @@ pub(super) fn find(text: &str, markup: Markup) -> Vec<Element> {
     let element = |(index, opening): (usize, &Captures<'_>)| {
         let (own, next) = (span(opening), openings.get(index + 1).map(span));
         let rest = &text[own.end..next.map_or(text.len(), |it| it.start)];
-        let inside = CLOSING.find(rest).map(|it| &rest[..it.start()]);
+        let is_hash_widget = opening[1].eq_ignore_ascii_case("hash");
+        let closing = if is_hash_widget { &WIDGET_CLOSING } else { &CLOSING };
+        let inside = closing.find(rest).map(|it| &rest[..it.start()]);
         let line = ends.partition_point(|end| *end < own.start);
         let line_start = line.checked_sub(1).map_or(0, |it| ends[it]);
         let is_computed = |it: Captures<'_>| {
@@ -144,7 +147,7 @@ pub(super) fn find(text: &str, markup: Markup) -> Vec<Element> {
         Element {
             line,
             earlier_in_line: CLOSING.find_iter(&text[line_start..own.start]).count(),
-            is_hash_widget: opening[1].eq_ignore_ascii_case("hash"),
+            is_hash_widget,
             attributes: attributes(&source),
             is_indented: structure.indented.iter().any(|it| it.contains(&own.start)),
             is_split: markup == Markup::Markdown && !is_in(&structure.html),

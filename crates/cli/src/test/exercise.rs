@@ -8,7 +8,7 @@ use slotlab::verify::{DEFAULT_STUDENTS, ExerciseReport};
 use std::path::Path;
 
 /// The block languages that mark a file as an exercise. Front matter is not enough, because articles have it too.
-const TASK_BLOCKS: [&str; 4] = ["check", "answer", "solution", "predict"];
+const TASK_BLOCKS: [&str; 5] = ["begin", "check", "answer", "solution", "predict"];
 
 pub(super) fn is_exercise(text: &str, document: &Document) -> bool {
     let mut languages = document.languages.iter().filter_map(|it| it.split_whitespace().next());

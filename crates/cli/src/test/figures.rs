@@ -33,18 +33,31 @@ pub(super) struct Findings {
 pub(super) fn run(elements: &[Element], site: &Site<'_>, options: &TestOptions) -> Findings {
     let mut findings = Findings::default();
     for element in elements {
-        if let Some(reason) = unchecked_reason(element) {
+        if let Err(error) = check_markup(element, site.markup) {
+            findings.count(element, Err(error));
+        } else if let Some(reason) = unchecked_reason(element) {
             findings.skip(element, reason);
-            continue;
-        }
-        findings.warnings.extend(element.is_split.then(|| (element.line, SPLIT_TAG.into())));
-        if element.is_hash_widget {
+        } else if element.is_hash_widget {
             findings.count(element, check_widget(element));
         } else {
             findings.check_lab(element, site, options);
         }
     }
     findings
+}
+
+/// Fails if readers would not see the element, or the text after it.
+fn check_markup(element: &Element, markup: Markup) -> Result<(), String> {
+    let name = if element.is_hash_widget { "hash" } else { "lab" };
+    if element.is_indented {
+        Ok(())
+    } else if element.is_split && !element.is_computed {
+        Err(SPLIT_TAG.into())
+    } else if !element.has_closing_tag && markup != Markup::Mdx {
+        Err(format!("this element has no </slotlab-{name}>, so in HTML it hides what follows it"))
+    } else {
+        Ok(())
+    }
 }
 
 fn check_widget(element: &Element) -> Result<(), String> {
@@ -93,11 +106,6 @@ impl Findings {
             Err(error) => return self.count(element, Err(error)),
         };
         self.passed += 1;
-        if !element.has_closing_tag && site.markup != Markup::Mdx {
-            let says = "this element has no </slotlab-lab>, so in HTML it hides what follows it";
-            self.warnings.push((element.line, says.into()));
-        }
-        self.warnings.extend(cluster.warning.take().map(|it| (element.line, it)));
         for result in check_buttons(&mut cluster.session) {
             self.count(element, result);
         }

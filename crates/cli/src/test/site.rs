@@ -122,7 +122,7 @@ impl<'a> Site<'a> {
         all.find(|(top, (name, _))| top.join(name).exists()).map(|(top, (_, it))| top.join(it))
     }
 
-    /// A warning if readers will not get the file at `path`.
+    /// The error if readers will not get the file at `path`.
     pub(super) fn unpublished(&self, source: &str, path: &Path) -> Option<String> {
         let (_, folder) = BUNDLERS.iter().find(|(name, _)| self.has(name))?;
         let copies = self.published_folders().into_iter().filter(|it| it.join(source).is_file());

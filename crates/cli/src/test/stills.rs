@@ -7,11 +7,12 @@ use super::cluster::Cluster;
 use super::elements::{self, CLOSING, Element, IMAGE, decode, frame_options, unchecked_reason};
 use super::site::Site;
 use super::{MAX_FILE_BYTES, Problem, TestOptions, normalize, update};
-use crate::text_file;
+use crate::{output, text_file};
 use regex_lite::Regex;
 use slotlab::i18n::Lang;
 use slotlab::internal::page;
 use slotlab_ui_stage::still;
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -198,17 +199,20 @@ fn save(
 ) -> Result<(), Problem> {
     let article =
         (!images.is_empty()).then(|| update::original(path, text, "adding a still")).transpose()?;
-    for (file, svg) in files {
-        let written =
-            file.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(file, svg));
-        written.map_err(|error| Problem::new(format!("{}: {error}", file.display())))?;
-    }
+    // A file that exists is a still that the article names.
+    let (named, new): (BTreeMap<_, _>, _) =
+        files.iter().cloned().partition(|(file, _)| file.is_file());
+    output::write_new(new).map_err(Problem::new)?;
+    named
+        .iter()
+        .try_for_each(|(file, svg)| output::write_named(file, svg))
+        .map_err(Problem::new)?;
     if let Some(mut article) = article {
         images
             .iter()
             .rev()
             .for_each(|(element, image)| _ = put_image(&mut article, element, image));
-        update::replace(path, &article)
+        output::update_named(path, &article)
             .map_err(|error| Problem::new(format!("not updated: {error}")))?;
     }
     Ok(())

@@ -3,6 +3,7 @@
 use super::Problem;
 use super::diff::Mismatch;
 use super::markdown::Document;
+use crate::output;
 use slotlab::internal::article::compare::{ANY_TEXT, Edit};
 use slotlab::internal::article::{Command, plain_line};
 use slotlab::internal::shell::{is_comment, split_prompt};
@@ -30,7 +31,8 @@ pub(super) fn write(
             "not updated, as the new output would be read as commands: give every command a prompt",
         ));
     }
-    replace(path, &updated).map_err(|error| Problem::new(format!("not updated: {error}")))
+    output::update_named(path, &updated)
+        .map_err(|error| Problem::new(format!("not updated: {error}")))
 }
 
 /// The file's own text, if it can be changed line by line. `purpose` begins the error.
@@ -93,18 +95,4 @@ fn escape(line: &str, is_last: bool) -> String {
         return format!("{ANY_TEXT}{text}");
     }
     line.to_owned()
-}
-
-/// Replaces the file's contents so that a failed write leaves the article unchanged.
-pub(super) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
-    let path = path.canonicalize()?;
-    let permissions = path.metadata()?.permissions();
-    if permissions.readonly() {
-        return Err(std::io::ErrorKind::PermissionDenied.into());
-    }
-    let temporary = path.with_extension(format!("{}.tmp", std::process::id()));
-    fs::write(&temporary, text)
-        .and_then(|()| fs::set_permissions(&temporary, permissions))
-        .and_then(|()| fs::rename(&temporary, &path))
-        .inspect_err(|_| _ = fs::remove_file(&temporary))
 }

@@ -8,7 +8,8 @@ use crate::setup::{Setup, read_script};
 use crate::source::ClusterSource;
 use crate::state;
 use slotlab::compose::{Caller, Files};
-use slotlab::internal::outage::{Outage, with_settings};
+use slotlab::internal::diagnostic::mask_args;
+use slotlab::internal::outage::{Outage, missing_servers, start_error, with_settings};
 use slotlab::model::Spec;
 use slotlab::script;
 use slotlab::sim::{Action, World};
@@ -51,11 +52,21 @@ pub(super) fn read(
     };
     options.settings.override_pasted(&mut spec);
     let mut world = start_cluster(&spec, create.as_ref());
+    let (missing, started_at) = (missing_servers(&world), world.now());
     let as_listed = check_listing(&world);
     let setup = setup.filter(|_| as_listed.is_ok()).map(|it| it.with_notes(&options.notes));
     if let Some(setup) = &setup {
         setup.prepare(&mut world)?;
         files = Script::files_after(&world, &files);
+    }
+    // The setup script may start a server, or stop one on purpose.
+    if let Some(server) = missing.into_iter().find(|ix| world.node(*ix).is_none())
+        && matches!(options.source, ClusterSource::Lab(_))
+        && !options.notes.has_server_error()
+    {
+        let mut error = start_error(&spec, server, started_at);
+        mask_args(error.args.iter_mut(), Some(&spec));
+        options.notes.add_diagnostic(error, lang);
     }
     if matches!(options.tool, Tool::Check { .. }) {
         *outage = diagnose(&world, &spec, create.as_ref(), setup, options);

@@ -1,7 +1,7 @@
 //! Connections to the control port, which takes `SLOTLAB` commands even while no server runs.
 
 use super::{Reader, Simulation, SocketId, commands};
-use slotlab::primitives::request::{Limits, Requests};
+use slotlab::primitives::request::{HTTP_WORDS, Limits, Requests};
 use slotlab::primitives::{Argv, Reply};
 use slotlab::sim::ClientId;
 
@@ -13,6 +13,8 @@ pub(super) struct ControlReader {
     requests: Requests,
     /// The bytes received since the last complete request.
     pending_bytes: usize,
+    /// Whether it has sent an HTTP request, after which its input is discarded.
+    is_http: bool,
 }
 
 impl ControlReader {
@@ -22,8 +24,13 @@ impl ControlReader {
         self.pending_bytes += bytes.len();
         let limits = || Limits { largest_bulk: MAX_REQUEST_BYTES as u64, ..Limits::default() };
         let mut complete = Vec::new();
-        while let Some(argv) = self.requests.next(limits()).ok()? {
+        while !self.is_http
+            && let Some(argv) = self.requests.next(limits()).ok()?
+        {
             self.pending_bytes = 0;
+            self.is_http = argv.first().is_some_and(|name| {
+                HTTP_WORDS.iter().any(|word| name.eq_ignore_ascii_case(word.as_bytes()))
+            });
             complete.push(argv);
         }
         (self.pending_bytes <= MAX_REQUEST_BYTES).then_some(complete)
@@ -42,7 +49,12 @@ impl Simulation {
         let (client, Reader::Control(reader)) = (connection.client, &mut connection.reader) else {
             return;
         };
-        let Some(requests) = reader.read(bytes) else {
+        let requests = reader.read(bytes);
+        if reader.is_http {
+            self.collector.answers.remove(&client);
+            return self.collector.disconnected.push((client, false));
+        }
+        let Some(requests) = requests else {
             self.collector.queue_reply(client, &commands::error("Protocol error"));
             return self.collector.disconnected.push((client, false));
         };

@@ -21,7 +21,7 @@ fn an_element_and_each_of_its_buttons_is_a_test() {
         ("kill host-1a", "kill host-9a", "\"Kill\" does not work"),
         ("start host-1a", "sett a 1", "\"Start\" does not work"),
         ("wait 25 s", "wait 25", "`wait 25`"),
-        ("keys=", "task='It's down' keys=", "`down`"),
+        ("keys=", "task='It's down' keys=", "check its quotes"),
         ("host-1a |", "host-1a \\|", "\"Start\" does not work"),
         ("Start: ", "Start:", "has no label"),
         (" figure", "", "needs the option"),
@@ -126,9 +126,19 @@ fn a_still_of_another_link_fails_and_two_articles_cannot_share_a_file() {
 }
 
 #[test]
-fn an_element_that_closes_itself_gets_a_warning() {
-    let (code, printed, errors) = test("self-closing", "<slotlab-lab figure />\n\nText.\n", &[]);
-    assert!(code == 0 && (printed + &errors).contains("hides what follows it"));
+fn an_element_without_its_closing_tag_fails() {
+    for tag in
+        ["<slotlab-lab figure />", "<slotlab-hash figure>", "<slotlab-lab lesson=\"crossslot\">"]
+    {
+        let (code, printed, _) = test("self-closing", &format!("{tag}\n\nText.\n"), &[]);
+        assert!(code == 1 && printed.contains("hides what follows it"), "{printed}");
+    }
+}
+
+#[test]
+fn a_bar_inside_quotes_belongs_to_its_button() {
+    let text = r#"<slotlab-lab figure buttons='Set: set k "a | b: c" | Get: get k'></slotlab-lab>"#;
+    assert_eq!(test("quoted-bar", text, &[]).1, "FILE: 3 passed, 0 failed\n");
 }
 
 #[test]
@@ -188,22 +198,23 @@ fn an_element_in_a_quotation_has_the_attributes_of_all_its_lines() {
 }
 
 #[test]
-fn a_tag_that_markdown_splits_gets_a_warning() {
-    let warns = |extension: &str, text: &str| {
+fn a_tag_that_markdown_splits_fails() {
+    let fails = |extension: &str, text: &str| {
         let path = temporary_file(&format!("articles/split.{extension}"), text);
-        let (_, out, errors) = slotlab(&["test", &path]);
-        (out + &errors).contains("shows this tag as text")
+        let (code, out, _) = slotlab(&["test", &path]);
+        code == 1 && out.contains("shows this tag as text")
     };
     for text in [
         "<slotlab-lab figure\n></slotlab-lab>",
         "<slotlab-lab figure\n\n  view=\"hosts\"></slotlab-lab>",
         "<slotlab-hash figure\n></slotlab-hash>",
+        "<slotlab-lab lesson=\"crossslot\"\n></slotlab-lab>",
         "| A |\n|---|\n| <slotlab-lab figure buttons=\"A: kill 7001 | B: kill 7002\"></slotlab-lab> |",
     ] {
-        assert!(warns("md", text) && !warns("html", text), "{text}");
+        assert!(fails("md", text) && !fails("html", text), "{text}");
     }
-    assert!(!warns("mdx", "<slotlab-lab figure\n></slotlab-lab>"));
-    assert!(!warns("md", "<div>\n<slotlab-lab figure\n  view=\"hosts\"></slotlab-lab>\n</div>"));
+    assert!(!fails("mdx", "<slotlab-lab figure\n></slotlab-lab>"));
+    assert!(!fails("md", "<div>\n<slotlab-lab figure\n  view=\"hosts\"></slotlab-lab>\n</div>"));
 }
 
 #[test]

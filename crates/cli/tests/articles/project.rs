@@ -93,7 +93,7 @@ fn src_is_found_where_the_site_publishes_it_and_names_the_project() {
     for (folder, name, expected, message) in [
         ("demo", "demo", 0, "1 passed"),
         ("demo", "slotlab", 0, "1 passed"),
-        ("beside", "beside", 0, "does not publish"),
+        ("beside", "beside", 2, "does not publish"),
         ("none", "", 2, "public"),
     ] {
         let text = format!("src=./{folder}/compose.yml\n$ docker stop {name}-a-1\n{name}-a-1");

@@ -236,3 +236,20 @@ fn a_comment_that_only_resembles_a_wait_gets_a_warning() {
         assert_eq!((code, printed.contains("not read as a wait")), (0, is_unclear), "{lines}");
     }
 }
+
+#[test]
+fn an_exercise_cannot_wait_longer_than_a_part_lasts() {
+    for (lines, line) in [
+        ("```begin\nwait 21601 s\n```", 6),
+        ("```do\nwait 4 h\nwait 4 h\n```", 7),
+        ("```predict\nWho?\n- a => state == ok\n- b => state == down\n> wait 9999999 s\n```", 9),
+        ("```check\n- Up => state == ok\n```\n```solution\nwait 9999999 s\n```", 9),
+    ] {
+        // The unknown block ends a test that accepts the wait.
+        let text =
+            format!("---\ntitle: Long\n---\n## Part\n{lines}\n```begin\n```\n```unknown\n```\n");
+        let (code, printed, _) = test("long-wait", &text, &["--seeds", "1"]);
+        assert!(code != 0 && printed.contains("at most 6 hours"), "{printed}");
+        assert!(printed.contains(&format!("FILE:{line}:")), "{printed}");
+    }
+}

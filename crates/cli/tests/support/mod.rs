@@ -76,8 +76,12 @@ impl Served {
         served
     }
     /// Sends Ctrl-C, and returns what the process printed on standard error. Needs `Need::Shell`.
-    pub(crate) fn end(mut self) -> String {
-        let kill = format!("kill -INT {}", self.process.id());
+    pub(crate) fn end(self) -> String {
+        self.end_with("INT")
+    }
+    /// Like `end`, with this signal.
+    pub(crate) fn end_with(mut self, signal: &str) -> String {
+        let kill = format!("kill -{signal} {}", self.process.id());
         let sent = Command::new("sh").args(["-c", &kill]).status();
         assert!(sent.is_ok_and(|status| status.success()), "it can be interrupted");
         let mut said = String::new();

@@ -62,10 +62,12 @@ pub(super) fn replace_with_root_causes(files: &Files, diagnostics: &mut Diagnost
 /// that a line break cut off from its arguments.
 pub(super) fn consequences(diagnostics: &Diagnostics) -> impl Fn(&Diagnostic) -> bool + use<> {
     let split = diagnostics.places(DiagnosticCode::CommandSplit);
-    let lacks_server = diagnostics.has(Code::ConfigFatal);
+    let exits = !diagnostics.places(DiagnosticCode::ContainerExits).is_empty();
+    let lacks_server = exits || diagnostics.has(Code::ConfigFatal);
     move |it| {
         it.is_about_creation() && split.contains(&it.at)
             || lacks_server && it.code.is_any(&[Code::PortUnused, Code::CreateUnknownNode])
+            || exits && it.code.is_any(&[Code::NoRedis, Code::CreateMissing])
     }
 }
 

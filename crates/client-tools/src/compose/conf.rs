@@ -43,6 +43,8 @@ pub(super) struct LoadedConfig {
     unsimulated: Vec<(String, FilePlace)>,
     /// The commands that `rename-command` names, in upper case.
     pub(super) renamed: Vec<(String, FilePlace)>,
+    /// The arguments of `bind` as they are written, with the `-` of an optional address.
+    pub(super) bind: String,
     /// Where each directive was set last.
     directives: BTreeMap<String, FilePlace>,
     /// How many lines were read.
@@ -178,6 +180,9 @@ impl LoadedConfig {
                     Err(complaint) => self.refuse(line, &complaint.to_string(), at, diagnostics),
                 }
             }
+        }
+        if name == "bind" {
+            self.bind = args.join(" ");
         }
         self.directives.insert(name, at.clone());
     }

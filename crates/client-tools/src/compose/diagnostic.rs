@@ -58,6 +58,12 @@ diagnostic_codes! {
     CommandSplit = Error "command-split";
     /// The server rejects the directive `{line}`, which has a shell variable.
     ConfigVariable = Error "config-variable";
+    /// A server must listen on `{address}`, which its container does not have.
+    BindForeign = Error "bind-foreign";
+    /// The containers of `{service}` exit at the start with `{code}`, after printing `{text}`.
+    ContainerExits = Error "container-exits";
+    /// The server of `{service}` never starts, although no container has exited.
+    ServerNotStarted = Error "server-not-started";
 }
 
 impl DiagnosticCode {
@@ -91,6 +97,17 @@ pub struct Diagnostic {
 }
 
 impl Diagnostic {
+    /// The error for a container that exits at the start. It quotes the end of the container's `output`.
+    pub fn container_exits(at: FilePlace, service: &str, code: i32, output: &str) -> Diagnostic {
+        const MAX_WORDS: usize = 50;
+        let words: Vec<&str> = output.split_whitespace().collect();
+        let text =
+            words[words.len().saturating_sub(MAX_WORDS)..].join(" ").chars().take(1000).collect();
+        let args =
+            vec![("service", service.to_owned()), ("code", code.to_string()), ("text", text)];
+        Diagnostic { at, code: DiagnosticCode::ContainerExits, args }
+    }
+
     /// The value of an argument.
     pub fn arg(&self, name: &str) -> Option<&str> {
         self.args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str())

@@ -120,6 +120,15 @@ impl Diagnostics {
         }
         self.add_limit(at, "diagnostics", Diagnostics::MAX);
     }
+    /// Reports a container that exits at the start. Services that exit in the same way share one diagnostic.
+    pub(super) fn add_exit(&mut self, at: &FilePlace, service: &str, code: i32, output: &str) {
+        let new = Diagnostic::container_exits(at.clone(), service, code, output);
+        match self.0.iter_mut().find(|it| it.code == new.code && it.args[1..] == new.args[1..]) {
+            Some(same) if same.args[0].1.split(", ").any(|it| it == service) => {}
+            Some(same) => same.args[0].1.extend([", ", service]),
+            None => self.report(at, new.code, new.args),
+        }
+    }
     /// Reports one of Slotlab's own limits, once per unit, even if the list is full.
     pub(in crate::compose) fn add_limit(&mut self, at: &FilePlace, unit: &'static str, max: usize) {
         let code = DiagnosticCode::LimitExceeded;

@@ -27,16 +27,20 @@ const SETUP_SCRIPT_PATH: &str = "/usr/local/bin/image-setup.sh";
 
 /// Returns the contents of the image with this name.
 pub(super) fn of(name: &str) -> ImageContents {
-    let (path, _) = split(name);
+    let (path, tag) = split(name);
     let last = path.rsplit('/').next().unwrap_or(path);
     let bitnami = path.contains("bitnami");
     let script = match last {
         "redis-cluster" | "valkey-cluster" if path.contains("grokzen") => {
-            include_str!("images/many.sh")
+            include_str!("images/many.sh").to_owned()
         }
-        "redis-cluster" | "valkey-cluster" if bitnami => include_str!("images/cluster.sh"),
-        "redis" | "valkey" if bitnami => include_str!("images/single.sh"),
-        "redis-stack" | "redis-stack-server" => include_str!("images/stack.sh"),
+        "redis-cluster" | "valkey-cluster" if bitnami => {
+            bitnami_script(include_str!("images/cluster.sh"), last, tag)
+        }
+        "redis" | "valkey" if bitnami => {
+            bitnami_script(include_str!("images/single.sh"), last, tag)
+        }
+        "redis-stack" | "redis-stack-server" => include_str!("images/stack.sh").to_owned(),
         "redis" | "valkey" | "keydb" => {
             return ImageContents {
                 name: name.to_owned(),
@@ -61,16 +65,16 @@ pub(super) fn of(name: &str) -> ImageContents {
         }
     };
     let folder = if bitnami { "/bitnami/redis/data" } else { "/data" };
-    let mut files = BTreeMap::from([(SETUP_SCRIPT_PATH.to_owned(), script.to_owned())]);
+    let mut files = BTreeMap::from([(SETUP_SCRIPT_PATH.to_owned(), script.clone())]);
     let mut command = vec![SETUP_SCRIPT_PATH.to_owned()];
     if last.starts_with("redis-stack") {
-        files.insert("/entrypoint.sh".to_owned(), script.to_owned());
+        files.insert("/entrypoint.sh".to_owned(), script.clone());
     }
     if bitnami {
         // Users call the scripts by these paths in their own commands.
         for product in ["redis-cluster", "redis", "valkey-cluster", "valkey"] {
             let folder = format!("/opt/bitnami/scripts/{product}");
-            files.insert(format!("{folder}/run.sh"), script.to_owned());
+            files.insert(format!("{folder}/run.sh"), script.clone());
             files.insert(format!("{folder}/entrypoint.sh"), "exec \"$@\"\n".to_owned());
         }
         command = vec![format!("/opt/bitnami/scripts/{last}/run.sh")];
@@ -85,22 +89,15 @@ pub(super) fn of(name: &str) -> ImageContents {
     }
 }
 
-impl ImageContents {
-    /// For a scripted Valkey image, copies each `VALKEY_*` variable to its `REDIS_*` name unless that is set.
-    pub(super) fn alias_valkey_variables(&self, variables: &mut BTreeMap<String, String>) {
-        let renamed: Vec<(String, String)> = variables
-            .iter()
-            .filter_map(|(name, value)| {
-                let rest = name.strip_prefix("VALKEY_")?;
-                Some((format!("REDIS_{rest}"), value.clone()))
-            })
-            .collect();
-        if self.name.contains("valkey") && !self.files.is_empty() {
-            for (name, value) in renamed {
-                variables.entry(name).or_insert(value);
-            }
-        }
+/// The startup script of a Bitnami image. Those for Valkey read only variables with Valkey's names.
+fn bitnami_script(body: &str, product: &str, tag: &str) -> String {
+    let script = [include_str!("images/bitnami.sh"), body].concat();
+    if product.starts_with("valkey") {
+        let script = script.replace("REDIS_MASTER_", "REDIS_PRIMARY_").replace("REDIS_", "VALKEY_");
+        return format!("#!/bin/sh\nmaster_mode=primary replica_mode=replica is_old=\n{script}");
     }
+    let is_old = if tag.starts_with(['5', '6']) { "yes" } else { "" };
+    format!("#!/bin/sh\nmaster_mode=master replica_mode=slave is_old={is_old}\n{script}")
 }
 
 /// `registry:5000/path/name:tag@digest` as path and tag.

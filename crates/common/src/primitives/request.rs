@@ -11,6 +11,10 @@ use crate::primitives::{Argv, quote};
 use bytes::Bytes;
 use std::fmt;
 
+/// The first words that mark a request as HTTP, probably sent by a web page. Redis closes such a connection, and discards
+/// its pending replies.
+pub const HTTP_WORDS: [&str; 2] = ["post", "host:"];
+
 /// The maximum length of an inline request or a length line whose line ending has not arrived.
 const MAX_LINE_BYTES: usize = 64 * 1024;
 /// The maximum number of arguments in a request.

@@ -1,12 +1,14 @@
 //! Exports a lab as a folder that works without the simulator.
 //!
-//! It contains the project's files, `lab.sh`, which replays the run's actions on real containers (`steps`), the log for
+//! It contains the project's files, `lab.sh`, which replays the run's actions on real containers (`script`), the log for
 //! other programs (`log`), and a README. [`zip()`] packs them. Pictures and the transcript ([`TRANSCRIPT`]) are not
 //! made here: only the page has pictures, and the transcript needs to know who typed what.
 
+mod addresses;
 mod compose_file;
 mod log;
 mod node_ids;
+mod script;
 mod steps;
 mod typed;
 
@@ -32,7 +34,6 @@ pub fn folder(
     if files.is_empty() {
         files.insert("docker-compose.yml", compose_file::compose(world.spec()));
     }
-    files.insert("lab.sh", steps::script(world, entries, lang));
     files.insert("log.json", log::json(world, entries));
     files.insert("log.csv", log::csv(world, entries));
     if files.get("README.md").is_none() {
@@ -40,6 +41,10 @@ pub fn folder(
             files.compose_file().map_or("docker-compose.yml", |(name, _)| name).to_owned();
         files.insert("README.md", readme(world, &compose, lang));
     }
+    let paths: Vec<&str> =
+        files.iter().map(|(path, _)| path).chain(["lab.sh", TRANSCRIPT]).collect();
+    let script = script::text(world, entries, &paths, lang);
+    files.insert("lab.sh", script);
     files.iter().map(|(path, text)| (path.to_owned(), text.to_owned())).collect()
 }
 

@@ -1,12 +1,15 @@
-//! Generates `lab.sh`, a shell script that replays a run's actions on real containers with the same timing.
+//! Generates the steps of `lab.sh`, which replay a run's actions on real containers with the same timing.
 //!
 //! It uses Docker and redis-cli where possible. Network faults use iptables in the containers' namespaces, which needs
 //! root. An action without a real equivalent becomes a comment.
+//!
+//! A typed shell line is never run, since a real machine has other containers, processes and files than the simulated
+//! one. The script repeats what the line did to the project's containers, and the `redis-cli` calls that it made.
 
+use super::addresses::{self, own_namespace};
 use super::node_ids::NodeIds;
 use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
-use crate::i18n::{Lang, word};
 use crate::internal::action::SimAction;
 use crate::internal::event::LogEvent;
 use crate::internal::key_workload::{self, AddKeys};
@@ -14,116 +17,126 @@ use crate::internal::sim::{EntryExt, EntryKind};
 use crate::internal::traffic::is_adding_keys;
 use crate::model::new_address::NewAddress;
 use crate::model::spec::{ContainerIx, Program};
+use crate::primitives::Time;
 use crate::primitives::quote::for_shell;
 use crate::script::sentence;
-use crate::sim::{Entry, EntryId, Group, Place, Rule, Verdict, World};
-use std::collections::BTreeMap;
+use crate::sim::terminal::cli_calls::CliCall;
+use crate::sim::{ClientId, Entry, EntryId, Group, Place, Rule, Verdict, World};
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
-
-/// The shell functions that the generated steps call.
-const HELPERS: &str = r#"cd "$(dirname "$0")" || exit 1
-began=$(date +%s)
-
-# Waits until so many seconds after the start, and says what is done then.
-at() {
-  rest=$(( $1 - $(date +%s) + began ))
-  [ "$rest" -gt 0 ] && sleep "$rest"
-  shift
-  read_ids
-  echo "+ $*"
-  "$@"
-}
-# One that has never run, for it had failed before, is made first.
-start() { docker start "$1" || docker compose up -d "$2"; }
-process() { docker inspect -f '{{.State.Pid}}' "$1"; }
-address() { docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}}' "$1"; }
-# From inside a container nobody can kill its first process.
-crash() { sudo kill -9 "$(process "$1")"; }
-# What the first sends no longer reaches the second. The newest rule comes first, so it decides.
-cut() {
-  for ip in $(address "$1"); do sudo nsenter -t "$(process "$2")" -n iptables -I INPUT -s "$ip" -j "${3:-DROP}"; done
-}
-heal() {
-  for id in $(docker compose ps -q); do sudo nsenter -t "$(process "$id")" -n iptables -F INPUT; done
-}
-
-# Types a line to a program.
-typed() {
-  line=$1
-  shift
-  printf '%s\n' "$line" | "$@"
-}
-# Without a redis-cli on this machine that of the image does.
-cli() {
-  if command -v redis-cli >/dev/null; then redis-cli "$@"; else docker run --rm -i --network host IMAGE redis-cli "$@"; fi
-}
-"#;
+use std::net::SocketAddrV4;
 
 const PAUSED_INSTEAD: &str =
     "Killing this server would end the network that others share, so it is paused instead.";
 
-/// Stands for the image in [`HELPERS`].
-const IMAGE: &str = "IMAGE";
-
-fn image(world: &World) -> &'static str {
-    world.spec().tool_profile(Place::Host).image()
-}
-
-/// Generates the text of `lab.sh`.
-pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
-    let header = format!(
-        "#!/bin/sh\n# {}\n# Containers are called after the project, whatever the folder is called.\n\
-         export COMPOSE_PROJECT_NAME={}\n{}",
-        word(lang, "export-script"),
-        for_shell(&world.spec().project),
-        HELPERS.replace(IMAGE, image(world))
-    );
-    let (mut text, mut ids) = (String::new(), NodeIds::default());
-    let typed = TypedLines::read(entries);
-    let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
-    let mut rules = Vec::new();
+/// The steps of a run. The node IDs that they name are added to `ids`.
+pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> String {
+    let (calls, dropped) = world.cli_calls();
+    let scripts = world.cli_calls().0.map(|call| call.script).collect();
+    let mut steps = Steps {
+        world,
+        on_host: addresses::on_host(world.spec()),
+        typed: TypedLines::read(entries, &scripts),
+        terminals: BTreeMap::new(),
+        script_calls: BTreeMap::new(),
+        lines: Vec::new(),
+    };
+    steps.lines.extend((0 < dropped).then(|| {
+        (
+            world.spec().start,
+            skipped(&format!("the first {dropped} calls of redis-cli were not kept")),
+        )
+    }));
+    let (mut calls, mut rules) = (calls.peekable(), Vec::new());
     for (index, entry) in entries.iter().enumerate() {
-        // Skip actions that a script caused, because replaying the script's own line repeats them.
-        let Some(action) = entry.action().filter(|_| entry.cause.is_none()) else { continue };
-        let told = match action {
-            SimAction::Script { at, line, .. } => {
-                vec![Line::Command(with_input(
-                    typed.answers(entry.id),
-                    &shell_line(world, *at, line),
-                ))]
-            }
-            SimAction::OpenClient { at, argv } => {
-                let cli = cli(world, *at, argv);
-                if reads_commands(argv) {
-                    terminals.insert(entry.id, cli);
-                    Vec::new()
-                } else {
-                    vec![Line::Command(with_input(typed.answers(entry.id), &cli))]
-                }
-            }
-            SimAction::Type { client, line } => match typed.start_of(*client) {
-                Some(start) => terminals
-                    .get(&start)
-                    .map(|cli| Line::Command(with_input(std::slice::from_ref(line), cli)))
-                    .into_iter()
-                    .collect(),
-                None => vec![Line::Comment(line.clone())],
-            },
-            SimAction::AddKeys { at, spec } => key_set_lines(world, *at, spec, &entries[index..]),
-            action => lines(world, entry, action),
-        };
-        let restored = follow_rules(world, &mut rules, action);
-        let seconds = entry.at.micros_since(world.spec().start) / 1_000_000;
-        for line in told.into_iter().chain(restored) {
-            let _infallible = match line {
-                Line::Command(does) => {
-                    writeln!(text, "at {seconds} {}", ids.translate(world, does))
-                }
-                Line::Comment(says) => writeln!(text, "# {seconds} s: {}", says.replace('\n', " ")),
-            };
+        if let Some(action) = entry.action() {
+            let told = steps.of_action(action, &entries[index..]);
+            let restored = follow_rules(world, &mut rules, action);
+            steps.lines.extend(told.into_iter().chain(restored).map(|line| (entry.at, line)));
+        }
+        while let Some(call) = calls.next_if(|call| call.after <= entry.id) {
+            steps.add_call(call);
         }
     }
-    format!("{header}{}\ndocker compose up -d\n{text}", ids.functions(world))
+    let mut text = String::new();
+    for (at, line) in steps.lines {
+        let seconds = at.micros_since(world.spec().start) / 1_000_000;
+        let _infallible = match line {
+            Line::Command(does) => writeln!(text, "at {seconds} {}", ids.translate(world, does)),
+            Line::Comment(says) => writeln!(text, "# {seconds} s: {}", says.replace('\n', " ")),
+        };
+    }
+    text
+}
+
+/// The steps so far, and the programs that later lines may be typed to.
+struct Steps<'a> {
+    world: &'a World,
+    on_host: BTreeSet<SocketAddrV4>,
+    typed: TypedLines,
+    /// The place and arguments of each interactive `redis-cli`, by the entry of its start.
+    terminals: BTreeMap<EntryId, (Place, &'a [String])>,
+    /// The latest call of each shell line, with its index in `lines` and the answers that it has got.
+    script_calls: BTreeMap<ClientId, (&'a CliCall, usize, Vec<String>)>,
+    lines: Vec<(Time, Line)>,
+}
+
+impl<'a> Steps<'a> {
+    /// The lines for the action of the first of `entries`.
+    fn of_action(&mut self, action: &'a SimAction, entries: &[Entry]) -> Vec<Line> {
+        let (world, entry) = (self.world, &entries[0]);
+        let line = match action {
+            SimAction::OpenClient { at, argv } if reads_commands(argv) => {
+                self.terminals.insert(entry.id, (*at, argv));
+                None
+            }
+            SimAction::OpenClient { at, argv } => {
+                Some(self.cli(*at, argv, &typed(self.typed.answers(entry.id))))
+            }
+            SimAction::RunJob { at, argv, stdin } => {
+                Some(self.cli(*at, argv, &piped(stdin.as_deref())))
+            }
+            SimAction::Type { client, line } => self.type_line(*client, line),
+            SimAction::AddKeys { at, spec } => return key_set_lines(world, *at, spec, entries),
+            action => return lines(world, entry, action),
+        };
+        line.into_iter().collect()
+    }
+
+    fn add_call(&mut self, call: &'a CliCall) {
+        self.script_calls.insert(call.script, (call, self.lines.len(), Vec::new()));
+        if call.input.is_some() || !reads_commands(&call.argv) {
+            self.lines
+                .push((call.time, self.cli(call.at, &call.argv, &piped(call.input.as_deref()))));
+        }
+    }
+
+    /// A typed command is a step of its own, and an answer goes to the step that asked for it.
+    fn type_line(&mut self, client: ClientId, line: &str) -> Option<Line> {
+        let input = typed(&[line.to_owned()]);
+        if let Some(start) = self.typed.start_of(client) {
+            return self.terminals.get(&start).map(|(at, argv)| self.cli(*at, argv, &input));
+        }
+        let reader = self.script_calls.get_mut(&client).filter(|(call, ..)| call.input.is_none());
+        let Some(&mut (call, index, ref mut answers)) = reader else {
+            return Some(Line::Comment(line.to_owned()));
+        };
+        if reads_commands(&call.argv) {
+            return Some(self.cli(call.at, &call.argv, &input));
+        }
+        answers.push(line.to_owned());
+        let input = typed(answers);
+        self.lines[index].1 = self.cli(call.at, &call.argv, &input);
+        None
+    }
+
+    /// The step that runs redis-cli, unless it would leave the lab. `input` is the result of [`typed`] or [`piped`].
+    fn cli(&self, at: Place, argv: &[String], input: &str) -> Line {
+        if is_shell(argv) || addresses::stays_in_lab(self.world.spec(), &self.on_host, at, argv) {
+            return Line::Command(format!("{input}{}", cli(self.world, at, argv)));
+        }
+        skipped(&format!("no server of the lab is meant: redis-cli {}", argv.join(" ")))
+    }
 }
 
 /// Keeps `rules` up to date. The script can only flush all rules, so after one is lifted, this returns the lines that
@@ -150,12 +163,24 @@ enum Line {
     Comment(String),
 }
 
-/// A command that runs `program` with these lines as its input.
-fn with_input(lines: &[String], program: &str) -> String {
+/// A step that only says why it is left out.
+fn skipped(why: &str) -> Line {
+    Line::Command(format!(": {}", for_shell(&format!("skipped, {why}"))))
+}
+
+/// The prefix that types these lines to a command.
+fn typed(lines: &[String]) -> String {
     match lines {
-        [] => program.to_owned(),
-        lines => format!("typed {} {program}", for_shell(&lines.join("\n"))),
+        [] => String::new(),
+        lines => format!("typed {} ", for_shell(&lines.join("\n"))),
     }
+}
+
+/// The prefix that pipes this text into a command.
+fn piped(text: Option<&str>) -> String {
+    text.filter(|it| !it.is_empty())
+        .map(|it| format!("piped {} ", for_shell(it)))
+        .unwrap_or_default()
 }
 
 /// Whether other containers use the network of this one.
@@ -177,10 +202,7 @@ fn start(world: &World, ix: ContainerIx) -> String {
 /// Docker cannot change the address that a container's command or configuration names.
 fn new_address(world: &World, fault: &NewAddress) -> Line {
     let directive = fault.directive(|ix| name(world, ix).to_owned());
-    Line::Command(format!(
-        ": {}",
-        for_shell(&format!("skipped, Docker has no equivalent: {directive}"))
-    ))
+    skipped(&format!("Docker has no equivalent: {directive}"))
 }
 
 /// The log tells how many keys of a set were written, but not which. A set that was refused has no result.
@@ -216,6 +238,11 @@ fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
     let docker =
         |does: &str, ix: &ContainerIx| vec![Line::Command(format!("docker {does} {}", named(ix)))];
     match action {
+        SimAction::Start(ix) | SimAction::Remove { node: ix, .. }
+            if world.is_outside_project(*ix) =>
+        {
+            vec![skipped(&format!("{} is not in the Compose project", name(world, *ix)))]
+        }
         SimAction::KillProcess(ix) if shares_its_network(world, *ix) => {
             [Line::Comment(PAUSED_INSTEAD.into())].into_iter().chain(docker("pause", ix)).collect()
         }
@@ -236,14 +263,14 @@ fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
             vec![Line::Command(format!("docker kill {}", names.join(" ")))]
         }
         SimAction::Remove { node, volumes } => {
-            let service = world.spec().container(*node).map_or("", |own| own.service.as_str());
-            let volumes = if *volumes { " -v" } else { "" };
-            vec![Line::Command(format!("docker compose rm -s -f{volumes} {}", for_shell(service)))]
+            let volume =
+                world.spec().container(*node).and_then(|it| it.volume()).filter(|_| *volumes);
+            let volume = volume.map(|it| Line::Command(format!("remove_volume {}", for_shell(it))));
+            [Line::Command(format!("remove {}", named(node)))].into_iter().chain(volume).collect()
         }
         SimAction::LoseDisk(ix) => vec![Line::Command(format!(
-            "docker run --rm --volumes-from {} {} sh -c 'rm -rf /data/*'",
-            named(ix),
-            image(world)
+            "docker run --rm --volumes-from {} \"$image\" sh -c 'rm -rf /data/*'",
+            named(ix)
         ))],
         SimAction::Rule(rule) => network_rule_lines(world, rule),
         SimAction::Heal | SimAction::Lift(_) => vec![Line::Command("heal".into())],
@@ -258,18 +285,9 @@ fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
         | SimAction::CancelAddKeys
         | SimAction::SetTraffic { .. }
         | SimAction::InvalidScript { .. } => vec![Line::Comment(sentence(world, entry))],
-        SimAction::RunJob { at, argv, stdin } => {
-            let job = cli(world, *at, argv);
-            match stdin {
-                None => vec![Line::Command(job)],
-                Some(text) => {
-                    let line = format!("printf %s {} | {job}", for_shell(text));
-                    vec![Line::Command(format!("sh -c {}", for_shell(&line)))]
-                }
-            }
-        }
         SimAction::Shell { line, .. } => vec![Line::Comment(format!("$ {line}"))],
         SimAction::OpenClient { .. }
+        | SimAction::RunJob { .. }
         | SimAction::Script { .. }
         | SimAction::AddKeys { .. }
         | SimAction::CopyFiles { .. }
@@ -290,17 +308,6 @@ fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
     }
 }
 
-/// A line of the terminal's shell. On the host `eval` keeps its variables for the next one.
-fn shell_line(world: &World, at: Place, line: &str) -> String {
-    let line = for_shell(line);
-    match at {
-        Place::Host => format!("eval {line}"),
-        Place::Container(ix) => {
-            format!("docker exec -i {} sh -c {line}", for_shell(name(world, ix)))
-        }
-    }
-}
-
 /// The container's name in Docker.
 fn name(world: &World, ix: ContainerIx) -> &str {
     world.spec().container(ix).map_or("", |container| &container.name)
@@ -313,16 +320,27 @@ fn port(world: &World, ix: ContainerIx) -> String {
     }
 }
 
-/// The command that runs redis-cli with these arguments at `at`. In a container, an `argv` that begins with `sh` runs
-/// the shell instead.
+/// Whether a job's arguments are those of a container's own shell, and not of redis-cli.
+fn is_shell(argv: &[String]) -> bool {
+    argv.first().is_some_and(|word| word == "sh")
+}
+
+/// The command that runs redis-cli with these arguments at `at`.
 fn cli(world: &World, at: Place, argv: &[String]) -> String {
-    let words: Vec<String> = argv.iter().map(|word| for_shell(word)).collect();
-    let program = if argv.first().is_some_and(|word| word == "sh") { "" } else { "redis-cli " };
-    match at {
-        Place::Host => format!("cli {}", words.join(" ")),
-        Place::Container(ix) => {
-            format!("docker exec -i {} {program}{}", for_shell(name(world, ix)), words.join(" "))
+    let words = argv.iter().map(|word| for_shell(word)).collect::<Vec<_>>().join(" ");
+    let program = if is_shell(argv) { "" } else { "redis-cli " };
+    match (at, own_namespace(world.spec(), at)) {
+        (Place::Container(ix), _) if !world.is_outside_project(ix) => {
+            format!("docker exec -i {} {program}{words}", for_shell(name(world, ix)))
         }
+        (_, Some(namespace)) => {
+            let network = namespace
+                .addresses
+                .first()
+                .and_then(|it| world.spec().networks.get(usize::from(it.0.0)));
+            format!("cli_in {} {words}", for_shell(network.map_or("none", |it| &it.name)))
+        }
+        (_, None) => format!("cli {words}"),
     }
 }
 
@@ -348,8 +366,9 @@ fn network_rule_lines(world: &World, rule: &Rule) -> Vec<Line> {
             let home = |ix| world.spec().container(ix).map(|container| container.namespace);
             let names = [from, to].map(|ix| for_shell(name(world, ix)));
             let cut = format!("cut {} {}{target}", names[0], names[1]);
-            // iptables cannot separate servers that share an address.
-            lines.push(if home(from) == home(to) {
+            let is_on_host = own_namespace(world.spec(), Place::Container(to)).is_none();
+            // iptables cannot separate servers that share an address, and the host's firewall is not the lab's.
+            lines.push(if home(from) == home(to) || is_on_host {
                 Line::Comment(cut)
             } else {
                 Line::Command(cut)

@@ -1,10 +1,10 @@
 //! Collects the lines that were typed into each redis-cli of a run, so that `lab.sh` can pipe them into that program.
 
 use crate::cli::args::reads_commands;
-use crate::internal::action::{ScriptMode, SimAction};
+use crate::internal::action::SimAction;
 use crate::internal::sim::EntryExt;
 use crate::sim::{ClientId, Entry, EntryId, Who};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The lines typed into each program that the user started, by the log entry of its start.
 #[derive(Default)]
@@ -16,8 +16,8 @@ pub(super) struct TypedLines {
 impl TypedLines {
     /// Matches clients to the entries that started them. A program that runs a command is identified by its first
     /// output. An interactive one prints nothing before its first line, so that line goes to the oldest one that has
-    /// had no input.
-    pub(super) fn read(entries: &[Entry]) -> TypedLines {
+    /// had no input. What was typed to `scripts` is left out.
+    pub(super) fn read(entries: &[Entry], scripts: &BTreeSet<ClientId>) -> TypedLines {
         let mut typed = TypedLines::default();
         // The interactive programs that have had no input yet.
         let mut fresh: Vec<EntryId> = Vec::new();
@@ -27,14 +27,8 @@ impl TypedLines {
                 (Some(SimAction::OpenClient { argv, .. }), _) if reads_commands(argv) => {
                     fresh.push(entry.id);
                 }
-                (
-                    Some(
-                        SimAction::OpenClient { .. }
-                        | SimAction::Script { mode: ScriptMode::Terminal, .. },
-                    ),
-                    _,
-                ) => programs.push(entry.id),
-                (Some(SimAction::Type { client, line }), _) => {
+                (Some(SimAction::OpenClient { .. }), _) => programs.push(entry.id),
+                (Some(SimAction::Type { client, line }), _) if !scripts.contains(client) => {
                     if !typed.started.contains_key(client) && !fresh.is_empty() {
                         typed.started.insert(*client, fresh.remove(0));
                     }

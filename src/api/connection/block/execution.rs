@@ -114,22 +114,27 @@ fn type_at_prompt(command: &BlockCommand, session: &mut Session) {
     let first = command.output.iter().map(|it| it.trim()).find(|it| !it.is_empty()).unwrap_or("");
     let expects_error = CONNECTION_ERRORS.iter().any(|it| first.starts_with(it));
     let (text, target) = (command.text.clone(), command.target.as_str());
-    let is_strict = command.strict || command.refusals.stopped_node;
     // The console stays connected to a node that has been failed over only while its panel is open.
     let was_open = session.page.open.console;
-    session.page.open.console |= expects_error || is_strict && !matches!(target, "" | "shell");
+    session.page.open.console |= expects_error || !matches!(target, "" | "shell");
     if expects_error && target.is_empty() {
         enter(session, Command { text, reader: Reader::Any });
     } else {
-        type_command(session, text, target, is_strict || expects_error, command.ignores_redirects);
+        type_command(session, text, target, command.ignores_redirects);
     }
     session.page.open.console = was_open;
+}
+
+/// Sends Ctrl-C.
+pub(in crate::api::connection) fn interrupt(session: &mut Session) {
+    session.typing.set(String::new());
+    session.update(Msg::Press(PromptKey::Interrupt));
 }
 
 /// Skips a command: creates the folder that it would have unpacked, and returns the note for the reader.
 fn skip(command: &BlockCommand, session: &mut Session) -> Vec<String> {
     if let Some(folder) = unpacked_folder(&command.text) {
-        type_command(session, format!("mkdir -p {folder}/src"), "shell", false, false);
+        type_command(session, format!("mkdir -p {folder}/src"), "shell", false);
     }
     command.skip_reason.iter().map(|id| i18n::word(session.page.lang, id)).collect()
 }
@@ -217,10 +222,8 @@ impl Execution {
         if self.command.skip_reason.is_none() {
             self.compare(session, uncut);
         }
-        // Send Ctrl-C if the article shows it, or if a question would stay unanswered in a test.
-        if is_interrupted || self.command.strict && self.reply.unanswered.is_some() {
-            session.typing.set(String::new());
-            session.update(Msg::Press(PromptKey::Interrupt));
+        if is_interrupted {
+            interrupt(session);
         }
         if session.run.as_ref().is_some_and(|run| self.started + MAX_NARRATED < run.world().now()) {
             skip_narration(session);

@@ -20,8 +20,11 @@ pub(crate) const REPLAY: &str = "replay";
 
 /// Parses a script into lines, or returns a message if it is too long.
 pub(crate) fn lines(script: &str, lang: Lang) -> Result<Vec<LessonLine>, String> {
-    let lines =
-        script.split('\n').flat_map(commands).map(str::trim).filter(|line| !line.is_empty());
+    let lines = script
+        .split('\n')
+        .flat_map(|it| split_unquoted(it, ';'))
+        .map(str::trim)
+        .filter(|line| !line.is_empty());
     let lines: Vec<LessonLine> = lines.map(crate::teach::loose_line).collect();
     let waits = lines.iter().map(|line| if let LessonLine::Wait(span) = line { *span } else { 0 });
     if MAX_LINES < lines.len() || LONGEST_US < waits.fold(0, u64::saturating_add) {
@@ -31,14 +34,14 @@ pub(crate) fn lines(script: &str, lang: Lang) -> Result<Vec<LessonLine>, String>
     Ok(lines)
 }
 
-/// Splits a line at its semicolons, except for those inside a quoted argument.
-fn commands(line: &str) -> Vec<&str> {
+/// Splits a text at an ASCII `separator`, except inside a quoted argument.
+pub(super) fn split_unquoted(line: &str, separator: char) -> Vec<&str> {
     let (mut all, mut start, mut quoted_until) = (Vec::new(), 0, 0);
     for (at, letter) in line.char_indices() {
         if at < quoted_until {
             continue;
         }
-        if letter == ';' {
+        if letter == separator {
             all.push(&line[start..at]);
             start = at + 1;
         } else if line[..at].ends_with(' ') {
@@ -59,7 +62,11 @@ fn quoted_length(text: &str) -> Option<usize> {
         !was_escaped && *letter == quote
     };
     let end = text.char_indices().skip(1).find(closes)?.0 + 1;
-    text[end..].chars().next().is_none_or(|it| matches!(it, ';' | ' ' | '\r')).then_some(end)
+    text[end..]
+        .chars()
+        .next()
+        .is_none_or(|it| matches!(it, ';' | '|' | ' ' | '\r' | '\n'))
+        .then_some(end)
 }
 
 /// Parses a time, by default in seconds, into microseconds, or returns an error message.

@@ -99,7 +99,9 @@ pub(crate) fn sends_commands(buttons: &[FigureButton]) -> bool {
 pub(crate) fn parse_buttons(option: &str, lang: Lang) -> Result<Vec<FigureButton>, String> {
     let option = option.trim().trim_matches('|');
     let mut found: Vec<(&str, String)> = Vec::new();
-    for piece in option.split('|').filter(|_| !option.is_empty()) {
+    for piece in
+        article_script::split_unquoted(option, '|').into_iter().filter(|_| !option.is_empty())
+    {
         match (split_label(piece), found.last_mut()) {
             (Some((label, script)), _) => found.push((label, script.to_owned())),
             // This bar belongs to the script, as in `partition A | B`.

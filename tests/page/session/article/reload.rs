@@ -10,14 +10,14 @@ use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 
 /// An embed's backend, and what its page has last heard.
-struct Frame {
+pub(super) struct Frame {
     backend: Backend,
     work: EmbedWork,
-    replies: Vec<Value>,
+    pub(super) replies: Vec<Value>,
 }
 
 impl Frame {
-    fn open(options: &[(&str, &str)]) -> Frame {
+    pub(super) fn open(options: &[(&str, &str)]) -> Frame {
         let (backend, _) = Backend::new(article(options, &[]), Gauges { wall: || 0, memory: || 0 });
         let mut frame = Frame { backend, work: EmbedWork::Nothing, replies: Vec::new() };
         frame.send(Request::ConnectArticle);
@@ -31,7 +31,7 @@ impl Frame {
     }
 
     /// Sends a request of the article. Returns the work after each frame in which it was unanswered.
-    fn ask(&mut self, request: &Value) -> Vec<EmbedWork> {
+    pub(super) fn ask(&mut self, request: &Value) -> Vec<EmbedWork> {
         self.send(Request::Article(request.to_string()));
         let mut meanwhile = Vec::new();
         while self.replies.iter().all(|reply| reply["id"] != request["id"]) {

@@ -165,6 +165,7 @@ wrong-predict = a prediction needs a question, at least two choices (-), and an 
 wrong-check-line = a line must start with - for what must become true, or ! for what must stay true
 wrong-no-goal = there is no goal: start a line with -
 wrong-no-right = no answer is marked correct: start one with *
+wrong-long-wait = the waits of a block may add up to at most { $hours } hours
 wrong-no-span = expected a duration after { $name }, such as 10 s
 wrong-nested = blocks cannot be nested
 wrong-open-block = this block is not closed

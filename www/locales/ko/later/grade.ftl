@@ -162,6 +162,7 @@ wrong-predict = 예측에는 질문, 선택지(-) 두 개 이상, 일어나는 �
 wrong-check-line = 달성할 조건은 -로, 지켜야 할 조건은 !로 시작합니다
 wrong-no-goal = 달성할 조건이 없습니다. -로 시작하는 줄을 추가하세요
 wrong-no-right = 정답이 없습니다. 정답은 *로 시작합니다
+wrong-long-wait = 한 블록의 wait는 모두 합쳐 { $hours }시간을 넘을 수 없습니다
 wrong-no-span = { $name } 뒤에는 10 s 같은 시간을 씁니다
 wrong-nested = 블록 안에서 다른 블록이 시작됩니다
 wrong-open-block = 여기서 시작한 블록이 닫히지 않았습니다

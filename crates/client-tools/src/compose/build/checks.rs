@@ -3,6 +3,7 @@
 
 use super::namespaces::Namespaces;
 use super::{PlannedContainer, server::BuiltServer};
+use crate::compose::diagnostic::DiagnosticCode;
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::model::config::EndpointType;
 use crate::model::spec::{Namespace, Restart};
@@ -38,6 +39,7 @@ pub(super) fn check(
     check_host_port_conflicts(planned, spaces, diagnostics);
     for server in &servers {
         check_config(server, &servers, spaces, diagnostics);
+        check_bind(server, spaces, diagnostics);
         check_published_ports(server, &servers, spaces, diagnostics);
     }
     check_shared_resources(&servers, diagnostics);
@@ -177,6 +179,31 @@ fn check_config(
         if on && config.bind.is_empty() {
             diagnostics.add(at, Code::ProtectedMode, []);
         }
+    }
+}
+
+/// Reports a `bind` address that the container does not have. One that begins with `-` is optional.
+fn check_bind(server: &ServerContainer, spaces: &Namespaces, diagnostics: &mut Diagnostics) {
+    let namespace = spaces.of(server.ix);
+    // On another machine, Docker may assign another address of the same range.
+    let may_be = |own: Ipv4Addr, ip: Ipv4Addr| {
+        own == ip || !namespace.drawn.is_empty() && own.octets()[0] == ip.octets()[0]
+    };
+    let is_foreign = |ip: &Ipv4Addr| {
+        !ip.is_loopback()
+            && !ip.is_unspecified()
+            && !namespace.addresses.iter().any(|it| may_be(it.1, *ip))
+    };
+    let foreign =
+        server.built.loaded.bind.split(' ').filter_map(|word| word.parse().ok()).find(is_foreign);
+    if let Some(ip) =
+        foreign.filter(|_| namespace.owner.is_some() && !namespace.addresses.is_empty())
+    {
+        diagnostics.report(
+            server.built.place("bind"),
+            DiagnosticCode::BindForeign,
+            vec![("address", ip.to_string())],
+        );
     }
 }
 

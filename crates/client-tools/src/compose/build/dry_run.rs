@@ -48,14 +48,23 @@ pub(super) struct DryRun {
     pub(super) unknown: Vec<String>,
     /// Whether the script does more than sleep and run one `redis-cli`.
     pub(super) needs_shell: bool,
-    /// Whether it ends by itself.
-    pub(super) ends: bool,
+    /// Its exit code, if it ends by itself.
+    pub(super) exit_code: Option<i32>,
+    /// What it printed since its last system call.
+    pub(super) printed: String,
     /// Whether it exceeded the limits of the dry run.
     pub(super) exceeded_limit: bool,
     /// A command that deletes files in a way that is not simulated.
     deletion: Option<String>,
     /// The scripts with CRLF line ends that it runs.
     pub(super) crlf_scripts: Vec<String>,
+}
+
+impl DryRun {
+    /// Whether it ends by itself.
+    pub(super) fn ends(&self) -> bool {
+        self.exit_code.is_some()
+    }
 }
 
 /// The behaviour of a script when its container restarts and its server is then killed.
@@ -108,7 +117,7 @@ pub(super) fn dry_run_restart(mut start: Start) -> SecondStart {
     SecondStart {
         files: run.files().clone(),
         deletion: found.deletion.or(reset.map(str::to_owned)),
-        fails: again.ends && again.servers.is_empty() && again.last.is_none(),
+        fails: again.ends() && again.servers.is_empty() && again.last.is_none(),
         is_supervised: is_repeated || run.has_supervisor(),
     }
 }
@@ -122,11 +131,13 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
             break;
         }
         let pause = run.resume();
-        found.needs_shell |= !run.take_printed().is_empty();
+        let printed = run.take_printed();
+        found.needs_shell |= !printed.is_empty();
+        found.printed = printed.into_iter().map(|(_, text)| text).collect();
         let ask = match pause {
             Pause::Ask(ask) => ask,
-            Pause::Ended(_) => {
-                found.ends = true;
+            Pause::Ended(code) => {
+                found.exit_code = Some(code);
                 return found;
             }
             Pause::Spent => break,

@@ -95,7 +95,6 @@ pub(super) fn recipe(
     for (name, value) in &image.variables {
         variables.entry(name.clone()).or_insert_with(|| value.clone());
     }
-    image.alias_valkey_variables(&mut variables);
     let folder = service.working_dir.clone().unwrap_or_else(|| image.folder.clone());
     let text = |(path, text): (&String, &String)| (path.clone(), Arc::from(text.as_str()));
     let files = Arc::new(image.files.iter().map(text).gather());
@@ -260,6 +259,9 @@ impl StartTemplate {
     ) -> Launched {
         let at = command_place(service);
         self.report_script_problems(&found, service, diagnostics);
+        if let Some(code) = self.failure_before_server(&start, &found, diagnostics) {
+            diagnostics.add_exit(at, &service.name, code, &found.printed);
+        }
         let unclear = !found.unknown.is_empty() || found.exceeded_limit;
         let is_sentinel = |server: &StartedServer| {
             server.argv[0] == "redis-sentinel"
@@ -275,24 +277,24 @@ impl StartTemplate {
                 [] => Launched { unclear, ..Launched::only(Launch::Other) },
                 [CliCall { argv, input, sleep, .. }]
                     if !found.needs_shell
-                        && found.ends
+                        && found.ends()
                         && !self.variables.contains_key("REDISCLI_AUTH") =>
                 {
                     let (argv, stdin) = (argv.clone(), input.clone());
                     Launched::only(Launch::Cli { argv, stdin, sleep: *sleep })
                 }
                 _ => {
-                    let ends = found.ends;
+                    let ends = found.ends();
                     let shell = Launch::Shell { start: Arc::new(start), calls: found.calls, ends };
                     Launched { unclear, ..Launched::only(shell) }
                 }
             };
         }
-        if found.ends && found.last.is_none() {
+        if found.ends() && found.last.is_none() {
             diagnostics.add(at, Code::ShellEnds, [("service", service.name.clone())]);
         }
         let mut additional: Vec<Launch> = found.servers.iter().filter(real).map(server).collect();
-        let ends = found.ends;
+        let ends = found.ends();
         let shell =
             || Launch::Shell { start: Arc::new(start.clone()), calls: found.calls.clone(), ends };
         let first = match &found.last {
@@ -307,6 +309,31 @@ impl StartTemplate {
             None => shell(),
         };
         Launched { first, additional, unclear, sentinel }
+    }
+
+    /// The exit code of a script that fails before it starts its server, if no guess of the dry run has led to that.
+    fn failure_before_server(
+        &self,
+        start: &Start,
+        found: &DryRun,
+        diagnostics: &Diagnostics,
+    ) -> Option<i32> {
+        const NOT_FOUND: i32 = 127;
+        let is_certain = self.image.has_redis
+            && !self.image.has_unknown_changes
+            && found.unknown.is_empty()
+            && found.calls.is_empty()
+            && found.servers.is_empty();
+        let code = found.exit_code.filter(|code| *code != 0 && is_certain)?;
+        let is_run = |path: &str| start.argv.iter().any(|word| word.contains(program(path)));
+        let scripts = start.files.iter().filter(|(path, _)| is_run(path)).map(|(_, text)| text);
+        // Another job, such as a backup, may fail only because the simulation lacks its files.
+        let is_server = start
+            .argv
+            .iter()
+            .chain(scripts)
+            .any(|text| text.contains("redis-server") || text.contains("valkey-server"));
+        (is_server || code == NOT_FOUND && !diagnostics.has(Code::PathOutside)).then_some(code)
     }
 
     /// Reports the problems found in the dry run of a script.

@@ -1,18 +1,12 @@
-#!/bin/sh
 # An image of a cluster's node that is set up by variables: it waits until the others have addresses; one of
 # them, the creator, joins all.
-is_yes() {
-    case "$1" in
-    [Yy][Ee][Ss] | [Tt][Rr][Uu][Ee] | 1) return 0 ;;
-    esac
-    return 1
-}
 port=${REDIS_PORT_NUMBER:-${REDIS_PORT:-6379}}
+[ -f "$REDIS_NODES_FILE" ] && REDIS_NODES=$(cat "$REDIS_NODES_FILE")
 nodes=$(echo "$REDIS_NODES" | tr ',;' '  ')
-if [ -z "$nodes" ] && ! is_yes "$REDIS_CLUSTER_CREATOR"; then
-    echo "REDIS_NODES is required" >&2
-    exit 1
-fi
+[ -n "$nodes" ] || invalid "REDIS_NODES is required."
+case "$REDIS_CLUSTER_SLEEP_BEFORE_DNS_LOOKUP" in
+-[1-9]*) invalid "REDIS_CLUSTER_SLEEP_BEFORE_DNS_LOOKUP is negative." ;;
+esac
 create() {
   list=
   for node in $nodes; do
@@ -28,20 +22,25 @@ create() {
   yes yes | redis-cli --cluster create $list --cluster-replicas "${REDIS_CLUSTER_REPLICAS:-1}" --cluster-yes
 }
 # In older images the creator runs no server, and so needs no password setting.
-if is_yes "$REDIS_CLUSTER_CREATOR" && [ -z "$REDIS_PASSWORD$ALLOW_EMPTY_PASSWORD" ]; then
+if [ -n "$is_old" ] && is_yes "$REDIS_CLUSTER_CREATOR" && [ -z "$is_invalid$REDIS_PASSWORD$ALLOW_EMPTY_PASSWORD" ]; then
   create
   exit
 fi
-if [ -z "$REDIS_PASSWORD" ] && ! is_yes "$ALLOW_EMPTY_PASSWORD"; then
-    echo "The REDIS_PASSWORD environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes to allow a blank password. This is only recommended for development environments." >&2
-    exit 1
+needs_password REDIS_PASSWORD "$REDIS_PASSWORD"
+if ! is_yes "${REDIS_CLUSTER_DYNAMIC_IPS:-yes}" && [ -z "$REDIS_CLUSTER_ANNOUNCE_IP" ]; then
+    invalid "REDIS_CLUSTER_ANNOUNCE_IP is required when dynamic IPs are off."
 fi
+# The image does not check these, but the server exits without them.
+if is_yes "$REDIS_TLS_ENABLED" && { [ -z "$REDIS_TLS_CERT_FILE" ] || [ -z "$REDIS_TLS_KEY_FILE" ]; }; then
+    invalid "TLS needs REDIS_TLS_CERT_FILE and REDIS_TLS_KEY_FILE."
+fi
+[ -z "$is_invalid" ] || exit 1
 address=$(hostname -i | awk '{ print $1 }')
 if is_yes "${REDIS_CLUSTER_DYNAMIC_IPS:-yes}"; then
     for node in $nodes; do
         until getent hosts "${node%%:*}" >/dev/null; do sleep 5; done
     done
-elif [ -n "$REDIS_CLUSTER_ANNOUNCE_IP" ]; then
+else
     address=$REDIS_CLUSTER_ANNOUNCE_IP
 fi
 set -- --port "$port" --cluster-enabled yes --cluster-config-file nodes.conf \

@@ -20,7 +20,7 @@ use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route, route};
-use crate::primitives::request::{Limits, Malformed};
+use crate::primitives::request::{HTTP_WORDS, Limits, Malformed};
 use crate::primitives::resp::Protocol;
 use crate::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
@@ -138,9 +138,7 @@ impl Node {
         if argv.is_empty() {
             return;
         }
-        if ["host:", "post"].iter().any(|word| is(&argv[0], word)) {
-            // This is an HTTP request, probably a cross-protocol attack by a web page. Close and discard pending
-            // replies.
+        if HTTP_WORDS.iter().any(|word| is(&argv[0], word)) {
             return self.close_at_once(now, conn, out);
         }
         let command = match look_up(self.profile, &argv) {

@@ -31,7 +31,7 @@ pub(crate) mod expected_keys;
 mod key_index;
 mod lookup;
 mod operation;
-mod paged;
+pub(in crate::sim) mod paged;
 mod record;
 mod survival;
 

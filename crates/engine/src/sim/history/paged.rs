@@ -12,7 +12,7 @@ struct Page<T> {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Paged<T> {
+pub(in crate::sim) struct Paged<T> {
     pages: Arc<VecDeque<Arc<Page<T>>>>,
     start: u64,
     end: u64,
@@ -27,22 +27,22 @@ impl<T> Default for Paged<T> {
 
 impl<T: Clone> Paged<T> {
     /// The index of the oldest item that is kept.
-    pub(super) fn start(&self) -> u64 {
+    pub(in crate::sim) fn start(&self) -> u64 {
         self.start
     }
     /// The index of the next item.
-    pub(super) fn end(&self) -> u64 {
+    pub(in crate::sim) fn end(&self) -> u64 {
         self.end
     }
-    pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + Clone {
+    pub(in crate::sim) fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + Clone {
         self.pages.iter().flat_map(|page| &page.items)
     }
-    pub(super) fn get(&self, index: u64) -> Option<&T> {
+    pub(in crate::sim) fn get(&self, index: u64) -> Option<&T> {
         let offset = index.checked_sub(self.start)? as usize;
         self.pages.get(offset / PAGE_LEN)?.items.get(offset % PAGE_LEN)
     }
     /// Returns an item mutably, and adds `more_bytes` to the list's size estimate for the caller's change.
-    pub(super) fn get_mut(&mut self, index: u64, more_bytes: usize) -> Option<&mut T> {
+    pub(in crate::sim) fn get_mut(&mut self, index: u64, more_bytes: usize) -> Option<&mut T> {
         let offset = index.checked_sub(self.start)? as usize;
         let page = Arc::make_mut(Arc::make_mut(&mut self.pages).get_mut(offset / PAGE_LEN)?);
         page.bytes += more_bytes;
@@ -51,7 +51,7 @@ impl<T: Clone> Paged<T> {
     }
 
     /// Adds an item that owns `heap_bytes`, and drops the oldest pages while the list is larger than `limit`.
-    pub(super) fn push(&mut self, item: T, heap_bytes: usize, limit: usize) {
+    pub(in crate::sim) fn push(&mut self, item: T, heap_bytes: usize, limit: usize) {
         let pages = Arc::make_mut(&mut self.pages);
         if self.end.is_multiple_of(PAGE_LEN as u64) {
             pages.push_back(Arc::new(Page { items: Vec::with_capacity(PAGE_LEN), bytes: 0 }));

@@ -310,8 +310,12 @@ impl World {
                 self.job_mut(client)?.run.side_effects().consumed_input = drains;
                 let shown = self.job_mut(client)?.run.call().shown;
                 let ends = spawn.ends_container.map(|removes| (spawn.at, removes));
+                if let Some((Place::Container(ix), _)) = ends {
+                    self.terminal_mut().one_offs.insert(ix);
+                }
                 self.await_child(client, Child { shown, ends, ..Child::default() })?;
                 if program(&spawn.argv[0]) == "redis-cli" {
+                    self.record_cli_call(client, &spawn);
                     self.start_cli(&spawn, trace.because(), trace.log);
                 } else {
                     let child = self.add_script(&spawn, false);

@@ -9,6 +9,7 @@
 //! [`NOTE_PREFIX`](crate::shell::NOTE_PREFIX).
 
 mod baseline;
+pub(crate) mod cli_calls;
 mod container_id;
 pub mod docker;
 mod files;
@@ -28,6 +29,7 @@ use crate::compose::Caller;
 use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
 use crate::shell::{ShellSession, SyscallResult, not_simulated};
+use crate::sim::history::paged::Paged;
 use docker::task::DockerTask;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -49,6 +51,9 @@ pub(in crate::sim) struct TerminalState {
     initial_images: Arc<image_tags::InitialImages>,
     /// How each container that a command line started was defined.
     origins: BTreeMap<ContainerIx, Arc<Origin>>,
+    /// The containers that were made to run one program, as by `docker compose run`.
+    one_offs: BTreeSet<ContainerIx>,
+    cli_calls: Paged<cli_calls::CliCall>,
     /// The names of the networks that `docker network create` made.
     networks: BTreeSet<String>,
     /// The `build:` sections of the images that `docker build` made, as JSON, by name.

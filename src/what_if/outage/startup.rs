@@ -1,0 +1,65 @@
+//! Finds out why a server of a project does not run, where only the simulation shows that and not the project's files.
+
+use crate::compose::FilePlace;
+use crate::internal::diagnostic::{Diagnostic, DiagnosticCode};
+use crate::model::Spec;
+use crate::model::spec::ContainerIx;
+use crate::node::log::Level;
+use crate::primitives::{Seed, Time};
+use crate::sim::{Entry, Life, What, Who, World};
+
+/// How many of a container's last messages are quoted. Redis often logs the cause, and then that it aborts.
+const QUOTED_MESSAGES: usize = 2;
+
+/// The servers that should have started with the project, and do not run.
+pub fn missing_servers(world: &World) -> Vec<ContainerIx> {
+    let spec = world.spec();
+    let is_wanted = |ix: ContainerIx| spec.container(outer(spec, ix)).is_some_and(|it| !it.down);
+    spec.servers()
+        .map(|(ix, _)| ix)
+        .filter(|ix| is_wanted(*ix) && world.node(*ix).is_none())
+        .collect()
+}
+
+/// Why `server` does not run at `until`. It repeats [`start_cluster`](crate::what_if::start_cluster) with a log.
+pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic {
+    let (mut world, mut log) = (World::new(spec, Seed(1)), Vec::<Entry>::new());
+    world.run_until(until, &mut log);
+    let exits = || {
+        log.iter().enumerate().filter_map(|(index, entry)| match (entry.who, &entry.what) {
+            (Who::Container(ix), &What::Life(Life::Exited(code))) => Some((index, ix, code)),
+            _ => None,
+        })
+    };
+    let is_awaited =
+        |ix| spec.containers.iter().flat_map(|it| &it.depends_on).any(|it| it.on == ix);
+    let exit = exits()
+        .find(|&(_, ix, _)| ix == server || ix == outer(spec, server))
+        .or_else(|| exits().find(|&(_, ix, code)| code != 0 && is_awaited(ix)));
+    let service = |ix| spec.container(outer(spec, ix)).map_or("", |it| it.service.as_str());
+    let Some((index, ix, code)) = exit else {
+        let args = vec![("service", service(server).to_owned())];
+        return Diagnostic {
+            at: FilePlace::default(),
+            code: DiagnosticCode::ServerNotStarted,
+            args,
+        };
+    };
+    let own = log[..index].iter().filter(|entry| entry.who == Who::Container(ix));
+    let messages: Vec<String> = own.filter_map(message).collect();
+    let last = messages[messages.len().saturating_sub(QUOTED_MESSAGES)..].join(" ");
+    Diagnostic::container_exits(FilePlace::default(), service(ix), code, &last)
+}
+
+/// The container in which a program runs.
+fn outer(spec: &Spec, ix: ContainerIx) -> ContainerIx {
+    spec.container(ix).and_then(|it| it.inside).unwrap_or(ix)
+}
+
+fn message(entry: &Entry) -> Option<String> {
+    match &entry.what {
+        What::Logged(line) if line.level == Level::Warning => Some(line.text.clone()),
+        What::Output(output) => Some(String::from_utf8_lossy(&output.bytes).into_owned()),
+        _ => None,
+    }
+}

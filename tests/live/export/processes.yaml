@@ -1,0 +1,10 @@
+name: three-hosts
+services:
+  node:
+    image: redis
+    networks:
+      default: null
+    pid: host
+networks:
+  default:
+    name: three-hosts_default

@@ -1,0 +1,36 @@
+//! Tests live code blocks as the page runs them.
+
+use super::reload::Frame;
+use serde_json::json;
+
+/// Runs the blocks with these indices on the default lab, and returns what the last one printed.
+fn printed(blocks: &[&str], order: &[usize]) -> String {
+    let mut frame = Frame::open(&[]);
+    let blocks: Vec<_> = blocks.iter().map(|it| format!("# redis-cluster\n{it}")).collect();
+    frame.ask(&json!({ "id": 1, "do": "article", "blocks": blocks }));
+    for (id, index) in (2..).zip(order) {
+        frame.ask(&json!({ "id": id, "do": "block", "index": index }));
+    }
+    let reply = frame.replies.iter().find(|it| it["id"] == order.len() + 1).expect("a reply");
+    let commands = reply["commands"].as_array().expect("it ran");
+    commands.iter().map(|it| it["lines"].to_string()).collect()
+}
+
+#[test]
+fn a_stopped_node_never_answers() {
+    let blocks = [
+        "127.0.0.1:7002> ping\nPONG\n127.0.0.1:7002> dbsize\n(integer) 0",
+        "$ docker stop redis-master-2\n$ sleep 15",
+    ];
+    for order in [&[1, 0][..], &[0, 1, 0]] {
+        let printed = printed(&blocks, order);
+        assert!(!printed.contains("PONG") && !printed.contains("integer"), "{printed}");
+        assert!(printed.contains("Could not connect to Redis at 127.0.0.1:7002"), "{printed}");
+    }
+}
+
+#[test]
+fn a_command_is_not_taken_for_the_answer_to_an_earlier_question() {
+    let blocks = ["$ redis-cli --cluster reshard 127.0.0.1:7001", "> ping"];
+    assert_eq!(printed(&blocks, &[0, 1]), r#"["PONG"]"#);
+}
