@@ -40,10 +40,9 @@ test('a teacher copies a lesson and drafts an exercise', async ({ open }) => {
   });
 });
 
-test('an assigned practice question has no solution if the teacher withholds it', async ({ open }) => {
+test('an assigned practice question has no solution by default', async ({ open }) => {
   const page = await teacher(open);
   await tickExercise(page, 'Practice: CLUSTER NODES differs per student');
-  await page.getByLabel('Withhold solutions').click();
   await page.getByText('Students get hints, but no solutions.').waitFor();
   const { hash } = new URL(await page.locator('.desk-top input[readonly]').inputValue());
 

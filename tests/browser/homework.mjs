@@ -54,7 +54,7 @@ async function doHomework(page, name, given) {
 
 /** @type {(page: Page, label: string) => Promise<string>} */
 async function download(page, label) {
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, label).click()]);
+  const [file] = await Promise.all([page.waitForEvent('download', (it) => it.suggestedFilename().endsWith('.csv')), button(page, label).click()]);
   return readFileSync(await file.path(), 'utf8');
 }
 
@@ -74,7 +74,6 @@ async function handOut(teacher) {
   await expect(teacher.locator('.scores tbody tr')).toHaveCount(5);
   await teacherTab(teacher, 'hand-out');
   await teacher.getByLabel(/^Title of the assignment/).fill('Week 1');
-  await teacher.getByRole('checkbox', { name: /withhold/i }).click();
   await tickExercise(teacher, /what is hashed/);
   return teacher.getByLabel('Link to hand out').inputValue();
 }
@@ -107,6 +106,8 @@ test('individual homework comes back as scores and feedback, and a copied answer
   await expect(teacher.getByLabel('Override score')).toHaveAccessibleDescription(/0 to 100/);
   await teacher.keyboard.press('Backspace');
   await expect(teacher.locator('.feedback-total')).toHaveText('Score: 65 / 100');
+  await teacher.keyboard.press('Enter');
+  await button(teacher, 'Lower the grades').click();
   await expectUsable(teacher, '.feedback', 'editor');
   const link = await teacher.getByLabel('Feedback link').inputValue();
   await button(teacher, 'Next student').click();

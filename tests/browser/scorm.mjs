@@ -36,7 +36,6 @@ test('a learning system keeps each step, resumes it in a new browser, and gets a
   const teacher = await open();
   await addExercise(teacher, lessonFile('two-masters'));
   await teacher.locator('#teacher-panel input[maxlength="80"]').fill('Two masters down at once');
-  await teacher.getByLabel('Withhold solutions').click();
   await teacher.getByText('Students get hints, but no solutions.').waitFor();
   const files = unpacked(await saved(teacher, teacher.getByRole('button', { name: /SCORM/ }), 'Two-masters-down-at-once-scorm.zip'));
   check(files.get('slotlab.html').includes('Valkey contributors'), 'the package has no licence notices');

@@ -78,8 +78,7 @@ fn output(options: &GradeOptions) -> Result<(String, ExitCode), String> {
         let (exercises, assignment) =
             exercises::find(which, &library, uploads.as_deref().unwrap_or_default(), lang)?;
         selected.extend(exercises);
-        assignments
-            .extend(assignment.map(|it| Upload { path: String::new(), text: Ok(it.to_link()) }));
+        assignments.extend(assignment.map(|it| Upload::of_text("", it.to_link())));
     }
     let mut grader = lesson::grader(library.assignable(lang).cloned().collect(), &selected);
     grader.add(&assignments);

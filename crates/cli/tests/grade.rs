@@ -155,7 +155,7 @@ fn an_assignment_from_folders_zips_and_mail_becomes_one_gradebook_anywhere() {
 fn hand_ins_name_their_exercises_and_a_missing_one_is_reported() {
     let ada = ("ada.txt", set("Ada", [true, false]).into_bytes());
     let (table, _) = grade_with_status(1, "unknown", std::slice::from_ref(&ada), &["."]);
-    assert!(table.lines().any(|it| it.starts_with("Ada") && it.ends_with(" 50")), "{table}");
+    assert!(table.lines().any(|it| it.starts_with("Ada") && it.ends_with("not graded")), "{table}");
     assert!(table.contains("1 file: 1 with an unknown exercise"), "{table}");
     let (csv, _) = grade_in("known", &[ada, ("own.md", utf16(OWN))], &[".", "--csv"]);
     assert!(csv.contains(r#""Ada","100","0","50""#), "{csv}");

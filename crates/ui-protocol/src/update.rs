@@ -101,6 +101,7 @@ macro_rules! with_view_parts {
             challenges: Option<$crate::internal::challenges::ChallengesView>,
             design: Option<$crate::internal::design::DesignView>,
             teacher: Option<$crate::internal::teacher::TeacherView>,
+            grade_changes: Option<$crate::internal::teacher::GradeChangesView>,
             scorm: $crate::internal::scorm::ScormView,
             presentation: Option<$crate::internal::presentation::PresentationView>,
             classes: Option<$crate::internal::classes::ClassesView>,

@@ -34,6 +34,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{Dialog, Panels, Topic};
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_protocol::view::outline::Outline;
+use slotlab_ui_dialogs::grade_changes::GradeChangesDialog;
 use slotlab_ui_dialogs::help_dialog::HelpDialog;
 use slotlab_ui_dialogs::learn::LearnPage;
 use slotlab_ui_kit::internal::Parts;
@@ -138,6 +139,7 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
             if let Some(opening) = &*parts.opening {
                 <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />
             }
+            if let Some(question) = &*parts.grade_changes { <GradeChangesDialog question={question.clone()} {lang} {on_msg} /> }
         </div>
     }
 }

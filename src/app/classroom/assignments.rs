@@ -1,22 +1,26 @@
 //! Creates and edits a teacher's assignments (sets of exercises). Every change is saved in the gradebook.
+//!
+//! Invariant: once students may have an assignment, only its title can be edited.
 
 use super::HandOutMsg;
 use super::gradebook::scoring::Scoring;
 use super::gradebook::{Gradebook, Grader, SavedAssignment};
+use super::own_exercises::copy_title;
 use crate::app::classroom::handler::ClassroomHandler;
+use crate::app::effects::Effect;
 use crate::protocol::internal::outside_work::AcceptWork;
 use crate::protocol::msg::roster::ScoreSource;
 use crate::protocol::storage::checksum;
 use crate::teach::assignment::max_exercises;
-use crate::teach::{Handout, Homework, ParsedLesson};
+use crate::teach::{Handout, Homework};
 
 impl SavedAssignment {
     pub(crate) fn max_exercises(&self) -> usize {
-        max_exercises(self.has_points || self.is_blank())
+        max_exercises(self.has_points || self.exercises.is_empty())
     }
 
     fn is_blank(&self) -> bool {
-        self.title.is_empty() && self.exercises.is_empty() && !self.withholds_solutions
+        self.title.is_empty() && self.exercises.is_empty() && self.withholds_solutions
     }
 }
 
@@ -34,10 +38,17 @@ impl Grader {
         Some(homework).filter(|it| !it.exercises.is_empty())
     }
 
+    /// Whether students may have the assignment with this index. A hand-in proves that its link got out.
+    pub(crate) fn is_fixed(&self, index: usize) -> bool {
+        self.book.assignments.get(index).is_some_and(|it| !it.is_draft) || self.has_own_work(index)
+    }
+
     fn new_assignment(&self, date: u64) -> SavedAssignment {
         SavedAssignment {
             id: new_id(&self.book, date),
             has_points: true,
+            withholds_solutions: true,
+            is_draft: true,
             ..SavedAssignment::default()
         }
     }
@@ -69,21 +80,23 @@ impl ClassroomHandler<'_> {
             }
             HandOutMsg::Course => return self.assign_course(),
             HandOutMsg::Title(title) => assignment.title = title,
+            HandOutMsg::Shared => {
+                self.hand_out(index);
+                return;
+            }
+            HandOutMsg::Duplicate => return self.duplicate_assignment(assignment),
+            HandOutMsg::Delete => {
+                assignment = grader.new_assignment(0);
+                self.cx.effects.push(Effect::Focus("hand-out-title"));
+            }
+            HandOutMsg::WithholdSolutions(_) | HandOutMsg::Toggle(_) if grader.is_fixed(index) => {
+                return;
+            }
             HandOutMsg::WithholdSolutions(withholds) => assignment.withholds_solutions = withholds,
             HandOutMsg::Toggle(key) => {
                 let before = assignment.exercises.len();
                 assignment.exercises.retain(|other| grader.column(other) != grader.column(&key));
                 if assignment.exercises.len() == before && before < assignment.max_exercises() {
-                    let is_individual = |key: &String| {
-                        grader.catalog.find(key).is_some_and(ParsedLesson::is_individual)
-                    };
-                    // The id seeds the students' individual values, so it never changes once students may have those.
-                    if assignment.id == 0
-                        && is_individual(&key)
-                        && !assignment.exercises.iter().any(is_individual)
-                    {
-                        assignment.id = new_id(&grader.book, self.lab_store.date());
-                    }
                     grader.assign(&mut assignment, key);
                 }
             }
@@ -101,6 +114,24 @@ impl ClassroomHandler<'_> {
         self.save_gradebook();
     }
 
+    /// Fixes the assignment with this index, and returns it as students get it.
+    pub(crate) fn hand_out(&mut self, index: usize) -> Option<Homework> {
+        let homework = self.classroom.grader.homework(index)?;
+        if std::mem::take(&mut self.classroom.grader.book.assignments[index].is_draft) {
+            self.save_gradebook();
+        }
+        Some(homework)
+    }
+
+    fn duplicate_assignment(&mut self, SavedAssignment { title, exercises, .. }: SavedAssignment) {
+        let taken: Vec<String> =
+            self.classroom.grader.book.assignments.iter().map(|it| it.title.clone()).collect();
+        let title = copy_title(self.cx.page.lang, &title, &taken).filter(|_| !title.is_empty());
+        self.classroom.state.assignment =
+            Some(self.push_assignment(title.unwrap_or_default(), exercises));
+        self.cx.effects.push(Effect::Focus("hand-out-title"));
+    }
+
     #[inline(never)]
     pub(crate) fn accept_work(&mut self, work: &AcceptWork) {
         self.classroom.grader.accept(work, self.lab_store.date());
@@ -109,23 +140,20 @@ impl ClassroomHandler<'_> {
 
     /// Copies from this browser's other gradebooks the assignments that hand-ins refer to but this gradebook lacks.
     pub(super) fn adopt_assignments(&mut self) {
-        let grader = &mut self.classroom.grader;
+        let grader = &self.classroom.grader;
         let missing = grader.book.entries.iter().map(|it| grader.scoring(it));
         let mut missing: Vec<_> =
             missing.filter(|it| matches!(it, Scoring::MissingAssignment(_))).collect();
         if missing.is_empty() {
             return;
         }
-        for saved in
-            self.storage.load::<Gradebook>().into_iter().rev().flat_map(|it| it.assignments)
-        {
+        for saved in self.saved_gradebooks().into_iter().flat_map(|it| it.assignments) {
             let found = Scoring::MissingAssignment(saved.id);
             if missing.contains(&found) {
                 missing.retain(|it| *it != found);
-                grader
-                    .book
-                    .assignments
-                    .push(SavedAssignment { earlier_entries: Vec::new(), ..saved });
+                let adopted =
+                    SavedAssignment { earlier_entries: Vec::new(), is_draft: false, ..saved };
+                self.classroom.grader.book.assignments.push(adopted);
             }
         }
     }
@@ -157,41 +185,38 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    /// Finds or creates the assignment with points that has these exercises, and returns its index. A new one withholds
-    /// solutions.
+    /// Finds or creates the assignment with points that has these exercises, and returns its index. Of several, it is the
+    /// first that has hand-ins.
     pub(crate) fn add_assignment(&mut self, title: String, exercises: Vec<String>) -> usize {
-        let grader = &mut self.classroom.grader;
-        let is_same = |it: &SavedAssignment| {
+        let grader = &self.classroom.grader;
+        let is_same = |index: &usize| {
+            let it = &grader.book.assignments[*index];
             let [saved, wanted] =
                 [&it.exercises, &exercises].map(|keys| keys.iter().map(|key| grader.column(key)));
             it.has_points && saved.eq(wanted)
         };
-        if let Some(index) = grader.book.assignments.iter().position(is_same) {
-            return index;
-        }
-        let new = grader.new_assignment(self.lab_store.date());
-        let mut assignment = SavedAssignment { title, withholds_solutions: true, ..new };
+        let same = (0..grader.book.assignments.len()).filter(is_same);
+        let found = same.min_by_key(|it| !grader.has_own_work(*it));
+        found.unwrap_or_else(|| self.push_assignment(title, exercises))
+    }
+
+    fn push_assignment(&mut self, title: String, exercises: Vec<String>) -> usize {
+        let grader = &mut self.classroom.grader;
+        let mut assignment =
+            SavedAssignment { title, ..grader.new_assignment(self.lab_store.date()) };
         exercises.into_iter().for_each(|key| grader.assign(&mut assignment, key));
         grader.book.assignments.push(assignment);
         self.save_gradebook();
         self.classroom.grader.book.assignments.len() - 1
     }
 
-    /// Adds an exercise to the open assignment, or to a new one if the open one is full or already has hand-ins.
-    pub(super) fn add_to_open_assignment(&mut self, key: &str) {
+    /// Opens the latest assignment that has this exercise, or else a new one with only this exercise.
+    pub(super) fn assign_alone(&mut self, title: &str, digest: &str) {
         let grader = &self.classroom.grader;
-        let open =
-            self.classroom.state.assignment.and_then(|index| grader.book.assignments.get(index));
-        let listed = open.map_or(&[][..], |it| &it.exercises);
-        let is_listed = |key: &str| listed.iter().any(|it| grader.column(it) == grader.column(key));
-        if is_listed(key) {
-            return;
-        }
-        let has_hand_ins = grader.book.entries.iter().any(|entry| is_listed(&entry.exercise));
-        if has_hand_ins || open.is_some_and(|it| it.max_exercises() <= listed.len()) {
-            self.classroom.state.assignment = None;
-        }
-        self.on_hand_out(HandOutMsg::Toggle(key.into()));
+        let found = (0..grader.book.assignments.len()).rfind(|it| grader.is_in(Some(*it), digest));
+        let index =
+            found.unwrap_or_else(|| self.push_assignment(title.into(), vec![digest.into()]));
+        self.classroom.state.assignment = Some(index);
     }
 
     /// Opens the latest assignment that has the exercise of a dropped file, or else the form for a new one. It saves no

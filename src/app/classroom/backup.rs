@@ -1,13 +1,15 @@
 //! Exports all saved records as one backup file, including unsaved and unreadable ones, and imports such a file.
 //!
-//! An import only adds. What differs from a record that is here becomes one more copy of it.
+//! An import only adds. What differs from a record that is here becomes one more copy of it, except that gradebooks and
+//! exercises are merged as a change that `change_review` checks.
 
-use crate::app::classroom::gradebook::Gradebook;
+use crate::app::classroom::handler::ClassroomHandler;
+use crate::app::classroom::saved_gradebooks::{merged, record_id};
 use crate::app::classroom::teacher_storage::{ClassFile, OwnExercise};
 use crate::app::effects::Effect;
 use crate::app::labs::storage::lab_records::SavedLab;
 use crate::app::labs::storage::records::Records;
-use crate::app::labs::storage::{ReadError, SavedRecord, Storage};
+use crate::app::labs::storage::{ReadError, RecordKind, SavedRecord, Storage};
 use crate::app::lessons::{StudentAttempt, saved_progress::SavedProgress};
 use crate::primitives::from_json;
 use serde::{Deserialize, Serialize};
@@ -45,21 +47,77 @@ pub(crate) fn read(text: &str) -> Result<Storage, ReadError> {
     }
 }
 
-impl Records<'_> {
-    pub(crate) fn export_records(&mut self) {
-        let entries = self.storage.export();
-        let backup = Backup { slotlab: "backup".into(), version: VERSION, entries };
-        let text = serde_json::to_string(&backup).unwrap_or_default();
-        self.effects.push(Effect::Save { name: "slotlab-backup.json".into(), text });
+fn download(name: String, storage: &Storage) -> Effect {
+    let backup = Backup { slotlab: "backup".into(), version: VERSION, entries: storage.export() };
+    Effect::Save { name, text: serde_json::to_string(&backup).unwrap_or_default() }
+}
+
+impl ClassroomHandler<'_> {
+    /// Downloads a backup of only the open gradebook and the teacher's exercises that it uses.
+    pub(super) fn download_backup(&mut self) {
+        let (grader, mut storage) = (&self.classroom.grader, Storage::default());
+        let (effects, date) = (&mut Default::default(), self.lab_store.date());
+        let mut records = Records { storage: &mut storage, effects, date };
+        records.save_record(&record_id(&grader.book), &grader.book);
+        let assigned = grader.book.assignments.iter().flat_map(|it| &it.exercises);
+        let used = assigned.chain(grader.book.entries.iter().map(|it| &it.exercise));
+        for own in &self.classroom.drawer.exercises {
+            if used.clone().any(|key| grader.column(key) == own.digest) {
+                records.save_record(&own.digest, own);
+            }
+        }
+        self.cx
+            .effects
+            .push(download(self.file_stem("slotlab-gradebook-backup") + ".json", &storage));
     }
 
+    /// Returns how many records the backup added or changed.
     pub(crate) fn import_all(&mut self, mut backup: Storage) -> usize {
+        let added = self.import_exercises(&mut backup) + self.import_gradebooks(&mut backup);
+        added + self.records().import_others(backup)
+    }
+
+    fn import_exercises(&mut self, backup: &mut Storage) -> usize {
+        let (present, mut added) = (self.storage.copies(RecordKind::Exercise), 0);
+        for (exercise, copy) in
+            backup.load::<OwnExercise>().into_iter().zip(backup.copies(RecordKind::Exercise))
+        {
+            let is_outdated = present.iter().any(|it| it.id == copy.id && copy.date <= it.date);
+            if !is_outdated && !self.classroom.drawer.exercises.contains(&exercise) {
+                self.stage_exercise(&copy.id, Some(exercise), None);
+                added += 1;
+            }
+        }
+        added
+    }
+
+    fn import_gradebooks(&mut self, backup: &mut Storage) -> usize {
+        let (present, mut added) = (self.saved_gradebooks(), 0);
+        for copy in merged(backup.load()).into_iter().rev() {
+            let own = present.iter().find(|it| it.id == copy.id);
+            let book = merged([copy].into_iter().chain(own.cloned()).collect()).remove(0);
+            if own != Some(&book) {
+                self.stage_gradebook(&record_id(&book), Some(book));
+                added += 1;
+            }
+        }
+        if 0 < added {
+            self.reload_gradebooks();
+        }
+        added
+    }
+}
+
+impl Records<'_> {
+    pub(crate) fn export_records(&mut self) {
+        self.effects.push(download("slotlab-backup.json".into(), self.storage));
+    }
+
+    fn import_others(&mut self, mut backup: Storage) -> usize {
         let mut added = self.import_records::<SavedLab>(&mut backup)
             + self.import_records::<SavedProgress>(&mut backup)
             + self.import_records::<StudentAttempt>(&mut backup)
-            + self.import_records::<OwnExercise>(&mut backup)
-            + self.import_records::<ClassFile>(&mut backup)
-            + self.import_records::<Gradebook>(&mut backup);
+            + self.import_records::<ClassFile>(&mut backup);
         for (key, _) in backup.unreadable() {
             let text = backup.text(key).unwrap_or_default();
             if let Some(write) = self.storage.import_unreadable(key, text) {

@@ -17,7 +17,7 @@ use crate::teach::{Course, Homework, ParsedLesson, parse_exercise};
 use serde::{Deserialize, Serialize};
 
 /// The state of the tab Teach. It survives a reload.
-#[derive(Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct ClassesState {
     /// The class whose plan is shown.
@@ -109,7 +109,10 @@ impl ClassroomHandler<'_> {
         self.sync_classroom();
         let course = course(self.class, self.classroom, id)?;
         let exercises: Vec<String> = course.homework().map(|it| it.key.clone()).collect();
-        (!exercises.is_empty()).then(|| self.add_assignment(course.title, exercises))
+        let index =
+            (!exercises.is_empty()).then(|| self.add_assignment(course.title, exercises))?;
+        // A class has one link for its homework.
+        self.hand_out(index).map(|_| index)
     }
 
     /// Adds files for which `are_classes` holds. A file never replaces a saved class.

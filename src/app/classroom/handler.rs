@@ -2,6 +2,7 @@
 //! frame.
 
 use crate::app::classroom::gradebook::{Catalog, InputOutcome};
+use crate::app::classroom::teacher_storage::OwnExercise;
 use crate::app::classroom::{Classroom, STATE_KEY};
 use crate::app::context::Context;
 use crate::app::effects::Effect;
@@ -12,8 +13,8 @@ use crate::app::lessons::Lessons;
 use crate::model::files::Upload;
 use crate::protocol::internal::teacher::TeacherTab;
 use crate::protocol::page::Dialog;
-use crate::teach::{OWN, parse_exercise};
-use slotlab_protocol::msg::classroom::ClassroomMsg;
+use crate::teach::{OWN, ParsedLesson, parse_exercise};
+use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
 pub(crate) struct ClassroomHandler<'a> {
@@ -32,10 +33,10 @@ impl ClassroomHandler<'_> {
     }
 
     pub(crate) fn on_classroom(&mut self, step: ClassroomMsg) {
+        let is_typed = matches!(step, ClassroomMsg::Gradebook(GradebookMsg::Roster(_)));
+        self.classroom.change.typed_in = self.cx.page.dialog.filter(|_| is_typed);
         match step {
-            ClassroomMsg::Take(text) => {
-                self.receive(&[Upload { path: String::new(), text: Ok(text) }])
-            }
+            ClassroomMsg::Take(text) => self.receive(&[Upload::of_text("", text)]),
             ClassroomMsg::Files(uploads) => self.receive(&uploads),
             ClassroomMsg::Choose(key) => {
                 (self.classroom.found_none, self.classroom.exercise_notice) = (false, None);
@@ -45,9 +46,7 @@ impl ClassroomHandler<'_> {
                 let (by, turned) = self.classroom.sorted;
                 self.classroom.sorted = (column, by == column && !turned);
             }
-            ClassroomMsg::Save(text) => {
-                self.cx.effects.push(Effect::Save { name: "slotlab-class.csv".into(), text })
-            }
+            ClassroomMsg::Save(text) => self.download_grades("slotlab-class", text),
             // The session handles this, because it opens another lab.
             ClassroomMsg::Watch(_) => {}
             ClassroomMsg::Clear => self.clear_exercise(),
@@ -62,6 +61,9 @@ impl ClassroomHandler<'_> {
                 self.on_hand_out(msg);
             }
             ClassroomMsg::Editor(msg) => self.on_exercise_editor(msg),
+            ClassroomMsg::ConfirmChange(id) => self.confirm_change(id),
+            ClassroomMsg::CancelChange => self.cancel_change(),
+            ClassroomMsg::EndTyping => {}
         }
     }
 
@@ -126,19 +128,30 @@ impl ClassroomHandler<'_> {
         let lang = self.class.loaded_library.as_ref().map(|(lang, _)| *lang);
         let source = Some((lang, given.map(|exercise| exercise.digest.clone())));
         if self.classroom.catalog_source != source {
-            let own = self
-                .classroom
-                .drawer
-                .exercises
-                .iter()
-                .filter_map(|it| parse_exercise(&it.text).ok());
-            let built_in = self.class.built_in();
-            let practice = lang.map(crate::teach::drill::templates).unwrap_or_default();
-            let all = given.into_iter().chain(built_in).chain(practice).cloned().chain(own);
-            self.classroom.grader.catalog = Catalog::new(all.collect());
+            self.classroom.grader.catalog = self.catalog(&self.classroom.drawer.exercises);
             self.classroom.catalog_source = source;
             self.classroom.refresh();
         }
+    }
+
+    /// The built-in exercises, these of the teacher, and the one that was opened as a student.
+    pub(super) fn catalog(&self, saved: &[OwnExercise]) -> Catalog {
+        // Trying a corrected exercise as a student regrades nothing.
+        let is_separate =
+            |it: &&ParsedLesson| it.replaces().all(|old| saved.iter().all(|own| own.digest != old));
+        let given = self.class.named(OWN).filter(is_separate);
+        let lang = self.class.loaded_library.as_ref().map(|(lang, _)| *lang);
+        let practice = lang.map(crate::teach::drill::templates).unwrap_or_default();
+        let own = saved.iter().filter_map(|it| parse_exercise(&it.text).ok());
+        Catalog::new(
+            given
+                .into_iter()
+                .chain(self.class.built_in())
+                .chain(practice)
+                .cloned()
+                .chain(own)
+                .collect(),
+        )
     }
 
     /// Adds hand-ins and exercises to the open gradebook.

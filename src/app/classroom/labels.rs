@@ -17,6 +17,19 @@ pub(crate) fn titles(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec
     numbered(table.columns.iter().map(|(digest, _)| title(lang, grader, digest)))
 }
 
+pub(crate) fn assignment_title(lang: Lang, index: usize, title: &str) -> String {
+    match title.trim() {
+        "" => text(lang, "hand-out-untitled", &[("nth", (index + 1).into())]),
+        title => title.to_owned(),
+    }
+}
+
+/// A unique title for each of the gradebook's assignments.
+pub(crate) fn assignment_titles(lang: Lang, grader: &Grader) -> Vec<String> {
+    let all = grader.book.assignments.iter().enumerate();
+    numbered(all.map(|(index, it)| assignment_title(lang, index, &it.title)))
+}
+
 /// Makes titles unique by appending `(2)`, `(3)` and so on to repeated ones.
 pub(crate) fn numbered(titles: impl Iterator<Item = String>) -> Vec<String> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();

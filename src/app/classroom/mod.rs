@@ -7,6 +7,7 @@
 pub(crate) mod action_summary;
 pub(crate) mod assignments;
 pub(crate) mod backup;
+pub(crate) mod change_review;
 pub(crate) mod classes;
 pub mod draft;
 pub(crate) mod feedback;
@@ -25,6 +26,7 @@ mod roster_handler;
 pub(crate) mod roster_upload;
 pub(crate) mod saved_gradebooks;
 pub(crate) mod score_replay;
+mod staged;
 pub mod teacher_storage;
 pub(crate) mod view;
 
@@ -68,6 +70,7 @@ pub struct Classroom {
     /// The saved gradebooks, the oldest first: id and title.
     pub(crate) books: Vec<(u64, String)>,
     pub(crate) state: ClassroomState,
+    pub(crate) change: change_review::PendingChange,
     pub(crate) exercise_notice: Option<ExerciseNotice>,
     /// The stored copies that `books` was read from.
     book_copies: Vec<RecordCopy>,
@@ -83,7 +86,7 @@ pub struct Classroom {
 }
 
 /// The part of the dialog's state that a browser tab keeps across a reload.
-#[derive(Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct ClassroomState {
     /// Whether this browser tab has used the teacher's dialog.
@@ -111,6 +114,7 @@ impl Classroom {
         Classroom {
             drawer: TeacherStorage::of(kept),
             state: noted(kept, STATE_KEY),
+            change: noted(kept, change_review::CHANGE_KEY),
             feedback: noted(kept, feedback::FEEDBACK_KEY),
             ..Classroom::default()
         }
@@ -126,6 +130,7 @@ impl Classroom {
     pub fn is_busy(&self) -> bool {
         self.grader.progress().is_some()
             || self.grader.has_new_scores
+            || self.change.is_replaying()
             || self.feedback.is_replaying()
             || self.marks.0.len() < self.details.len()
     }

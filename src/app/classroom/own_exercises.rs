@@ -74,14 +74,14 @@ impl ClassroomHandler<'_> {
         self.cx.effects.push(Effect::Focus("exercise-edit"));
     }
 
-    /// Saves an exercise that was drafted from a run, and adds it to an assignment.
+    /// Saves an exercise that was drafted from a run, and gives it an assignment of its own.
     pub(crate) fn hand_out_draft(&mut self, text: &str) {
         let Ok(draft) = parse_exercise(text) else { return };
         (self.classroom.state.is_active, self.classroom.exercise_notice) = (true, None);
         self.sync_classroom();
         let earlier = self.earlier_version(&draft);
         self.save_exercise(&draft, earlier.as_ref());
-        self.add_to_open_assignment(&draft.digest);
+        self.assign_alone(&draft.title, &draft.digest);
         self.choose_exercise(draft.digest);
         self.open_tab(TeacherTab::HandOut);
     }

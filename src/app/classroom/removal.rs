@@ -54,7 +54,7 @@ impl ClassroomHandler<'_> {
             self.remove_entries(&|grader, entry| grader.column(&entry.exercise) == exercise.digest);
         self.classroom.drawer.taken = Some(RemovedWork::of(Some(&exercise), hand_ins));
         self.classroom.state.editor = None;
-        self.forget_exercise(&exercise.digest);
+        self.stage_exercise(&exercise.digest, None, None);
         self.class.forget_custom_exercise(&exercise.digest);
         self.cx.effects.push(Effect::Focus("desk-restore"));
     }

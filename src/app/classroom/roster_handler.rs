@@ -25,7 +25,7 @@ impl ClassroomHandler<'_> {
                 };
                 if let Ok(text) = upload_csv_with(self.cx.page.lang, &self.classroom.grader, target)
                 {
-                    self.download_csv("slotlab-upload", text);
+                    self.download_grades("slotlab-upload", text);
                 }
             }
             _ => {}

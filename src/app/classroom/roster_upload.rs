@@ -101,10 +101,13 @@ impl<'a> UploadPlan<'a> {
         let (grader, table, columns) = (self.grader, &self.table, &self.source.columns);
         if !table.has_roster || !grader.roster().errors.is_empty() {
             Some(word(lang, "roster-export-unsettled"))
+        } else if grader.roster().lacks_download_time() {
+            Some(word(lang, "roster-export-undated"))
         } else if columns.is_empty() {
             Some(word(lang, "roster-export-empty"))
         } else {
-            let is_pending = columns.iter().any(|column| grader.has_ungraded(table, *column));
+            let is_pending = grader.is_provisional
+                || columns.iter().any(|column| grader.has_ungraded(table, *column));
             group_obstacle(lang, grader)
                 .or_else(|| missing(lang, grader, table, columns))
                 .or_else(|| is_pending.then(|| word(lang, "roster-export-pending")))

@@ -8,8 +8,20 @@ use crate::app::labs::storage::RecordKind;
 use crate::primitives::order::Arrange;
 use crate::protocol::internal::submitters_message::SubmittersMessage;
 
-fn record_id(book: &Gradebook) -> String {
+pub(super) fn record_id(book: &Gradebook) -> String {
     format!("{:x}", book.id)
+}
+
+/// The gradebooks among these copies, the most recently changed first. Copies of one gradebook are merged.
+pub(super) fn merged(copies: Vec<Gradebook>) -> Vec<Gradebook> {
+    let mut books: Vec<Gradebook> = Vec::new();
+    for copy in copies.into_iter().rev() {
+        match books.iter_mut().find(|book| book.id == copy.id) {
+            Some(book) => book.merge(&copy),
+            None => books.push(copy),
+        }
+    }
+    books
 }
 
 impl ClassroomHandler<'_> {
@@ -37,7 +49,8 @@ impl ClassroomHandler<'_> {
                 self.classroom.refresh();
                 self.cx.effects.push(Effect::Read("marks"));
             }
-            GradebookMsg::Download(text) => return self.download_csv("slotlab-gradebook", text),
+            GradebookMsg::Download(text) => return self.download_grades("slotlab-gradebook", text),
+            GradebookMsg::Backup => return self.download_backup(),
             GradebookMsg::Delete => return self.delete_gradebook(),
             GradebookMsg::Restore => {
                 let Some(deleted) = self.classroom.state.deleted.take() else { return };
@@ -71,12 +84,23 @@ impl ClassroomHandler<'_> {
         self.save_gradebook();
     }
 
-    /// Downloads a file that is named after the class.
     pub(crate) fn download_csv(&mut self, prefix: &str, text: String) {
+        self.cx.effects.push(Effect::Save { name: self.file_stem(prefix) + ".csv", text });
+    }
+
+    /// Downloads a file with grades, and then a backup if the browser may delete the gradebook.
+    pub(crate) fn download_grades(&mut self, prefix: &str, text: String) {
+        self.download_csv(prefix, text);
+        if !self.storage.is_persistent || self.storage.has_unsaved() {
+            self.download_backup();
+        }
+    }
+
+    /// A file is named after the class.
+    pub(super) fn file_stem(&self, prefix: &str) -> String {
         let title = self.classroom.grader.book.title.split(|c: char| !c.is_alphanumeric());
         let words = [prefix].into_iter().chain(title.filter(|it| !it.is_empty()));
-        let name = words.collect::<Vec<_>>().join("-") + ".csv";
-        self.cx.effects.push(Effect::Save { name, text });
+        words.collect::<Vec<_>>().join("-")
     }
 
     /// Saves the open gradebook; a new one gets its id here.
@@ -86,12 +110,11 @@ impl ClassroomHandler<'_> {
         if book.id == 0 {
             (book.id, book.created) = (self.lab_store.allocate_id().0, self.lab_store.date());
         }
-        self.records().save_record(&record_id(&book), &book);
+        self.stage_gradebook(&record_id(&book), Some(book.clone()));
         match self.classroom.books.iter_mut().find(|(id, _)| *id == book.id) {
             Some((_, title)) => title.clone_from(&book.title),
             None => self.classroom.books.push((book.id, book.title.clone())),
         }
-        self.classroom.book_copies = self.storage.copies(RecordKind::Gradebook);
         self.classroom.state.book = Some(book.id);
         (self.classroom.grader.book, self.classroom.grader.has_new_scores) = (book, false);
     }
@@ -105,7 +128,8 @@ impl ClassroomHandler<'_> {
     }
 
     #[inline(never)]
-    fn reload_gradebooks(&mut self) {
+    pub(super) fn reload_gradebooks(&mut self) {
+        self.classroom.change.restart_review();
         let mut books = self.saved_gradebooks();
         self.classroom.book_copies = self.storage.copies(RecordKind::Gradebook);
         let open = books.iter().find(|book| Some(book.id) == self.classroom.state.book).cloned();
@@ -118,16 +142,15 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    /// Loads all gradebooks, the most recently changed first. Copies of one gradebook are merged.
-    fn saved_gradebooks(&mut self) -> Vec<Gradebook> {
-        let mut books: Vec<Gradebook> = Vec::new();
-        for copy in self.storage.load::<Gradebook>().into_iter().rev() {
-            match books.iter_mut().find(|book| book.id == copy.id) {
-                Some(book) => book.merge(&copy),
-                None => books.push(copy),
-            }
-        }
-        books
+    /// All gradebooks, with the change that is not saved yet.
+    pub(super) fn saved_gradebooks(&mut self) -> Vec<Gradebook> {
+        merged(self.classroom.change.gradebooks.load(self.storage))
+    }
+
+    /// Saves or deletes the gradebook with this record id, once `change_review` allows it.
+    pub(super) fn stage_gradebook(&mut self, id: &str, book: Option<Gradebook>) {
+        self.classroom.change.gradebooks.put(self.storage, id, book, None);
+        self.classroom.change.restart_review();
     }
 
     fn open_gradebook(&mut self, book: Gradebook) {
@@ -148,10 +171,9 @@ impl ClassroomHandler<'_> {
 
     fn delete_gradebook(&mut self) {
         let book = std::mem::take(&mut self.classroom.grader.book);
-        self.records().delete_record(RecordKind::Gradebook, &record_id(&book));
+        self.stage_gradebook(&record_id(&book), None);
         self.classroom.state.deleted = Some(book);
         self.reload_gradebooks();
-        self.records().retry_unsaved();
         self.cx.effects.push(Effect::Focus("gradebook-restore"));
     }
 }

@@ -29,7 +29,7 @@ pub struct TeacherStorage {
 }
 
 /// A removed exercise or student with the hand-ins, kept so that the removal can be undone.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct RemovedWork {
     /// The exercise's title or the student's name; empty if it was not known.
     pub title: String,
@@ -51,7 +51,7 @@ impl RemovedWork {
 }
 
 /// A teacher's own exercise, as opposed to a built-in one.
-#[derive(PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct OwnExercise {
     /// The digest by which hand-ins refer to the exercise.
     pub digest: String,
@@ -117,14 +117,10 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    /// Reads the saved exercises. Of two copies with one digest, which differ only in wording, the later counts.
     pub(crate) fn load_exercises(&mut self) {
-        let mut exercises: Vec<OwnExercise> = Vec::new();
-        for saved in self.storage.load::<OwnExercise>() {
-            exercises.retain(|other| other.digest != saved.digest);
-            exercises.push(saved);
-        }
+        let exercises = latest_wordings(self.classroom.change.exercises.load(self.storage));
         if self.classroom.drawer.exercises != exercises {
+            self.classroom.change.restart_review();
             self.classroom.drawer.exercises = exercises;
             self.classroom.catalog_source = None;
         }
@@ -133,17 +129,29 @@ impl ClassroomHandler<'_> {
     /// Saves an exercise, in one write with the removal of the version with the digest `earlier`.
     pub(super) fn keep_exercise(&mut self, lesson: &ParsedLesson, earlier: Option<&str>) {
         let ParsedLesson { digest, title, text, .. } = lesson.clone();
-        let copies = self.storage.copies(RecordKind::Exercise).into_iter();
-        let replaced = copies.filter(|copy| copy.id == digest || Some(&*copy.id) == earlier);
-        let replaced: Vec<String> = replaced.map(|copy| copy.key).collect();
-        self.records().save_copy(&lesson.digest, &OwnExercise { digest, title, text }, &replaced);
-        self.load_exercises();
+        self.stage_exercise(&lesson.digest, Some(OwnExercise { digest, title, text }), earlier);
     }
 
-    pub(super) fn forget_exercise(&mut self, digest: &str) {
-        self.records().delete_record(RecordKind::Exercise, digest);
+    /// Saves or deletes an exercise, once `change_review` allows it.
+    pub(super) fn stage_exercise(
+        &mut self,
+        digest: &str,
+        exercise: Option<OwnExercise>,
+        earlier: Option<&str>,
+    ) {
+        self.classroom.change.exercises.put(self.storage, digest, exercise, earlier);
         self.load_exercises();
     }
+}
+
+/// Of two copies with one digest, which differ only in wording, the later counts.
+pub(super) fn latest_wordings(copies: Vec<OwnExercise>) -> Vec<OwnExercise> {
+    let mut exercises: Vec<OwnExercise> = Vec::new();
+    for saved in copies {
+        exercises.retain(|other| other.digest != saved.digest);
+        exercises.push(saved);
+    }
+    exercises
 }
 
 impl ExerciseDraft {

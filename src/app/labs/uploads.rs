@@ -10,7 +10,7 @@ pub(crate) fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, Sk
     // Take the shallowest files first, so that the Compose file is kept if a folder has too many.
     uploads.arrange_by(|upload| upload.path.matches('/').count());
     let (mut files, mut skipped, mut loose) = (Files::new(), Vec::new(), 0);
-    for Upload { path, text } in uploads {
+    for Upload { path, text, .. } in uploads {
         let entry = path_in_zip(&path);
         let reason = match (text, clean(entry.unwrap_or(&path))) {
             (Err(error), _) => SkipReason::Unreadable(error),

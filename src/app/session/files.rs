@@ -447,7 +447,7 @@ impl Session {
     /// Imports a backup file and shows the result in the list of labs.
     pub(crate) fn import_backup(&mut self, text: &str) {
         let before = self.storage.lab_copies();
-        let result = backup::read(text).map(|backup| self.records().import_all(backup));
+        let result = backup::read(text).map(|backup| self.classroom().import_all(backup));
         if result.is_ok() {
             self.load_records(&before);
         }

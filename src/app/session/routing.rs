@@ -81,6 +81,7 @@ impl Session {
         challenges::follow(self);
         design::follow(self);
         self.classroom().sync_classroom();
+        self.classroom().review_change(is_frame);
         if self.desk.feedback.is_active() {
             feedback::sync(self);
         }

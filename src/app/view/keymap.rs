@@ -5,6 +5,7 @@
 
 pub use slotlab_protocol::view::keymap::Keymap;
 
+use crate::app::classroom::ClassroomMsg;
 use crate::app::controls::diagnosis::view::leave_copy;
 use crate::app::controls::slot_selection;
 use crate::app::labs::store::LabStoreMsg;
@@ -34,6 +35,9 @@ pub fn draw(session: &Session) -> Keymap {
 
 /// The message for a key; `None` if it is not bound.
 pub fn message(session: &Session, key: &str) -> Option<Msg> {
+    if session.desk.change.question().is_some() {
+        return (key == "Escape").then_some(Msg::Desk(ClassroomMsg::CancelChange));
+    }
     if session.opening.is_some() {
         return (key == "Escape").then_some(Msg::CloseOpening);
     }

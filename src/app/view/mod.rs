@@ -143,6 +143,7 @@ pub fn of(session: &Session) -> View {
         offers: run.map(|_| application::view::panel::offers(session)).unwrap_or_default(),
         replay: run.and(comparison).and_then(|it| replay::view::draw(session, it)),
         teacher: None,
+        grade_changes: crate::app::classroom::view::grade_changes::draw(session),
         scorm: crate::app::classroom::view::scorm::draw(session),
         presentation: crate::app::lessons::view::slides::draw(session),
         classes: crate::app::classroom::view::classes::draw(session),

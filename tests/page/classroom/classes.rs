@@ -50,7 +50,8 @@ impl Teacher {
         teacher
     }
     fn drop_files(&mut self, texts: &[&str]) {
-        let upload = |text: &&str| Upload { path: "a.md".into(), text: Ok((*text).into()) };
+        let upload =
+            |text: &&str| Upload { path: "a.md".into(), text: Ok((*text).into()), modified: None };
         self.0.send(Msg::Uploads(texts.iter().map(upload).collect()));
     }
     fn list(&self) -> ClassList {

@@ -1,7 +1,10 @@
 //! Tests the teacher's side of a course: creating assignments, collecting hand-ins, and the gradebook that stores them.
 
 mod downloads;
+mod exports;
 mod feedback;
+mod grade_changes;
+mod handed_out;
 mod kept_grades;
 mod rosters;
 mod submitters;
@@ -16,7 +19,6 @@ use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::submitters_message::SubmittersMessage;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::session::class::ClassMsg;
-use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
@@ -66,6 +68,7 @@ impl Teacher {
     fn of(mut browser: Browser) -> Teacher {
         let session = browser.load();
         let mut teacher = Teacher(browser, session);
+        teacher.send(Msg::Storage(StorageMsg::Persistent(true)));
         teacher.send(Msg::Dialog(Some(Dialog::Desk)));
         teacher
     }
@@ -80,9 +83,15 @@ impl Teacher {
     }
     fn classroom(&mut self, msg: ClassroomMsg) {
         self.send(Msg::Desk(msg));
+        self.settle();
+    }
+    fn finish_replays(&mut self) {
         while self.1.desk.is_busy() {
             self.send(Msg::Frame { elapsed: 0 });
         }
+    }
+    fn settle(&mut self) {
+        super::confirm_grades(&mut self.0, &mut self.1);
     }
     fn paste(&mut self, text: &str) {
         self.classroom(ClassroomMsg::Take(text.into()));
@@ -103,9 +112,7 @@ impl Teacher {
     fn deliver(&mut self, message: Message) {
         page::dispatch(&mut self.1, message);
         self.0.serve(&mut self.1);
-        while self.1.desk.is_busy() {
-            self.send(Msg::Frame { elapsed: 0 });
-        }
+        self.settle();
     }
     fn open_prompts(&self) -> Vec<String> {
         let prompts = page::view(&self.1).teacher.expect("it is open").prompts;
@@ -160,7 +167,7 @@ fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
     teacher.paste(&format!("[Ada] {ada}\n[Eve] {}", &ada[..60]));
     assert_eq!(teacher.view().gradebook.account, "2 links: 1 graded, 1 unreadable");
     teacher.paste(&set("lee bob", &[true, false]).replace('=', "%3D"));
-    let upload = |path: &str, text| Upload { path: path.into(), text };
+    let upload = |path: &str, text| Upload { path: path.into(), text, modified: None };
     teacher.classroom(ClassroomMsg::Files(vec![
         upload("a.txt", Ok(set("김 하늘", &[false, false, true]))),
         upload("a.txt", Ok(set("=1+1", &[true]))),
@@ -390,33 +397,6 @@ fn a_later_assignment_lowers_no_average_before_it_is_handed_in() {
     assert_eq!(teacher.rows(), ["Ada,100,,50,"]);
     teacher.paste(&assigned(&links[1], hand("Ada", 3, true)));
     assert_eq!(teacher.rows(), ["Ada,100,,100,67,"]);
-}
-
-#[test]
-fn a_new_exercise_joins_the_open_assignment_only_until_that_has_hand_ins() {
-    for has_hand_ins in [false, true] {
-        let mut teacher = Teacher::new();
-        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(0)));
-        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(1)))));
-        if has_hand_ins {
-            teacher.paste(&assigned(&teacher.view().handout, hand("Ada", 1, true)));
-        }
-        let check = DraftCheck { says: "Four".into(), ask: "masters == 4".into(), stays: false };
-        for step in [
-            AuthorMsg::Open,
-            AuthorMsg::Title("Grow".into()),
-            AuthorMsg::Add(check),
-            AuthorMsg::HandOut,
-        ] {
-            teacher.send(Msg::Author(step));
-        }
-        let link = teacher.view().handout;
-        let exercises = Homework::read(&link).expect("a link").expect("it is valid").exercises;
-        assert_eq!(exercises.len(), if has_hand_ins { 1 } else { 2 });
-        if has_hand_ins {
-            assert_eq!(teacher.rows(), ["Ada,100,100,"]);
-        }
-    }
 }
 
 #[test]

@@ -94,7 +94,8 @@ fn read(link: &str) -> Homework {
 fn a_link_that_withholds_solutions_has_none_and_the_teacher_keeps_them() {
     let (mut teacher, original) = (Tab::teacher(Browser::new()), exercise(FILE).expect("valid"));
     teacher.classroom(ClassroomMsg::Take(FILE.into()));
-    let open = teacher.assign(&original.digest);
+    teacher.assign(&original.digest);
+    let open = teacher.change(HandOutMsg::WithholdSolutions(false));
     assert!(open.starts_with("#assignment=3.") && !read(&open).withholds_solutions);
     let link = teacher.change(HandOutMsg::WithholdSolutions(true));
     assert!(link.starts_with("#assignment=3.") && read(&link).withholds_solutions);
@@ -107,7 +108,7 @@ fn a_link_that_withholds_solutions_has_none_and_the_teacher_keeps_them() {
     assert!(teacher.grade(&format!("{link}\n\n{}", ada.hand_in()), "Ada").contains(",100"));
     let mut later = Tab::teacher(teacher.0.window());
     assert_eq!(later.change(HandOutMsg::Assignment(0)), link);
-    assert_eq!(later.change(HandOutMsg::WithholdSolutions(false)), open);
+    assert_eq!(later.change(HandOutMsg::WithholdSolutions(false)), link, "Ada has it");
 }
 
 #[test]

@@ -8,3 +8,18 @@ pub(crate) mod hand_out;
 pub(crate) mod individual;
 pub(crate) mod reloaded;
 pub(crate) mod teacher_dialog;
+
+use crate::browser::Browser;
+use slotlab::session::{Msg, Session};
+
+/// Waits for the replays, and confirms any lower grades.
+pub(crate) fn confirm_grades(browser: &mut Browser, session: &mut Session) {
+    while session.desk.is_busy() {
+        browser.send(session, Msg::Frame { elapsed: 0 });
+    }
+    if session.desk.has_unsaved_change()
+        && let Some(question) = crate::view::of(session).grade_changes
+    {
+        browser.send(session, question.confirm);
+    }
+}

@@ -76,6 +76,7 @@ fn a_teacher_has_their_exercise_in_every_window_and_replays_only_where_the_class
     second.send(&mut session, Msg::Paste(hand));
     assert_eq!(session.desk.count(), 1, "the same address once more is the same hand-in");
     second.send(&mut session, Msg::Desk(ClassroomMsg::Clear));
+    super::confirm_grades(&mut second, &mut session);
     assert_eq!(reload(&mut second, session).desk.count(), 0);
 }
 
@@ -155,6 +156,7 @@ fn removed_hand_ins_can_be_restored() {
         browser.send(&mut session, Msg::Desk(ClassroomMsg::Take(BACK.into())));
         browser.send(&mut session, Msg::Paste(hand.clone()));
         browser.send(&mut session, Msg::Desk(away.clone()));
+        super::confirm_grades(&mut browser, &mut session);
         assert_eq!(session.desk.count(), 0);
         let kept = browser.window().load().desk.drawer.exercises.len();
         assert_eq!(kept, usize::from(away != ClassroomMsg::Remove));

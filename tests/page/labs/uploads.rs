@@ -47,7 +47,7 @@ fn patched(mut zip: Vec<u8>, offset: usize, bytes: &[u8]) -> Vec<u8> {
 
 /// Each upload as `path: text` or `path! Error`.
 fn listed(path: &str, bytes: &[u8]) -> Vec<String> {
-    let line = |Upload { path, text }| match text {
+    let line = |Upload { path, text, .. }| match text {
         Ok(text) => format!("{path}: {text}"),
         Err(error) => format!("{path}! {error:?}"),
     };
@@ -203,10 +203,13 @@ fn a_class_of_a_thousand_fits_and_the_limits_name_the_file() {
     assert!(batch.admit("class.zip", 200 << 20) && !batch.admit("video.mp4", 200 << 20));
     (0..10_005).for_each(|nth| batch.add(&nth.to_string(), b"x"));
     let read = batch.finish();
-    assert_eq!(read[0], Upload { path: "video.mp4".into(), text: Err(UploadError::TooLarge) });
+    assert_eq!(
+        read[0],
+        Upload { path: "video.mp4".into(), text: Err(UploadError::TooLarge), modified: None }
+    );
     assert_eq!(
         read[10_000..],
-        [Upload { path: "9999".into(), text: Err(UploadError::TooManyFiles) }]
+        [Upload { path: "9999".into(), text: Err(UploadError::TooManyFiles), modified: None }]
     );
 }
 

@@ -96,7 +96,7 @@ impl Tab {
 
 fn graded(lessons: Vec<Lesson>, texts: &[&str]) -> Grader {
     let mut grader = Grader::new(lessons);
-    grader.add(&[Upload { path: String::new(), text: Ok(texts.join("\n\n")) }]);
+    grader.add(&[Upload { path: String::new(), text: Ok(texts.join("\n\n")), modified: None }]);
     while let Some(job) = grader.next_job() {
         grader.finish_job(job.grade());
     }
@@ -319,7 +319,11 @@ fn the_teacher_is_told_of_zeros_kept_grades_and_local_links() {
     );
     let mut teacher = Tab::at("");
     teacher.as_teacher(ClassroomMsg::Take(week(1)));
-    teacher.as_teacher(ClassroomMsg::Files(vec![Upload { path: "a.csv".into(), text: Ok(sheet) }]));
+    teacher.as_teacher(ClassroomMsg::Files(vec![Upload {
+        path: "a.csv".into(),
+        text: Ok(sheet),
+        modified: None,
+    }]));
     assert!(format!("{:?}", teacher.teacher_prompts()).contains("leaves their grades"));
     let rows = view::of(&teacher.session).desk.expect("the dialog").gradebook.rows;
     let kept = rows.iter().filter(|it| it.notes.contains("keeps the existing grade"));

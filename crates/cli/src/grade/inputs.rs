@@ -9,6 +9,7 @@ use std::ffi::{OsStr, OsString};
 use std::fs::{self, File};
 use std::io::{Read, stdin};
 use std::path::{Path, PathBuf};
+use std::time::UNIX_EPOCH;
 
 /// More than a batch accepts, so that an endless pipe is refused as too large.
 const MAX_READ_BYTES: u64 = 257 << 20;
@@ -27,9 +28,10 @@ pub(super) fn read(arguments: &[OsString]) -> Result<Vec<Upload>, String> {
         } else if path.exists() {
             read_file(path, &shown_path(path), &mut batch);
         } else if text == "-" {
+            batch.modified = None;
             read_from(Ok(stdin()), "stdin", &mut batch);
         } else if text.contains("handin=") || text.contains("handin%") {
-            links.push(Upload { path: String::new(), text: Ok(text.into_owned()) });
+            links.push(Upload::of_text("", text));
         } else {
             return Err(format!("{text}: there is no such file or folder"));
         }
@@ -49,6 +51,7 @@ fn shown_path(path: &Path) -> String {
 pub(super) fn sheets_of(path: &Path) -> Result<Vec<Upload>, String> {
     let file = File::open(path).map_err(|error| format!("{}: {error}", path.display()))?;
     let mut batch = UploadBatch::default();
+    batch.modified = modified(path);
     read_from(Ok(file), &name(path.file_name().unwrap_or_default()), &mut batch);
     Ok(batch.finish())
 }
@@ -91,8 +94,15 @@ fn read_folder(
 
 fn read_file(path: &Path, shown: &str, batch: &mut UploadBatch) {
     if batch.admit(shown, fs::metadata(path).map_or(0, |about| about.len())) {
+        batch.modified = modified(path);
         read_from(File::open(path), shown, batch);
     }
+}
+
+/// `None` for a pipe, whose time says nothing about its content.
+fn modified(path: &Path) -> Option<u64> {
+    let time = fs::metadata(path).ok().filter(fs::Metadata::is_file)?.modified().ok()?;
+    time.duration_since(UNIX_EPOCH).ok()?.as_millis().try_into().ok()
 }
 
 fn read_from(source: std::io::Result<impl Read>, shown: &str, batch: &mut UploadBatch) {

@@ -21,7 +21,7 @@ fn worksheet(status: &str, grade: &str) -> String {
     )
 }
 
-/// Runs `--upload`, and returns Bob's row and stderr. Ada's hand-in is always included.
+/// Runs `--upload`, and returns Bob's row, which is empty if the file lacks it, and stderr. Ada's hand-in is always included.
 fn upload(
     status: i32,
     roster: &str,
@@ -37,12 +37,21 @@ fn upload(
     .concat();
     let (csv, report) =
         grade_with_status(status, &format!("{:?}", std::thread::current().id()), &files, &words);
-    (cells(&csv).pop().unwrap_or_default(), report)
+    (cells(&csv).pop().filter(|row| !row[0].contains("Ada")).unwrap_or_default(), report)
+}
+
+/// Whether the learning system keeps Bob's grade. Canvas does so only without his row.
+fn is_left_alone(roster: &str, row: &[String]) -> bool {
+    if roster.starts_with("Student") {
+        row.is_empty()
+    } else {
+        cells(roster).last().is_some_and(|it| it == row)
+    }
 }
 
 fn assert_left_alone(roster: &str, work: &[(&str, &str)], reason: &str) {
     let (row, report) = upload(0, roster, work, &["--overwrite"]);
-    assert_eq!(Some(row), cells(roster).pop(), "{report}");
+    assert!(is_left_alone(roster, &row), "{row:?}: {report}");
     let is_list =
         |line: &str| ["Bob", reason, "leaves their grades"].iter().all(|it| line.contains(it));
     assert!(report.lines().any(is_list), "{report}");
@@ -63,7 +72,7 @@ fn unread_and_damaged_work_leaves_its_cell_alone() {
             assert_left_alone(roster, &[(path, text)], "no hand-in of theirs");
         }
     }
-    assert_eq!(upload(0, CANVAS, &[("chat.txt", cut)], &[]).0[3], "");
+    assert!(upload(0, CANVAS, &[("chat.txt", cut)], &[]).0.is_empty());
     let earlier = hand_in("Bob Ray", None);
     assert_left_alone(
         CANVAS,
@@ -117,12 +126,12 @@ fn a_different_grade_is_kept_without_overwrite() {
             (format!("{CANVAS}{grade}"), "raybob_12_text.html"),
         ] {
             let (row, report) = upload(0, &roster, &[(path, &link)], &[]);
-            assert_eq!(
-                [Some(row) == cells(&roster).pop(), report.contains("--overwrite")],
-                [differs; 2],
-                "{report}"
-            );
-            assert_eq!(upload(0, &roster, &[(path, &link)], &["--overwrite"]).0[3], "10");
+            // Canvas is not sent a grade that it has.
+            let is_omitted = roster.starts_with("Student") && grade.contains("10");
+            let seen = [is_left_alone(&roster, &row), report.contains("--overwrite")];
+            assert_eq!(seen, [differs || is_omitted, differs], "{report}");
+            let (row, _) = upload(0, &roster, &[(path, &link)], &["--overwrite"]);
+            assert_eq!(row.get(3).map(String::as_str), (!is_omitted).then_some("10"));
         }
     }
 }
@@ -168,10 +177,10 @@ fn a_group_download_is_refused() {
 fn output_writes_utf_8_and_replaces_no_input() {
     let file = std::env::temp_dir().join(format!("slotlab-output-{}.csv", std::process::id()));
     let (words, roster) =
-        (["--output", file.to_str().expect("UTF-8")], CANVAS.replace("Bob", "나다"));
+        (["--output", file.to_str().expect("UTF-8")], CANVAS.replace("Week", "과제"));
     assert!(upload(0, &roster, &[], &words).0.is_empty());
     upload(1, &roster.replace("10.00", ""), &[], &words);
-    assert!(std::fs::read_to_string(&file).expect("it is kept").ends_with("나다\",12,,\r\n"));
+    assert!(std::fs::read_to_string(&file).expect("it is kept").contains("과제 (9)\r\n"));
     std::fs::remove_file(&file).expect("it was written");
     assert!(upload(1, CANVAS, &[], &["--output", "r.csv"]).1.contains("also an input"));
 }
@@ -224,6 +233,6 @@ fn every_canvas_student_without_a_file_is_listed_and_gets_no_grade() {
     let rows: Vec<_> =
         ('a'..='z').zip(20..).map(|(it, id)| format!("\"K{it}, Cy\",{id},,")).collect();
     let (row, report) = upload(0, &format!("{CANVAS}\n{}", rows.join("\n")), &[], &["--overwrite"]);
-    assert_eq!(row[3], "");
+    assert!(row.is_empty(), "{row:?}");
     assert!(report.contains("Ky, Cy; Kz, Cy."), "{report}");
 }

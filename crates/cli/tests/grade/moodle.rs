@@ -68,6 +68,9 @@ fn each_worksheet_gets_scores_of_10_and_feedback_and_nothing_else() {
             assert!(cell.contains("<a href=https://example.org/#feedback="), "{cell}");
         }
         _ = [grade, feedback].map(|it| take(&mut own, it));
+        let date = own[0].last().expect("the grade's date").clone();
+        assert!(take(&mut rows, &date).iter().all(|it| it.ends_with('Z')), "{csv}");
+        take(&mut own, &date);
         assert_eq!(rows, own);
         let is_beta = |it: &&str| it.starts_with("Beta Two") || it.starts_with("Participant 102");
         assert!(report.lines().filter(is_beta).any(|it| it.contains("copy")), "{report}");
@@ -78,10 +81,11 @@ fn each_worksheet_gets_scores_of_10_and_feedback_and_nothing_else() {
 fn canvas_gets_scores_of_10_in_its_own_column() {
     let roster = text("canvas-gradebook.csv");
     let (csv, report) = upload(0, &roster, "canvas-submissions.zip --roster r.csv");
-    let [mut rows, mut own] = [cells(&csv), cells(&roster)];
-    assert_eq!(take(&mut rows, "Week 2 (902)"), ["10", "0", "1.67", "5", "10", ""]);
-    take(&mut own, "Week 2 (902)");
-    assert_eq!(rows, own);
+    // The last student has no hand-in, and the last column is Canvas's own.
+    let grades = ["Week 2 (902)", "10.00", "10", "0", "1.67", "5", "10"];
+    let own = cells(&roster).into_iter().zip(grades);
+    let expected = own.map(|(row, grade)| [&row[..5], &[grade.to_owned()]].concat());
+    assert_eq!(cells(&csv), expected.collect::<Vec<_>>());
     assert!(
         report.lines().any(|it| it.contains("Delta") && it.to_lowercase().contains("late")),
         "{report}"
@@ -103,7 +107,7 @@ fn a_refusal_names_the_option_that_settles_it() {
     let renamed = text("canvas-gradebook.csv").replace("Week 2", "Homework");
     let named = text("worksheet-german.csv").replace("10,00", "Nein\nJa");
     for (roster, words, option, value, written) in [
-        (renamed, "canvas-submissions.zip", "--column", "score=6", "s3,CS,5,"),
+        (renamed, "canvas-submissions.zip", "--column", "score=6", "s3,CS,5\r"),
         (
             text("grade-export.csv"),
             "submissions.zip --column score=7",

@@ -3,6 +3,7 @@
 use super::grade_with_status;
 use super::moodle::cells;
 use std::path::Path;
+use std::time::{Duration, UNIX_EPOCH};
 
 const SITE: &str = "--site https://example.org/";
 const LINK: &str = "<a href=https://example.org/#feedback=";
@@ -79,4 +80,20 @@ fn an_edited_result_gets_its_link_and_keeps_the_teachers_words() {
         let feedback = &row(&rows, 2).expect("Beta Two")[2];
         assert!(feedback.contains(edit[1]) && feedback.matches(LINK).count() == 1, "{feedback}");
     }
+}
+
+#[test]
+fn a_korean_worksheet_is_dated_by_its_download() {
+    let path = std::env::temp_dir().join(format!("slotlab-korean-{}.csv", std::process::id()));
+    std::fs::write(&path, read("korean/worksheet.csv")).expect("it is written");
+    let file = std::fs::File::options().write(true).open(&path).expect("it exists");
+    // 2027-01-06 07:00:30 UTC. Moodle adds a minute to the date in the file.
+    file.set_modified(UNIX_EPOCH + Duration::from_secs(1_799_218_830)).expect("its time is set");
+    let (files, name) = ([("assignment.txt", read("assignment.txt"))], path.to_string_lossy());
+    for roster in [&[&*name][..], &["--roster", &name]] {
+        let words = [&["assignment.txt", "--upload", "--overwrite"], roster].concat();
+        let rows = cells(&grade_with_status(0, "korean", &files, &words).0);
+        assert_eq!([&rows[1][4], &rows[1][9]], ["20", "2027-01-06T06:59:30Z"]);
+    }
+    std::fs::remove_file(&path).expect("it was written");
 }

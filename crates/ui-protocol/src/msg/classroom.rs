@@ -30,6 +30,12 @@ pub enum ClassroomMsg {
     HandOut(HandOutMsg),
     /// Works on the file of the chosen exercise.
     Editor(ExerciseEditorMsg),
+    /// Saves the change that lowers the grades in the question with this id.
+    ConfirmChange(u64),
+    /// Takes that change back.
+    CancelChange,
+    /// The teacher has finished typing a score or a roster.
+    EndTyping,
 }
 
 /// An action on gradebooks.
@@ -50,6 +56,8 @@ pub enum GradebookMsg {
     DismissProblems,
     /// Downloads this CSV.
     Download(String),
+    /// Downloads a backup of it.
+    Backup,
     /// Deletes it.
     Delete,
     /// Restores the one that was deleted last.
@@ -74,6 +82,12 @@ pub enum HandOutMsg {
     Course,
     /// Sets whether its students get no solutions.
     WithholdSolutions(bool),
+    /// Its link was copied, shown as a QR code or packaged, so students may have it.
+    Shared,
+    /// Starts a new assignment with the same exercises.
+    Duplicate,
+    /// Deletes it. Its hand-ins stay.
+    Delete,
 }
 
 /// An action in the editor for the file of a teacher's own exercise.

@@ -67,6 +67,8 @@ pub struct AssignmentForm {
     pub exercises: Vec<(String, String, bool)>,
     /// Whether no more exercises can be added.
     pub is_full: bool,
+    /// Whether students may have it, so that only its title can change.
+    pub is_fixed: bool,
     /// Its exercises in order, or what to do first.
     pub summary: String,
 }

@@ -3,6 +3,7 @@
 pub use crate::msg::teacher_tab::TeacherTab;
 
 use super::button::Button;
+use crate::msg::Msg;
 use serde::{Deserialize, Serialize};
 
 /// The open dialog.
@@ -15,6 +16,27 @@ pub struct TeacherView {
     pub scoring: Option<String>,
     /// The exercises that an assignment can include: the teacher's own, then those of each chapter of the Learn page.
     pub groups: Vec<ExerciseGroup>,
+    /// Whether each grade file comes with a backup, because the browser may delete the gradebook.
+    pub saves_backup: bool,
+}
+
+/// The question whether to save a change that lowers grades.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct GradeChangesView {
+    pub summary: String,
+    /// The title, which may be empty, and the lower grades of each gradebook that has some.
+    pub gradebooks: Vec<(String, Vec<GradeChangeRow>)>,
+    pub confirm: Msg,
+}
+
+/// A grade that would be lower.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct GradeChangeRow {
+    pub student: String,
+    /// The exercise, the assignment or the average.
+    pub grade: String,
+    pub before: String,
+    pub after: String,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

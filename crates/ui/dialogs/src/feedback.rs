@@ -6,6 +6,7 @@ use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
 use slotlab_protocol::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
 use slotlab_ui_kit::internal::{CopyStatus, use_context_parts, use_copy_status, use_dispatch};
@@ -102,11 +103,13 @@ fn override_field(
     let oninput = dispatch.reform(move |event: InputEvent| {
         Message::Feedback(FeedbackMsg::Score(index, input::value(&event)))
     });
+    let end = dispatch.reform(|()| Msg::Desk(ClassroomMsg::EndTyping).into());
+    let (onblur, onchange) = (end.reform(|_| ()), end.reform(|_| ()));
     let (id, error) = (format!("override-{index}"), format!("override-error-{index}"));
     html! {
         <p class="score-override">
             <label for={id.clone()}>{ word(lang, "feedback-override") }</label>
-            <input class="field" {id} inputmode="numeric" autocomplete="off" value={exercise.override_text.clone()} {oninput}
+            <input class="field" {id} inputmode="numeric" autocomplete="off" value={exercise.override_text.clone()} {oninput} {onblur} {onchange}
                 aria-invalid={exercise.override_error.as_ref().map(|_| "true")} aria-describedby={error.clone()} />
             <span id={error} role="alert">{ exercise.override_error.as_deref().unwrap_or_default() }</span>
         </p>

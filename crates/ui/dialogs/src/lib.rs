@@ -16,6 +16,7 @@ pub mod exercise;
 pub mod explanation;
 #[doc(hidden)]
 pub mod feedback;
+pub mod grade_changes;
 #[doc(hidden)]
 pub mod help_dialog;
 #[doc(hidden)]

@@ -14,12 +14,17 @@ pub struct ScormDownloadProps {
     pub run: String,
     /// The language.
     pub lang: Lang,
+    /// Is called when a package has been downloaded.
+    #[prop_or_default]
+    pub on_saved: Callback<()>,
 }
 
 /// The download button and its options. The package is built from `slotlab.html`, which the development server does not
 /// have.
 #[component]
-pub fn ScormDownload(ScormDownloadProps { title, run, lang }: &ScormDownloadProps) -> Html {
+pub fn ScormDownload(
+    ScormDownloadProps { title, run, lang, on_saved }: &ScormDownloadProps,
+) -> Html {
     let say = |id: &str| word(*lang, id);
     let missing = use_state_eq(|| false);
     let withholds = use_state_eq(|| true);
@@ -31,9 +36,15 @@ pub fn ScormDownload(ScormDownloadProps { title, run, lang }: &ScormDownloadProp
     let pack = {
         let run = withheld.as_ref().filter(|_| *withholds).unwrap_or(run);
         let (title, run, missing) = (title.clone(), run.clone(), missing.clone());
+        let on_saved = on_saved.clone();
         Callback::from(move |_: MouseEvent| {
-            let missing = missing.clone();
-            let told = Callback::from(move |made: bool| missing.set(!made));
+            let (missing, on_saved) = (missing.clone(), on_saved.clone());
+            let told = Callback::from(move |made: bool| {
+                missing.set(!made);
+                if made {
+                    on_saved.emit(());
+                }
+            });
             transfer::save_scorm(title.clone(), run.clone(), told);
         })
     };

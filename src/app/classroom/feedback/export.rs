@@ -65,7 +65,8 @@ pub(crate) fn link_obstacle(
     if columns.is_empty() {
         return Some(word(lang, "feedback-no-scores"));
     }
-    let is_ungraded = columns.iter().any(|it| grader.has_ungraded(table, *it));
+    let is_ungraded =
+        grader.is_provisional || columns.iter().any(|it| grader.has_ungraded(table, *it));
     group_obstacle(lang, grader)
         .or_else(|| missing_assignment(lang, grader, table, columns))
         .or_else(|| is_ungraded.then(|| word(lang, "feedback-ungraded")))

@@ -21,6 +21,9 @@ pub(crate) struct Adjustment {
     /// A name on the student's hand-ins, which version 2 stored instead of `listed_as` and `sender`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     handed_in_as: Option<String>,
+    /// The ids of the assignments that had hand-ins at the time. A comment is not about later ones. Empty for any.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    assignments: Vec<u32>,
     /// In milliseconds since 1970.
     date: u64,
     value: AdjustedValue,
@@ -84,7 +87,9 @@ impl Grader {
                 *exercise = exercise_key(known).to_owned();
             }
         }
+        let used = self.book.assignments.iter().enumerate().filter(|it| !self.is_unused(it.0));
         let adjustment = Adjustment {
+            assignments: used.map(|it| it.1.id).collect(),
             student: table.students[row].key.clone(),
             listed_as: owners.identity(row).cloned(),
             sender: owners.receipts[row].iter().map(|(_, sender)| sender).min().cloned(),
@@ -102,9 +107,13 @@ impl Grader {
 
     pub(super) fn apply_adjustments(&self, table: &mut ScoreTable<'_>) {
         let owners = self.owners();
+        let shown = table.assignment.and_then(|index| self.book.assignments.get(index));
         for adjustment in &self.book.adjustments {
+            let ids = &adjustment.assignments;
             let Some(row) = adjustment.row(&owners, table) else { continue };
             match &adjustment.value {
+                AdjustedValue::Comment(_)
+                    if shown.is_some_and(|it| !ids.is_empty() && !ids.contains(&it.id)) => {}
                 AdjustedValue::Comment(text) => table.students[row].comment.clone_from(text),
                 AdjustedValue::Score { exercise, percent } => {
                     if let Some(column) = table.position(self.column(exercise)) {

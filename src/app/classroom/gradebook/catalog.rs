@@ -8,7 +8,7 @@ pub(crate) fn exercise_key(exercise: &ParsedLesson) -> &str {
     if exercise.id == OWN { &exercise.digest } else { exercise.key() }
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Catalog {
     exercises: Vec<ParsedLesson>,
     /// The index in `exercises` for each name and digest.

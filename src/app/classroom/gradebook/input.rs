@@ -84,7 +84,7 @@ impl Grader {
         self.report = InputReport { files, had_roster, ..InputReport::default() };
         let mut ids: BTreeSet<u64> = self.book.entries.iter().map(|entry| entry.id).gather();
         let uploads = uploads.iter().enumerate().filter(|it| !is_empty_online_text(it.1));
-        for (upload, Upload { path, text }) in uploads {
+        for (upload, Upload { path, text, .. }) in uploads {
             let before = self.report.items.len();
             let file = receipt_for(path);
             // A later download has the student's newer file at this path, but Canvas reuses it in other assignments.
@@ -260,21 +260,49 @@ impl Grader {
             Ok(keys) => keys,
             Err(error) => return InputOutcome::BadExercise(error),
         };
-        let is_same = |known: &SavedAssignment| {
-            let columns = known.exercises.iter().map(|key| self.column(key));
-            known.id == id && columns.eq(exercises.iter().map(|key| self.column(key)))
+        let linked = SavedAssignment {
+            title,
+            exercises,
+            id,
+            withholds_solutions,
+            has_points,
+            ..SavedAssignment::default()
         };
-        if !self.book.assignments.iter().any(is_same) {
-            self.book.assignments.push(SavedAssignment {
-                title,
-                exercises,
-                id,
-                withholds_solutions,
-                has_points,
-                ..SavedAssignment::default()
-            });
-        }
+        self.adopt_link(linked);
         InputOutcome::Handout
+    }
+    /// Adds the assignment of a link, or makes the saved one agree with what the students got. An exercise that the link
+    /// lacks stays only if a student has handed it in, and so got another link.
+    fn adopt_link(&mut self, linked: SavedAssignment) {
+        let columns = |keys: &[String]| {
+            keys.iter().map(|key| self.column(key).to_owned()).collect::<Vec<_>>()
+        };
+        let wanted = columns(&linked.exercises);
+        let is_handed_in = |key: &&String| {
+            let mut work =
+                self.book.entries.iter().filter(|it| self.column(&it.exercise) == self.column(key));
+            work.any(|it| self.findings(it).is_none() || self.origin(it) == Some(linked.id))
+        };
+        let agreed = |(index, known): (usize, &SavedAssignment)| {
+            if known.id != linked.id || (linked.id == 0 && columns(&known.exercises) != wanted) {
+                return None;
+            }
+            let others =
+                known.exercises.iter().filter(|key| wanted.iter().all(|it| it != self.column(key)));
+            Some((
+                index,
+                linked.exercises.iter().chain(others.filter(is_handed_in)).cloned().collect(),
+            ))
+        };
+        let found: Vec<(usize, Vec<String>)> =
+            self.book.assignments.iter().enumerate().filter_map(agreed).collect();
+        if found.is_empty() {
+            self.book.assignments.push(linked);
+        }
+        for (index, exercises) in found {
+            let known = &mut self.book.assignments[index];
+            (known.exercises, known.is_draft) = (exercises, false);
+        }
     }
     /// Adds an exercise and returns its key. An old link in a chat never undoes a correction, but a file may bring new
     /// wording.

@@ -8,6 +8,7 @@ mod acceptance;
 mod adjustments;
 mod authors;
 mod catalog;
+mod comparison;
 mod directory;
 mod findings;
 mod groups;
@@ -28,6 +29,7 @@ mod wrong_answers;
 
 pub(crate) use adjustments::{AdjustedValue, Adjustment};
 pub(crate) use catalog::{Catalog, exercise_key};
+pub(crate) use comparison::{GradeKind, LoweredGrade};
 pub(crate) use findings::{HandInFindings, MistakeKind, StudentMistake, excerpt};
 pub(crate) use input::{InputOutcome, InputReport, InputStatus};
 pub(crate) use owners::{OwnerQuestion, Owners};
@@ -71,6 +73,8 @@ pub struct Grader {
     pub(crate) replaces_grades: BTreeMap<u64, bool>,
     /// Whether a score changed since the gradebook was saved.
     pub(crate) has_new_scores: bool,
+    /// Whether its scores depend on a change that is not saved yet. They are not exported then.
+    pub(crate) is_provisional: bool,
 }
 
 impl Grader {
@@ -143,6 +147,20 @@ impl Grader {
         entry.score.as_ref().filter(|score| exercise.is_none_or(|it| it.digest == score.exercise))
     }
 
+    /// Whether an entry can be replayed, and has no complete score for the current version of its exercise.
+    fn needs_replay(&self, entry: &GradebookEntry) -> bool {
+        self.exercise(&entry.exercise).is_some()
+            && (self.score(entry).is_none()
+                || self.findings(entry).is_none()
+                || self.is_outdated(entry))
+    }
+    /// Whether replays are still adding scores, as opposed to details.
+    pub(crate) fn awaits_scores(&self) -> bool {
+        self.has_new_scores
+            || (self.progress().is_some()
+                && self.book.entries.iter().any(|it| self.needs_replay(it)))
+    }
+
     /// Queues the hand-ins without a score, then the others for the exercise whose details are shown. Call it after
     /// every change to the entries or the catalog.
     pub(crate) fn schedule(&mut self, detailed: Option<&str>) {
@@ -157,10 +175,7 @@ impl Grader {
                 self.grades.insert(key, grade);
             } else if self.score(entry).is_none() {
                 unscored.push((key, index));
-            } else if detailed == Some(&exercise.digest)
-                || self.findings(entry).is_none()
-                || self.is_outdated(entry)
-            {
+            } else if detailed == Some(&exercise.digest) || self.needs_replay(entry) {
                 scored.push((key, index));
             }
         }

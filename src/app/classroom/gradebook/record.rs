@@ -63,6 +63,26 @@ pub(crate) struct SavedAssignment {
     /// The entries that the gradebook had before their exercise was added to this assignment.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) earlier_entries: Vec<u64>,
+    /// Whether it has not been handed out. Versions before 4 did not record that, so theirs count as handed out.
+    #[serde(default)]
+    pub(crate) is_draft: bool,
+}
+
+impl SavedAssignment {
+    /// Its index in another state of its gradebook. One from before there were ids is known by its exercises.
+    pub(crate) fn position_in(&self, all: &[SavedAssignment]) -> Option<usize> {
+        let same = all.iter().position(|it| it.id == self.id && it.exercises == self.exercises);
+        same.or_else(|| all.iter().position(|it| it.id == self.id && it.id != 0))
+    }
+
+    /// What was handed out takes precedence over a draft, and two drafts keep the exercises of both.
+    fn merge(&mut self, other: &SavedAssignment) {
+        match (self.is_draft, other.is_draft) {
+            (true, true) => add_missing(&mut self.exercises, &other.exercises),
+            (true, false) => self.clone_from(other),
+            (false, _) => {}
+        }
+    }
 }
 
 /// One student's hand-in for one exercise.
@@ -153,7 +173,13 @@ impl Gradebook {
     pub(crate) fn merge(&mut self, other: &Gradebook) {
         let ids: BTreeSet<u64> = self.entries.iter().map(|entry| entry.id).gather();
         self.entries.extend(other.entries.iter().filter(|it| !ids.contains(&it.id)).cloned());
-        add_missing(&mut self.assignments, &other.assignments);
+        let known = self.assignments.len();
+        for assignment in &other.assignments {
+            match assignment.position_in(&self.assignments[..known]) {
+                Some(index) => self.assignments[index].merge(assignment),
+                None => self.assignments.push(assignment.clone()),
+            }
+        }
         for receipt in &other.receipts {
             receipt.clone().add_to(&mut self.receipts);
         }
@@ -211,16 +237,8 @@ fn add_missing<T: Clone + PartialEq>(list: &mut Vec<T>, more: &[T]) {
 impl SavedRecord for Gradebook {
     const KIND: RecordKind = RecordKind::Gradebook;
 
-    /// The other fields of versions 2 and 3 have defaults.
+    /// The other fields of versions 2 to 4 have defaults.
     fn read_older(_version: u32, text: &str) -> serde_json::Result<Gradebook> {
         data(text).map(Gradebook::with_receipts)
-    }
-
-    fn contains(&self, other: &Gradebook) -> bool {
-        self.id == other.id && {
-            let mut merged = self.clone();
-            merged.merge(other);
-            merged == *self
-        }
     }
 }

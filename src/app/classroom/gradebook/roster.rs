@@ -5,6 +5,7 @@
 
 mod columns;
 mod composition;
+mod dates;
 mod export;
 mod feedback_cell;
 pub(super) mod matching;
@@ -42,6 +43,8 @@ use student::{RosterStudent, id_candidates};
 pub(crate) struct RosterOptions {
     /// When the roster or a choice was last changed, in milliseconds since 1970.
     pub(crate) date: u64,
+    /// The [`Upload::modified`](crate::model::files::Upload) of the roster's file, which stands for its download.
+    pub(crate) modified: Option<u64>,
     /// The chosen header row, counted from 1, or 0 for no header.
     pub(crate) header_row: Option<usize>,
     /// The chosen column for each role: its header, its number from 1, or an empty string for no column.

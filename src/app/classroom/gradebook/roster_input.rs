@@ -31,14 +31,15 @@ impl Grader {
         let rank = |it: &&Upload| it.text.as_deref().ok().map(ClassRoster::known_headers);
         let options = RosterOptions { date: self.book.roster_options.date, ..Default::default() };
         self.roster_file = Some(match sheets.iter().rev().max_by_key(rank) {
-            Some(Upload { path, text: Err(why) }) => {
+            Some(Upload { path, text: Err(why), .. }) => {
                 RosterFile::Unreadable(path.clone(), why.clone())
             }
             Some(Upload { text: Ok(text), .. }) if is_too_large(text) => RosterFile::TooLarge,
-            Some(Upload { path, text: Ok(text) })
+            Some(Upload { path, text: Ok(text), modified })
                 if !ClassRoster::new(text, &options).students.is_empty() =>
             {
-                (self.book.roster, self.book.roster_options) = (text.clone(), options);
+                self.book.roster.clone_from(text);
+                self.book.roster_options = RosterOptions { modified: *modified, ..options };
                 if MAX_ROSTER_BYTES < text.len() {
                     self.book.roster = self.roster().without_hand_ins();
                 }
@@ -62,8 +63,13 @@ impl Grader {
         });
         let Some((_, upload, is_used)) = rosters.rev().max_by_key(|it| it.0) else { return false };
         *is_used = true;
-        uploads[upload].text.as_ref() != Ok(&self.book.roster)
-            && self.load_roster(&uploads[upload..=upload])
+        let Upload { text, modified, .. } = &uploads[upload];
+        if text.as_ref() != Ok(&self.book.roster) {
+            return self.load_roster(&uploads[upload..=upload]);
+        }
+        let known = &mut self.book.roster_options.modified;
+        *known = known.or(*modified);
+        false
     }
 
     /// Changes how the roster is read or exported.

@@ -24,7 +24,7 @@ pub(crate) fn receipt_for(path: &str) -> Receipt {
 }
 
 /// Whether this is the page that Moodle writes for a student who typed no online text.
-pub(super) fn is_empty_online_text(Upload { path, text }: &Upload) -> bool {
+pub(super) fn is_empty_online_text(Upload { path, text, .. }: &Upload) -> bool {
     let is_blank = |html: &String| {
         html.replace("&nbsp;", "").split('<').all(|piece| {
             let (tag, after) = piece.split_once('>').unwrap_or(("", piece));

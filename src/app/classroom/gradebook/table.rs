@@ -1,7 +1,7 @@
 //! Computes a gradebook's score table: a row for each student and a column for each exercise.
 //!
 //! A score is a percentage (`teach::points`). Of several hand-ins the best counts. The total
-//! is the mean of the columns; an exercise that was not handed in, or whose file is missing, counts as 0.
+//! is the mean of the columns; an exercise that was not handed in counts as 0.
 
 use super::roster::composed;
 use super::scoring::{CountedEntry, Scoring};
@@ -50,7 +50,7 @@ pub(crate) struct StudentScores<'a> {
     pub(crate) comment: String,
     /// For each column, the override or else the graded score.
     pub(crate) scores: Vec<Option<usize>>,
-    /// The mean score; `None` while one of the student's hand-ins is being graded or lacks its assignment.
+    /// The mean score; `None` while one of the student's hand-ins is being graded, or lacks its exercise or assignment.
     pub(crate) total: Option<usize>,
 }
 
@@ -223,13 +223,13 @@ impl Grader {
             self.score(entry).is_none() && self.exercise(&entry.exercise).is_some()
         };
         for student in students {
-            let lacks_assignment = student.best.iter().zip(&student.scores).any(|(best, score)| {
-                score.is_none()
-                    && best.is_some_and(|it| matches!(it.scoring, Scoring::MissingAssignment(_)))
-            });
-            let is_known = has_scores
-                && !lacks_assignment
-                && !student.entries.iter().flatten().any(is_pending);
+            let lacks_score = student
+                .best
+                .iter()
+                .zip(&student.scores)
+                .any(|(best, score)| best.is_some() && score.is_none());
+            let is_known =
+                has_scores && !lacks_score && !student.entries.iter().flatten().any(is_pending);
             student.total = is_known.then(|| student.mean(&all).unwrap_or(0));
         }
     }

@@ -3,8 +3,8 @@
 
 use crate::app::classroom::gradebook::scoring::Scoring;
 use crate::app::classroom::gradebook::{Grader, ScoreTable, exercise_key};
-use crate::app::classroom::labels::titles;
-use crate::i18n::{Lang, text, word};
+use crate::app::classroom::labels::{assignment_titles, titles};
+use crate::i18n::{Lang, word};
 use crate::protocol::msg::roster::ScoreSource;
 
 /// A score that can be exported: the mean of some columns of the gradebook.
@@ -19,17 +19,14 @@ pub(crate) struct ExportSource {
 pub(super) fn sources(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<ExportSource> {
     let (title, columns) = (word(lang, "roster-average"), (0..table.columns.len()).collect());
     let mut all = vec![ExportSource { source: ScoreSource::Average, title, columns }];
-    for (index, assignment) in grader.book.assignments.iter().enumerate() {
+    for (index, title) in assignment_titles(lang, grader).into_iter().enumerate() {
+        let assignment = &grader.book.assignments[index];
         let known = assignment.exercises.iter().filter(|key| grader.is_scored(key));
         let columns = known.filter_map(|key| {
             let column = table.position(grader.column(key));
             // An exercise that the teacher removed has no column and does not count.
             (column.is_some() || grader.catalog.find(key).is_some()).then_some(column)
         });
-        let title = match assignment.title.trim() {
-            "" => text(lang, "hand-out-untitled", &[("nth", (index + 1).into())]),
-            title => title.to_owned(),
-        };
         if let Some(columns) = columns.collect::<Option<Vec<_>>>().filter(|it| !it.is_empty()) {
             all.push(ExportSource { source: ScoreSource::Assignment(index), title, columns });
         }

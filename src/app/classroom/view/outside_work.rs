@@ -4,7 +4,7 @@
 use crate::app::classroom::gradebook::outside_work::OutsideWork;
 use crate::app::classroom::gradebook::scoring::{CountedEntry, Scoring};
 use crate::app::classroom::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
-use crate::app::classroom::labels::{names, title};
+use crate::app::classroom::labels::{assignment_titles, names, title};
 use crate::i18n::{Lang, text, word};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
@@ -84,10 +84,7 @@ fn prompt(lang: Lang, grader: &Grader, work: &OutsideWork<'_>) -> Prompt {
             (text(lang, id, &[("who", who.into())]), vec![button(label, !is_accepted)]);
         return Prompt { text, choices, is_settled, ..Prompt::default() };
     };
-    let assignment = match grader.book.assignments[index].title.trim() {
-        "" => text(lang, "hand-out-untitled", &[("nth", (index + 1).into())]),
-        title => title.to_owned(),
-    };
+    let assignment = assignment_titles(lang, grader).swap_remove(index);
     let result = |it: &&GradebookEntry| {
         format!("{} ({} / 100)", title(lang, grader, grader.column(&it.exercise)), grader.worth(it))
     };

@@ -7,6 +7,7 @@ use super::{gradebook, outside_work};
 use crate::app::Session;
 use crate::app::build::build;
 use crate::app::classroom::gradebook::{SavedAssignment, exercise_key};
+use crate::app::classroom::labels::assignment_titles;
 use crate::app::classroom::{Classroom, ExerciseNotice};
 use crate::app::labs::sharing::view::qr;
 use crate::app::lessons::ClassMsg;
@@ -67,7 +68,7 @@ pub fn draw(session: &Session) -> Option<ClassroomView> {
             .filter(|_| done != 0)
             .map(|own| bars(own, &classroom.marks))
             .unwrap_or_default(),
-        csv: match chosen.filter(|_| done != 0 && done == of) {
+        csv: match chosen.filter(|_| done != 0 && done == of && !classroom.grader.is_provisional) {
             Some(own) => graded_csv(lang, own, &classroom.marks, &classroom.grader),
             None => String::new(),
         },
@@ -101,7 +102,8 @@ pub(crate) fn tabs(session: &Session) -> TeacherView {
     let scoring = assignment.filter(|it| it.has_points).map(|_| word(lang, "teacher-points"));
     let assigned = assignment.map(|it| assigned(&session.desk, it)).unwrap_or_default();
     let groups = if tab == TeacherTab::HandOut { groups(session, &assigned) } else { Vec::new() };
-    TeacherView { tab, prompts, scoring, groups }
+    let saves_backup = !session.storage.is_persistent && session.desk.has_hand_ins();
+    TeacherView { tab, prompts, scoring, groups, saves_backup }
 }
 
 /// The exercises to hand out, grouped by chapter. An exercise that the Learn page does not list appears in the last
@@ -160,7 +162,7 @@ fn options(classroom: &Classroom) -> HandOutView {
             .book
             .assignments
             .get(index)
-            .is_some_and(|it| it.withholds_solutions),
+            .is_none_or(|it| it.withholds_solutions),
         individual: individual.map(|it| exercise_key(it).to_owned()).collect(),
     })
 }
@@ -227,10 +229,6 @@ fn assignment_form(lang: Lang, classroom: &Classroom, index: usize) -> Assignmen
     let all = &classroom.grader.book.assignments;
     let open = all.get(index).cloned().unwrap_or_default();
     let assigned = assigned(classroom, &open);
-    let name = |(nth, saved): (usize, &SavedAssignment)| match saved.title.trim() {
-        "" => text(lang, "hand-out-untitled", &[("nth", (nth + 1).into())]),
-        title => title.to_owned(),
-    };
     let (excerpts, others): (Vec<&ParsedLesson>, Vec<_>) =
         assigned.iter().copied().partition(|it| it.is_excerpt());
     let course = (!excerpts.is_empty()).then(|| word(lang, "teacher-course"));
@@ -238,9 +236,10 @@ fn assignment_form(lang: Lang, classroom: &Classroom, index: usize) -> Assignmen
         .into_iter()
         .chain(others.iter().zip(1..).map(|(it, nth)| format!("{nth}. {}", it.title)));
     AssignmentForm {
-        saved: all.iter().enumerate().map(name).collect(),
+        saved: assignment_titles(lang, &classroom.grader),
         index: index.min(all.len()),
         exercises: exercises(classroom, &assigned, assigned.iter().any(|it| it.is_excerpt())),
+        is_fixed: classroom.grader.is_fixed(index),
         is_full: open.max_exercises() <= open.exercises.len(),
         summary: match assigned.len() {
             0 => text(lang, "hand-out-choose", &[("most", open.max_exercises().into())]),

@@ -120,7 +120,7 @@ impl Hashing {
         cx: &mut Context<'_>,
     ) -> Vec<(String, SkipReason)> {
         let (mut texts, mut skipped) = (Vec::new(), Vec::new());
-        for Upload { path, text } in uploads {
+        for Upload { path, text, .. } in uploads {
             match text {
                 Ok(text) => texts.push(text),
                 Err(error) => skipped.push((path, SkipReason::Unreadable(error))),

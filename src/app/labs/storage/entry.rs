@@ -49,7 +49,8 @@ impl RecordKind {
     pub(crate) fn version(self) -> u32 {
         match self {
             RecordKind::Lab | RecordKind::Attempt => 2,
-            RecordKind::Progress | RecordKind::Gradebook => 3,
+            RecordKind::Gradebook => 4,
+            RecordKind::Progress => 3,
             RecordKind::Exercise | RecordKind::Class => 1,
         }
     }

@@ -67,7 +67,7 @@ pub(crate) struct RecordCopy {
     /// Changes when the content does.
     pub(crate) revision: u64,
     /// When it was saved, in milliseconds since 1970.
-    date: u64,
+    pub(crate) date: u64,
 }
 
 /// The records of this browser, as far as this tab knows.

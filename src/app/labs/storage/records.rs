@@ -28,10 +28,9 @@ impl Records<'_> {
         self.effects.push(Effect::Store(write));
     }
 
-    /// Removes all known copies of a record.
-    pub(crate) fn delete_record(&mut self, kind: RecordKind, id: &str) {
-        let write = self.storage.delete(&self.keys_of(kind, id));
-        self.effects.push(Effect::Store(write));
+    /// Removes the copies under these keys.
+    pub(crate) fn delete_copies(&mut self, keys: &[String]) {
+        self.effects.push(Effect::Store(self.storage.delete(keys)));
     }
 
     fn keys_of(&self, kind: RecordKind, id: &str) -> Vec<String> {

@@ -367,16 +367,16 @@ impl Session {
     pub(crate) fn resume_classroom(&mut self) {
         let hand_ins = std::mem::take(&mut self.desk.drawer.hand_ins);
         if !hand_ins.is_empty() {
-            let upload = |(path, text)| Upload { path, text: Ok(text) };
+            let upload = |(path, text)| Upload::of_text(path, text);
             self.update_classroom(ClassroomMsg::Files(hand_ins.into_iter().map(upload).collect()));
         }
         self.classroom().sync_classroom();
+        self.classroom().review_change(false);
     }
 
     /// Passes files to the teacher's dialog, which receives all files that are dropped while it is open.
     pub(crate) fn upload_to_classroom(&mut self, files: &Files) {
-        let upload =
-            |(path, text): (&str, &str)| Upload { path: path.into(), text: Ok(text.into()) };
+        let upload = |(path, text): (&str, &str)| Upload::of_text(path, text);
         self.update_classroom(ClassroomMsg::Files(files.iter().map(upload).collect()));
     }
 

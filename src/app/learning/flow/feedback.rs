@@ -18,6 +18,8 @@ use crate::teach::feedback_link::{ExerciseResult, StudentFeedback};
 
 #[inline(never)]
 pub(crate) fn update(session: &mut Session, msg: FeedbackMsg) {
+    session.desk.change.typed_in =
+        session.page.dialog.filter(|_| matches!(msg, FeedbackMsg::Score(..)));
     let (lang, grader, state) =
         (session.page.lang, &session.desk.grader, &mut session.desk.feedback);
     match msg {
@@ -30,7 +32,7 @@ pub(crate) fn update(session: &mut Session, msg: FeedbackMsg) {
             if let Ok(csv) =
                 feedback_csv(lang, grader, state.assignment(grader), &links::prefix(&session.page))
             {
-                session.classroom().download_csv("slotlab-feedback", csv);
+                session.classroom().download_grades("slotlab-feedback", csv);
             }
         }
         FeedbackMsg::Present(key, part) => present(session, &key, part),

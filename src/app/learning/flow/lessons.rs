@@ -101,6 +101,7 @@ impl Session {
         let is_pending = self.class.course_state.pending.is_some();
         let wanted = looks
             || self.desk.feedback.is_active()
+            || self.desk.has_unsaved_change()
             || is_pending
             || is_embedded
             || explains

@@ -46,7 +46,7 @@ fn start(session: &mut Session, subject: Subject) -> Option<()> {
     let source = match subject {
         Subject::Class(id) => Source::Class(id),
         Subject::Assignment(index) => {
-            let homework = session.desk.grader.homework(index)?;
+            let homework = session.classroom().hand_out(index)?;
             let exercises = homework.exercises.iter().map(Handout::to_link).collect();
             Source::Assignment { link: homework.to_link(), title: homework.title, exercises }
         }

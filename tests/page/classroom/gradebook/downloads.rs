@@ -41,10 +41,15 @@ pub(super) fn uploaded(teacher: &mut Teacher, column: &str) -> Option<Vec<String
 }
 
 fn check(teacher: &mut Teacher, column: &str) {
-    // Only a worksheet says that the last student submitted nothing.
-    let last = if ["Grade", "Bewertung"].contains(&column) { "0" } else { "" };
+    // Only a worksheet says that the last student submitted nothing. Canvas's file lacks their row.
+    let mut expected = vec!["10", "0", "1.67", "5", "10"];
+    match column {
+        "Grade" | "Bewertung" => expected.push("0"),
+        "Week 2" => expected.push(""),
+        _ => {}
+    }
     let scores = uploaded(teacher, column).unwrap_or_default();
-    assert_eq!(scores, ["10", "0", "1.67", "5", "10", last], "{:#?}", teacher.open_prompts());
+    assert_eq!(scores, expected, "{:#?}", teacher.open_prompts());
     let book = teacher.view().gradebook;
     assert_eq!(book.summary, "6 on the roster, 1 with nothing handed in");
     assert_eq!((book.rows.len(), book.problems), (6, vec![]));

@@ -26,9 +26,13 @@ fn class(grade: &str) -> Teacher {
     teacher
 }
 
-fn grades(teacher: &mut Teacher) -> Vec<String> {
+/// What the file writes for Ann and Bob. `None` if it lacks their row, so that Canvas keeps the grade.
+fn grades(teacher: &mut Teacher) -> [Option<u32>; 2] {
     let csv = teacher.download(Msg::Desk(roster_message(RosterMsg::Download)));
-    csv.lines().skip(2).filter_map(|it| it.rsplit(',').next()).map(str::to_owned).collect()
+    ["Ann", "Bob"].map(|name| {
+        let row = csv.lines().find(|it| it.starts_with(name))?;
+        Some(row.rsplit(',').next()?.parse().expect("a whole number"))
+    })
 }
 
 /// The text beside "Save file for upload".
@@ -44,13 +48,13 @@ fn a_different_grade_is_kept_until_the_teacher_replaces_it() {
         teacher.open_prompts()[1]
             .starts_with("Ann already has the grade 7.00, but the work earns 5.")
     );
-    assert_eq!(grades(&mut teacher), ["7.00", "7.00"]);
+    assert_eq!(grades(&mut teacher), [None, None]);
     teacher.answer_prompt("2 grades", "Replace all");
     teacher.answer_prompt("Bob", "Keep");
-    assert_eq!(grades(&mut teacher), ["5", "7.00"]);
+    assert_eq!(grades(&mut teacher), [Some(5), None]);
     assert!(teacher.open_prompts().is_empty());
     add(&mut teacher, "ann_11_text.html", &set("Ann", &[true, true]));
-    assert_eq!(grades(&mut teacher), ["7.00", "7.00"], "the answer was for another score");
+    assert_eq!(grades(&mut teacher), [None, None], "the answer was for another score");
 }
 
 #[test]
@@ -59,7 +63,7 @@ fn unread_work_has_no_score_until_it_is_read() {
     add(&mut teacher, "bob_12_text.html", &link[..link.len() - 12]);
     teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::DismissProblems));
     let mut teacher = Teacher::of(teacher.0.window());
-    assert_eq!(grades(&mut teacher), ["5", ""]);
+    assert_eq!(grades(&mut teacher), [Some(5), None]);
     let book = teacher.view().gradebook;
     assert!(
         book.problems.is_empty()
@@ -67,13 +71,13 @@ fn unread_work_has_no_score_until_it_is_read() {
             && book.csv.contains("bob_12_text.html")
     );
     add(&mut teacher, "bob_12_text.html", &link);
-    assert_eq!(grades(&mut teacher), ["5", "5"]);
+    assert_eq!(grades(&mut teacher), [Some(5), Some(5)]);
 }
 
 #[test]
 fn a_student_without_a_file_is_listed_and_gets_no_grade() {
     let mut teacher = class("");
-    assert_eq!(grades(&mut teacher), ["5", ""]);
+    assert_eq!(grades(&mut teacher), [Some(5), None]);
     assert!(summary(&teacher).contains("No hand-in was found for these students: Bob."));
 }
 
@@ -85,7 +89,7 @@ fn an_unanswered_different_grade_is_named_beside_save_and_again_after_a_reload()
     teacher.answer_prompt("Ann", "Replace");
     assert!(!is_asked(&teacher));
     let mut teacher = Teacher::of(teacher.0.window());
-    assert_eq!(grades(&mut teacher), ["7.00", "7.00"]);
+    assert_eq!(grades(&mut teacher), [None, None]);
     assert!(is_asked(&teacher));
 }
 
@@ -97,7 +101,7 @@ fn a_group_s_work_counts_for_no_student_and_stops_the_upload_until_it_is_removed
     assert!(export.obstacle.expect("a reason").starts_with("Group submissions cannot"));
     assert!(teacher.view().gradebook.rows[1].handed_in_as.is_empty());
     teacher.deliver(Message::Submitters(SubmittersMessage::RemoveRow(2)));
-    assert_eq!(grades(&mut teacher), ["5", ""]);
+    assert_eq!(grades(&mut teacher), [Some(5), None]);
 }
 
 #[test]
@@ -107,7 +111,7 @@ fn a_damaged_link_beside_a_good_one_holds_back_the_grade_until_it_is_resent() {
     add(&mut teacher, "bob_12_91_b.txt", &link[..link.len() - 12]);
     teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::DismissProblems));
     assert!(teacher.view().gradebook.problems.is_empty());
-    assert_eq!(grades(&mut teacher), ["5", ""]);
+    assert_eq!(grades(&mut teacher), [Some(5), None]);
     teacher.paste(&link);
-    assert_eq!(grades(&mut teacher), ["5", "5"]);
+    assert_eq!(grades(&mut teacher), [Some(5), Some(5)]);
 }

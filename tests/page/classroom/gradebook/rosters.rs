@@ -180,15 +180,25 @@ fn moodle_gets_its_own_rows_back_with_the_chosen_score() {
 }
 
 #[test]
-fn canvas_keeps_its_points_row_and_the_grades_that_were_not_earned_here() {
+fn canvas_gets_its_points_row_and_no_grade_that_was_not_earned_here() {
     let mut teacher = Teacher::with_roster(CANVAS);
     teacher.paste(&[set("Alpha One", &[true, false]), set("dfour", &[true, true])].join("\n"));
     teacher.select("Score column", "A new column");
-    let added = CANVAS.lines().zip(["Slotlab", "", "100", "50", "", "100", ""]);
-    assert_eq!(teacher.upload(), added.map(|(own, it)| format!("{own},{it}")).collect::<Vec<_>>());
+    let [head, points, alpha, delta] = [
+        "Student,ID,SIS User ID,SIS Login ID,Section",
+        "    Points Possible,,,,",
+        "\"One, Alpha\",501,20260001,aone,CS",
+        "\"Four, Delta\",504,20260004,dfour,CS",
+    ];
+    assert_eq!(
+        teacher.upload().join("|"),
+        format!("{head},Slotlab|{points},100|{alpha},50|{delta},100")
+    );
     teacher.select("Score column", "Week 1");
-    let expected = CANVAS.replace("aone,CS,", "aone,CS,7.5");
-    assert_eq!(teacher.upload(), expected.lines().collect::<Vec<_>>());
+    assert_eq!(
+        teacher.upload().join("|"),
+        format!("{head},Week 1 (901)|{points},15.00|{alpha},7.5")
+    );
 }
 
 #[test]
@@ -215,7 +225,7 @@ fn a_dropped_workbook_becomes_the_roster_but_replaces_none() {
         teacher.classroom(message(RosterMsg::Files(uploads(path, bytes))));
         assert_eq!((&*teacher.students(), teacher.roster().errors.len()), (students, 1), "{path}");
     }
-    let refused = Upload { path: "a.xlsx".into(), text: Err(UploadError::NotText) };
+    let refused = Upload { path: "a.xlsx".into(), text: Err(UploadError::NotText), modified: None };
     assert_eq!(workbook::without_sheets(uploads("a.xlsx", WORKBOOK)), [refused]);
 }
 
@@ -257,7 +267,7 @@ fn a_missing_exercise_raises_no_average_and_stops_the_export() {
     teacher.load_roster("Ada");
     teacher.paste(&file(1));
     teacher.paste(&set("Ada", &[true, false]));
-    assert_eq!(teacher.view().gradebook.rows[0].total, Some(50));
+    assert_eq!(teacher.view().gradebook.rows[0].total, None);
     assert!(teacher.obstacle().contains("Unknown exercise"));
     teacher.paste(&file(2));
     assert!(teacher.upload()[0].starts_with("Ada,50"));

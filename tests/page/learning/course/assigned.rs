@@ -88,7 +88,7 @@ fn clicking_through_the_course_gives_a_low_score() {
 
 fn graded(course: &Course, code: String) -> Grader {
     let mut grader = Grader::new([&library(Lang::En), course.excerpts()].concat());
-    grader.add(&[Upload { path: String::new(), text: Ok(code) }]);
+    grader.add(&[Upload { path: String::new(), text: Ok(code), modified: None }]);
     while let Some(job) = grader.next_job() {
         grader.finish_job(job.grade());
     }

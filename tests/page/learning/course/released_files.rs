@@ -212,6 +212,7 @@ fn the_class_file_is_listed() {
         tab.send(Msg::Uploads(vec![Upload {
             path: "class.md".into(),
             text: Ok(release.read("class.md")),
+            modified: None,
         }]));
         assert_eq!(crate::classroom::classes::own_titles(&tab.browser), [release.class]);
     }

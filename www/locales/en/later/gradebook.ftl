@@ -9,8 +9,11 @@ hand-out-choose = Select up to { $most } exercises, in the order that students s
 
 hand-out-individual = differs per student
 hand-out-full = The assignment is full. Remove an exercise to add another.
+hand-out-fixed = This assignment has been handed out, so its exercises are fixed. For other exercises, start a new assignment or copy this one.
+hand-out-duplicate = Copy to a new assignment
+hand-out-delete = Delete this assignment
 hand-out-withhold = Withhold solutions
-hand-out-withheld = Students get hints, but no solutions. Links that you have already sent do not change.
+hand-out-withheld = Students get hints, but no solutions.
 hand-out-not-withheld = Students can open a solution, and the gradebook shows who did.
 editor-copy = Copy as my exercise
 editor-duplicate = Duplicate
@@ -40,6 +43,8 @@ gradebook-deleted = The gradebook was deleted { $count ->
     } It can be restored until this tab is closed.
 gradebook-restore = Restore the gradebook
 gradebook-csv = Save gradebook as CSV
+gradebook-backup = Save a backup
+gradebook-backup-says = This browser may delete the gradebook, so each grade file comes with a backup. Drop it here to restore the gradebook.
 gradebook-not-saved = Not saved: this browser’s storage is full or blocked. Save the gradebook as CSV, or use Labs, Export everything, before you close this tab.
 gradebook-summary = { $students ->
         [one] 1 student
@@ -101,3 +106,16 @@ account-why-unknown = Add the exercise’s file or link to grade it.
 account-why-exercise = This exercise cannot be read: { $why }
 account-why-none = There is no hand-in in this file.
 account-why-full = The gradebook is full ({ $most } hand-ins). Start a new one.
+
+grade-changes-title = Lower these grades?
+grade-changes-summary = This change lowers or removes grades of { $count ->
+        [one] 1 student
+       *[other] { $count } students
+    }. It is not saved until you confirm it.
+grade-changes-list = Grades that change
+grade-changes-grade = Grade for
+grade-changes-before = Before
+grade-changes-after = After
+grade-changes-none = none
+grade-changes-cancel = Undo the change
+grade-changes-confirm = Lower the grades

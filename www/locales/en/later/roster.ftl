@@ -38,7 +38,7 @@ roster-no-names = No column of names was recognized. Choose one of { $list }.
 roster-overwrites = { $column } is already in use and would be overwritten. Choose another column for the score or the feedback.
 roster-invalid-points = The points for a full score must be a positive number, such as 20 or 12.5.
 roster-doubtful-ids = These IDs are repeated, rounded by a spreadsheet, or in the wrong column: { $list }.
-roster-missing-exercises = Not graded, and counted as 0: { $list }. Add the exercise’s file or link.
+roster-missing-exercises = Not graded: { $list }. Add the exercise’s file or link.
 
 roster-source = Score to export
 roster-average = Average of all exercises
@@ -46,10 +46,11 @@ roster-points = Points for a full score
 roster-download = Save file for upload
 roster-feedback-title = { $title } (Feedback)
 roster-export-help = The file is your roster with scores and feedback. In Moodle, import it under Grades and map the student, score and feedback columns.
-roster-export-canvas = Import the file in Canvas’s gradebook. It also holds the roster’s other grades, so start from a fresh export. Canvas does not import comments.
+roster-export-canvas = Import the file in Canvas’s gradebook. It holds only the grades that change. Canvas does not import comments.
 roster-export-unsettled = First correct the problem with the roster.
 roster-export-empty = There are no scores yet. Add hand-ins first.
 roster-export-pending = Hand-ins are still being graded.
+roster-export-undated = Add Moodle’s grading worksheet again, as a file. Moodle accepts new grades only with the time of its download.
 roster-export-worksheet = In the Moodle assignment, choose “Upload grading worksheet”.
 
 roster-added-column = a new column “{ $title }”

@@ -32,7 +32,7 @@ roster-no-names = 이름이 있는 열을 찾지 못했습니다. { $list } 중�
 roster-overwrites = { $column }은 이미 사용 중이어서 덮어쓸 수 없습니다. 점수나 피드백을 넣을 열을 다시 고르세요.
 roster-invalid-points = 만점은 20이나 12.5 같은 양수여야 합니다.
 roster-doubtful-ids = 학번이 중복되었거나, 스프레드시트에서 반올림되었거나, 다른 열에 있습니다: { $list }.
-roster-missing-exercises = 채점하지 못해 0점으로 계산한 과제: { $list }. 과제 파일이나 링크를 추가하세요.
+roster-missing-exercises = 채점하지 못한 과제: { $list }. 과제 파일이나 링크를 추가하세요.
 
 roster-source = 내보낼 점수
 roster-average = 모든 과제의 평균
@@ -40,10 +40,11 @@ roster-points = 만점
 roster-download = 업로드용 파일 저장
 roster-feedback-title = { $title } (피드백)
 roster-export-help = 명단에 점수와 피드백을 넣은 파일입니다. Moodle에서는 성적 가져오기에서 학생, 점수, 피드백 열을 지정하세요.
-roster-export-canvas = Canvas 성적부에서 이 파일을 가져오세요. 명단에 있던 다른 성적도 함께 들어가므로 최근에 내보낸 명단을 사용하세요. Canvas는 코멘트를 가져오지 않습니다.
+roster-export-canvas = Canvas 성적부에서 이 파일을 가져오세요. 바뀌는 성적만 들어 있습니다. Canvas는 코멘트를 가져오지 않습니다.
 roster-export-unsettled = 먼저 명단의 문제를 해결하세요.
 roster-export-empty = 아직 점수가 없습니다. 먼저 제출물을 추가하세요.
 roster-export-pending = 아직 채점 중입니다.
+roster-export-undated = Moodle 채점 워크시트를 파일로 다시 추가하세요. 내려받은 시각을 알아야 Moodle에 새 성적이 반영됩니다.
 roster-export-worksheet = Moodle의 해당 과제에서 채점 워크시트로 업로드하세요.
 
 roster-added-column = 새 열 ‘{ $title }’

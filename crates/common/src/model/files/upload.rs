@@ -28,9 +28,16 @@ pub struct Upload {
     pub path: String,
     /// Its decoded text.
     pub text: Result<String, UploadError>,
+    /// When the file, or the archive that holds it, was last written, in milliseconds since 1970.
+    pub modified: Option<u64>,
 }
 
 impl Upload {
+    /// A text that is no file of its own, such as a pasted one.
+    pub fn of_text(path: impl Into<String>, text: impl Into<String>) -> Upload {
+        Upload { path: path.into(), text: Ok(text.into()), modified: None }
+    }
+
     /// The uploads in a file: the file itself, or the entries of a zip.
     pub fn read(path: &str, bytes: &[u8]) -> Vec<Upload> {
         let mut batch = UploadBatch::default();
@@ -43,6 +50,8 @@ impl Upload {
 #[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct UploadBatch {
+    /// The [`Upload::modified`] of the file that is added next.
+    pub modified: Option<u64>,
     uploads: Vec<Upload>,
     unpacked_bytes: usize,
     text_bytes: usize,
@@ -148,7 +157,7 @@ impl UploadBatch {
         self.text_bytes += path.len();
         let has_room = self.uploads.len() < MAX_FILES && self.text_bytes < 2 * MAX_TEXT_BYTES;
         let text = if has_room { text } else { Err(UploadError::TooManyFiles) };
-        self.uploads.push(Upload { path: path.to_owned(), text });
+        self.uploads.push(Upload { path: path.to_owned(), text, modified: self.modified });
     }
 }
 

@@ -12,9 +12,10 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::teacher::Prompt;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::classroom::ClassroomMsg;
+use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::view::classroom::{ClassroomView, progress};
 use slotlab_protocol::view::roster::RosterView;
+use slotlab_ui_kit::internal::use_context_parts;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -49,6 +50,7 @@ pub(super) fn section(
                 } else if has_hand_ins {
                     <p class="grade-save">{ say("teacher-needs-roster") }</p>
                 }
+                <BackupNote {lang} {on_msg} />
             </div>
             { gradebook::section(book, lang, on_msg, dispatch) }
             if !settled.is_empty() {
@@ -62,6 +64,21 @@ pub(super) fn section(
             }
             { gradebook::settings(book, lang, on_msg) }
         </div>
+    }
+}
+
+/// Explains the second download, and offers it alone for a browser that blocks it.
+#[component]
+fn BackupNote(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
+    let onclick = super::send(on_msg, ClassroomMsg::Gradebook(GradebookMsg::Backup));
+    let saves_backup = use_context_parts().teacher.iter().any(|it| it.saves_backup);
+    html! {
+        if saves_backup {
+            <p class="row-of grade-backup">
+                <span class="sec" id="grade-backup">{ word(*lang, "gradebook-backup-says") }</span>
+                <button class="btn bare" aria-describedby="grade-backup" {onclick}>{ word(*lang, "gradebook-backup") }</button>
+            </p>
+        }
     }
 }
 

@@ -16,6 +16,8 @@ use slotlab_protocol::view::qr::QrCodeView;
 use slotlab_ui_kit::internal::{CopyStatus, ManualPage, use_context_parts};
 use yew::prelude::*;
 
+const SHARED: Msg = Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Shared));
+
 /// The section.
 pub(super) fn section(
     classroom: &ClassroomView,
@@ -71,7 +73,7 @@ fn other_ways(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message
                 </p>
                 <p class="sec">{ word(lang, "present-says") }</p>
             }
-            <ScormDownload title={title.clone()} run={classroom.handout.clone()} {lang} />
+            <ScormDownload title={title.clone()} run={classroom.handout.clone()} {lang} on_saved={dispatch.reform(|()| SHARED.into())} />
         </>
     }
 }
@@ -156,13 +158,20 @@ fn AssignmentFields(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFie
                 if !is_new { <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button> }
                 <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Course))}>{ say("course-assign") }</button>
             </p>
-            <input class="field" value={form.title.clone()} oninput={title} maxlength="80" autocomplete="off"
+            <input class="field" id="hand-out-title" value={form.title.clone()} oninput={title} maxlength="80" autocomplete="off"
                 aria-label={say("hand-out-title")} placeholder={say("hand-out-title")} />
+            <p role="status" class="sec" id="hand-out-fixed">if form.is_fixed { { say("hand-out-fixed") } }</p>
+            if !is_new {
+                <p class="row-of">
+                    <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Duplicate))}>{ say("hand-out-duplicate") }</button>
+                    <button class="btn bare" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Delete))}>{ say("hand-out-delete") }</button>
+                </p>
+            }
             <Exercises form={form.clone()} lang={*lang} {on_msg} />
-            if form.is_full { <p class="sec" id="hand-out-full">{ say("hand-out-full") }</p> }
+            if form.is_full && !form.is_fixed { <p class="sec" id="hand-out-full">{ say("hand-out-full") }</p> }
             <p role="status" class="sec">{ &form.summary }</p>
             <label class="desk-option">
-                <input type="checkbox" checked={withholds} aria-describedby="hand-out-solutions"
+                <input type="checkbox" checked={withholds} disabled={form.is_fixed} aria-describedby="hand-out-solutions"
                     onchange={on_msg.reform(move |_: Event| change(HandOutMsg::WithholdSolutions(!withholds)))} />
                 { say("hand-out-withhold") }
             </label>
@@ -178,10 +187,11 @@ fn Exercises(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFieldsProp
     let parts = use_context_parts();
     let exercise = |(key, title, is_in): &(String, String, bool)| {
         let toggle = Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Toggle(key.clone())));
-        let disabled = form.is_full && !is_in;
+        let disabled = form.is_fixed || (form.is_full && !is_in);
+        let reason = if form.is_fixed { "hand-out-fixed" } else { "hand-out-full" };
         html! {
             <label key={key.clone()}>
-                <input type="checkbox" checked={*is_in} {disabled} aria-describedby={disabled.then_some("hand-out-full")}
+                <input type="checkbox" checked={*is_in} {disabled} aria-describedby={disabled.then_some(reason)}
                     onchange={on_msg.reform(move |_: Event| toggle.clone())} />
                 { title }
                 if parts.hand_out.individual.contains(key) { { " " }<small>{ word(*lang, "hand-out-individual") }</small> }
@@ -217,15 +227,20 @@ fn link(
 ) -> Html {
     let says = copied.message_for(link, "share-code-copied").unwrap_or("share-copy");
     let message = Msg::Copy(link.to_owned());
-    let copy = on_msg.reform(move |_: MouseEvent| message.clone());
+    let (shared, on_copy) = (on_msg.reform(|()| SHARED), on_msg.clone());
+    let copy = move |_: MouseEvent| {
+        on_copy.emit(message.clone());
+        on_copy.emit(SHARED);
+    };
     html! {
         <>
             <p class="row-of snippet">
-                <input class="field mono" readonly=true value={link.to_owned()} aria-label={word(lang, "desk-link")} />
+                <input class="field mono" readonly=true value={link.to_owned()} aria-label={word(lang, "desk-link")}
+                    oncopy={shared.reform(|_| ())} ondragstart={shared.reform(|_| ())} oncontextmenu={shared.reform(|_| ())} />
                 <button class="btn pri" onclick={copy}>{ word(lang, says) }</button>
             </p>
             if let Some(QrCodeView { side, path }) = code {
-                <details class="qr">
+                <details class="qr" key={link} ontoggle={shared.reform(|_| ())}>
                     <summary>{ word(lang, "desk-code") }</summary>
                     <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(lang, "desk-code-says")} shape-rendering="crispEdges">
                         <path class="paper" d={format!("M0 0h{side}v{side}h-{side}z")} /><path d={path.clone()} />

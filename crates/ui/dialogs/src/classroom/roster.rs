@@ -44,6 +44,7 @@ pub(super) fn RosterPanel(RosterPanelProps { text, lang, on_msg }: &RosterPanelP
                 <p class="sec" id="roster-help">{ say("roster-help") }</p>
                 <p class="row-of"><ChooseFiles label={say("roster-file")} on_msg={on_file} /></p>
                 <textarea class="field" id="gradebook-roster" rows="4" wrap="off" value={text.clone()} {oninput}
+                    onblur={on_msg.reform(|_| Msg::Desk(ClassroomMsg::EndTyping))}
                     spellcheck="false" aria-labelledby="roster-title" aria-describedby="roster-help" />
                 <div role="status">{ lines(&view.summary, "sec") }</div>
                 <div class="roster-fields">{ selects("roster-read", &view.selects, &send) }</div>

@@ -62,7 +62,8 @@ impl internal::Parts {
             flagged_writes, diagnosis, lesson_controls, lesson_input, challenges, learn, design,
             pins, teacher, classes, scorm, data, action_marks, embed_tabs, partition_commands,
             node_drag, embed_form;
-            keys_panel, nodes_panel, failures_panel, main_card, presentation, reel_data, figure
+            keys_panel, nodes_panel, failures_panel, main_card, presentation, reel_data, figure,
+            grade_changes
         }
     }
 }

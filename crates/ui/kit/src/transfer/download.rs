@@ -6,6 +6,8 @@ use js_sys::{Array, Uint8Array};
 use slotlab_protocol::model::files::{split_encoding, zip};
 use slotlab_protocol::page::StageKind;
 use slotlab_protocol::scorm;
+use std::cell::Cell;
+use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
@@ -13,6 +15,14 @@ use yew::Callback;
 
 /// The name of the single-file build of the page, which is published beside the site.
 pub const SINGLE_FILE_NAME: &str = "slotlab.html";
+
+/// WebKit drops a download if the next one starts before it has begun.
+const DOWNLOAD_GAP_MS: f64 = 700.0;
+
+thread_local! {
+    /// The earliest time for the next download, in milliseconds since 1970.
+    static NEXT_START: Cell<f64> = const { Cell::new(0.0) };
+}
 
 /// Downloads an exercise or an assignment as a SCORM package. `told` is called with whether that succeeded.
 pub fn save_scorm(title: String, run: String, told: Callback<bool>) {
@@ -95,8 +105,24 @@ fn try_save(name: &str, content: &JsValue, is: &str) -> Result<(), JsValue> {
     let anchor: HtmlAnchorElement = anchor.dyn_into()?;
     anchor.set_href(&url);
     anchor.set_download(name);
-    anchor.click();
-    Url::revoke_object_url(&url)
+    let now = js_sys::Date::now();
+    let start = NEXT_START.get().max(now);
+    NEXT_START.set(start + DOWNLOAD_GAP_MS);
+    let click = move || {
+        anchor.click();
+        let _ = Url::revoke_object_url(&url);
+    };
+    if now < start {
+        let (window, later) =
+            (web_sys::window().ok_or(JsValue::NULL)?, Closure::once_into_js(click));
+        window.set_timeout_with_callback_and_timeout_and_arguments_0(
+            later.unchecked_ref(),
+            (start - now) as i32,
+        )?;
+    } else {
+        click();
+    }
+    Ok(())
 }
 
 #[doc(hidden)]

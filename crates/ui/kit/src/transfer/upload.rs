@@ -110,6 +110,7 @@ async fn read(batch: &mut UploadBatch, path: &str, file: &File) {
     };
     let content = Uint8Array::new(&content);
     let bytes = content.to_vec();
+    batch.modified = Some(file.last_modified() as u64);
     if !workbook::is_workbook(path, &bytes) {
         return batch.add(path, &bytes);
     }

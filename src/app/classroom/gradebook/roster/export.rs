@@ -1,10 +1,12 @@
 //! Writes the roster with scores as a CSV file that a learning system can import.
 //!
 //! Moodle refuses rows of different lengths and unknown users, so every row gets the header's length and no student is
-//! added. Canvas takes each unknown column for an assignment, so it gets no feedback column.
+//! added. Canvas takes each unknown column for an assignment, so it gets no feedback column. It also takes
+//! each cell that differs from its present grade for a change, so it gets no cell that Slotlab did not change.
 
 use super::feedback_cell::{ExportedFeedback, FeedbackFormat, FeedbackWording};
 use super::sheet::cell_at;
+use super::system::canvas_identity_width;
 use super::{ClassRoster, ColumnRole, GradeScale, RosterSystem, vocabulary};
 
 /// The score and feedback to write into a student's rows.
@@ -89,7 +91,7 @@ impl ClassRoster {
         }
         let is_html = self.has_participants() || matches!(self.system, RosterSystem::MoodleExport);
         let format = FeedbackFormat { is_html, wording };
-        let mut omitted = Vec::new();
+        let (mut omitted, mut graded) = (Vec::new(), Vec::new());
         for (student, ExportedScore { percent, kept_rows, feedback }) in
             self.students.iter().zip(scores)
         {
@@ -98,6 +100,10 @@ impl ClassRoster {
                 let is_kept = kept_rows.contains(&row);
                 let score = percent.unwrap_or(0.0);
                 if !is_kept {
+                    let old = cells[score_column].trim();
+                    if scale.is_ungraded(old) || !scale.is_grade_for(old, score) {
+                        graded.push(row);
+                    }
                     cells[score_column] = scale.grade(score);
                 }
                 let agrees = scale.is_grade_for(cells[score_column].trim(), score);
@@ -121,12 +127,40 @@ impl ClassRoster {
         if let Some(row) = self.system.points_row().filter(|_| column.is_none()) {
             rows[row][score_column] = scale.grade(100.0);
         }
-        let kept = rows.into_iter().enumerate().filter(|it| !omitted.contains(&it.0));
-        let mut rows: Vec<Vec<String>> = kept.map(|it| it.1).collect();
+        for (cells, _) in rows.iter_mut().zip(&self.sheet.rows).filter(|(new, old)| new != old) {
+            self.date_row(cells);
+        }
+        let mut rows = if self.is_canvas() {
+            self.canvas_rows(&rows, &graded, [Some(score_column), feedback_column])
+        } else {
+            rows.into_iter()
+                .enumerate()
+                .filter(|it| !omitted.contains(&it.0))
+                .map(|it| it.1)
+                .collect()
+        };
         rows.iter_mut().flatten().filter(|it| is_formula(it)).for_each(|it| it.insert(0, '\''));
         // Excel needs the byte order mark for Korean, but Canvas may read it as part of the first header.
         let mark = if self.is_canvas() { "" } else { "\u{feff}" };
         format!("{mark}{}", self.sheet.write(&rows, true))
+    }
+
+    /// The header, the row of points and the `graded` rows, each with the student's identity and the `written` columns.
+    fn canvas_rows(
+        &self,
+        rows: &[Vec<String>],
+        graded: &[usize],
+        written: [Option<usize>; 2],
+    ) -> Vec<Vec<String>> {
+        let identity = canvas_identity_width(self.sheet.titles());
+        let cells = |row: &usize| {
+            let cells = rows[*row].iter().enumerate();
+            cells
+                .filter(|it| it.0 < identity || written.contains(&Some(it.0)))
+                .map(|it| it.1.clone())
+                .collect()
+        };
+        self.sheet.header.iter().chain(&self.system.points_row()).chain(graded).map(cells).collect()
     }
 
     fn add_column(&self, rows: &mut [Vec<String>], title: &str) -> usize {

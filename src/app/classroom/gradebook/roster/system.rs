@@ -32,6 +32,8 @@ pub(crate) struct WorksheetColumns {
     /// The submission's date, if any row has one.
     pub(super) submitted_at: Option<usize>,
     pub(super) grade: Option<usize>,
+    /// The grade's date.
+    pub(super) graded_at: Option<usize>,
     /// The maximum, or the levels of a named scale.
     pub(super) scale: Option<usize>,
     pub(super) can_change: Option<usize>,
@@ -76,6 +78,14 @@ impl RosterSystem {
             RosterSystem::Worksheet(_) => 3,
         }
     }
+}
+
+/// The number of leading columns that identify a student in Canvas's export. They end with `Section`.
+pub(super) fn canvas_identity_width(headers: &[String]) -> usize {
+    let section =
+        headers.iter().position(|it| it.contains("Section") && canvas_title(it).is_none());
+    let assignment = headers.iter().position(|it| canvas_title(it).is_some());
+    section.map(|it| it + 1).or(assignment).unwrap_or(headers.len())
 }
 
 /// The title in Canvas's header `Week 2 (902)`.
@@ -170,6 +180,7 @@ fn worksheet_shape(rows: &[&[String]], first: usize, width: usize) -> Option<Wor
         submitted_at: cells(date).any(has_date).then_some(date),
         // Otherwise the teacher may have inserted a column, and either can be the grade.
         grade: cells(scale - 2).any(|it| it.contains(char::is_alphabetic)).then_some(scale - 1),
+        graded_at: (date < last_date).then_some(last_date),
         scale: Some(scale),
         can_change: Some(date - 1),
         feedback: (last_date + 2 == width).then_some(last_date + 1),

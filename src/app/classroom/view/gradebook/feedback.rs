@@ -4,6 +4,7 @@ use crate::app::build::build;
 use crate::app::classroom::feedback::columns_of;
 use crate::app::classroom::feedback::export::{link_obstacle, wrong_answer_row};
 use crate::app::classroom::gradebook::{CommonMistake, Grader, exercise_key};
+use crate::app::classroom::labels::assignment_titles;
 use crate::app::classroom::labels::names;
 use crate::i18n::{Lang, text, word};
 use crate::protocol::msg::feedback::FeedbackMsg;
@@ -19,13 +20,9 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
     let is_pending = |it| grader.findings(it).is_none();
     let is_grading = grader.progress().is_some() && grader.book.entries.iter().any(is_pending);
     let all = if is_grading { Vec::new() } else { grader.common_mistakes(assignment) };
-    let saved = grader.book.assignments.iter().enumerate();
-    let used = saved.filter(|(index, _)| {
+    let saved = assignment_titles(lang, grader).into_iter().enumerate();
+    let assignments = saved.filter(|(index, _)| {
         assignment == Some(*index) || !columns_of(grader, &table, Some(*index)).is_empty()
-    });
-    let assignments = used.map(|(index, saved)| match saved.title.trim() {
-        "" => (index, text(lang, "hand-out-untitled", &[("nth", (index + 1).into())])),
-        title => (index, title.to_owned()),
     });
     let row = |common: &CommonMistake<'_>| {
         let msg =

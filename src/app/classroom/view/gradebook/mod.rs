@@ -57,6 +57,7 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
     let is_decided = owners.groups.is_empty()
         && owners.questions.iter().all(|it| it.counts_for.is_some() || it.is_unmatched());
     let is_complete = !is_loading
+        && !grader.is_provisional
         && is_decided
         && !rows.is_empty()
         && table.students.iter().all(|it| it.total.is_some());

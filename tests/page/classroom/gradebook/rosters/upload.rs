@@ -81,7 +81,7 @@ fn a_class_list_that_resembles_a_worksheet_keeps_its_cells() {
 #[test]
 fn canvas_s_column_is_found_by_its_title_or_asked_for() {
     let mut teacher = graded(&CANVAS.replace("Week 1", "WEEK  1"));
-    assert!(teacher.asked().is_empty() && teacher.upload()[3].ends_with("CS,7.5,"));
+    assert!(teacher.asked().is_empty() && teacher.upload()[2].ends_with("CS,7.5"));
     teacher.select("Score column", "A new column");
     assert!(
         teacher.upload()[0].ends_with(",Week 1 (Slotlab)"),
@@ -91,7 +91,7 @@ fn canvas_s_column_is_found_by_its_title_or_asked_for() {
         teacher.load_roster(&CANVAS.replace(from, to));
         assert!(teacher.obstacle().starts_with("Choose the column"), "{to}");
         teacher.select("Score column", "(901)");
-        assert!(teacher.asked() == "Score column" && teacher.upload()[3].ends_with("CS,7.5,"));
+        assert!(teacher.asked() == "Score column" && teacher.upload()[2].ends_with("CS,7.5"));
     }
 }
 
@@ -112,7 +112,7 @@ fn an_existing_column_is_never_filled_on_an_assumed_scale() {
             teacher.answer_prompt("already has", "Replace");
         }
         assert!(
-            teacher.asked() == "Points" && teacher.upload().concat().contains(",4,"),
+            teacher.asked() == "Points" && (teacher.upload().join(",") + ",").contains(",4,"),
             "{roster}"
         );
     }
@@ -165,7 +165,7 @@ fn a_choice_for_one_assignment_is_not_used_for_the_next() {
     teacher.select("Score to export", "Week 2");
     assert!(teacher.obstacle().starts_with("Choose the column"));
     teacher.select("Score column", "Homework");
-    assert!(teacher.upload()[3].ends_with("CS,15,"));
+    assert!(teacher.upload()[2].ends_with("CS,15"));
     teacher.send(Msg::Uploads(uploads("next.csv", worksheet("10.00", "").as_bytes())));
     assert!(teacher.asked() == "Score to export" && !teacher.obstacle().is_empty());
 }

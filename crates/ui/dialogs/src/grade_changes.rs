@@ -1,0 +1,77 @@
+//! The question whether to save a change that lowers grades. It opens above any other dialog.
+
+use crate::browser;
+use crate::focus::{trap_focus, use_focus};
+use slotlab_protocol::i18n::{Lang, word};
+use slotlab_protocol::internal::teacher::{GradeChangeRow, GradeChangesView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::classroom::ClassroomMsg;
+use yew::prelude::*;
+
+/// Properties of [`GradeChangesDialog`].
+#[derive(Properties, PartialEq)]
+pub struct GradeChangesProps {
+    /// What to show.
+    pub question: GradeChangesView,
+    /// The language.
+    pub lang: Lang,
+    /// Receives the answer.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The dialog. Its list takes the focus, so that a key that was meant for the page behind it presses no button.
+#[component]
+pub fn GradeChangesDialog(
+    GradeChangesProps { question, lang, on_msg }: &GradeChangesProps,
+) -> Html {
+    let (list, say) = (use_node_ref(), |id: &str| word(*lang, id));
+    use_focus(&list);
+    // The button that made the change may be gone.
+    use_effect_with((), |()| {
+        || {
+            if !browser::focus_matches(".desk *, .feedback *") {
+                browser::focus("teacher-panel");
+            }
+        }
+    });
+    let (message, on_confirm) = (question.confirm.clone(), on_msg.clone());
+    // The second click of a double click on the page behind it is no answer.
+    let confirm = move |event: MouseEvent| {
+        if event.detail() < 2 {
+            on_confirm.emit(message.clone());
+        }
+    };
+    html! {
+        <div class="dialog">
+            <section class="grade-changes" role="alertdialog" aria-modal="true" aria-labelledby="grade-changes-title"
+                aria-describedby="grade-changes-summary" tabindex="-1"
+                onkeydown={Callback::from(|event: KeyboardEvent| trap_focus(&event))}>
+                <h2 id="grade-changes-title">{ say("grade-changes-title") }</h2>
+                <p id="grade-changes-summary">{ &question.summary }</p>
+                <div ref={list} role="region" tabindex="0" aria-label={say("grade-changes-list")}>
+                    { for question.gradebooks.iter().map(|(title, rows)| table(title, rows, *lang)) }
+                </div>
+                <p class="row-of">
+                    <button class="btn pri" onclick={on_msg.reform(|_| Msg::Desk(ClassroomMsg::CancelChange))}>{ say("grade-changes-cancel") }</button>
+                    <button class="btn" onclick={confirm}>{ say("grade-changes-confirm") }</button>
+                </p>
+            </section>
+        </div>
+    }
+}
+
+fn table(title: &str, rows: &[GradeChangeRow], lang: Lang) -> Html {
+    let heads =
+        ["grade-name", "grade-changes-grade", "grade-changes-before", "grade-changes-after"];
+    html! {
+        <table>
+            if !title.is_empty() { <caption>{ title }</caption> }
+            <thead><tr>{ for heads.map(|id| html! { <th scope="col">{ word(lang, id) }</th> }) }</tr></thead>
+            <tbody>
+                for row in rows {
+                    <tr><th scope="row">{ &row.student }</th><td>{ &row.grade }</td><td>{ &row.before }</td><td><b>{ &row.after }</b></td></tr>
+                }
+            </tbody>
+        </table>
+    }
+}
