@@ -208,7 +208,10 @@ export interface Events {
   error: { message: string };
   /** An exercise was begun, or a part of it is solved. `handIn` is what was done; "For teachers" plays it again. */
   work: { solved: number; of: number; handIn: string };
-  /** The same after each prediction, hint and action. Store `state`, and pass it to `resume` on the next visit. */
+  /**
+   * The same after each prediction, hint and action. Store `state`, and pass it to `resume` on the next visit. After `resume`, it
+   * also comes when the page is left or the lab is destroyed, if the student has entered answers without checking them.
+   */
   save: {
     solved: number;
     of: number;
@@ -249,9 +252,10 @@ export interface Lab {
    * Instead of `begin`, for a page that stores the work: goes on from the `state` or `handIn` of the last `save` event, or begins
    * without one. Rejects, and begins nothing, if the hand-in is damaged or for another exercise.
    * `localCopy` is a `fullState` to merge into it, `maxLength` limits `state`, and `readOnly` tells the student that nothing is stored.
+   * `attempt` names the attempt, in up to 100 characters. Each one has its own values, and begun work keeps those that it has.
    * Afterwards, no button leads out of the exercise.
    */
-  resume(name: string, handIn?: string | null, options?: { localCopy?: string | null; maxLength?: number; readOnly?: boolean }): Promise<void>;
+  resume(name: string, handIn?: string | null, options?: { attempt?: string; localCopy?: string | null; maxLength?: number; readOnly?: boolean }): Promise<void>;
   /** Changes the theme; without an argument it follows the site again. */
   setTheme(theme?: ThemeChoice | null): void;
   /** Calls `hearer` each time; what it returns ends that. */

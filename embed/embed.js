@@ -19,6 +19,20 @@
   /** How long requests wait for a frame that has shown no sign of Slotlab, and for one that is loading it. */
   const TIMEOUT_S = { silent: 20, loading: 120 };
 
+  /** The frames of each page and address, by their number. */
+  const equalFrames = new Map();
+
+  /** A name that the frame has again after a reload, and under which it stores its reader's lab (www/resume.js). */
+  function frameName(frame, options) {
+    const place = `${location.pathname} ${options.src ?? ''}`;
+    const key = `${place} ${address({ ...options, theme: '', start: '', height: '' })}`;
+    const frames = equalFrames.get(key) ?? [];
+    const number = [...frames, frame].findIndex((other) => other === frame || !other.isConnected);
+    frames[number] = frame;
+    equalFrames.set(key, frames);
+    return `slotlab ${number} ${place}`;
+  }
+
   function homeUrl(home) {
     if (!globalThis.document) throw new Error('Slotlab needs a DOM: embed it in the browser, not during server rendering.');
     if (!(home || slotlab.home)) throw new Error(NO_HOME);
@@ -88,6 +102,8 @@
     let article;
     /** The options that give a released figure its reader's presses back. */
     let work;
+    /** A resumed student's work with the entered answers checked, until a step replaces it. */
+    let leaving;
     const theme = parts.followTheme?.(element.nodeType === Node.ELEMENT_NODE ? element : element.host, frame, options.theme, () => {
       themeHasChanged = true;
       sendTheme();
@@ -141,9 +157,14 @@
       }, 1000 * seconds);
     }
 
+    /** Leaving hands the work in. A closing page cannot wait for the frame, which has therefore sent the result ahead. */
+    function handIn() {
+      if (leaving) hearers.get('save')?.forEach((hearer) => hearer(leaving));
+    }
     function hear({ data }) {
       const { id, event, error, ...rest } = read(data);
       if (event) {
+        if (event === 'save' || event === 'leaving') leaving = event === 'leaving' ? rest : undefined;
         if (event === 'ready' && !isLoadingSource) owner?.onReady();
         if (!isLoadingSource && !((hasResumed || work) && event === 'ready')) hearers.get(event)?.forEach((hearer) => hearer(rest));
       } else if (asked.has(id)) {
@@ -207,10 +228,12 @@
     function attach() {
       theme?.update();
       frame.src = address({ ...options, src, work, theme: theme ? theme.current : options.theme });
+      frame.name = frameName(frame, { ...options, src });
       element.append(frame);
     }
 
     addEventListener('message', meet);
+    addEventListener('pagehide', handIn);
     frame.onload = () => {
       hasLoaded = true;
       if (asked.size) wake();
@@ -257,13 +280,15 @@
       state: () => ask('state').then(({ state }) => state),
       share: () => ask('share').then(({ link }) => link),
       begin: (name) => ask('begin', { name }).then(() => {}),
-      resume: (name, handIn, { localCopy, maxLength, readOnly } = {}) => ask('resume', { name, handIn: handIn ?? '', localCopy, maxLength, readOnly }).then(() => {}),
+      resume: (name, handIn, { attempt, localCopy, maxLength, readOnly } = {}) => ask('resume', { name, handIn: handIn ?? '', attempt, localCopy, maxLength, readOnly }).then(() => {}),
       setTheme: (choice) => theme?.choose(choice),
       on(event, hearer) {
         hearers.set(event, [...(hearers.get(event) ?? []), hearer]);
         return () => hearers.set(event, hearers.get(event).filter((one) => one !== hearer));
       },
       destroy() {
+        handIn();
+        removeEventListener('pagehide', handIn);
         removeEventListener('message', meet);
         removeEventListener('message', resize);
         port?.close();

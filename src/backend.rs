@@ -353,13 +353,16 @@ impl Backend {
 
     /// Builds the update for the page. With `anew` it rebuilds the whole view, and otherwise only the moment.
     fn build_update(&mut self, anew: bool) -> Update {
+        let anew = self.session.follow_embed_work() || anew;
         let article = self.article.as_mut().filter(|_| anew);
         let replies =
             article.map(|article| article.take_outgoing(&mut self.session)).unwrap_or_default();
         if !replies.is_empty() {
-            // The article does not repeat an answered request after a reload, so the embed's link must include it.
+            // The article does not repeat an answered request after a reload, so the embed's lab must include it.
             self.unsaved = UnsavedChange::Act;
         }
+        // A request may have changed the lab.
+        self.session.follow_embed_work();
         let effects = self
             .session
             .take_effects()
@@ -384,6 +387,7 @@ impl Backend {
             cadence,
             needs_update,
             needs_persistence,
+            has_unsaved_work: self.session.has_unsaved_work(),
         }
     }
 
@@ -460,15 +464,14 @@ impl Backend {
             return None;
         }
         let effects = self.session.last_effects();
-        self.embed_work = self.session.article.is_some().then(|| {
-            let unanswered = self.article.as_ref().and_then(ArticleConnection::work_before_request);
-            unanswered.cloned().unwrap_or_else(|| self.session.embed_work())
-        });
+        let unanswered = self.article.as_ref().and_then(ArticleConnection::work_before_request);
+        self.embed_work = unanswered.cloned().or_else(|| self.session.embed_work());
         let took = (self.gauges.wall)().saturating_sub(began);
         let soonest = began + if took < QUICK_SNAPSHOT_US { 0 } else { 10 * took };
+        let bytes = pack(&effects).len() + pack(&self.embed_work).len();
         self.unsaved = UnsavedChange::Nothing;
         self.next_snapshot_at =
-            (soonest, soonest + (OPTIONAL_WORK_DIVISOR * took).max(pack(&effects).len() as u64));
+            (soonest, soonest + (OPTIONAL_WORK_DIVISOR * took).max(bytes as u64));
         Some(UnloadEffects(effects))
     }
 }

@@ -4,6 +4,7 @@
 import { holdKeys, inTurn, press } from './ahead.js';
 import { coverUntilAdded } from './first-keys.js';
 import { previewKeys } from './key-preview.js';
+import { savedLab } from './resume.js';
 
 const first = document.getElementById('first');
 const app = document.getElementById('app');
@@ -169,7 +170,8 @@ export async function wanted() {
   if (!asked.has('embed')) return;
   // Without a picture the logo stays.
   import('./poster.js').then(({ show }) => show(first.querySelector('.sign'), asked)).catch(() => {});
-  const when = asked.get('start');
+  // The picture does not show what the reader has done.
+  const when = asked.get('start') === 'click' && savedLab() ? 'seen' : asked.get('start');
   if (when !== 'click' && when !== 'seen') return;
   first.classList.add('unwanted');
   await new Promise((start) => {

@@ -1,10 +1,10 @@
-// Carries what is not saved otherwise across a reload during a download: typed text, a waiting press, and the run of an embed.
+// Carries what is not saved otherwise across a reload: the lab of an embed, and during a download typed text and a waiting press.
 
 import { heldText, inTurn, press } from './ahead.js';
 import { loader } from './host.js';
 
-/** The options that prepare an embed's run. Its link already holds their result. */
-const SETUP_OPTIONS = ['script', 'at', 'keys', 'traffic', 'src', 'pressed', 'position'];
+/** The options that may differ between two loads of the same embed. */
+const VARYING_OPTIONS = ['theme', 'start', 'height'];
 
 const isEmbed = new URLSearchParams(location.search).has('embed');
 const loadedUrl = location.href;
@@ -15,7 +15,11 @@ const storageKey = () => `slotlab-typed ${isEmbed ? location.search : ''}`;
 /** @typedef {{ label: string, index: number }} Press A button, by its position among those with its label. */
 /** @type {Set<Field>} */
 const edited = new Set();
-let runLink = '';
+/** The lab that the frame has carried across its own reload. That works without storage too. @type {string | undefined} */
+const carriedLab = isEmbed ? history.state?.lab : undefined;
+let lab = carriedLab ?? '';
+let isStartingOver = false;
+let hasUnsavedWork = false;
 /** The options that repeat the presses in a figure. */
 let figureOptions = '';
 let hasUnlinkableWork = false;
@@ -33,14 +37,63 @@ export function noteWaiting(isWaiting) {
   wasWaiting = isWaiting;
 }
 
-/** @param {string} link The run of an embed, as `#run=…`. It is empty if the reader has done nothing. */
-export function rememberRun(link) {
-  [runLink, figureOptions, hasUnlinkableWork] = [link, '', false];
+/** @param {boolean} hasUnsaved */
+export function noteUnsavedWork(hasUnsaved) {
+  hasUnsavedWork = hasUnsaved;
+}
+
+/** The key of an embed's lab. A changed address has another, and so have equal embeds on one page: embed.js names its frames. */
+function labKey() {
+  const url = new URL(loadedUrl);
+  VARYING_OPTIONS.forEach((name) => url.searchParams.delete(name));
+  const position = Array.from({ length: parent.length }, (_, index) => parent[index]).indexOf(window);
+  return `slotlab-lab ${window.name || position} ${url}`;
+}
+
+export const resumedLab = () => carriedLab;
+
+/** @returns {string | undefined} */
+export function savedLab() {
+  try {
+    return (isEmbed && sessionStorage.getItem(labKey())) || undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * @param {string} text An embed's lab in its saved form. It is empty if the reader has done nothing.
+ * @param {boolean} isScripted Whether the page's script prepares the lab again on its next visit.
+ * @returns {boolean} False if the browser refuses to store it.
+ */
+export function rememberLab(text, isScripted) {
+  [lab, figureOptions, hasUnlinkableWork] = [text, '', false];
+  const isKept = text && !isScripted && !isStartingOver;
+  try {
+    if (isKept) sessionStorage.setItem(labKey(), text);
+    else sessionStorage.removeItem(labKey());
+    return true;
+  } catch {
+    return !isKept;
+  }
+}
+
+function discardLab() {
+  isStartingOver = true;
+  rememberLab('', false);
+}
+
+export function startOver() {
+  discardLab();
+  const url = new URL(location.href);
+  url.searchParams.delete('start');
+  history.replaceState(null, '', url);
+  location.reload();
 }
 
 /** @param {string} query */
 export function rememberOptions(query) {
-  [runLink, figureOptions, hasUnlinkableWork] = ['', query, false];
+  [lab, figureOptions, hasUnlinkableWork] = ['', query, false];
 }
 
 let resolveUnlinkable = () => {};
@@ -48,7 +101,7 @@ let resolveUnlinkable = () => {};
 export const unlinkableWork = new Promise((resolve) => { resolveUnlinkable = resolve; });
 
 export function noteUnlinkableWork() {
-  [runLink, hasUnlinkableWork] = ['', true];
+  [lab, hasUnlinkableWork] = ['', true];
   resolveUnlinkable();
 }
 
@@ -57,20 +110,16 @@ const nameOf = (/** @type {Element} */ field) => field.id || field.getAttribute(
 const labelOf = (/** @type {Element} */ button) => `${button.className} ${button.getAttribute('aria-label') ?? button.textContent}`;
 const buttonsWith = (/** @type {string} */ label) => [...document.querySelectorAll('#app button')].filter((button) => labelOf(button) === label);
 
-/** Makes an embed's address lead to what it shows now. */
+/** Makes an embed's history entry lead to what it shows now. */
 function updateEmbedAddress() {
   const url = new URL(location.href);
   const options = url.searchParams;
   // A reader who has started the embed is not asked to start it again.
   if (options.get('start') !== 'preload' && !document.querySelector('#first.unwanted')) options.delete('start');
   new URLSearchParams(figureOptions).forEach((value, name) => options.set(name, value));
-  // The other topics do not show this run.
-  if (runLink && (options.get('topic') || 'failover') === 'failover') {
-    SETUP_OPTIONS.forEach((name) => options.delete(name));
-    options.set('resumed', '');
-    url.hash = runLink;
-  }
-  history.replaceState(history.state, '', url);
+  // The lab holds the result of a figure's presses.
+  if (lab) ['pressed', 'position'].forEach((name) => options.delete(name));
+  history.replaceState(lab ? { lab } : null, '', url);
 }
 
 function saveText() {
@@ -155,8 +204,8 @@ addEventListener('slotlab:reload', () => {
   saveText();
 });
 addEventListener('slotlab:before-reload', (event) => {
-  isUpdating = !hasUnlinkableWork;
-  if (hasUnlinkableWork) event.preventDefault();
+  isUpdating = !hasUnlinkableWork && !hasUnsavedWork;
+  if (!isUpdating) event.preventDefault();
 });
 addEventListener('pagehide', () => {
   // The command may have run since the reload began.
@@ -164,5 +213,9 @@ addEventListener('pagehide', () => {
 });
 // A page from the back/forward cache still has its text and its command.
 addEventListener('pageshow', ({ persisted }) => persisted && takeSavedText());
-// The article's script must not prepare this run a second time (embed/embed.js).
-if (isEmbed && new URLSearchParams(location.search).has('resumed')) parent.postMessage('slotlab:resumed', '*');
+if (isEmbed) document.getElementById('broken-reset')?.addEventListener('click', discardLab);
+if (carriedLab) {
+  history.replaceState(null, '');
+  // The article's script must not prepare this run a second time (embed/embed.js).
+  parent.postMessage('slotlab:resumed', '*');
+}

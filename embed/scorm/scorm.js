@@ -15,7 +15,7 @@
   const [DATA, SCORE, STATUS, ATTEMPT] = ['suspend_data', 'core.score.raw', 'core.lesson_status', 'core.lesson_location'];
   const MESSAGES = {
     en: {
-      noSystem: 'No learning management system was found, so your work and score are not saved. Open this exercise from your course, or use Hand in.',
+      noSystem: 'No learning management system was found, so your score is not sent to your teacher. Open this exercise from your course, or use Hand in.',
       review: 'This is a review. Changes are not saved.',
       browse: 'This is a preview with sample values. Changes are not saved. To do the work, leave and enter the activity.',
       previewName: 'Preview',
@@ -28,7 +28,7 @@
       omittedTasks: 'The learning management system has no room for what you did in these tasks. In another browser they keep their points and used tries, but show their starting state. To send your teacher the actions, use Hand in where you did them.',
     },
     ko: {
-      noSystem: '학습 관리 시스템을 찾지 못해 풀이와 점수가 저장되지 않습니다. 강의 페이지에서 이 과제를 열거나 ‘제출하기’를 이용하세요.',
+      noSystem: '학습 관리 시스템을 찾지 못해 점수가 선생님께 전달되지 않습니다. 강의 페이지에서 이 과제를 열거나 ‘제출하기’를 이용하세요.',
       review: '검토 모드입니다. 바꾼 내용은 저장되지 않습니다.',
       browse: '예시 값으로 보는 미리 보기입니다. 바꾼 내용은 저장되지 않습니다. 과제를 풀려면 나갔다가 활동에 입장하세요.',
       previewName: '미리 보기',
@@ -245,7 +245,7 @@
     for (const [data, localCopy] of [[stored, work], [stored, ''], ['', work], ['', '']]) {
       hasUnreadData = data !== stored;
       try {
-        return await lab.resume(studentName(), data, { localCopy, maxLength: MAX_SUSPEND_DATA, readOnly: !canWrite });
+        return await lab.resume(studentName(), data, { attempt: copy.attempt, localCopy, maxLength: MAX_SUSPEND_DATA, readOnly: !canWrite });
       } catch {
         isRestarted = true;
         warn();
@@ -258,7 +258,13 @@
     const seconds = Math.round((Date.now() - began) / 1000);
     const time = [seconds / 3600, (seconds / 60) % 60, seconds % 60].map((it) => String(Math.floor(it)).padStart(2, '0'));
     clearTimeout(retryTimer);
-    if (failures) send();
+    if (failures) {
+      send();
+    } else if (canWrite && !copy.isFinished && get(STATUS) === 'completed') {
+      // The answers that were checked on leaving have completed the attempt, so the next one must not continue it.
+      copy.isFinished = true;
+      keepCopy();
+    }
     if (canWrite) commit({ 'core.session_time': time.join(':') });
     // Moodle completes an attempt that is finished without a status, even in a preview.
     if (!['', 'not attempted'].includes(get(STATUS))) api.LMSFinish('');
@@ -292,9 +298,12 @@
       warn();
     });
   }
+  // It follows the lab's listener, which saves the entered answers.
   addEventListener('pagehide', finish);
+  addEventListener('beforeunload', (event) => failures && event.preventDefault());
   if (canWrite) launch();
   keepCopy();
   warn();
-  await resume();
+  // Without a system, the frame asks for the name and saves the work in this browser.
+  if (api) await resume();
 })();

@@ -56,7 +56,7 @@ pub struct ArticleConnection {
     /// The id of the `run` request whose command is executing, and the wall-clock time at which it started.
     console_request: Option<(u64, u64)>,
     /// The reader's work before the latest request that can take several frames.
-    work_before_request: EmbedWork,
+    work_before_request: Option<EmbedWork>,
     /// The cluster state last sent to the article.
     reported_status: Option<ClusterStatus>,
     /// The number of completed tour steps already reported.
@@ -141,7 +141,7 @@ impl ArticleConnection {
     /// While a request is running, the work without it. The article repeats unanswered requests after a reload of the
     /// frame, so a run that included the request's first commands would get them twice.
     pub(crate) fn work_before_request(&self) -> Option<&EmbedWork> {
-        self.is_busy().then_some(&self.work_before_request)
+        self.work_before_request.as_ref().filter(|_| self.is_busy())
     }
 
     /// Continues the queued requests, and returns the replies and events to send, as JSON.
@@ -191,8 +191,16 @@ impl ArticleConnection {
     }
 
     fn start(&mut self, id: u64, order: Order, session: &mut Session) {
+        if let Order::Article(_)
+        | Order::Block(_)
+        | Order::Api(ApiCommand::Run { .. } | ApiCommand::Act { .. }) = order
+        {
+            session.frame.note_command();
+        }
         match order {
             Order::Block(_) | Order::RunBlock(_) | Order::Api(ApiCommand::Run { .. }) => {
+                // An earlier request of this frame may have been the first change.
+                session.follow_embed_work();
                 self.work_before_request = session.embed_work();
                 follow_request(session);
             }
@@ -277,11 +285,13 @@ impl ArticleConnection {
 
     fn report_work(&mut self, session: &mut Session) {
         let revision = session.work_revision();
-        if self.saved != revision {
-            self.saved = revision;
-            if self.saved.is_some() {
-                self.save(session);
-            }
+        let has_changed = self.saved != revision;
+        self.saved = revision;
+        if has_changed && self.saved.is_some() {
+            self.save(session);
+        }
+        if let Some(event) = self.resumed.as_mut().and_then(|it| it.leaving(session, has_changed)) {
+            self.send(&event);
         }
     }
 
@@ -290,10 +300,9 @@ impl ArticleConnection {
         let Some(save) = SaveEvent::of(session, self.resumed.as_ref()) else { return };
         // Recording the work may have changed its points.
         self.saved = session.work_revision();
-        if let ApiEvent::Save { solved, of, hand_in } = save.event.clone()
-            && self.work.replace((solved, of)) != Some((solved, of))
-        {
-            self.send(&ApiEvent::Work { solved, of, hand_in });
+        let (solved, of) = (save.solved, save.of);
+        if self.work.replace((solved, of)) != Some((solved, of)) {
+            self.send(&ApiEvent::Work { solved, of, hand_in: save.hand_in.clone() });
         }
         self.send(&save);
     }
@@ -301,11 +310,10 @@ impl ArticleConnection {
     #[inline(never)]
     fn resume(&mut self, id: u64, request: ResumeRequest, session: &mut Session) {
         session.warnings.is_read_only = request.read_only;
-        match request.apply(session) {
+        match request.apply(session, true) {
             Ok(resumed) => self.resumed = Some(resumed),
             Err(error) => return self.answer(id, ApiOutcome::Error { error: error.into() }),
         }
-        (session.warnings.hides_unsaved, session.warnings.is_hosted) = (true, true);
         self.answer(id, ApiOutcome::Done {});
     }
 
@@ -388,7 +396,7 @@ fn execute_order(order: ApiCommand, session: &mut Session) -> Result<ApiOutcome,
         }
         ApiCommand::Undo => session.dispatch(Message::UndoAction),
         ApiCommand::Begin { name } => {
-            ResumeRequest { name, ..ResumeRequest::default() }.apply(session)?;
+            ResumeRequest { name, ..ResumeRequest::default() }.apply(session, false)?;
         }
         ApiCommand::State => {
             let state = ClusterStatus::of(session).ok_or_else(nothing)?;

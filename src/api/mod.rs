@@ -122,14 +122,4 @@ pub enum ApiEvent {
         #[serde(rename = "handIn")]
         hand_in: String,
     },
-    /// The hand-in has changed: by a prediction, a hint, an action or a solved part.
-    Save {
-        /// The number of solved tasks.
-        solved: usize,
-        /// The number of tasks.
-        of: usize,
-        /// The work so far, for [`ApiCommand::Resume`] and for grading.
-        #[serde(rename = "handIn")]
-        hand_in: String,
-    },
 }

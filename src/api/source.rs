@@ -16,6 +16,7 @@ use crate::compose::{Files, Severity};
 use crate::i18n::{self, Lang, text, word};
 use crate::model::files::{Upload, UploadError, clean, decode_text};
 use crate::model::history::MAX_FILES;
+use crate::protocol::storage::checksum;
 use crate::script;
 use crate::teach::{Handout, Homework, parse_exercise};
 use crate::timeline::{Recording, RecordingError};
@@ -67,6 +68,9 @@ pub(super) enum LoadError {
 impl LoadRequest {
     pub(super) fn apply(self, session: &mut Session) -> Result<(), LoadError> {
         let source = read(session.page.lang, &self.files)?;
+        let texts = self.files.iter().flat_map(|it| [&*it.path, &it.data]);
+        let texts: Vec<&str> = texts.chain([&*self.script, &self.at]).collect();
+        session.frame.source = Some(checksum(&texts.join("\n")));
         source.open(session, self.script, self.at);
         Ok(())
     }

@@ -19,23 +19,6 @@ impl Effects {
     pub(crate) fn persist(&mut self, key: &str, value: impl Into<String>) {
         self.push(Effect::Keep { key: key.into(), value: value.into() });
     }
-
-    /// Takes the effects from this index on. An embedded page stores nothing and leaves the address alone.
-    pub(crate) fn take_from(&mut self, index: usize, is_embedded: bool) -> Vec<Effect> {
-        let is_lasting = |effect: &Effect| {
-            matches!(
-                effect,
-                Effect::Keep { .. }
-                    | Effect::Forget(_)
-                    | Effect::Note { .. }
-                    | Effect::Address(..)
-                    | Effect::Store(_)
-            )
-        };
-        let mut taken = self.0.split_off(index);
-        taken.retain(|effect| !(is_embedded && is_lasting(effect)));
-        taken
-    }
 }
 
 #[doc(hidden)]

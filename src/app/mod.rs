@@ -187,6 +187,8 @@ pub struct Session {
     pub article: Option<Article>,
     /// The embedding article's options, held until its initial lesson, script and start time have been applied.
     pending_article: Option<Article>,
+    /// What an embed keeps for a reload.
+    pub(crate) frame: session::embed_work::FrameState,
     /// The options chosen in the dialog for embedding the page in one's own article.
     pub embedding: Option<embed_options::Embedding>,
     /// The tabs that the user has chosen to leave out of that embed.

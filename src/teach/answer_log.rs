@@ -18,6 +18,9 @@ pub struct AnswerLog {
     /// individual values. It is the assignment's id if the assignment gives points or the exercise has such values.
     /// Otherwise it is empty.
     pub variant: String,
+    /// The attempt in a learning system, which also seeds the individual values. Otherwise it is empty.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub(crate) draw: String,
     /// The distinct answers in order, except for each part's first prediction, which is in `HandIn::guesses`.
     pub answers: Vec<RecordedAnswer>,
     /// The parts whose solution was opened.
@@ -62,7 +65,17 @@ impl RecordedAnswer {
     }
 }
 
+/// What seeds an exercise's individual values besides the student's name. It is part of the hand-in format.
+pub(crate) fn value_seed(variant: &str, draw: &str) -> String {
+    if draw.is_empty() { variant.to_owned() } else { format!("{variant}\n{draw}") }
+}
+
 impl AnswerLog {
+    /// See [`value_seed`].
+    pub(crate) fn value_seed(&self) -> String {
+        value_seed(&self.variant, &self.draw)
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         *self == AnswerLog::default()
     }
@@ -108,6 +121,7 @@ impl AnswerLog {
         };
         self.answers.len().max(self.solutions.len()) <= MAX_ANSWERS
             && is_plain(&self.variant)
+            && is_plain(&self.draw)
             && self.answers.iter().all(|it| match &it.response {
                 AnswerValue::Typed(_, text) => is_plain(text),
                 AnswerValue::Prediction(_) | AnswerValue::Why(_) => true,

@@ -15,7 +15,9 @@ const LOG_VERSION: u32 = 3;
 /// The version for an assignment with points, which an older grader would score differently.
 const POINTS_VERSION: u32 = 4;
 /// The version of SCORM's saved state. It may omit work, and adds results that only the student's page reads.
-pub(crate) const STATE_VERSION: u32 = 5;
+const STATE_VERSION: u32 = 5;
+/// The version for values that were drawn for one SCORM attempt. An older grader would draw others.
+pub(crate) const DRAW_VERSION: u32 = 6;
 
 /// A student's actions and answers in one exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -95,18 +97,24 @@ impl Submission {
     pub fn to_text(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         let version = match self.logs.values().any(|log| log.has_points) {
-            _ if self.logs.values().any(|log| !log.omitted.is_empty()) => STATE_VERSION,
+            _ if self.logs.values().any(|log| !log.omitted.is_empty() || !log.draw.is_empty()) => {
+                self.state_version()
+            }
             true => POINTS_VERSION,
             false if self.logs.is_empty() => SET_VERSION,
             false => LOG_VERSION,
         };
         format!("{HAND_IN}{}", pack_version(version, &json))
     }
+    /// The oldest version of SCORM's saved state that holds it.
+    pub(crate) fn state_version(&self) -> u32 {
+        if self.logs.values().all(|log| log.draw.is_empty()) { STATE_VERSION } else { DRAW_VERSION }
+    }
     /// Reads the first hand-in link of any version in a text.
     pub fn read(text: &str) -> Result<Submission, HandInError> {
-        let (version, json) = unpack_json(text, HAND_IN, STATE_VERSION)?;
+        let (version, json) = unpack_json(text, HAND_IN, DRAW_VERSION)?;
         let read = match version {
-            SET_VERSION..=STATE_VERSION => serde_json::from_slice(&json),
+            SET_VERSION..=DRAW_VERSION => serde_json::from_slice(&json),
             _ => serde_json::from_slice(&json).map(|one| Submission::new("", vec![one])),
         };
         let Submission { assignment, hand_ins, logs } =

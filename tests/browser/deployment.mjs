@@ -163,9 +163,9 @@ test('an embedded exercise downloads every file, and keeps its version and its w
 });
 
 test('an embedded exercise that lacks a file is not reloaded unasked', PUBLISHED, async ({ open }) => {
-  const { server, page, frame } = await openArticle(open, '<slotlab-lab lesson="crossslot" start="click"></slotlab-lab>');
+  const { server, page, frame } = await openArticle(open, '<slotlab-lab run="#exercise=crossslot" start="click"></slotlab-lab>');
   const end = server.fault(/ledger/, 'hold');
-  await frame.locator('.unwanted .btn').click();
+  await page.locator('slotlab-lab').evaluate(({ lab }) => lab.begin('Ada'));
   await frame.locator('#app .has-step').waitFor();
   await deploy(server, page);
   await requestLedger(frame);

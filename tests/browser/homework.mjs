@@ -151,7 +151,7 @@ test('an unchecked answer is still there after a reload, and has used no try', a
   await expect(form.getByRole('status')).toContainText(`${tries} Not checked yet`);
 });
 
-test('a phone shows the next question, and the hand-in names an unchecked answer', async ({ open }) => {
+test('a phone shows the next question, and the hand-in checks an entered answer', async ({ open }) => {
   const teacher = await open({ path: '?teachers' });
   await button(teacher, 'Homework').first().click();
   await expect(teacher.locator('.desk-ticks :checked').first()).toBeInViewport();
@@ -165,10 +165,13 @@ test('a phone shows the next question, and the hand-in names an unchecked answer
   await expect(fields.last()).toBeInViewport({ ratio: 0.9 });
   await expect(fields.first()).toBeFocused();
   await fields.last().fill('my-draft');
-  const part = await page.locator('#lesson-title').innerText();
+  const status = page.locator('.answer-form').last().getByRole('status');
+  await expect(status).toContainText('It is checked when you hand in.');
   await button(page, 'More').click();
   await button(page, 'Hand in').click();
-  await expect(page.getByRole('dialog').getByRole('alert')).toContainText(`“${part}” that does not count yet`);
+  await page.getByLabel('Link to hand in').waitFor();
+  await page.keyboard.press('Escape');
+  await expect(status).toHaveText(/^Not correct(?!.*Not checked)/);
 });
 
 test('on a small phone, an unchecked answer says so and the verdict on a wrong one is in view', async ({ open }) => {

@@ -69,8 +69,8 @@ function runtime(server) {
 async function launch(server, { window = (API) => ({ API }), API = runtime(server), language = 'en-US', browser = new Map(), run = '#exercise=two-masters' } = {}) {
   const [resumed, listeners, elements, timers, options] = [[], {}, {}, new Set(), {}];
   const on = (name, listener) => { listeners[name] = listener; };
-  const resume = async (name, data, { localCopy, readOnly }) => {
-    Object.assign(options, { name, readOnly });
+  const resume = async (name, data, { attempt: attemptId, localCopy, readOnly }) => {
+    Object.assign(options, { name, attemptId, readOnly });
     resumed.push([data, localCopy].filter(Boolean).join(' + '));
     if ([data, localCopy].includes('damaged')) throw new Error('the hand-in is damaged');
   };
@@ -105,7 +105,14 @@ async function launch(server, { window = (API) => ({ API }), API = runtime(serve
       for (const callback of [...timers]) if (timers.delete(callback)) callback();
       await settle();
     },
-    leave() {
+    asksBeforeLeaving() {
+      let asks = false;
+      listeners.beforeunload({ preventDefault() { asks = true; } });
+      return asks;
+    },
+    /** @param {object} [checked] The `save` event with which the lab reports the entered answers. */
+    leave(checked) {
+      if (checked) listeners.save(checked);
       listeners.pagehide();
       check(!server.written.some((name) => name.startsWith('invalid')), `${server.written}`);
     },
@@ -221,6 +228,27 @@ test('a new SCORM attempt does not get the work of a finished or an earlier seen
     const [server, browser] = [attempt(), new Map()];
     for (const steps of visits) await visit(server, steps, { browser });
     expect(await visit(attempt(), [0], { browser })).toMatchObject({ resumed: '', state: 'incomplete, 0, new 0' });
+  }
+});
+
+test('each SCORM attempt has its own values, also after one that was completed by leaving', async () => {
+  const [server, browser] = [attempt(), new Map()];
+  const first = await launch(server, { browser });
+  await first.save(null);
+  first.leave({ finished: true, score: 50, state: 'checked', fullState: 'checked', omitted: [] });
+  expect(server.state()).toBe('completed, 50, checked');
+  const [second, resumed] = [await visit(attempt(), [], { browser }), await visit(server, [])];
+  expect(second.resumed).toBe('');
+  expect([second, resumed].map((it) => it.attemptId === first.options.attemptId)).toEqual([false, true]);
+});
+
+test('a SCORM package asks before it is left only while a save is failing', async () => {
+  const server = attempt();
+  const page = await launch(server);
+  for (const [outcome, score, asks] of [['ok', 0, false], ['refused', 50, true], ['ok', 75, false]]) {
+    server.outcome = () => outcome;
+    await page.save(score);
+    expect(page.asksBeforeLeaving()).toBe(asks);
   }
 });
 

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { address, check, phone, test } from './harness.mjs';
+import { ready, say } from './learner.mjs';
 
 const released = JSON.parse(readFileSync(new URL('../released/741d0831/storage.json', import.meta.url), 'utf8'));
 const stored = { ...released.localStorage, 'slotlab.lang': 'en', 'slotlab.saved.lab.7.1': '{"version":9,"data":{}}' };
@@ -62,3 +63,42 @@ for (const release of ['3257ff94', 'd2e998d6']) {
     }
   });
 }
+
+test('the page asks before it is left only while work is not saved', async ({ open }) => {
+  const page = await open();
+  const questions = [];
+  page.on('dialog', (dialog) => {
+    questions.push(dialog.type());
+    return dialog.dismiss();
+  });
+  await say(page, 'set first 1', 'OK');
+  await page.reload();
+  await ready(page);
+  expect(questions).toEqual([]);
+
+  await page.evaluate(() => {
+    for (let size = 1 << 22, count = 0; size > 0; count += 1) {
+      try {
+        localStorage.setItem(`filler ${count}`, 'x'.repeat(size));
+      } catch {
+        size >>= 1;
+      }
+    }
+  });
+  await say(page, `set second ${Array.from({ length: 300 }, (_, index) => (index ** 5).toString(36)).join('')}`, 'OK');
+  await page.evaluate(() => location.reload());
+  await expect.poll(() => questions).toEqual(['beforeunload']);
+  await expect(page.getByText('Not saved', { exact: true })).toBeVisible();
+
+  // Another tab frees the space.
+  const other = await page.context().newPage();
+  await other.route('**/empty', (route) => route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }));
+  await other.goto(new URL('empty', address).href);
+  await other.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('filler')).forEach((key) => localStorage.removeItem(key)));
+  await other.close();
+  await say(page, 'set third 3', 'OK');
+  await expect(page.getByText('Not saved', { exact: true })).toBeHidden();
+  await page.reload();
+  await say(page, 'get third', '"3"');
+  expect(questions).toHaveLength(1);
+});

@@ -1,7 +1,7 @@
 //! Parses the URL options with which an article embeds the page in a frame, such as `?embed&lab=three-hosts#run=1...`.
 //!
 //! An embed shows what the author chose, whatever the reader has open elsewhere. It neither reads nor writes saved
-//! data, so the frames of an article and the reader's own labs do not affect each other. The messages between the
+//! labs, so the frames of an article and the reader's own labs do not affect each other. The messages between the
 //! article and the frame are handled in `api`.
 
 use crate::i18n::Lang;

@@ -14,7 +14,7 @@ pub struct Update {
     pub effects: Vec<Effect>,
     /// The effects to carry out when the page closes, if they have changed.
     pub parting: Option<UnloadUpdate>,
-    /// An embed saves nothing. This is what a reload of its frame must restore, sent along with a whole `parting`.
+    /// What a reload of an embed's frame must restore, sent along with a whole `parting`.
     pub embed_work: Option<EmbedWork>,
     /// Messages for the embedding article.
     pub replies: Vec<String>,
@@ -24,6 +24,8 @@ pub struct Update {
     pub needs_update: bool,
     /// Whether enough work is saved to request persistent storage.
     pub needs_persistence: bool,
+    /// Whether leaving the page would lose work.
+    pub has_unsaved_work: bool,
 }
 
 /// What the reader has done in an embed, and whether its frame can be reloaded without losing that.
@@ -32,12 +34,24 @@ pub enum EmbedWork {
     /// The frame's address still describes what it shows.
     #[default]
     Nothing,
-    /// This link reopens the run.
-    Link(String),
+    /// The reader has changed the lab.
+    Lab {
+        /// The lab in its saved form.
+        text: String,
+        /// Whether the page's script prepares the lab on every visit, so that only a reload of the frame restores it.
+        is_scripted: bool,
+    },
     /// These options, added to the query, repeat what the reader has pressed in a figure.
     Options(String),
-    /// No link holds the work, because it belongs to a lesson or has too many actions.
+    /// A reload would not return to it: it is a student's attempt, or has too many actions.
     Unlinkable,
+}
+
+impl EmbedWork {
+    /// The key in `BrowserState::noted` of the lab from before a reload of the page around the frame.
+    pub const SAVED_KEY: &str = "frame-saved";
+    /// The key of the lab from before the frame alone was reloaded, or its engine was restarted.
+    pub const RESUMED_KEY: &str = "frame-resumed";
 }
 
 /// Calls a macro with every part of the view, so that backend and page are built from one list. The parts after the

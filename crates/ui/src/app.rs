@@ -12,6 +12,7 @@ use slotlab_protocol::internal::bar::{ControlTab, Section};
 use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::internal::{EmbedWork, Message, Navigation, Request, Update};
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::storage::StorageMsg;
 use slotlab_protocol::page::NarrationPace;
 use slotlab_protocol::{Hello, UnloadEffects};
 use slotlab_ui_kit::internal::{CommandPreviewProvider, ContextParts, Parts};
@@ -46,6 +47,10 @@ pub(super) struct App {
     article_listener: Option<ArticleListener>,
     /// Whether persistent storage was requested since the page was loaded.
     requested_persistence: bool,
+    /// Whether leaving the page would lose work.
+    has_unsaved_work: bool,
+    /// Whether the browser took the last write of an embed's lab.
+    is_embed_saved: bool,
     /// The query that was last put into the address.
     query: String,
     /// Whether a Back or Forward navigation awaits the engine's reply. Until then the view belongs to another history
@@ -81,6 +86,8 @@ impl Component for App {
             port: None,
             article_listener: None,
             requested_persistence: false,
+            has_unsaved_work: false,
+            is_embed_saved: true,
             query: String::new(),
             is_returning: false,
             initial_query: Some(transfer::query_parameters()),
@@ -124,6 +131,13 @@ impl Component for App {
                 return true;
             }
             PageEvent::Message(msg) => self.handle_message(msg),
+            PageEvent::BeforeUnload(event) => {
+                // The last changes are saved only now, and may not fit.
+                self.handle_message(Msg::Leave.into());
+                if self.has_unsaved_work {
+                    event.prevent_default();
+                }
+            }
             PageEvent::Frame => self.connection.frame(),
             PageEvent::Resized => self.measure(),
             PageEvent::Key(event) => {
@@ -259,6 +273,7 @@ impl App {
     fn apply_update(&mut self, update: Update) -> bool {
         let differs = self.parts.as_mut().is_none_or(|parts| parts.renew(&update.changes));
         self.parts = self.parts.take().or_else(|| Parts::new(&update.changes));
+        self.set_unsaved(update.has_unsaved_work);
         update.effects.into_iter().for_each(|effect| self.run_effect(effect));
         self.update_address();
         if update.needs_update {
@@ -270,9 +285,9 @@ impl App {
             slotlab_ui_kit::storage::request_persistence(self.on_msg.clone());
         }
         match &update.embed_work {
-            Some(EmbedWork::Link(link)) => crate::connection::remember_run(link),
+            Some(EmbedWork::Lab { text, is_scripted }) => self.keep_embed_lab(text, *is_scripted),
             Some(EmbedWork::Options(query)) => crate::connection::remember_options(query),
-            Some(EmbedWork::Nothing) => crate::connection::remember_run(""),
+            Some(EmbedWork::Nothing) => self.keep_embed_lab("", false),
             Some(EmbedWork::Unlinkable) => crate::connection::note_unlinkable_work(),
             None => {}
         }
@@ -283,6 +298,21 @@ impl App {
             update.replies.iter().for_each(|text| port.send(text));
         }
         differs
+    }
+
+    fn set_unsaved(&mut self, has_unsaved: bool) {
+        if std::mem::replace(&mut self.has_unsaved_work, has_unsaved) != has_unsaved {
+            crate::connection::note_unsaved_work(has_unsaved);
+        }
+    }
+
+    /// Keeps an embed's lab for a reload and for a new engine, and reports when storing it fails or works again.
+    fn keep_embed_lab(&mut self, text: &str, is_scripted: bool) {
+        self.storage.noted.insert(EmbedWork::RESUMED_KEY.into(), text.into());
+        let is_saved = crate::connection::remember_lab(text, is_scripted);
+        if std::mem::replace(&mut self.is_embed_saved, is_saved) != is_saved {
+            self.handle_message(Msg::Storage(StorageMsg::FrameSaved(is_saved)).into());
+        }
     }
 
     /// Opens the topic and the view that the URL names.
@@ -350,6 +380,10 @@ impl App {
             Effect::Lessons(lang) => transfer::fetch_lessons(lang, self.on_msg.clone()),
             Effect::Keep { .. } | Effect::Forget(_) | Effect::Note { .. } | Effect::Store(_) => {
                 if let Some(answer) = browser::store(effect) {
+                    // A closing page cannot wait for the engine's reply.
+                    if matches!(answer, Msg::NotKept { wish: Effect::Store(_), .. }) {
+                        self.set_unsaved(true);
+                    }
                     self.handle_message(answer.into());
                 }
             }

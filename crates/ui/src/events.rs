@@ -23,6 +23,8 @@ pub(super) enum PageEvent {
     Frame,
     /// A key press anywhere in the window.
     Key(KeyboardEvent),
+    /// The page is about to be left, which the browser asks about if the event is cancelled.
+    BeforeUnload(Event),
     /// A watched element changed its size.
     Resized,
     /// The article that embeds the page opened a channel.
@@ -44,7 +46,7 @@ impl From<Msg> for PageEvent {
 /// Converts a window event into a `PageEvent`, or ignores it.
 type EventMapper = fn(Event) -> Option<PageEvent>;
 
-const EVENTS: [(&str, EventMapper); 9] = [
+const EVENTS: [(&str, EventMapper); 10] = [
     ("keydown", |event| event.dyn_into().ok().map(PageEvent::Key)),
     ("paste", |event| {
         let text = transfer::pasted(&event)?;
@@ -59,6 +61,7 @@ const EVENTS: [(&str, EventMapper); 9] = [
         }
         Some(PageEvent::from(Msg::Paste(text)))
     }),
+    ("beforeunload", |event| Some(PageEvent::BeforeUnload(event))),
     ("pagehide", |_| Some(PageEvent::from(Msg::Leave))),
     ("visibilitychange", |_| browser::is_hidden().then_some(PageEvent::from(Msg::Leave))),
     ("popstate", |_| {

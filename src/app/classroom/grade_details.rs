@@ -13,6 +13,9 @@ use serde::{Deserialize, Serialize};
 pub struct GradeDetails {
     /// The assignment for which the student's individual values were generated.
     pub variant: String,
+    /// See [`AnswerLog::draw`].
+    #[serde(default)]
+    pub(crate) draw: String,
     /// Every answer, by part and then in the order in which they were given.
     pub answers: Vec<GradedAnswer>,
     /// The parts whose solution was opened.
@@ -60,7 +63,13 @@ impl GradeDetails {
         };
         let solutions = lesson.steps().filter(was_opened).collect();
         let (variant, needs_assignment) = (log.variant.clone(), log.has_points);
-        GradeDetails { variant, solutions, needs_assignment, ..GradeDetails::default() }
+        GradeDetails {
+            variant,
+            draw: log.draw.clone(),
+            solutions,
+            needs_assignment,
+            ..GradeDetails::default()
+        }
     }
 
     /// Records the partial points that an unsolved part has earned at the end of its replay.

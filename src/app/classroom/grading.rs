@@ -160,7 +160,8 @@ impl Grading {
         }
         let seed = if self.exercise.is_individual() { self.exercise.seed_for(name) } else { *seed };
         let hand = HandIn { name: name.clone(), seed, ..HandIn::default() };
-        let log = AnswerLog { variant: self.log.variant.clone(), ..AnswerLog::default() };
+        let (variant, draw) = (self.log.variant.clone(), self.log.draw.clone());
+        let log = AnswerLog { variant, draw, ..AnswerLog::default() };
         self.session.start_lesson(
             OWN,
             Some(StudentAttempt { hand, log, ..StudentAttempt::default() }),

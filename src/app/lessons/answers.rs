@@ -28,6 +28,17 @@ impl QuestionState<'_> {
     pub(crate) fn is_open(&self) -> bool {
         !self.is_right && self.tries_left != Some(0)
     }
+
+    /// Whether an answer was not tried before. `None` if it is too long or ambiguous.
+    pub(super) fn is_new(&self, text: &str) -> Option<bool> {
+        let is_short = text.chars().count() <= MAX_ANSWER_CHARS;
+        is_short.then(|| self.key.read(text).ok())?.map(|it| !self.named.contains(&it))
+    }
+}
+
+/// An answer as it is recorded.
+pub(super) fn plain(text: &str) -> String {
+    text.trim().replace(char::is_control, " ")
 }
 
 impl Lessons {
@@ -76,6 +87,13 @@ impl<'a> LessonState<'a> {
         .collect()
     }
 
+    /// An answer in the open part, at the cursor's time.
+    pub(super) fn recorded(self, response: AnswerValue) -> Option<RecordedAnswer> {
+        let (at, now) = (self.class.at.as_ref()?, self.run.as_ref()?.world().now());
+        let since = at.begin().map_or(0, |begin| now.max(begin.at).micros_since(begin.at));
+        Some(RecordedAnswer { part: at.part, response, at: since })
+    }
+
     /// Whether the open exercise belongs to an assignment that shows no solutions.
     pub(crate) fn withholds_solutions(self) -> bool {
         self.given().is_some_and(|given| given.withholds_solutions)
@@ -88,15 +106,14 @@ impl LessonHandler<'_> {
     pub(crate) fn submit_answer(&mut self, index: usize, text: &str) {
         // Another tab may have used tries.
         self.save_attempt();
-        let text = text.trim().replace(char::is_control, " ");
+        let text = plain(text);
         let Some(at) = self.class.at.as_mut().filter(|at| at.stage == PartPhase::Work) else {
             return;
         };
         at.looked = (BranchId(0), 0, 0);
         let questions = self.lesson_state().questions();
         let Some(state) = questions.get(index).filter(|it| it.is_open()) else { return };
-        let is_short = text.chars().count() <= MAX_ANSWER_CHARS;
-        let is_new = is_short && state.key.read(&text).is_ok_and(|it| !state.named.contains(&it));
+        let is_new = state.is_new(&text) == Some(true);
         self.class.screen.submitted = Some((index, text.clone()));
         if is_new {
             self.record_answer(AnswerValue::Typed(index, text));
@@ -138,12 +155,11 @@ impl LessonHandler<'_> {
 
     #[inline(never)]
     pub(crate) fn record_answer(&mut self, response: AnswerValue) {
-        let (Some(at), Some(run)) = (&mut self.class.at, &self.cx.run) else { return };
-        let now = run.world().now();
-        let since = at.begin().map_or(0, |begin| now.max(begin.at).micros_since(begin.at));
+        let answer = self.lesson_state().recorded(response);
+        let (Some(at), Some(answer)) = (&mut self.class.at, answer) else { return };
         let given = self.visit.as_mut().and_then(|visit| visit.given.as_mut());
         let log = given.map_or(&mut at.answers, |given| &mut given.log);
-        log.record(RecordedAnswer { part: at.part, response, at: since });
+        log.record(answer);
         self.save_attempt();
     }
 }

@@ -20,6 +20,8 @@ use crate::teach::{
 pub(crate) const LINK_KEY: &str = "assignment";
 /// The key of the student's name, in `sessionStorage`.
 pub(crate) const STUDENT_KEY: &str = "assignment-student";
+/// The key of the name that was last typed in an embed, in `sessionStorage`.
+pub(crate) const FRAME_STUDENT_KEY: &str = "frame-student";
 /// The longest title, in characters.
 const MAX_TITLE: usize = 200;
 
@@ -92,6 +94,18 @@ impl OpenAssignment {
     pub(crate) fn matches(&self, lesson: &ParsedLesson, given: &StudentAttempt) -> bool {
         lesson.digest == given.hand.exercise && self.variant(lesson) == given.log.variant
     }
+    /// The score with the attempt that `attempt_at` gives for each exercise and its index; None without a task.
+    pub(crate) fn percent<'a>(
+        &self,
+        class: &Lessons,
+        attempt_at: impl Fn(usize, &ParsedLesson) -> Option<&'a StudentAttempt>,
+    ) -> Option<usize> {
+        assignment_score(self.exercises.iter().enumerate().filter_map(|(nth, assigned)| {
+            let Ok(lesson) = assigned.lesson(class) else { return Some(None) };
+            let score = attempt_at(nth, lesson).map_or(0.0, |it| exact_percent(it.score(lesson)));
+            tasks(lesson).next().map(|_| Some(score))
+        }))
+    }
     /// Parses a stored link. It is separate from `restore`, which runs at every start and must stay small.
     #[inline(never)]
     fn read(link: &str, student: Option<&String>) -> Option<OpenAssignment> {
@@ -161,13 +175,13 @@ impl<'a> LessonState<'a> {
         let assignment =
             self.class.assignment.as_ref().filter(|_| !self.class.assignment_lacks_lessons())?;
         let open = self.assigned_position();
-        assignment_score(assignment.exercises.iter().enumerate().filter_map(|(nth, assigned)| {
-            let Ok(lesson) = assigned.lesson(self.class) else { return Some(None) };
-            let given = if open == Some(nth) { self.given() } else { assigned.attempt.as_ref() };
-            tasks(lesson)
-                .next()
-                .map(|_| Some(given.map_or(0.0, |it| exact_percent(it.score(lesson)))))
-        }))
+        assignment.percent(self.class, |nth, _| {
+            if open == Some(nth) {
+                self.given()
+            } else {
+                assignment.exercises[nth].attempt.as_ref()
+            }
+        })
     }
 
     /// The unfinished exercise that directly follows the open step in its assignment, unless it is part of the course.

@@ -26,7 +26,7 @@ impl Lessons {
             return Some(Ok((template.clone(), None)));
         }
         let (name, variant) = match (given, self.progress.of(id)) {
-            (Some(given), _) => (given.hand.name.clone(), given.log.variant.clone()),
+            (Some(given), _) => (given.hand.name.clone(), given.log.value_seed()),
             (None, Some(progress)) if !is_presented => (progress.date.to_string(), SAMPLE.1.into()),
             (None, _) => (SAMPLE.0.into(), SAMPLE.1.into()),
         };

@@ -13,6 +13,7 @@ pub(crate) mod bookmark;
 pub(crate) mod controls;
 pub(crate) mod course_progress;
 pub(crate) mod design;
+pub(crate) mod drafts;
 pub mod drill;
 pub mod first_steps;
 pub(crate) mod gradable;
@@ -73,6 +74,8 @@ pub struct Lessons {
     retired: Vec<ParsedLesson>,
     pub(crate) released_library: Cached<Vec<Lesson>>,
     pub(crate) course_state: course_progress::CourseState,
+    /// The host's name for the student's attempt, from which newly begun exercises draw their values.
+    pub(crate) draw: String,
     /// The language whose lessons have been requested but not loaded yet.
     pub(crate) requested_lang: Option<Lang>,
     /// Whether loading the lessons failed.

@@ -19,6 +19,8 @@ pub(crate) struct WorkRevision {
     hints: usize,
     guesses: usize,
     answers: usize,
+    /// The answers in all exercises of the assignment, to which handing in may add.
+    assigned_answers: usize,
     solved: usize,
     points: PartPoints,
     was_at_end: bool,
@@ -31,12 +33,17 @@ impl LessonState<'_> {
     pub(crate) fn work_revision(self) -> Option<WorkRevision> {
         let (given, at) = (self.given()?, self.class.at.as_ref()?);
         let timeline = self.run.as_ref()?.timeline();
+        let assigned = self.class.assignment.iter().flat_map(|it| &it.exercises);
         Some(WorkRevision {
             attempt: (given.hand.name.clone(), given.hand.exercise.clone()),
             part: at.part,
             hints: at.hints,
             guesses: given.hand.guesses.len(),
             answers: given.log.answers.len(),
+            assigned_answers: assigned
+                .flat_map(|it| &it.attempt)
+                .map(|it| it.log.answers.len())
+                .sum(),
             solved: given.solved.len(),
             points: given.points.of(at.part),
             was_at_end: given.was_at_end,
@@ -44,19 +51,24 @@ impl LessonState<'_> {
             actions: (timeline.current_branch(), timeline.actions().len()),
         })
     }
-}
 
-impl LessonHandler<'_> {
-    /// Notes which long answers and last tries in the open part are right. That is unknown once the part is left.
-    pub(crate) fn record_verdicts(&mut self) -> Option<()> {
-        let (part, state) = (self.class.at.as_ref()?.part, self.lesson_state());
+    /// Which long answers and last tries in the open part are right. That is unknown once the part is left.
+    pub(super) fn verdicts(self, part: usize) -> Vec<AnswerVerdict> {
         let mut verdicts = Vec::new();
-        for (index, question) in state.questions().iter().enumerate() {
+        for (index, question) in self.questions().iter().enumerate() {
             let is_last_try = question.tries_left == Some(0);
             let answer = question.answer.filter(|it| is_last_try || LONG_ANSWER <= it.len());
             verdicts
                 .extend(answer.map(|it| AnswerVerdict::new(part, index, it, question.is_right)));
         }
+        verdicts
+    }
+}
+
+impl LessonHandler<'_> {
+    /// Notes the open part's [verdicts](LessonState::verdicts) in the attempt.
+    pub(crate) fn record_verdicts(&mut self) -> Option<()> {
+        let verdicts = self.lesson_state().verdicts(self.class.at.as_ref()?.part);
         self.attempt_mut()?.add_verdicts(verdicts);
         Some(())
     }

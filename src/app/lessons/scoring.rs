@@ -16,9 +16,9 @@ use serde::{Deserialize, Serialize};
 /// The score and the work at a moment when a task's checks hold.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct Solution {
-    score: Option<u64>,
+    pub(super) score: Option<u64>,
     /// The actions that lead to the solution. `None` if they are not needed, or exceed the limits of a replay.
-    work: Option<Work>,
+    pub(super) work: Option<Work>,
 }
 
 /// The try in which a scored task is solved.
@@ -90,7 +90,7 @@ impl<'a> LessonState<'a> {
         }
     }
 
-    fn has_failures(self) -> bool {
+    pub(super) fn has_failures(self) -> bool {
         self.part().is_some_and(|part| part.failures.is_some())
     }
 

@@ -8,7 +8,7 @@ mod card;
 pub(crate) mod diagnosis;
 mod dialogs;
 pub(crate) mod embed_source;
-mod embed_work;
+pub(crate) mod embed_work;
 mod failures;
 mod features;
 pub(crate) mod figure;

@@ -58,7 +58,7 @@ impl Session {
     pub fn is_writing(&self) -> bool {
         self.run.as_ref().is_some_and(|run| !client_side::applications(run).is_empty())
     }
-    /// The effect that saves the cursor's position. `None` without a run, and in an embed, which saves nothing.
+    /// The effect that saves the cursor's position. `None` without a run, and in an embed, whose saved lab has it.
     pub fn save_cursor_effect(&self) -> Option<Effect> {
         let run = self.original_run().filter(|_| self.article.is_none())?;
         Some(last_moment::note(run, self.shelf.open()))
@@ -326,7 +326,9 @@ impl Session {
 
     /// Whether the embedding article's lab is still being prepared.
     pub fn is_preparing_article(&self) -> bool {
-        let is_pending = self.pending_article.is_some() || super::figure::is_preparing(self);
+        let is_pending = self.pending_article.is_some()
+            || self.frame.has_saved_lab()
+            || super::figure::is_preparing(self);
         is_pending && (self.is_opening() || self.opening.is_none())
     }
 
@@ -342,9 +344,9 @@ impl Session {
         self.storage.long_runs.iter().any(is_own_lab)
     }
 
-    /// Whether the student is to be told that the exercise in this frame is not saved.
+    /// Whether the reader is to be told that the lab in this frame could not be saved.
     pub(crate) fn warns_unsaved(&self) -> bool {
-        !self.screen().is_saved && self.open_attempt().is_some() && !self.warnings.hides_unsaved
+        self.frame.is_unsaved && !self.warnings.hides_unsaved
     }
 
     /// Whether there is a notice or a warning to dismiss.

@@ -109,6 +109,9 @@ impl Session {
 
     /// Handles a storage key that another browser tab wrote or removed.
     pub(super) fn on_external_storage_change(&mut self, key: &str, value: Option<&str>) {
+        if !self.stores(key) {
+            return;
+        }
         self.what_if.scripts.load(key, value);
         let before = self.storage.lab_copies();
         if self.storage.apply_external(key, value).is_some() {
@@ -170,6 +173,7 @@ impl Session {
                 self.shelf.is_save_failure_reported &= self.storage.has_unsaved();
             }
             StorageMsg::Persistent(granted) => self.storage.is_persistent = granted,
+            StorageMsg::FrameSaved(is_saved) => self.frame.is_unsaved = !is_saved,
             StorageMsg::Export => {
                 self.save_open_lab();
                 self.records().export_records();
@@ -196,7 +200,10 @@ impl Session {
                 return self.records().retry_unsaved();
             }
         }
-        if !std::mem::replace(&mut self.shelf.is_save_failure_reported, true) {
+        // An embed stores only attempts, which have their own warning.
+        if self.article.is_none()
+            && !std::mem::replace(&mut self.shelf.is_save_failure_reported, true)
+        {
             self.notice = Some(Notice::NotKept { full });
         }
     }
@@ -363,6 +370,11 @@ impl Session {
         before
     }
 
+    /// Whether leaving the page would lose work: the browser has refused a record, or a run is too long to be saved.
+    pub(crate) fn has_unsaved_work(&self) -> bool {
+        self.storage.has_unsaved() || self.article.is_none() && self.has_unsaved_run()
+    }
+
     /// Makes the session save records with [`Effect::Store`], which the driver applies with `StorageWrite::apply` and
     /// confirms with `StorageMsg::Saved`. Otherwise it uses [`Effect::Keep`] and [`Effect::Forget`], and records take
     /// up to twice the space. Call this before taking the first effects.
@@ -376,9 +388,10 @@ impl Session {
         self.storage.is_preview = true;
         if self.article.is_none() {
             self.save_open_lab();
+        } else {
+            self.lessons().save_attempt();
         }
-        let effects =
-            self.storage.for_driver(self.effects.take_from(before, self.article.is_some()));
+        let effects = self.take_effects_from(before);
         self.storage.is_preview = false;
         effects
     }
@@ -389,7 +402,12 @@ impl Session {
 
     /// Takes the pending effects. The caller must perform them in this order.
     pub fn take_effects(&mut self) -> Vec<Effect> {
-        self.storage.for_driver(self.effects.take_from(0, self.article.is_some()))
+        self.take_effects_from(0)
+    }
+    fn take_effects_from(&mut self, index: usize) -> Vec<Effect> {
+        let mut effects = self.effects.0.split_off(index);
+        effects.retain(|effect| self.performs(effect));
+        self.storage.for_driver(effects)
     }
     #[doc(hidden)]
     pub fn take_wishes(&mut self) -> Vec<Effect> {

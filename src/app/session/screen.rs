@@ -21,6 +21,7 @@ pub(super) fn options(session: &Session) -> ScreenOptions {
     }
     let mut options = ScreenOptions::new(session.article.as_ref());
     options.has_exits = !session.warnings.is_hosted;
+    options.has_start_over = session.can_start_over();
     // A narrow frame has the menu under More, which is in the header.
     let has_room = options.has_header || !session.page.is_tight();
     let is_playground = options.has_tools && options.has_text && session.class.at.is_none();

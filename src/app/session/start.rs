@@ -105,6 +105,7 @@ impl Session {
             restored_guest: None,
             article: None,
             pending_article: None,
+            frame: Default::default(),
             embedding: None,
             omitted_embed_tabs: Default::default(),
             embed_form: Default::default(),
@@ -356,6 +357,7 @@ impl Session {
         let mut session = Session::empty(page, LabStore::new(&nothing));
         session.has_chosen_language = article.lang.is_some();
         session.article = Some(article.clone());
+        session.load_embed_work(kept);
         session.steps.shown = article.steps;
         if let Some(link) = &kept.link {
             session.open_recording(link);

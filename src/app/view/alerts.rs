@@ -1,4 +1,4 @@
-//! Formats the session's warnings: files that were skipped, and an exercise that is not saved.
+//! Formats the session's warnings: files that were skipped, and an embed's lab that could not be saved.
 
 use crate::app::Session;
 use crate::app::warnings::SkipReason;

@@ -121,7 +121,11 @@ fn every_sample_opens() {
                 assert!(include_str!("../lessons/presented/classes.rs").contains(name))
             }
             (Some("scorm"), _) => {
-                assert!(include_str!("../lessons/resume/assignments.rs").contains(name))
+                let tests = [
+                    include_str!("../lessons/resume/assignments.rs"),
+                    include_str!("../lessons/resume/attempts.rs"),
+                ];
+                assert!(tests.iter().any(|it| it.contains(name)), "no test opens {name}");
             }
             (Some("storage"), _) => check_storage(),
             _ => panic!("no test opens {}", path.display()),

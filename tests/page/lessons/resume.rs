@@ -1,9 +1,11 @@
 //! An exercise in a frame is saved after each step and resumed from its hand-in, as the SCORM package does it.
 
 mod assignments;
+mod attempts;
+mod entered;
+mod unhosted;
 
 use crate::browser::lessons;
-use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
 use slotlab::i18n::Lang;
@@ -128,19 +130,6 @@ fn a_hand_in_that_cannot_be_resumed_is_refused_and_nothing_is_saved_over_it() {
         assert!(answer["error"].as_str().is_some_and(|it| it.contains(cause)), "{answer}");
         assert!(frame.events("save").is_empty() && frame.session.class.offer().is_some());
     }
-}
-
-#[test]
-fn a_frame_warns_when_its_exercise_is_not_saved() {
-    let notice = |frame: &Frame| view::of(&frame.session).notice;
-    assert_eq!(notice(&Frame::resume("two-masters", "")), None);
-
-    let mut frame = Frame::open("two-masters", &json!({ "id": 1, "do": "begin", "name": "Ada" }));
-    frame.class([ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next]);
-    assert!(notice(&frame).is_some_and(|notice| notice.contains("not saved")));
-    assert!(frame.events("error").is_empty(), "it is no error of the article's");
-    frame.send(Msg::Dismiss);
-    assert_eq!(notice(&frame), None);
 }
 
 #[test]

@@ -146,7 +146,7 @@ fn a_long_reshard_is_no_flood() {
 }
 
 #[test]
-fn an_article_shows_its_own_lab_and_keeps_nothing() {
+fn an_article_shows_its_own_lab_and_saves_no_record() {
     let own = r#"{"files":{"docker-compose.yml":"services: {}"},"name":"mine"}"#;
     let wanted =
         [("lab", "three-hosts"), ("panels", "node"), ("task", "Kill <b>one</b>."), ("steps", "no")];

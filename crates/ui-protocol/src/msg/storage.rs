@@ -14,4 +14,6 @@ pub enum StorageMsg {
     Export,
     /// Downloads the unreadable data under this key.
     Download(String),
+    /// Whether the browser has stored an embed's lab.
+    FrameSaved(bool),
 }

@@ -39,7 +39,9 @@ pub struct ScreenOptions {
     pub has_site_links: bool,
     /// Whether buttons may lead out of the open exercise. They may not if the page around the frame stores the work.
     pub has_exits: bool,
-    /// Whether work and settings are saved in the browser.
+    /// Whether an embed offers to return to its author's lab.
+    pub has_start_over: bool,
+    /// Whether labs, progress and settings are saved in the browser.
     pub is_saved: bool,
     /// Whether a step is open that the learner has chosen from the Learn page, or could have.
     pub is_self_study: bool,
@@ -74,6 +76,7 @@ impl ScreenOptions {
             has_views: article.is_none(),
             has_site_links: article.is_none(),
             has_exits: true,
+            has_start_over: false,
             is_saved: article.is_none(),
             is_self_study: false,
             is_framed: article.is_some(),

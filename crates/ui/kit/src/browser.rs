@@ -4,11 +4,13 @@
 //! Storage may be forbidden or full; the page then still works and reports that once. Keys begin with `slotlab.`, as
 //! `www/boot.js` expects. The session decides what to store.
 
+use crate::connection::{resumed_lab, saved_lab};
 use crate::transfer;
 use js_sys::{Function, Reflect};
 use slotlab_protocol::article::Article;
 use slotlab_protocol::effect::{BrowserState, Effect};
 use slotlab_protocol::i18n::{Lang, word};
+use slotlab_protocol::internal::EmbedWork;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::console::HEIGHT;
 use slotlab_protocol::msg::storage::StorageMsg;
@@ -52,9 +54,12 @@ pub fn load_browser_state() -> BrowserState {
             .filter(|_| article.is_none())
             .map(|it| ("lang".into(), it.tag().into())),
     );
+    let mut noted = all(session_storage());
+    noted.extend(saved_lab().map(|it| (EmbedWork::SAVED_KEY.into(), it)));
+    noted.extend(resumed_lab().map(|it| (EmbedWork::RESUMED_KEY.into(), it)));
     BrowserState {
         always: stored,
-        noted: all(session_storage()),
+        noted,
         lab,
         link: transfer::link().filter(|_| lab.is_none() || article.is_some()),
         article,

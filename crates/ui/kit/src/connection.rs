@@ -40,9 +40,21 @@ extern "C" {
 
 #[wasm_bindgen(raw_module = "../www/resume.js")]
 extern "C" {
-    /// Notes the link that reopens the run of an embed, in case its frame has to be reloaded.
-    #[wasm_bindgen(js_name = rememberRun)]
-    pub fn remember_run(link: &str);
+    /// Keeps an embed's lab for a reload; an empty text removes it. Returns false if the browser refuses.
+    #[wasm_bindgen(js_name = rememberLab)]
+    pub fn remember_lab(text: &str, is_scripted: bool) -> bool;
+    /// The lab from before a reload of the page around the frame.
+    #[wasm_bindgen(js_name = savedLab)]
+    pub(crate) fn saved_lab() -> Option<String>;
+    /// The lab from before the frame reloaded itself.
+    #[wasm_bindgen(js_name = resumedLab)]
+    pub(crate) fn resumed_lab() -> Option<String>;
+    /// Discards an embed's lab, and reloads its frame.
+    #[wasm_bindgen(js_name = startOver)]
+    pub fn start_over();
+    /// Notes whether a reload would lose work that could not be saved.
+    #[wasm_bindgen(js_name = noteUnsavedWork)]
+    pub fn note_unsaved_work(has_unsaved: bool);
     /// Notes the options that bring a figure back to its present state.
     #[wasm_bindgen(js_name = rememberOptions)]
     pub fn remember_options(query: &str);

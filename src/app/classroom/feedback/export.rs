@@ -9,16 +9,18 @@ use crate::app::classroom::owner_prompts::group_obstacle;
 use crate::i18n::{Lang, text, word};
 use crate::protocol::view::feedback::WrongAnswerRow;
 use crate::table_text::csv_of;
+use crate::teach::answer_log::value_seed;
 
 pub(crate) fn wrong_answer_row(
     lang: Lang,
     table: &ScoreTable<'_>,
     common: &CommonMistake<'_>,
 ) -> WrongAnswerRow {
-    let CommonMistake { exercise, part, handed_in, example, drawn_for: (name, variant), .. } =
-        *common;
+    let CommonMistake {
+        exercise, part, handed_in, example, drawn_for: (name, variant, draw), ..
+    } = *common;
     let wording = LessonWording::new(
-        exercise.for_student(name, variant).unwrap_or_else(|_| exercise.clone()),
+        exercise.for_student(name, &value_seed(variant, draw)).unwrap_or_else(|_| exercise.clone()),
     );
     let (mut question, answer) =
         (wording.question(part, example), wording.mistake(lang, part, example));

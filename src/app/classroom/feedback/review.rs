@@ -47,7 +47,7 @@ impl WorkReview {
         }]);
         let template = catalog.find(&attempt.hand.exercise)?;
         let wording = LessonWording::new(
-            template.for_student(&attempt.hand.name, &attempt.log.variant).ok()?,
+            template.for_student(&attempt.hand.name, &attempt.log.value_seed()).ok()?,
         );
         let job = GradingJob { number: 0, exercise: template.text.clone(), hand: Ok(attempt) };
         Some(WorkReview::Running(Box::new((job.begin().ok()?, wording))))

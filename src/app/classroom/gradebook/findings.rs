@@ -18,6 +18,9 @@ pub(crate) struct HandInFindings {
     /// The assignment for which the student's individual values were generated.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub(crate) variant: String,
+    /// The SCORM attempt for which they were generated.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub(crate) draw: String,
     /// The parts whose solution was opened.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) solutions: Vec<usize>,
@@ -86,6 +89,7 @@ impl HandInFindings {
         mistakes.arrange_by(|it| (it.part, it.at));
         HandInFindings {
             variant: details.variant.clone(),
+            draw: details.draw.clone(),
             solutions: details.solutions.clone(),
             mistakes,
             scores: details.scores.clone(),

@@ -15,8 +15,8 @@ pub(crate) struct CommonMistake<'a> {
     pub(crate) handed_in: usize,
     /// Its most common form.
     pub(crate) example: &'a MistakeKind,
-    /// The name and the assignment that generated the values of a student who made `example`.
-    pub(crate) drawn_for: (&'a str, &'a str),
+    /// The name, the assignment and the SCORM attempt that generated the values of a student who made `example`.
+    pub(crate) drawn_for: (&'a str, &'a str, &'a str),
 }
 
 /// The students who made each mistake.
@@ -52,9 +52,11 @@ impl Grader {
             let Some(findings) = self.findings(entry) else { continue };
             handed_in.insert(row);
             for mistake in &findings.mistakes {
-                drawn_for
-                    .entry((mistake.part, &mistake.kind))
-                    .or_insert((&*entry.name, &*findings.variant));
+                drawn_for.entry((mistake.part, &mistake.kind)).or_insert((
+                    &*entry.name,
+                    &*findings.variant,
+                    &*findings.draw,
+                ));
                 let key = (mistake.part, group_key(mistake, is_individual));
                 groups.entry(key).or_default().entry(&mistake.kind).or_default().insert(row);
             }

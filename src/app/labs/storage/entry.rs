@@ -54,6 +54,10 @@ impl RecordKind {
             RecordKind::Exercise | RecordKind::Class => 1,
         }
     }
+    /// Whether a key is that of a record of this kind.
+    pub(crate) fn has_key(self, key: &str) -> bool {
+        key.strip_prefix(PREFIX).and_then(|it| it.split('.').next()) == Some(self.name())
+    }
     /// The key under which a tab writes a record.
     pub(super) fn key(self, id: &str, tab: u64) -> String {
         format!("{PREFIX}{}.{id}.{tab:x}", self.name())

@@ -102,6 +102,11 @@ impl Storage {
         Storage { tab, entries: stored.iter().filter_map(entry).gather(), ..Storage::default() }
     }
 
+    /// Forgets the records that were read. They stay in the browser.
+    pub(crate) fn clear(&mut self) {
+        self.entries.clear();
+    }
+
     /// The readable copies of a kind that no other copy replaces: the oldest first, this tab's own last.
     pub(crate) fn copies(&self, kind: RecordKind) -> Vec<RecordCopy> {
         let replaced = self.replaced();

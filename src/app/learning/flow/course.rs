@@ -8,7 +8,7 @@ use crate::app::classroom::score_replay;
 use crate::app::effects::{Effect, HistoryUpdate};
 use crate::app::lessons::PartPhase;
 use crate::app::lessons::assignment::{
-    AssignedExercise, LINK_KEY, OpenAssignment, STUDENT_KEY, tasks,
+    AssignedExercise, FRAME_STUDENT_KEY, LINK_KEY, OpenAssignment, STUDENT_KEY, tasks,
 };
 use crate::app::lessons::attempt::StudentAttempt;
 use crate::compose::Files;
@@ -46,6 +46,10 @@ impl Session {
             return;
         }
         self.effects.persist("student", own_name.clone());
+        if self.article.is_some() {
+            let value = Some(own_name.clone());
+            self.effects.push(Effect::Note { key: FRAME_STUDENT_KEY.into(), value });
+        }
         self.class.student.clone_from(&own_name);
         match lesson.zip(self.class.offered.take()) {
             Some((lesson, handout)) => {
@@ -63,20 +67,23 @@ impl Session {
         own_name: String,
         variant: String,
     ) {
-        if let Err(error) = lesson.for_student(&own_name, &variant) {
-            return super::lab::report_error(self, error);
-        }
         let (id, digest) = (lesson.id.clone(), lesson.digest.clone());
         let seed = lesson.seed_for(&own_name);
         // Save the open exercise first, because it may be the one that is about to be loaded.
         self.lessons().save_attempt();
         let saved = self.saved_attempt(&own_name, &lesson, &variant);
+        let draw = if lesson.is_individual() { self.class.draw.clone() } else { String::new() };
+        let log = AnswerLog { variant, draw, ..AnswerLog::default() };
+        let values = saved.as_ref().map_or(&log, |it| &it.log).value_seed();
+        if let Err(error) = lesson.for_student(&own_name, &values) {
+            return super::lab::report_error(self, error);
+        }
         let mut text = String::new();
         if let Handout::File(file) = handout {
-            (text, self.class.custom_exercise) = (file.clone(), Some(lesson));
+            text.clone_from(file);
+            super::lab::replace_custom_exercise(self, lesson);
         }
         let hand = HandIn { name: own_name, exercise: digest, seed, ..HandIn::default() };
-        let log = AnswerLog { variant, ..AnswerLog::default() };
         let given = StudentAttempt {
             text,
             ..saved.unwrap_or(StudentAttempt { hand, log, ..StudentAttempt::default() })
@@ -148,7 +155,7 @@ impl Session {
     }
 
     /// Replays the student's saved work in the part that has just begun.
-    fn resume_part(&mut self, work: &Work) -> Option<()> {
+    pub(super) fn resume_part(&mut self, work: &Work) -> Option<()> {
         let at = self.class.at.as_mut().filter(|at| at.part == work.part)?;
         at.hints = work.hints;
         let (begin, run) = (at.begin()?, self.run.as_mut()?);
@@ -258,11 +265,17 @@ impl Session {
         self.show_dialog(Some(Dialog::Exercise));
     }
 
-    /// Shows the hand-in for the whole assignment, or for the open exercise alone.
+    /// Checks the entered answers, and shows the hand-in for the whole assignment or for the open exercise alone.
     fn show_hand_in_of(&mut self, assignment: bool) {
         // A hand-in without the built-in lessons would leave out work; the list says what is missing.
         if assignment && self.class.assignment_lacks_lessons() {
             return self.show_assignment();
+        }
+        if !assignment || self.assigned_position().is_some() {
+            super::drafts::check_open_exercise(self);
+        }
+        if assignment {
+            super::drafts::check_other_exercises(self);
         }
         self.lessons().save_attempt();
         self.class.assignment.iter_mut().for_each(|it| it.is_handing_in = assignment);

@@ -154,6 +154,15 @@ pub(crate) fn leave_for_lesson(session: &mut Session) -> Option<RunRef> {
     session.leave_run()
 }
 
+/// Sets the exercise file that is about to start. An open one ends first, or its work would meet the new one's checks.
+pub(super) fn replace_custom_exercise(session: &mut Session, exercise: ParsedLesson) {
+    if session.class.is_custom_exercise_open() {
+        session.lessons().save_attempt();
+        session.class.at = None;
+    }
+    session.class.custom_exercise = Some(exercise);
+}
+
 /// Closes the open lesson's lab.
 pub(crate) fn close(session: &mut Session) {
     session.lessons().save_attempt();

@@ -6,6 +6,7 @@ pub(crate) mod controls;
 pub(crate) mod course;
 pub(crate) mod course_steps;
 pub(crate) mod design;
+pub(crate) mod drafts;
 pub(crate) mod feedback;
 pub(crate) mod input;
 pub(crate) mod lab;

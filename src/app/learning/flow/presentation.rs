@@ -171,7 +171,8 @@ fn open(session: &mut Session, index: usize, cursor: Cursor) -> Option<()> {
     let lesson = &presentation.deck.lessons[slide.lesson];
     let (id, earlier) = (lesson.id.clone(), session.effects.0.len());
     if id == OWN {
-        session.class.custom_exercise = Some(lesson.clone());
+        let exercise = lesson.clone();
+        super::lab::replace_custom_exercise(session, exercise);
     }
     session.start_lesson(&id, None, Some(slide.part));
     for effect in session.effects.0.iter_mut().skip(earlier).filter(|_| has_history_entry) {

@@ -19,23 +19,29 @@ pub(crate) fn offered(session: &Session) -> Vec<(&ParsedLesson, String)> {
     lessons.map(|it| (it, assignment.variant(it))).collect()
 }
 
-/// Starts the offered exercises with the stored work in `texts`, of which the server's copy comes first. The student
-/// name in that work replaces `name`, because the exercise's values were generated from it. An error leaves the session
-/// unchanged.
-pub(crate) fn resume(session: &mut Session, name: &str, texts: &[&str]) -> Result<(), HandInError> {
+/// Merges the stored work in `texts`, of which the server's copy comes first.
+pub(crate) fn read(session: &Session, texts: &[&str]) -> Result<Vec<StudentAttempt>, HandInError> {
     let mut attempts: Vec<StudentAttempt> = Vec::new();
     for text in texts.iter().filter(|it| !it.trim().is_empty()) {
         for given in read_attempts(session, text)? {
             match attempts.iter_mut().find(|it| it.id() == given.id()) {
+                // Its answers are for other values.
+                Some(stored) if stored.log.draw != given.log.draw => {}
                 Some(stored) => stored.merge_local(given),
                 None => attempts.push(given),
             }
         }
     }
+    Ok(attempts)
+}
+
+/// Starts the offered exercises with stored work. The student name in that work replaces `name`, because the exercise's
+/// values were generated from it.
+pub(crate) fn start(session: &mut Session, name: &str, attempts: &[StudentAttempt]) {
     attempts.iter().for_each(|given| session.records().save_copy(&given.id(), given, &[]));
     let name = attempts.first().map_or(name, |it| &it.hand.name);
     session.update(Msg::Class(ClassMsg::Accept(name.to_owned())));
-    let Some(assignment) = &session.class.assignment else { return Ok(()) };
+    let Some(assignment) = &session.class.assignment else { return };
     let unfinished = assignment.exercises.iter().position(|assigned| {
         assigned.lesson(&session.class).is_ok_and(|lesson| !assigned.is_finished(lesson))
     });
@@ -44,7 +50,6 @@ pub(crate) fn resume(session: &mut Session, name: &str, texts: &[&str]) -> Resul
     for msg in [AssignmentMsg::Begin(unfinished.unwrap_or(0))].into_iter().chain(list) {
         session.update(Msg::Class(ClassMsg::Assignment(msg)));
     }
-    Ok(())
 }
 
 /// Reads the stored attempts at the offered exercises. It skips others, which a teacher may have removed from the

@@ -9,7 +9,7 @@ use crate::primitives::order::Arrange;
 use crate::teach::hand_in::{HAND_IN, HandInError, unpack_json};
 use crate::teach::omitted::AnswerVerdict;
 use crate::teach::points::{AttemptPoints, PartPoints};
-use crate::teach::submission::STATE_VERSION;
+use crate::teach::submission::DRAW_VERSION;
 use crate::teach::{AnswerValue, ExerciseAttempt, Submission, Work};
 use crate::timeline::link::pack_version;
 use serde::{Deserialize, Serialize};
@@ -37,7 +37,7 @@ pub(crate) fn read(text: &str) -> Result<(Vec<StudentAttempt>, bool), HandInErro
         let micros = hand.seconds.saturating_mul(1_000_000).min(u64::MAX / 2);
         StudentAttempt { hand, log, micros, ..StudentAttempt::default() }
     });
-    let (_, json) = unpack_json(text, HAND_IN, STATE_VERSION)?;
+    let (_, json) = unpack_json(text, HAND_IN, DRAW_VERSION)?;
     let State { results } = serde_json::from_slice(&json).map_err(|_| HandInError::Impossible)?;
     let Some(results) = results else { return Ok((attempts.collect(), false)) };
     if results.len() != attempts.len() {
@@ -72,8 +72,9 @@ pub(crate) fn to_text(attempts: &[StudentAttempt]) -> String {
     });
     let submission =
         Submission::of_attempts("", attempts.iter().map(StudentAttempt::attempt).collect());
+    let version = submission.state_version();
     let json = serde_json::to_string(&State { submission, results: results.collect() });
-    format!("{HAND_IN}{}", pack_version(STATE_VERSION, &json.unwrap_or_default()))
+    format!("{HAND_IN}{}", pack_version(version, &json.unwrap_or_default()))
 }
 
 /// Shortens the attempts to fit `max_length`. Omits all actions, and long answers if necessary. Then puts back the

@@ -160,7 +160,7 @@ pub(crate) fn hand_in(session: &Session) -> Option<HandInView> {
     let mut warnings: Vec<String> = attempt_warnings::unsaved(session).into_iter().collect();
     for exercise in &assignment.exercises {
         if let (Some(given), Ok(lesson)) = (&exercise.attempt, exercise.lesson(&session.class)) {
-            warnings.extend(attempt_warnings::unchecked(lang, given, lesson));
+            warnings.extend(attempt_warnings::unreadable(lang, given, lesson));
         }
     }
     let mut attempts = assignment.exercises.iter().filter_map(|it| it.attempt.as_ref());

@@ -42,14 +42,11 @@ fn omitted(session: &Session) -> Option<String> {
     is_omitted.then(|| word(session.page.lang, "scorm-part-restored"))
 }
 
-/// A warning for each unsolved part with an answer that was typed but not checked.
-pub(super) fn unchecked(lang: Lang, given: &StudentAttempt, lesson: &ParsedLesson) -> Vec<String> {
-    let has_draft = |part: usize| {
-        given.drafts.iter().any(|((own, _), draft)| *own == part && !draft.trim().is_empty())
-    };
-    let parts = lesson.steps().filter(|part| has_draft(*part) && !given.has_solved(*part));
+/// A message for each unsolved part with an answer that handing in could not read.
+pub(super) fn unreadable(lang: Lang, given: &StudentAttempt, lesson: &ParsedLesson) -> Vec<String> {
+    let parts = given.parts_with_drafts(lesson.steps()).into_iter();
     let titles = parts.map(|part| lesson.parts[part].title.as_str());
-    titles.map(|title| text(lang, "hand-in-unchecked", &[("part", title.into())])).collect()
+    titles.map(|title| text(lang, "hand-in-unreadable", &[("part", title.into())])).collect()
 }
 
 /// The warning that the browser refuses to save, if it does.

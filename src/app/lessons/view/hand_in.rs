@@ -85,7 +85,7 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
         HandedTask { title: part.title.clone(), back: (!is_solved).then_some(back) }
     };
     let mut warnings = attempt_warnings::for_exercise(session);
-    warnings.extend(attempt_warnings::unchecked(session.page.lang, given, lesson));
+    warnings.extend(attempt_warnings::unreadable(session.page.lang, given, lesson));
     warnings.extend((!fits).then(|| word(session.page.lang, "hand-in-too-large")));
     Some(HandInView {
         title: text(session.page.lang, "hand-in-whose", &args),

@@ -71,6 +71,13 @@ pub(super) fn follow_source(session: &mut Session, is_replay: bool) {
     }
 }
 
+/// Runs when a lab that requests had changed before a reload replaces the initial one.
+pub(super) fn follow_saved_lab(session: &mut Session) {
+    if let Some(figure) = &mut session.figure {
+        *figure = Figure { buttons: figure.buttons.clone(), is_driven: true, ..Figure::default() };
+    }
+}
+
 pub(super) fn is_preparing(session: &Session) -> bool {
     let is_unstarted = |it: &Figure| it.start.is_none() && !it.awaits_source;
     session.figure.iter().any(is_unstarted) && session.run.is_some()

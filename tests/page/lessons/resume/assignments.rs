@@ -55,16 +55,16 @@ impl Frame {
         });
         Frame::at(link, &request)
     }
-    fn last(&self, field: &str) -> &Value {
+    pub(super) fn last(&self, field: &str) -> &Value {
         &self.events("save").last().unwrap_or_else(|| panic!("{:?}", self.told))[field]
     }
-    fn text(&self, field: &str) -> &str {
+    pub(super) fn text(&self, field: &str) -> &str {
         self.last(field).as_str().expect("a text")
     }
-    fn answer(&mut self, question: usize, text: &str) {
+    pub(super) fn answer(&mut self, question: usize, text: &str) {
         self.send(Msg::Navigate(NavigationMsg::Answer(question, text.into())));
     }
-    fn run(&mut self, line: &str) {
+    pub(super) fn run(&mut self, line: &str) {
         self.send(Msg::Say(line.into()));
         self.send(Msg::Nudge(500_000));
     }

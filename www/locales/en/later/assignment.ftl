@@ -11,7 +11,7 @@ part-fix-rewind = It cannot be graded like this. Go back on the timeline, or cho
 part-fix-undo = It cannot be graded like this. Undo your last steps, or choose “Do this part again”.
 part-fix-restart = It cannot be graded like this. If you went back to before the start, go forward again. Otherwise choose “Do this part again”.
 hand-in-too-large = This hand-in is too large to be graded. Tell your teacher.
-hand-in-unchecked = You typed an answer in “{ $part }” that does not count yet. Go back and press Check.
+hand-in-unreadable = Your answer in “{ $part }” could not be read, and has used no try. Go back and press Check to see what is expected.
 work-unsaved-full = Your work is not being saved: this browser's storage is full. Hand in before you close this tab.
 work-unsaved-forbidden = Your work is not being saved: this browser blocks storage for this page. Hand in before you close this tab.
 

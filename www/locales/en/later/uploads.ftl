@@ -24,4 +24,4 @@ upload-more = { $names } and { $count } more
 
 ## An exercise in a frame
 
-frame-not-saved = Your work is not saved on this page. Use Hand in before you leave.
+frame-not-saved = This browser refuses to save your changes, so a reload will lose them.

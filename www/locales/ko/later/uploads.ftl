@@ -20,4 +20,4 @@ upload-more = { $names } 외 { $count }개
 
 ## An exercise in a frame
 
-frame-not-saved = 이 페이지에서는 풀이가 저장되지 않습니다. 나가기 전에 ‘제출하기’를 누르세요.
+frame-not-saved = 브라우저가 저장을 허용하지 않아, 새로 고치면 바꾼 내용이 사라집니다.

@@ -8,7 +8,7 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::lesson::AnswerField;
-use slotlab_ui_kit::internal::use_dispatch;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -31,8 +31,12 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
     let msg = Message::Answer(index, answer.clone());
     let (question, status) = (format!("question-{index}"), format!("verdict-{index}"));
     let submitted = use_state(|| None::<String>);
-    let is_unchecked =
-        field.is_open && draft.is_some() && !answer.is_empty() && *draft != *submitted;
+    let is_unchecked = !answer.is_empty() && answer.trim() != field.answer && *draft != *submitted;
+    let unchecked = match (use_context_parts().scorm.is_hosted, field.student.is_empty()) {
+        (true, _) => "typed-unchecked-hosted",
+        (false, false) => "typed-unchecked-assigned",
+        (false, true) => "typed-unchecked",
+    };
     // Scroll to the verdict: on a phone, it and the next question may be out of view.
     let has_more = field.is_wrong || field.is_right && *precedes_open;
     let verdict = (submitted.is_some() && has_more).then(|| (status.clone(), field.status.clone()));
@@ -71,7 +75,7 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
                 </div>
             }
             <button class="btn" aria-disabled={(!field.is_open).then_some("true")} aria-describedby={status.clone()}>{ word(*lang, "typed-check") }</button>
-            <p id={status} role="status">if field.is_right { <IconView icon={Icon::Check} /> }{ &field.status }if is_unchecked { { " " }{ word(*lang, "typed-unchecked") } }</p>
+            <p id={status} role="status">if field.is_right { <IconView icon={Icon::Check} /> }{ &field.status }if is_unchecked { { " " }{ word(*lang, unchecked) } }</p>
         </form>
     }
 }

@@ -1,0 +1,82 @@
+//! Checks a student's entered answers when the work is handed in, also those in parts and exercises that are not open.
+
+use crate::app::Session;
+use crate::app::labs::store::LabStore;
+use crate::app::lessons::drafts::CheckedDrafts;
+use crate::app::lessons::{PartPhase, StudentAttempt};
+use crate::protocol::page::Page;
+use crate::teach::{OWN, ParsedLesson};
+use crate::timeline::BranchId;
+
+/// Whether this part of an attempt is on the screen.
+pub(crate) fn is_open(session: &Session, given: &StudentAttempt, part: usize) -> bool {
+    session.open_attempt().is_some_and(|open| open.id() == given.id() && open.part == part)
+}
+
+/// Checks the drafts of a part. Unless it is open, its work is replayed in a hidden session.
+#[inline(never)]
+pub(crate) fn check_part(
+    session: &Session,
+    (lesson, given): (&ParsedLesson, &StudentAttempt),
+    part: usize,
+) -> Option<CheckedDrafts> {
+    if is_open(session, given, part) {
+        return session.lesson_state().check_drafts();
+    }
+    // The open lesson has the student's values already, and only its template can be started.
+    let open = session.class.at.as_ref().and_then(|at| session.class.named(&at.id));
+    let template = open.filter(|it| it.digest == lesson.digest).unwrap_or(lesson);
+    let mut hidden = Session::empty(Page::default(), LabStore::default());
+    hidden.class.custom_exercise = Some(template.to_own());
+    hidden.start_lesson(OWN, Some(StudentAttempt { part, ..given.clone() }), None);
+    if let Some(work) = given.hand.works.iter().find(|it| it.part == part) {
+        hidden.resume_part(work);
+    }
+    hidden.lesson_state().check_drafts()
+}
+
+/// The attempt with all its drafts checked; `None` if it has none.
+fn checked(
+    session: &Session,
+    lesson: &ParsedLesson,
+    given: &StudentAttempt,
+) -> Option<StudentAttempt> {
+    let parts = given.parts_with_drafts(lesson.steps());
+    let mut checked = (!parts.is_empty()).then(|| given.clone())?;
+    let results = parts.into_iter().filter_map(|part| check_part(session, (lesson, given), part));
+    results.for_each(|it| checked.add_checked(it));
+    Some(checked)
+}
+
+/// Checks what was entered in the open exercise. A selected prediction is recorded too.
+#[inline(never)]
+pub(super) fn check_open_exercise(session: &mut Session) -> Option<()> {
+    let at = session.class.at.as_ref()?;
+    if let (part, PartPhase::Ask { guess: Some(choice) }) = (at.part, at.stage) {
+        session.lessons().record_prediction(part, choice);
+    }
+    // Another tab may have used tries.
+    session.lessons().save_attempt();
+    let checked = checked(session, session.class.open_lesson()?.0, session.open_attempt()?)?;
+    *session.lessons().attempt_mut()? = checked;
+    session.class.screen.submitted = None;
+    session.class.at.as_mut()?.looked = (BranchId(0), 0, 0);
+    Some(())
+}
+
+/// Checks what was entered in the exercises of the assignment that are not open.
+#[inline(never)]
+pub(super) fn check_other_exercises(session: &mut Session) -> Option<()> {
+    session.class.assignment.as_mut()?.has_attempts = false;
+    session.refresh_assignment();
+    let open = session.open_attempt().map(StudentAttempt::id);
+    let exercises = session.class.assignment.as_ref()?.exercises.iter();
+    let checked = exercises.filter_map(|assigned| {
+        let given = assigned.attempt.as_ref().filter(|it| Some(it.id()) != open)?;
+        checked(session, assigned.lesson(&session.class).ok()?, given)
+    });
+    for given in checked.collect::<Vec<_>>() {
+        session.records().save_record(&given.id(), &given);
+    }
+    Some(())
+}
