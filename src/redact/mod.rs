@@ -25,6 +25,7 @@ use crate::model::Spec;
 use crate::model::spec::Program;
 use crate::timeline::Recording;
 use content::{Content, Item};
+use std::collections::BTreeSet;
 use usage::Usage;
 
 /// The recording as others may get it, and the secrets that it no longer has.
@@ -64,14 +65,16 @@ pub fn redact(recording: Recording) -> (Recording, Secrets) {
 fn agree_with_files(recording: &mut Recording) {
     let Some(setting) = &mut recording.setting else { return };
     let of_files = compose::read(&setting.files).spec;
-    match of_files.filter(|it| cluster_of(it.clone()) == cluster_of(recording.spec.clone())) {
+    let has_files = |spec: &Spec| file_paths(&recording.spec).is_subset(&file_paths(spec));
+    match of_files.filter(|it| has_files(it) && cluster_of(it) == cluster_of(&recording.spec)) {
         Some(spec) => recording.spec = spec,
         None => setting.files = Files::new(),
     }
 }
 
 /// The spec without the texts that it quotes from the files.
-fn cluster_of(mut spec: Spec) -> Spec {
+fn cluster_of(spec: &Spec) -> Spec {
+    let mut spec = spec.clone();
     for container in &mut spec.containers {
         container.variables.clear();
         match &mut container.program {
@@ -79,16 +82,23 @@ fn cluster_of(mut spec: Spec) -> Spec {
                 server.fatal.iter_mut().chain(&mut server.aborts).for_each(String::clear);
             }
             Program::Shell(start) => {
-                (start.argv, start.variables) = Default::default();
-                // Files that the image brings come back whether or not they are read.
-                start.files.retain(|path, text| {
-                    !std::mem::take(text).is_empty() && !path.starts_with("/opt/bitnami/")
-                });
+                (start.argv, start.variables, start.files) = Default::default()
             }
             Program::Cli { .. } | Program::Other { .. } => {}
         }
     }
     spec
+}
+
+/// The files with any text that the containers' scripts have.
+fn file_paths(spec: &Spec) -> BTreeSet<&String> {
+    let mut paths = BTreeSet::new();
+    for container in &spec.containers {
+        if let Program::Shell(start) = &container.program {
+            paths.extend(start.files.iter().filter(|it| !it.1.is_empty()).map(|it| it.0));
+        }
+    }
+    paths
 }
 
 impl Content {

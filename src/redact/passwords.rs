@@ -11,7 +11,7 @@ use super::content::{Content, Item, visit_spec};
 use super::report::rejected_passwords;
 use super::scan::{Candidate, candidates, is_hash};
 use super::script::{has_command, references};
-use super::usage::{Names, Usage, file_name};
+use super::usage::{Names, Usage, file_name, redis_name};
 use crate::compose::inputs::IMAGE_SCRIPTS;
 use crate::model::Config;
 use crate::model::config::AclUser;
@@ -138,7 +138,7 @@ impl Secrets {
     }
 
     fn is_source(&self, variable: &str) -> bool {
-        let alias = variable.replacen("VALKEY_", "REDIS_", 1);
+        let alias = redis_name(variable);
         self.sources.iter().any(|it| it == variable || *it == alias)
     }
 

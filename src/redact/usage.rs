@@ -163,8 +163,7 @@ impl Usage {
     /// Whether a variable is read. Its value may then name more.
     pub(super) fn keeps_variable(&mut self, name: &str, value: &str) -> bool {
         self.defined.add(name);
-        let alias = name.strip_prefix("VALKEY_").map(|rest| format!("REDIS_{rest}"));
-        let is_read = self.variables.has(name) || alias.is_some_and(|it| self.variables.has(&it));
+        let is_read = self.variables.has(name) || self.variables.has(&redis_name(name));
         if !is_read {
             self.dropped.insert(value.trim_matches(['"', '\'', ' ', '\n']).into());
         } else if !name.starts_with("SLOTLAB_") {
@@ -198,9 +197,6 @@ impl Usage {
     }
 
     fn reduce_file(&mut self, path: &str, text: &str) -> Option<String> {
-        if IMAGE_SCRIPTS.contains(&text) {
-            return Some(text.into());
-        }
         let name = file_name(path).to_ascii_lowercase();
         let built = self
             .services
@@ -296,6 +292,11 @@ impl Usage {
         });
         lines.contains(line.trim())
     }
+}
+
+/// The name in the scripts of Redis's images that a variable of Valkey's images has.
+pub(super) fn redis_name(variable: &str) -> String {
+    variable.replacen("VALKEY_PRIMARY_", "REDIS_MASTER_", 1).replacen("VALKEY_", "REDIS_", 1)
 }
 
 pub(super) fn file_name(path: &str) -> &str {

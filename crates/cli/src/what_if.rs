@@ -250,7 +250,7 @@ fn save_fix(report: &Report, path: &Path) -> Result<(), String> {
         terminal::warn(&format!("no fix, so {} was not written", path.display()));
         return Ok(());
     };
-    output::write_named(path, &script)
+    output::write_named(path, script)
 }
 
 fn rehearse(

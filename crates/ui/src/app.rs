@@ -140,24 +140,7 @@ impl Component for App {
             }
             PageEvent::Frame => self.connection.frame(),
             PageEvent::Resized => self.measure(),
-            PageEvent::Key(event) => {
-                let keymap = self.parts.as_ref().map(|parts| &parts.keymap);
-                if let Some(down) = keymap.and_then(|keymap| keyboard::pressed(&event, keymap)) {
-                    event.prevent_default();
-                    self.connection.send(&down.into());
-                } else if is_find_key(&event)
-                    && self
-                        .parts
-                        .iter()
-                        .any(|it| it.screen.offers(ControlTab::Keys, Section::FindKey))
-                {
-                    event.prevent_default();
-                    self.handle_message(Message::Keys(KeysMessage::FocusFind));
-                } else if keyboard::begins_a_command(&event) {
-                    // The browser then types this letter into the newly focused field.
-                    browser::focus("cli");
-                }
-            }
+            PageEvent::Key(event) => self.handle_key(&event),
             PageEvent::ArticleConnected(port) => {
                 self.port = Some(port);
                 self.connection.send(&Request::ConnectArticle);
@@ -244,6 +227,22 @@ impl App {
     fn measure(&mut self) {
         if let Some(msg) = browser::sizes(&self.places.stage, &self.places.track) {
             self.handle_message(msg.into());
+        }
+    }
+
+    fn handle_key(&mut self, event: &web_sys::KeyboardEvent) {
+        let keymap = self.parts.as_ref().map(|parts| &parts.keymap);
+        if let Some(down) = keymap.and_then(|keymap| keyboard::pressed(event, keymap)) {
+            event.prevent_default();
+            self.connection.send(&down.into());
+        } else if is_find_key(event)
+            && self.parts.iter().any(|it| it.screen.offers(ControlTab::Keys, Section::FindKey))
+        {
+            event.prevent_default();
+            self.handle_message(Message::Keys(KeysMessage::FocusFind));
+        } else if keyboard::begins_a_command(event) {
+            // The browser then types this letter into the newly focused field.
+            browser::focus("cli");
         }
     }
 

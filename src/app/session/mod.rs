@@ -26,6 +26,7 @@ mod replay;
 mod routing;
 mod saving;
 pub(crate) mod screen;
+mod sharing;
 pub mod start;
 mod teacher;
 mod undo;

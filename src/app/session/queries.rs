@@ -9,8 +9,6 @@ use crate::app::effects::Effect;
 use crate::app::labs::config_sync;
 use crate::app::labs::config_sync::ConfigSync;
 use crate::app::labs::opening::{Opening, RecordingOrigin};
-use crate::app::labs::sharing::recording;
-use crate::app::labs::sharing::recording::SharedMoment;
 use crate::app::labs::storage::last_moment;
 use crate::app::labs::undo::history::Transition;
 use crate::app::labs::undo::page_steps::Depth;
@@ -39,9 +37,7 @@ use crate::protocol::internal::screen::ScreenOptions;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{NarrationPace, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
-use crate::redact::redact;
 use crate::teach::{CheckContext, LessonLine, ParsedLesson, Submission, Task};
-use crate::timeline::Recording;
 use crate::timeline::link::LONGEST_LINK;
 use crate::what_if::remedy::Remedies;
 
@@ -72,24 +68,6 @@ impl Session {
     /// The edit of the open config file that can be copied to the other servers' files.
     pub fn config_edit_to_copy(&self) -> Option<ConfigSync> {
         config_sync::spread(&self.bench, &self.past)
-    }
-    /// The run up to the cursor, as others may get it.
-    pub fn recording(&self) -> Option<Recording> {
-        Some(redact(self.own_recording()?).0)
-    }
-    /// The link to [`Session::recording`].
-    pub(crate) fn shared_moment(&self) -> Option<SharedMoment> {
-        let (recording, secrets) = redact(self.own_recording()?);
-        Some(SharedMoment { link: recording.to_short_link(), secrets })
-    }
-    /// The run up to the cursor with all of its files and passwords, for the user's own labs.
-    pub(crate) fn own_recording(&self) -> Option<Recording> {
-        let name = self.shelf.get(self.shelf.open().lab).map_or("", |lab| &lab.name);
-        Some(recording::of(self.original_run()?, name, self.bench.files(), &self.page))
-    }
-    /// The run as a link for a bug report. `None` without a run, or if it has too many actions.
-    pub fn report(&self) -> Option<String> {
-        recording::report(self.run.as_ref()?)
     }
     /// The guided tour of the open lab, if it has one.
     pub fn lab_tour(&self) -> Option<Tour> {

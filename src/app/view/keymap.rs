@@ -52,6 +52,11 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
     if session.page.dialog.is_some() || session.question.is_some() {
         return (key == "Escape").then_some(Msg::Dialog(None));
     }
+    page_message(session, key)
+}
+
+/// The message for a key while nothing covers the page.
+fn page_message(session: &Session, key: &str) -> Option<Msg> {
     if session.navigation.topic == Topic::Build && !matches!(key, "?" | "[" | "Escape") {
         return create_step(session, key).or_else(|| view(session, key));
     }

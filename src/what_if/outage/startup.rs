@@ -6,6 +6,7 @@ use crate::model::Spec;
 use crate::model::spec::ContainerIx;
 use crate::node::log::Level;
 use crate::primitives::{Seed, Time};
+use crate::redact::Secrets;
 use crate::sim::{Entry, Life, What, Who, World};
 
 /// How many of a container's last messages are quoted. Redis often logs the cause, and then that it aborts.
@@ -46,8 +47,13 @@ pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic 
         };
     };
     let own = log[..index].iter().filter(|entry| entry.who == Who::Container(ix));
-    let messages: Vec<String> = own.filter_map(message).collect();
+    let mut messages: Vec<String> = own.filter_map(warning).collect();
+    if messages.is_empty() {
+        let output = world.container_output(ix).into_iter();
+        messages.extend(output.filter(|it| it.0 <= log[index].at).map(|it| it.1));
+    }
     let last = messages[messages.len().saturating_sub(QUOTED_MESSAGES)..].join(" ");
+    let last = Secrets::of(spec, Vec::new()).mask(&last);
     Diagnostic::container_exits(FilePlace::default(), service(ix), code, &last)
 }
 
@@ -56,10 +62,9 @@ fn outer(spec: &Spec, ix: ContainerIx) -> ContainerIx {
     spec.container(ix).and_then(|it| it.inside).unwrap_or(ix)
 }
 
-fn message(entry: &Entry) -> Option<String> {
+fn warning(entry: &Entry) -> Option<String> {
     match &entry.what {
         What::Logged(line) if line.level == Level::Warning => Some(line.text.clone()),
-        What::Output(output) => Some(String::from_utf8_lossy(&output.bytes).into_owned()),
         _ => None,
     }
 }

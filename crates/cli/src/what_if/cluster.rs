@@ -8,7 +8,6 @@ use crate::setup::{Setup, read_script};
 use crate::source::ClusterSource;
 use crate::state;
 use slotlab::compose::{Caller, Files};
-use slotlab::internal::diagnostic::mask_args;
 use slotlab::internal::outage::{Outage, missing_servers, start_error, with_settings};
 use slotlab::model::Spec;
 use slotlab::script;
@@ -64,9 +63,7 @@ pub(super) fn read(
         && matches!(options.source, ClusterSource::Lab(_))
         && !options.notes.has_server_error()
     {
-        let mut error = start_error(&spec, server, started_at);
-        mask_args(error.args.iter_mut(), Some(&spec));
-        options.notes.add_diagnostic(error, lang);
+        options.notes.add_diagnostic(start_error(&spec, server, started_at), lang);
     }
     if matches!(options.tool, Tool::Check { .. }) {
         *outage = diagnose(&world, &spec, create.as_ref(), setup, options);

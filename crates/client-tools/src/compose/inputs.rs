@@ -14,7 +14,8 @@ pub use super::env::file::assignments;
 pub use super::yaml::rewrite::{Edit, rewrite};
 
 /// The start-up scripts of the images that are configured through variables.
-pub const IMAGE_SCRIPTS: [&str; 4] = [
+pub const IMAGE_SCRIPTS: [&str; 5] = [
+    include_str!("images/bitnami.sh"),
     include_str!("images/cluster.sh"),
     include_str!("images/many.sh"),
     include_str!("images/single.sh"),

@@ -62,6 +62,12 @@ impl ContainerRecord {
 }
 
 impl World {
+    /// What `docker logs` shows of a container, by line.
+    #[doc(hidden)]
+    pub fn container_output(&self, ix: ContainerIx) -> Vec<(Time, String)> {
+        self.runtime(ix).record.lines()
+    }
+
     /// Updates the affected container's record from a log entry.
     pub(in crate::sim) fn record(&mut self, entry: &Entry) {
         match (&entry.what, entry.who) {

@@ -130,15 +130,18 @@ impl ClassRoster {
         for (cells, _) in rows.iter_mut().zip(&self.sheet.rows).filter(|(new, old)| new != old) {
             self.date_row(cells);
         }
-        let mut rows = if self.is_canvas() {
-            self.canvas_rows(&rows, &graded, [Some(score_column), feedback_column])
-        } else {
-            rows.into_iter()
-                .enumerate()
-                .filter(|it| !omitted.contains(&it.0))
-                .map(|it| it.1)
-                .collect()
-        };
+        if self.is_canvas() {
+            return self.write(self.canvas_rows(
+                &rows,
+                &graded,
+                [Some(score_column), feedback_column],
+            ));
+        }
+        let kept = rows.into_iter().enumerate().filter(|it| !omitted.contains(&it.0));
+        self.write(kept.map(|it| it.1).collect())
+    }
+
+    fn write(&self, mut rows: Vec<Vec<String>>) -> String {
         rows.iter_mut().flatten().filter(|it| is_formula(it)).for_each(|it| it.insert(0, '\''));
         // Excel needs the byte order mark for Korean, but Canvas may read it as part of the first header.
         let mark = if self.is_canvas() { "" } else { "\u{feff}" };

@@ -128,6 +128,7 @@ impl Sequence {
     }
 
     /// Takes a step, and returns the rows of the question that it confirmed.
+    #[expect(clippy::too_many_lines, reason = "a table: what each step does")]
     fn take(&mut self, step: Step) -> Vec<String> {
         self.send(Msg::Dialog(Some(Dialog::Desk)));
         let key = |n: usize| {
