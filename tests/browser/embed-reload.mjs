@@ -63,10 +63,9 @@ test('a frame that reloads itself keeps its lab without storage, and its reader 
   const warning = frame.getByText('새로 고치면 바꾼 내용이 사라집니다');
   await element.evaluate((it) => it.lab.state());
   await expect(warning).toBeHidden();
-  await frame.locator('.main-action').click();
+  await enter(frame, 'incr visits', '2');
   await expect(warning).toBeVisible();
   await screenshot(page, 'embed-not-saved');
-  await element.evaluate((it) => it.lab.run('incr visits'));
   await frame.locator('body').evaluate(() => {
     document.body.classList.add('old');
     dispatchEvent(new Event('slotlab:reload'));
