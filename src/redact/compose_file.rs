@@ -1,5 +1,6 @@
 //! Keeps the part of a Compose file that the simulation reads.
 
+use super::conf_text::MASK;
 use super::usage::{Usage, file_name};
 use crate::compose::inputs::rewrite;
 use std::collections::BTreeSet;
@@ -117,6 +118,9 @@ impl Usage {
             ["healthcheck", "test", _] if before == "CMD-SHELL" => {
                 return Some(self.reduce_script(value));
             }
+            ["healthcheck", "test", _] if !is_part_of_ping(before, value) => {
+                return Some(MASK.into());
+            }
             ["healthcheck", ..] => {}
             _ if is_in(LAYOUT_KEYS) => {}
             _ if !is_simulated => return None,
@@ -135,4 +139,13 @@ impl Usage {
         }
         Some(value.into())
     }
+}
+
+/// Whether a word of a health check is one that a call of redis-cli usually has, other than a literal password.
+fn is_part_of_ping(before: &str, word: &str) -> bool {
+    const WORDS: &str = "CMD CMD-SHELL NONE redis-cli valkey-cli ping PING cluster info";
+    word.starts_with('$')
+        || word.starts_with('-') && !word.contains('=')
+        || ["-h", "-p"].contains(&before)
+        || WORDS.split(' ').any(|it| it == word)
 }

@@ -162,12 +162,11 @@ impl Keyword<'_> {
         Some(found)
     }
 
-    /// `scheme://user:password@host`, or `redis://password@host`.
+    /// `scheme://user:password@host`, or `scheme://password@host`.
     fn url_password(&self) -> Option<Candidate> {
         let authority = self.after[3..].split([' ', '/', '"', '\'']).next()?;
         let (login, _) = authority.rsplit_once('@')?;
-        let is_redis = self.word.starts_with("redis") || self.word.starts_with("valkey");
-        let password = login.split_once(':').map(|it| it.1).or(is_redis.then_some(login))?;
+        let password = login.split_once(':').map_or(login, |it| it.1);
         let end = self.end + 3 + login.len();
         let decoded = words(&format!("\"{}\"", password.replace('%', "\\x")))?.pop()?;
         Some(Candidate {

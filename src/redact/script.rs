@@ -70,7 +70,7 @@ impl Usage {
                         Some(self.reduce_script(rest))
                     }
                 }
-                "LABEL" | "MAINTAINER" => None,
+                "HEALTHCHECK" | "LABEL" | "MAINTAINER" => None,
                 _ if !is_simulated => None,
                 "RUN" | "CMD" | "ENTRYPOINT" if !rest.starts_with(['[', '-']) => {
                     Some(self.reduce_script(rest))
@@ -189,6 +189,8 @@ impl Usage {
                         .filter(|it| !it.contains(&own[..1]))
                         .map(|it| (inside, self.edited(it, true))),
                 );
+            } else if index == 1 && [".", "source", "sh", "bash"].contains(&name) {
+                self.scripts.add(file_name(own.trim_matches(QUOTES)));
             } else if before == "--env-file" {
                 self.env_files.add(file_name(own.trim_matches(QUOTES)));
             }
@@ -229,7 +231,9 @@ impl Usage {
             for piece in line.split_inclusive(|it| !is_name_char(it)) {
                 let word = piece.trim_end_matches(|it| !is_name_char(it));
                 let is_assigned = piece.ends_with('=') && !line.contains("((");
-                if !is_assigned && (reads_bare || word.contains(char::is_lowercase)) {
+                // An index or an offset, as in `${all[i]}`.
+                let is_number = piece.ends_with([']', '}', ':']) && line.contains("${");
+                if !is_assigned && (reads_bare || is_number) {
                     self.variables.add(word);
                 }
                 // The name of a variable that is computed, as in `name=PORT_$i`.
@@ -310,6 +314,7 @@ fn is_command_flag(word: &str) -> bool {
 
 /// True also for what may be a script or an argument.
 fn is_simulated(word: &str) -> bool {
+    let word = word.trim_start_matches("/usr").trim_start_matches("/bin/");
     let name = program(word);
     !word.starts_with(char::is_alphabetic)
         || word.contains(['.', '/', '$', '"', '\'', '\\', '\r'])

@@ -6,6 +6,7 @@
 
 use super::content::{Content, Item, Texts};
 use super::report::mask_unknown_directive;
+use super::script::references;
 use crate::compose::inputs::{self, IMAGE_SCRIPTS, ServiceInputs};
 use crate::compose::{Files, labs};
 use crate::i18n::Lang;
@@ -55,6 +56,8 @@ pub(super) struct Usage {
     /// File names without their folder, and keys such as `secrets/name`.
     pub(super) files: Names,
     pub(super) env_files: Names,
+    /// The files that a shell runs.
+    pub(super) scripts: Names,
     /// The functions and files that a script may call.
     pub(super) programs: Names,
     pub(super) services: Vec<ServiceInputs>,
@@ -76,7 +79,11 @@ impl Usage {
         let mut usage = Usage { root, lang, ..Usage::default() };
         IMPLICIT_FILES.split(' ').for_each(|it| usage.files.add(it));
         IMPLICIT_VARIABLES.split(' ').for_each(|it| usage.variables.add(it));
-        IMAGE_SCRIPTS.iter().for_each(|it| usage.note_script(it));
+        for script in IMAGE_SCRIPTS {
+            let settings = references(script).filter(|it| !it.contains(char::is_lowercase));
+            settings.for_each(|it| usage.variables.add(it));
+            usage.note_files(script);
+        }
         let (projects, mut read_projects) = (content.projects(), BTreeSet::new());
         loop {
             let before = usage.count();
@@ -92,7 +99,7 @@ impl Usage {
     }
 
     fn count(&self) -> usize {
-        let names = [&self.variables, &self.files, &self.env_files, &self.programs];
+        let names = [&self.variables, &self.files, &self.env_files, &self.scripts, &self.programs];
         names.map(Names::len).iter().sum::<usize>() + self.services.len()
     }
 
@@ -220,7 +227,8 @@ impl Usage {
                 format!("{first_line}\n")
             }
             _ if text.contains("-----BEGIN ") && !first_line.starts_with("#!") => String::new(),
-            extension if first_line.starts_with("#!") || ["sh", "bash"].contains(&extension) => {
+            "sh" | "bash" => self.reduce_script(text),
+            _ if first_line.starts_with("#!") || self.scripts.has(file_name(path)) => {
                 self.reduce_script(text)
             }
             _ if name.contains("dockerfile") => self.reduce_dockerfile(text, true),
@@ -229,7 +237,8 @@ impl Usage {
                 self.note_files(text);
                 text.into()
             }
-            extension if extension == "acl" || name.contains("conf") => self.reduce_conf(text),
+            "acl" | "template" | "tmpl" | "tpl" => self.reduce_conf(text),
+            _ if name.contains("conf") => self.reduce_conf(text),
             _ => {
                 self.note_variables(text);
                 text.into()

@@ -4,7 +4,7 @@ use slotlab::compose::Files;
 use slotlab::primitives::{Rng, Seed};
 
 /// `@@` is a new value, and `@PW@`, `@APP@` and `@PART@` are passwords that the run needs.
-const FILES: [(&str, &str); 19] = [
+const FILES: [(&str, &str); 20] = [
     (
         "compose.yaml",
         r#"# The old password was @@
@@ -38,7 +38,8 @@ services:
     image: redis:7.0.15
     depends_on: [n1, n2, n3, n4, n5, n6]
     env_file: .env
-    environment: ["IN_A_LIST=@@", "REPLICAS=1"]
+    environment: ["IN_A_LIST=@@", "REPLICAS=1", "password=@@"]
+    healthcheck: {test: [CMD, redis-cli, -a, @@, ping]}
     volumes: [".:/project"]
     command: ["sh", "/project/create.sh"]
   app:
@@ -50,6 +51,10 @@ services:
       DATABASE: postgres://app:@@@db/app
       CACHE: redis://:@PW@@n1
     configs: [inline]
+  remote:
+    image: example/remote
+    build: "https://@@@git.example/remote.git"
+    profiles: [other]
   db:
     image: postgres:16
     environment: [POSTGRES_PASSWORD=@@]
@@ -81,12 +86,13 @@ secrets:
     ("conf/nginx.conf", "proxy_set_header X-Key @@;\n"),
     (
         "create.sh",
-        "#!/bin/sh\n# @@\nUNUSED=@@\nexport ALSO=\"@@\" # @@\nLOGIN=$HANDSHAKE\nsleep 2\n\
+        "#!/bin/sh\n# @@\nUNUSED=@@\nexport ALSO=\"@@\" # @@\nLOGIN=$HANDSHAKE\nsleep 2\n. /project/common.inc\n/usr/bin/wget @@ || true\n\
          redis-cli -a \"$LOGIN\" --cluster create n1:6379 n2:6379 n3:6379 n4:6379 n5:6379 n6:6379 \\\n  \
          --cluster-replicas $REPLICAS --cluster-yes\n\
          redis-cli -h n1 -a \"$LOGIN\" acl setuser joined on \">with-$SUFFIX\" +ping\n\
          curl -H \"Authorization: @@\" \\\n  \"$HOOK\" || true\n",
     ),
+    ("common.inc", "SOURCED=@@\n"),
     ("deploy.sh", "#!/bin/sh\nscp -i @@ app prod:\n"),
     ("Makefile", "TOKEN = @@\ndeploy:\n\tcurl -u a:@@ example.org\n"),
     ("notes.txt", "@@\n"),
