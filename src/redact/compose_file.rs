@@ -30,7 +30,11 @@ impl Usage {
         };
         let has_comment = text.lines().any(|line| may_have_comment(line) && !self.is_public(line));
         // The values under an `x-` key stay with the services that use them.
-        let has_loss = reduced.is_empty() || !values.is_subset(&kept_values);
+        let is_public = |value: &String| {
+            let lines = || text.lines().filter(|line| line.contains(value));
+            lines().next().is_some() && lines().all(|line| self.is_public(line))
+        };
+        let has_loss = reduced.is_empty() || !values.difference(&kept_values).all(is_public);
         if has_loss || has_comment { reduced } else { text.into() }
     }
 
@@ -89,7 +93,8 @@ impl Usage {
     ) -> Option<String> {
         // A service that is not known here may be the base of another.
         let known = self.services.iter().filter(|it| it.name == name);
-        let is_simulated = known.map(|it| it.is_simulated).max().unwrap_or(true);
+        let is_simulated =
+            known.map(|it| it.is_simulated).max().unwrap_or(!self.services.is_empty());
         let is_in = |keys: &str| keys.split(' ').any(|it| Some(&it) == path.first());
         match *path {
             [] | ["build"] | ["build", "context" | "dockerfile" | "target"] => {}

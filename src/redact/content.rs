@@ -56,6 +56,15 @@ impl Content {
         &self.recording.spec
     }
 
+    /// Removes the files with these paths from every container.
+    pub(super) fn unmount(&mut self, is_removed: fn(&str) -> bool) {
+        for container in &mut self.recording.spec.containers {
+            if let Program::Shell(start) = &mut container.program {
+                start.files.retain(|path, _| !is_removed(path));
+            }
+        }
+    }
+
     /// The tag of the sender's language.
     pub(super) fn lang(&self) -> &str {
         self.recording.setting.as_ref().map_or("", |it| &it.lang)

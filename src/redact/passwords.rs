@@ -48,14 +48,17 @@ pub struct Secrets {
     /// The values that were left out.
     #[serde(skip)]
     pub(super) dropped: BTreeSet<String>,
+    /// The values that a script only prints.
+    #[serde(skip)]
+    pub(super) printed: BTreeSet<String>,
 }
 
 impl Secrets {
     /// Finds and replaces the passwords.
     pub(super) fn apply(content: &mut Content, mut usage: Usage) -> Secrets {
         let sources = vec!["REDISCLI_AUTH".into()];
-        let (defined, dropped) = (usage.defined, usage.dropped);
-        let mut secrets = Secrets { sources, defined, dropped, ..Secrets::default() };
+        let (defined, dropped, printed) = (usage.defined, usage.dropped, usage.printed);
+        let mut secrets = Secrets { sources, defined, dropped, printed, ..Secrets::default() };
         for spec in [content.spec()].into_iter().chain(&usage.specs) {
             let containers = spec.containers.iter().flat_map(|it| [&it.name, &it.service]);
             secrets.names.extend(containers.chain([&spec.project]).cloned());

@@ -13,6 +13,9 @@ use crate::primitives::{Seed, Time};
 use crate::sim::Action;
 use crate::timeline::Recording;
 
+/// The length from which a value of lower-case letters is not taken for an ordinary word.
+const MIN_MASKED_WORD: usize = 12;
+
 impl Secrets {
     /// The secrets of a run with these actions.
     #[inline(never)]
@@ -25,11 +28,21 @@ impl Secrets {
         secrets
     }
 
-    /// A text for display, without passwords and without the values that the run does not read.
+    /// A text for display, without passwords and without the values that the simulation has no use for.
     pub fn mask(&self, text: &str) -> String {
+        // A short word or a flag, as in `kubectl delete --all`, is also one of the report's own.
+        let is_word = |it: &str| {
+            it.len() < MIN_MASKED_WORD && it.bytes().all(|it| it.is_ascii_lowercase() || it == b'-')
+        };
+        let (mut all, values) = (self.clone(), self.dropped.iter().chain(&self.printed));
+        values.filter(|it| !self.is_ambiguous(it) && !is_word(it)).for_each(|it| all.add(it));
+        all.mask_passwords(text)
+    }
+
+    /// A command for the user to run, without its passwords.
+    pub(crate) fn mask_passwords(&self, text: &str) -> String {
         let mut all = self.clone();
         all.find_in(text);
-        self.dropped.iter().filter(|it| !self.is_ambiguous(it)).for_each(|it| all.add(it));
         all.rewrite(text, &|_| MASK.into())
     }
 

@@ -254,7 +254,13 @@ impl Usage {
     }
 
     pub(super) fn note_variables(&mut self, text: &str) {
-        references(text).for_each(|name| self.variables.add(name));
+        for command in text.split(['\n', ';']) {
+            let is_echo = command.trim_start().starts_with("echo ") && !command.contains('|');
+            for name in references(command) {
+                self.variables.add(name);
+                self.references[usize::from(!is_echo)].add(name);
+            }
+        }
     }
 
     /// Notes every word as the name of a file. A variable in it stands for any text.

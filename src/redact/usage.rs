@@ -67,6 +67,10 @@ pub(super) struct Usage {
     pub(super) defined: Names,
     /// The values that were left out.
     pub(super) dropped: BTreeSet<String>,
+    /// The variables that `echo` refers to, and those that anything else does.
+    pub(super) references: [Names; 2],
+    /// The values that a script only prints.
+    pub(super) printed: BTreeSet<String>,
     root: String,
     lang: String,
     public_lines: OnceCell<BTreeSet<String>>,
@@ -84,6 +88,8 @@ impl Usage {
             settings.for_each(|it| usage.variables.add(it));
             usage.note_files(script);
         }
+        // Compose runs on the host.
+        content.unmount(is_yaml);
         let (projects, mut read_projects) = (content.projects(), BTreeSet::new());
         loop {
             let before = usage.count();
@@ -93,7 +99,7 @@ impl Usage {
                 break;
             }
         }
-        usage.dropped.clear();
+        (usage.dropped, usage.printed) = Default::default();
         content.visit(&mut |item| usage.reduce(item, true));
         usage
     }
@@ -171,8 +177,12 @@ impl Usage {
     pub(super) fn keeps_variable(&mut self, name: &str, value: &str) -> bool {
         self.defined.add(name);
         let is_read = self.variables.has(name) || self.variables.has(&redis_name(name));
+        let plain = || value.trim_matches(['"', '\'', ' ', '\n']).to_owned();
+        if self.references.each_ref().map(|it| it.has(name)) == [true, false] {
+            self.printed.insert(plain());
+        }
         if !is_read {
-            self.dropped.insert(value.trim_matches(['"', '\'', ' ', '\n']).into());
+            self.dropped.insert(plain());
         } else if !name.starts_with("SLOTLAB_") {
             self.note_variables(value);
             self.note_files(value);

@@ -27,21 +27,22 @@ fn reports_links_and_recordings_of_a_project_have_none() {
     let folder = project(&mut planted, "secrets-project");
     let records = format!("{folder}-records");
     _ = fs::remove_dir_all(&records);
-    let mut text = printed(&["check", &folder, "--seeds", "1", "--verbose", "--record", &records]);
+    let mut text =
+        printed(&["check", "--lab", &folder, "--seeds", "1", "--verbose", "--record", &records]);
     let recordings: Vec<_> = fs::read_dir(&records).expect(&text).flatten().collect();
     assert!(3 < recordings.len(), "{text}");
     text.extend(recordings.iter().map(|it| fs::read_to_string(it.path()).expect("a recording")));
     let (status, _, error) = slotlab(&["replay", &recordings[0].path().to_string_lossy()]);
     assert_eq!(status, 0, "{error}");
 
-    let found = printed(&["search", &folder, "--seeds", "8"]);
+    let found = printed(&["search", "--lab", &folder, "--seeds", "8"]);
     assert!(found.contains("#run="), "{found}");
     let script = planted.fill("export KEY=@@\ncurl -u me:@@ example.org\n");
     let script = temporary_file("secrets-project/change.sh", script);
-    let refused = printed(&["check", &folder, "--during", &script]);
+    let refused = printed(&["check", "--lab", &folder, "--during", &script]);
     assert!(refused.contains("curl"), "{refused}");
     temporary_file("secrets-project/.env", planted.fill("HANDSHAKE=@PW@\nA KEY=@@\n@@+/\n"));
-    let broken = printed(&["check", &folder, "--seeds", "1"]);
+    let broken = printed(&["check", "--lab", &folder, "--seeds", "1"]);
     assert!(broken.contains(".env:2"), "{broken}");
     assert_eq!(planted.found_in(&[text, found, refused, broken].concat()), [""; 0]);
 }
@@ -56,7 +57,7 @@ fn the_recording_of_real_clients_has_none_and_replays() {
         ask(served.port, command);
     }
     let json = ask(served.port, "SLOTLAB RECORD");
-    let link = Recording::read(&ask(served.port, "SLOTLAB LINK")).expect("a link").to_json();
+    let link = Recording::read(&ask(served.port, "SLOTLAB RECORD LINK")).expect("a link").to_json();
     assert!(json.contains("password-2") && link.contains("password-2"), "{json}");
     assert_eq!(planted.found_in(&(link + &json)), [""; 0]);
     let file = temporary_file("secrets-served.json", json);

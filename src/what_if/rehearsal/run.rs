@@ -311,7 +311,11 @@ fn exit_error(
             let call = ScriptView::of(world).map(ScriptView::refused).unwrap_or_default();
             let hint = |lang| replacement::hint(lang, cluster, world, call, has_variables);
             Err(Error::Script(
-                Lang::ALL.map(|lang| secrets.mask(&(error.message(lang) + &hint(lang)))).into(),
+                Lang::ALL
+                    .map(|lang| {
+                        secrets.mask(&error.message(lang)) + &secrets.mask_passwords(&hint(lang))
+                    })
+                    .into(),
             ))
         }
     }

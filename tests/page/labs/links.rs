@@ -318,7 +318,7 @@ fn a_recording_that_was_changed_is_played_or_refused() {
 /// A user's own project.
 fn own_files() -> Files {
     let text = "services:\n  a: {image: \"redis:7.0\", command: redis-server --port 7777}\n";
-    Files::new().with("docker-compose.yml", text).with("notes/why.txt", "한국어도")
+    Files::new().with("docker-compose.yml", text).with("lab.json", r#"{"title": "한국어도"}"#)
 }
 
 #[test]

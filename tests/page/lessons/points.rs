@@ -91,6 +91,7 @@ impl Tab {
         let message = self.teacher_prompts()[0].choices[choice].message.clone();
         slotlab::internal::page::dispatch(&mut self.session, message.expect("it is enabled"));
         self.browser.serve(&mut self.session);
+        crate::classroom::confirm_grades(&mut self.browser, &mut self.session);
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! A student's grades are the score of each exercise, the mean of each assignment in use, and the average.
 
-use super::{Catalog, Gradebook, Grader, Receipt, ScoreTable};
+use super::{Catalog, Gradebook, Grader, Receipt, ScoreTable, student_key};
 use crate::primitives::order::Gather;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -86,7 +86,10 @@ impl Grader {
             .flat_map(|(row, all)| all.iter().map(move |it| (key(&new.book.receipts[it.0]), row)))
             .gather();
         let find = |row: usize| {
-            let by_name = || new_table.find(&old_table.students[row].key);
+            // The table also finds another student's row by the name in a hand-in that was copied.
+            let has_name =
+                |it: &usize| student_key(&new_owners.label(*it)) == student_key(&owners.label(row));
+            let by_name = || new_table.find(&old_table.students[row].key).filter(has_name);
             let mut receipts = owners.receipts[row].iter().map(|it| key(&self.book.receipts[it.0]));
             let by_work = receipts.find_map(|it| by_receipt.get(&it).copied());
             match owners.identity(row) {

@@ -10,6 +10,7 @@ use slotlab::api::ArticleConnection;
 use slotlab::compose::labs;
 use slotlab::i18n::Lang;
 use slotlab::internal::page;
+use slotlab::protocol::internal::links::{options, split_fragment};
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, Topic};
@@ -43,10 +44,10 @@ fn decoded(value: &str) -> String {
 
 pub(super) fn open(address: &str) -> Session {
     let (address, link) = address.split_at(address.find('#').unwrap_or(address.len()));
-    let pairs = address.split_once('?').expect("a query").1.split('&');
+    let pairs = options(address.split_once('?').expect("a query").1, link).into_iter();
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
     let pairs: Vec<_> = pairs.map(|(name, value)| (name.to_owned(), decoded(value))).collect();
-    let link = (!link.is_empty()).then(|| link.to_owned());
+    let link = Some(split_fragment(link).1).filter(|it| !it.is_empty());
     let kept = BrowserState { article: Article::read(&pairs), link, ..BrowserState::default() };
     let mut session = Session::start(&kept, Page::default());
     session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::default())));
