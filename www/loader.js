@@ -388,7 +388,7 @@
 
   /** @param {Task[]} pending */
   function showMessage(pending) {
-    const say = (/** @type {keyof MESSAGES} */ id) => MESSAGES[id][root.lang === 'ko' ? 1 : 0];
+    const say = (/** @type {keyof typeof MESSAGES} */ id) => MESSAGES[id][root.lang === 'ko' ? 1 : 0];
     const panel = element('download');
     const fault = FAULTS.find((it) => pending.some((task) => task.state === it));
     const [shown] = pending.filter((task) => !fault || task.state === fault).sort((a, b) => sizeOf(b) - sizeOf(a));
@@ -403,7 +403,7 @@
     setText('download-status', shown && !fault ? say(shown.options.label || 'program') : notice);
     setText('download-fault', fault ? say(fault) : '');
     setText('download-detail', fault ? shown.detail : '');
-    const offer = (/** @type {keyof MESSAGES} */ name, /** @type {unknown} */ isOffered) => {
+    const offer = (/** @type {keyof typeof MESSAGES} */ name, /** @type {unknown} */ isOffered) => {
       setText(`download-${name}`, isOffered ? say(name) : '');
       element(`download-${name}`).hidden = !isOffered;
     };

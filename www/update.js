@@ -86,7 +86,7 @@ async function update(onDownload) {
   return isReachable ? 'newest' : 'unreachable';
 }
 
-/** @param {keyof TEXTS} id */
+/** @param {keyof typeof TEXTS} id */
 const text = (id) => TEXTS[id][document.documentElement.lang === 'ko' ? 1 : 0];
 
 function createDialog() {

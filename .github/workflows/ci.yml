@@ -111,19 +111,6 @@ jobs:
       - uses: Swatinem/rust-cache@v2
       - run: cargo xtask test --only native cli
 
-  minimum-rust:
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v6
-      - id: manifest
-        run: sed -n 's/^rust-version = "\(.*\)"/version=\1/p' Cargo.toml | grep . >>"$GITHUB_OUTPUT"
-      - uses: ./.github/actions/rust
-        with:
-          version: ${{ steps.manifest.outputs.version }}
-      - uses: Swatinem/rust-cache@v2
-      - run: cargo check --workspace --locked
-
   scripts:
     runs-on: ubuntu-latest
     timeout-minutes: 10

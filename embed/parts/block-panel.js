@@ -255,7 +255,7 @@
       if (lines.length <= FOLD.maxLines || foldedCount <= FOLD.keptLines) return output.append(lines.join('\n'));
       /** @type {HTMLElement[]} */
       const folded = [];
-      for (let start = 0, end = 1; start < lines.length; start = end) {
+      for (let start = 0, end; start < lines.length; start = end) {
         for (end = start; end < lines.length && isKept(end) === isKept(start);) end += 1;
         const run = add(output, 'div', isKept(start) ? {} : { 'aria-live': 'off' }, `${lines.slice(start, end).join('\n')}\n`);
         if (!isKept(start)) folded.push(run);

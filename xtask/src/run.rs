@@ -91,7 +91,7 @@ fn spawn(command: &mut Command) -> Result<Child> {
     command.spawn().with_context(|| format!("cannot run {}", command_line(command)))
 }
 
-fn wait(mut child: Child) -> Result<ExitStatus> {
+fn wait(child: Child) -> Result<ExitStatus> {
     let ended = child.wait4()?;
     CPU_TIME.set(cpu_time() + ended.rusage.utime + ended.rusage.stime);
     Ok(ended.status)

@@ -166,14 +166,11 @@ mod tests {
 
     #[test]
     fn a_node_that_is_too_old_is_named() {
-        for old in ["v8.17.0", "v18.20.4", "v20.9.0", "v20.18.3"] {
+        for old in ["v8.17.0", "v20.19.0", "v25.9.0"] {
             let error = check_node(Some(old)).expect_err(old).to_string();
-            assert!(
-                error.starts_with(&format!("Node {old} is too old. Get Node 20.19")),
-                "{error}"
-            );
+            assert!(error.starts_with(&format!("Node {old} is too old. Get Node 26")), "{error}");
         }
-        for new in ["v20.19.0", "v22.13.1", "v26.0.0-nightly2026"] {
+        for new in ["v26.0.0", "v26.15.1", "v100.0.0-nightly2026"] {
             check_node(Some(new)).expect(new);
         }
         assert!(check_node(None).is_err());

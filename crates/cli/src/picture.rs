@@ -2,7 +2,7 @@
 
 use crate::record::read_text;
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::{Options, Tree, fontdb};
+use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 use slotlab::timeline::link::MARK;
 use slotlab::view::reel::PictureOptions;
 use slotlab_ui_stage::still::{self, PictureFormat, SIZE};
@@ -42,20 +42,21 @@ pub(crate) fn write(
 
 /// Loads this machine's fonts. If the picture's own fonts are missing, any other is used, so that text is never
 /// silently left out.
-fn fonts() -> Result<Options<'static>, String> {
-    let mut options = Options::default();
-    let fonts: &mut fontdb::Database = options.fontdb_mut();
+fn fonts() -> Result<FontdbResolver, String> {
+    let mut fonts = fontdb::Database::new();
     fonts.load_system_fonts();
     let names = fonts.faces().filter_map(|face| Some(face.families.first()?.0.clone()));
     let any = names.min_by_key(|name| (!name.contains("Sans"), name.len()));
     // The serif family is the fallback when all others are missing.
     fonts.set_serif_family(any.ok_or("this machine has no font: install one, or use SVG")?);
-    Ok(options)
+    Ok(FontdbResolver::new(|| fonts))
 }
 
 /// Rasterizes an SVG at `scale` times its size.
-fn rasterize(svg: &str, scale: u16, fonts: &Options<'_>) -> Result<Pixmap, String> {
-    let tree = Tree::from_str(svg, fonts).map_err(|why| why.to_string())?;
+fn rasterize(svg: &str, scale: u16, font: &FontdbResolver) -> Result<Pixmap, String> {
+    let resolvers = Resolvers { font, ..Resolvers::default() };
+    let tree =
+        Tree::from_str(svg, &Options::default(), &resolvers).map_err(|why| why.to_string())?;
     let pixels = Pixmap::new((SIZE.0 * scale).into(), (SIZE.1 * scale).into());
     let mut pixels = pixels.expect("a picture has a size");
     resvg::render(&tree, Transform::from_scale(scale.into(), scale.into()), &mut pixels.as_mut());

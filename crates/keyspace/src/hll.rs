@@ -134,20 +134,20 @@ impl Hll {
 }
 
 fn unpack(packed: &[u8]) -> Vec<u8> {
-    let four = |three: &[u8]| {
-        let word = u32::from_le_bytes([three[0], three[1], three[2], 0]);
+    let four = |&[a, b, c]: &[u8; 3]| {
+        let word = u32::from_le_bytes([a, b, c, 0]);
         [0, 6, 12, 18].map(|shift| (word >> shift & 63) as u8)
     };
-    packed.chunks_exact(3).flat_map(four).collect()
+    packed.as_chunks::<3>().0.iter().flat_map(four).collect()
 }
 
 fn pack(registers: &[u8]) -> Vec<u8> {
-    let three = |four: &[u8]| {
+    let three = |four: &[u8; 4]| {
         let word = four.iter().rev().fold(0u32, |word, &one| word << 6 | u32::from(one));
         let [a, b, c, _] = word.to_le_bytes();
         [a, b, c]
     };
-    registers.chunks_exact(4).flat_map(three).collect()
+    registers.as_chunks::<4>().0.iter().flat_map(three).collect()
 }
 
 /// Estimates the number of distinct elements from the registers, with Ertl's estimator.
@@ -201,10 +201,9 @@ fn murmur64a(bytes: &[u8], seed: u64) -> u64 {
     const M: u64 = 0xc6a4_a793_5bd1_e995;
     const R: u32 = 47;
     let mut hash = seed ^ (bytes.len() as u64).wrapping_mul(M);
-    let chunks = bytes.chunks_exact(8);
-    let tail = chunks.remainder();
-    for chunk in chunks {
-        let mut k = u64::from_le_bytes(chunk.try_into().expect("eight bytes"));
+    let (chunks, tail) = bytes.as_chunks();
+    for &chunk in chunks {
+        let mut k = u64::from_le_bytes(chunk);
         k = k.wrapping_mul(M);
         k = (k ^ k >> R).wrapping_mul(M);
         hash = (hash ^ k).wrapping_mul(M);

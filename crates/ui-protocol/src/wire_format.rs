@@ -29,7 +29,7 @@ pub(crate) use impl_wire_format;
 
 /// Serializes any value.
 pub fn pack(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(value).expect("all that crosses has a known length")
+    postcard::to_vec(value).expect("all that crosses has a known length")
 }
 
 /// The value that was [`pack`]ed. Panics on any other bytes.

@@ -108,7 +108,7 @@ fn sort_pairs(answer: &mut Value, argv: &Argv) {
         return;
     }
     let mut pairs: Vec<(Value, Value)> =
-        parts.chunks_exact(2).map(|pair| (pair[0].clone(), pair[1].clone())).collect();
+        parts.as_chunks::<2>().0.iter().map(|pair| (pair[0].clone(), pair[1].clone())).collect();
     pairs.sort();
     *parts = pairs.into_iter().flat_map(|(key, value)| [key, value]).collect();
 }

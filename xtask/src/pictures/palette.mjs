@@ -1,6 +1,6 @@
 // Rewrites screenshots as a PNG with a palette, which takes about a third of the bytes. Several make an animated PNG.
 
-import { deflateSync, gzipSync, inflateSync } from 'node:zlib';
+import { crc32, deflateSync, inflateSync } from 'node:zlib';
 
 /** @typedef {{ png: Buffer, ms: number }} Frame an opaque image, and how long it is shown */
 
@@ -128,9 +128,7 @@ function quantize(counts, size) {
  */
 function chunk(type, data) {
   const body = Buffer.concat([Buffer.from(type), data]);
-  // `zlib.crc32` needs Node 20.15. A gzip trailer begins with the same checksum.
-  const crc = gzipSync(body).subarray(-8).readUInt32LE();
-  return Buffer.concat([uint32(data.length), body, uint32(crc)]);
+  return Buffer.concat([uint32(data.length), body, uint32(crc32(body))]);
 }
 
 /** @param {number} value */

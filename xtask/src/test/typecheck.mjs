@@ -3,41 +3,29 @@
 // It calls the compiler's API because the command line also reports errors in an exempt file that a new file imports.
 
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import { API, formatDiagnostics } from 'typescript/sync';
 import { exemptFiles, ignoredFolders } from '../../../eslint.config.js';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 
-/** @type {ts.CompilerOptions} */
-const options = {
-  allowJs: true,
-  checkJs: true,
-  strict: true,
-  noEmit: true,
-  target: ts.ScriptTarget.ES2023,
-  module: ts.ModuleKind.NodeNext,
-  types: ['node'],
+const config = {
+  compilerOptions: { allowJs: true, checkJs: true, strict: true, noEmit: true, target: 'esnext', module: 'nodenext', types: ['node', 'vite/client'] },
+  // TypeScript's wildcards skip names that begin with a dot, such as .ci and .github.
+  include: ['**/*', '**/.*', '**/.*/**/*'],
+  exclude: ['.git', '**/node_modules', '**/tests', ...ignoredFolders, ...exemptFiles],
 };
 
-/** @type {ts.FormatDiagnosticsHost} */
-const host = { getCurrentDirectory: () => root, getCanonicalFileName: (name) => name, getNewLine: () => '\n' };
-
-const extensions = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
-const excluded = ['.git', '**/node_modules', '**/tests', ...ignoredFolders, ...exemptFiles];
-// TypeScript's wildcards skip names that begin with a dot, such as .ci and .github.
-const included = ['**/*', '**/.*', '**/.*/**/*'];
-const files = ts.sys.readDirectory(root, extensions, excluded, included);
-
-const program = ts.createProgram(files, options);
+const api = new API({ cwd: root });
+const { fileNames, options, errors } = api.parseJsonConfigFileContent(config, { configDirectory: root });
+const program = api.createProgram(fileNames, options);
 const diagnostics = [
-  ...program.getOptionsDiagnostics(),
+  ...errors,
+  ...program.getProgramDiagnostics(),
   ...program.getGlobalDiagnostics(),
-  ...files.flatMap((name) => {
-    const file = program.getSourceFile(name);
-    return [...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file)];
-  }),
+  ...fileNames.flatMap((name) => [...program.getSyntacticDiagnostics(name), ...program.getSemanticDiagnostics(name)]),
 ];
 
-process.stdout.write(ts.formatDiagnostics(diagnostics, host));
-console.log(`Type-checked ${files.length} files: ${diagnostics.length} errors`);
+process.stdout.write(formatDiagnostics(diagnostics, api));
+console.log(`Type-checked ${fileNames.length} files: ${diagnostics.length} errors`);
 process.exitCode = diagnostics.length === 0 ? 0 : 1;
+api.close();

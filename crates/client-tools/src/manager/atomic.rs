@@ -80,7 +80,7 @@ fn field(job: &Reply, name: &'static str) -> String {
     let value = match job {
         Reply::Map(pairs) => pairs.iter().find(|(key, _)| *key == name).map(|(_, value)| value),
         Reply::Array(items) => {
-            items.chunks_exact(2).find(|pair| pair[0] == name).map(|pair| &pair[1])
+            items.as_chunks::<2>().0.iter().find(|pair| pair[0] == name).map(|pair| &pair[1])
         }
         _ => None,
     };

@@ -12,12 +12,12 @@
 /// SipHash-1-2 of `text` with a key of zeros.
 pub fn siphash_1_2(text: &[u8]) -> u64 {
     let mut state = SipState::new();
-    let mut chunks = text.chunks_exact(8);
-    for chunk in &mut chunks {
-        state.absorb(u64::from_le_bytes(chunk.try_into().expect("a chunk has 8 bytes")));
+    let (chunks, tail) = text.as_chunks();
+    for &chunk in chunks {
+        state.absorb(u64::from_le_bytes(chunk));
     }
     let mut last = [0; 8];
-    last[..chunks.remainder().len()].copy_from_slice(chunks.remainder());
+    last[..tail.len()].copy_from_slice(tail);
     last[7] = text.len() as u8;
     state.absorb(u64::from_le_bytes(last));
     state.finish()

@@ -81,7 +81,7 @@ fn entry(lines: &[&str]) -> Option<(Vec<Pair>, usize)> {
     }
     if 1 < quoted.len() {
         return Some((
-            quoted.chunks_exact(2).map(|it| (it[0].clone(), it[1].clone())).collect(),
+            quoted.as_chunks::<2>().0.iter().map(|it| (it[0].clone(), it[1].clone())).collect(),
             1,
         ));
     }
@@ -165,5 +165,5 @@ pub(super) fn mentioned(line: &str) -> Vec<Pair> {
 /// The arguments of a `CONFIG SET`.
 pub(super) fn assigned(line: &str) -> Option<Vec<Pair>> {
     let args = arguments(&line[line.to_ascii_lowercase().find("config set ")?..]);
-    Some(args.chunks_exact(2).skip(1).map(|it| (it[0].clone(), it[1].clone())).collect())
+    Some(args.as_chunks::<2>().0.iter().skip(1).map(|it| (it[0].clone(), it[1].clone())).collect())
 }

@@ -148,7 +148,7 @@ pub(super) fn take_common(members: &mut [Member<'_>]) -> Vec<(&'static str, Stri
 pub(super) fn lines(settings: &[(&'static str, String)]) -> String {
     let mut text = Vec::new();
     for (name, value) in settings {
-        text.extend(name.bytes().chain([b' ']));
+        text.extend(name.bytes().chain(*b" "));
         let is_plain = value.chars().all(|c| c.is_ascii_alphanumeric() || " -".contains(c));
         if is_plain && !value.is_empty() && ![PASSWORD, MASTER_PASSWORD].contains(name) {
             text.extend(value.bytes());

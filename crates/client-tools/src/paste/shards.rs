@@ -142,9 +142,9 @@ impl Shard {
             .position(|node| is_master(node) && !node.flags.has(Flags::FAIL))
             .or_else(|| nodes.iter().position(is_master));
         if let Some(master) = master {
-            let run = |pair: &[u16]| Some((Slot::new(pair[0])?, Slot::new(pair[1])?));
+            let run = |pair: &[u16; 2]| Some((Slot::new(pair[0])?, Slot::new(pair[1])?));
             nodes[master].slots =
-                SlotSet::of_ranges(runs.chunks_exact(2).filter_map(run).collect());
+                SlotSet::of_ranges(runs.as_chunks::<2>().0.iter().filter_map(run).collect());
         }
         let id = master.map(|master| nodes[master].id);
         for node in &mut nodes {

@@ -57,7 +57,9 @@ impl Action {
     pub fn as_copied_files(&self) -> Option<Vec<(&str, Option<&str>)>> {
         match self.bash_args()? {
             [script, _, args @ ..] if script == WRITE_FILES => Some(
-                args.chunks_exact(2)
+                args.as_chunks::<2>()
+                    .0
+                    .iter()
                     .map(|pair| (pair[0].as_str(), Some(pair[1].as_str())))
                     .collect(),
             ),

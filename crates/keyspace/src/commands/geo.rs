@@ -36,7 +36,7 @@ fn geoadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
     let mut words = vec![Bytes::from_static(b"zadd"), argv[1].clone()];
     words.extend(options.iter().cloned());
-    for place in places.chunks_exact(3) {
+    for place in places.as_chunks::<3>().0 {
         words.extend([number_word(parse(&place[0], &place[1])?.score()), place[2].clone()]);
     }
     let amounts_to = Argv::new(words);

@@ -63,7 +63,7 @@ fn hset(db: &mut Db<'_>, argv: &Argv, name: &str) -> CommandResult {
         return Err(CommandError::WrongArity(name.into()));
     }
     let hash = db.get_or_make::<Hash>(&argv[1])?;
-    let pairs = argv[2..].chunks_exact(2);
+    let pairs = argv[2..].as_chunks::<2>().0.iter();
     let added = pairs.filter(|pair| hash.set(pair[0].clone(), pair[1].clone())).count();
     db.changed_by(&argv[1], argv.len() / 2 - 1);
     db.notify("hset", &argv[1]);

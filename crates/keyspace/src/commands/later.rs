@@ -112,7 +112,7 @@ fn msetex(db: &mut Db<'_>, argv: &Argv, bad_count: &str, too_few: &str) -> Comma
     {
         return Ok(Reply::Int(0));
     }
-    for pair in pairs.chunks_exact(2) {
+    for pair in pairs.as_chunks::<2>().0 {
         let (key, value) = (&pair[0], Text::from(pair[1].clone()));
         if options.keep_ttl {
             db.set_keeping_deadline(key, value)

@@ -300,7 +300,7 @@ fn mset(db: &mut Db<'_>, argv: &Argv, only_if_none: bool) -> CommandResult {
     if only_if_none && argv[1..].iter().step_by(2).any(|key| db.has(key)) {
         return Ok(Reply::Int(0));
     }
-    for pair in argv[1..].chunks_exact(2) {
+    for pair in argv[1..].as_chunks::<2>().0 {
         db.set(&pair[0], Text::from(pair[1].clone()));
         db.notify("set", &pair[0]);
     }

@@ -109,7 +109,7 @@ impl ZaddOptions {
 pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (adding, taken) = ZaddOptions::parse(&argv[2..])?;
     let mut pairs = Vec::new();
-    for pair in argv[2 + taken..].chunks_exact(2) {
+    for pair in argv[2 + taken..].as_chunks::<2>().0 {
         pairs.push((float(&pair[0])?, &pair[1]));
     }
     let key = &argv[1];

@@ -113,7 +113,7 @@ impl Directory {
     }
     /// The card number of a peer; `None` for the node itself.
     pub(super) fn number(&self, ix: PeerIx) -> Option<CardNo> {
-        let peer = Some(RawPeerIx(ix.word())).filter(|_| ix != PeerIx::MYSELF)?;
+        let peer = (ix != PeerIx::MYSELF).then(|| RawPeerIx(ix.word()))?;
         self.file_order_index
             .map_or_else(|| self.table_index().number(peer), |filed| filed.number(peer))
     }

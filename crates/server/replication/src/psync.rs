@@ -59,7 +59,7 @@ impl Replication {
         if argv.len().is_multiple_of(2) {
             return Some(Reply::error("ERR syntax error"));
         }
-        for pair in argv[1..].chunks_exact(2) {
+        for pair in argv[1..].as_chunks::<2>().0 {
             match pair[0].to_ascii_lowercase().as_slice() {
                 b"listening-port" => match number(&pair[1]).and_then(|n| u16::try_from(n).ok()) {
                     Some(port) => {

@@ -120,8 +120,7 @@ impl Rich {
         let (before, rest) = text.split_at(at);
         let more = rest[name.len()..].find(|c: char| !c.is_ascii_lowercase());
         let (word, after) = rest.split_at(more.map_or(rest.len(), |more| name.len() + more));
-        let plain =
-            |text: &str| Some(RichPiece::Text(text.to_owned())).filter(|_| !text.is_empty());
+        let plain = |text: &str| (!text.is_empty()).then(|| RichPiece::Text(text.to_owned()));
         let term = RichPiece::Term { id, text: word.to_owned() };
         self.0.splice(nth..nth, [plain(before), Some(term), plain(after)].into_iter().flatten());
         self

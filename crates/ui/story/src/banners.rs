@@ -31,7 +31,7 @@ pub fn Banners(BannersProps { parts, on_msg }: &BannersProps) -> Html {
     let source = BannerSource {
         task: outline.article.as_ref().map(|it| it.task.as_str()),
         guest: &parts.guest,
-        hints: Some(&*parts.hints).filter(|_| parts.hashing.is_none()),
+        hints: parts.hashing.is_none().then_some(&*parts.hints),
         has_assignment: outline.has_assignment,
         is_drafting: outline.drafting,
         lang: outline.lang,

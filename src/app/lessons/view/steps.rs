@@ -79,13 +79,13 @@ fn open_step(session: &Session) -> Option<Destination> {
     let step = if has_moved { name.clone() } else { (at.part + 1).to_string() };
     Some(Destination::LessonAddress(
         id.into(),
-        Some(step).filter(|_| lesson.challenge.is_none() || 1 < lesson.parts.len()),
+        (lesson.challenge.is_none() || 1 < lesson.parts.len()).then_some(step),
     ))
 }
 
 /// The address of the outline or of the open step, from its `?` on.
 pub(crate) fn address(session: &Session) -> Option<String> {
-    let state = Some(&session.class.course_state).filter(|_| session.screen().has_site_links)?;
+    let state = session.screen().has_site_links.then_some(&session.class.course_state)?;
     if state.is_addressed {
         return Some("?course".into());
     }

@@ -202,7 +202,7 @@ impl Builder {
                 Ok(steps) => self.open(Some(steps), cx),
                 Err(error) => {
                     self.selected = None;
-                    self.screen = Screen::Paste(Some(error).filter(|_| !text.trim().is_empty()));
+                    self.screen = Screen::Paste((!text.trim().is_empty()).then_some(error));
                     cx.effects.push(Effect::Focus("create-output"));
                 }
             },

@@ -97,7 +97,7 @@ impl PlannedContainer<'_> {
                     PathContents::File { text, at: file } => {
                         loaded = load_config(text, &file, version, find, cache, diagnostics);
                         // One that is written into the compose file has no file of its own.
-                        read = Some(file.file.clone()).filter(|_| file.line == 0);
+                        read = (file.line == 0).then(|| file.file.clone());
                         at = file;
                     }
                     // Redis opens the directory, reads nothing, and starts with its defaults.

@@ -106,8 +106,8 @@ fn typed(text: &str) -> Option<String> {
     if ["True", "TRUE", "False", "FALSE"].contains(&text) {
         return Some(text.to_lowercase());
     }
-    let digits = Some(text.replace('_', ""))
-        .filter(|_| text.starts_with(|first: char| first.is_ascii_digit()))?;
+    let digits =
+        text.starts_with(|first: char| first.is_ascii_digit()).then(|| text.replace('_', ""))?;
     let integer = match (digits.strip_prefix("0x"), digits.strip_prefix('0')) {
         (Some(hex), _) => u64::from_str_radix(hex, 16).ok(),
         (None, Some(octal)) => u64::from_str_radix(octal, 8).ok(),

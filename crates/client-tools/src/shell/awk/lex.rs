@@ -68,7 +68,7 @@ pub(super) fn tokens(mut rest: &str, max: usize) -> Option<Vec<Token<'_>>> {
             }
         };
         tokens.extend(token);
-        rest = Some(&rest[len..]).filter(|_| tokens.len() <= max)?;
+        rest = (tokens.len() <= max).then_some(&rest[len..])?;
     }
     Some(tokens)
 }

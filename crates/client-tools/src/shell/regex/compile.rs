@@ -276,7 +276,7 @@ impl<'a> Compiler<'a> {
             _ if letter == boundary => Assert(|a, b| in_word(a) != in_word(b)),
             'B' => Assert(|a, b| in_word(a) == in_word(b)),
             'K' if is_perl => Save(0),
-            _ if is_perl => Some(Char(letter)).filter(|_| !letter.is_alphanumeric())?,
+            _ if is_perl => (!letter.is_alphanumeric()).then_some(Char(letter))?,
             '<' => Assert(|a, b| !in_word(a) && in_word(b)),
             '>' => Assert(|a, b| in_word(a) && !in_word(b)),
             '`' => START,
@@ -308,7 +308,7 @@ impl<'a> Compiler<'a> {
                 let first = self.member()?;
                 let is_range = !self.rest.starts_with("-]") && self.take("-");
                 let last = if is_range { self.member()? } else { first };
-                set.ranges.push(Some((first, last)).filter(|_| first <= last)?);
+                set.ranges.push((first <= last).then_some((first, last))?);
             }
         }
         Some(self.set(set))

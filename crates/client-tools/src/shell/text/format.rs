@@ -56,7 +56,7 @@ impl<'a> Conversion<'a> {
         let is_integer = "diuxXo".contains(self.letter);
         let number = if is_integer { number.trunc() + 0.0 } else { number };
         let (size, precision) = (number.abs(), self.precision.unwrap_or(6));
-        let unsigned = Some(size as u64).filter(|_| (0.0..1e19).contains(&number));
+        let unsigned = (0.0..1e19).contains(&number).then_some(size as u64);
         let digits = match self.letter {
             _ if !number.is_finite() => return None,
             'd' | 'i' | 'f' => format!("{size:.*}", if is_integer { 0 } else { precision }),

@@ -91,7 +91,7 @@ pub(super) fn named_limits(text: &str) -> Result<Vec<(ClientClass, OutputLimit)>
     if !words.len().is_multiple_of(4) {
         return Err(Complaint::LimitWords);
     }
-    let limit = |words: &[&str]| {
+    let limit = |words: &[&str; 4]| {
         let class = ClientClass::named(words[0]).ok_or(Complaint::LimitClass)?;
         let hard = memory(words[1]).ok_or(Complaint::LimitNumbers)?;
         let soft = memory(words[2]).ok_or(Complaint::LimitNumbers)?;
@@ -100,7 +100,7 @@ pub(super) fn named_limits(text: &str) -> Result<Vec<(ClientClass, OutputLimit)>
         let seconds = u64::try_from(seconds).map_err(|_| Complaint::LimitNumbers)?;
         Ok((class, OutputLimit { hard, soft, seconds }))
     };
-    words.chunks_exact(4).map(limit).collect()
+    words.as_chunks::<4>().0.iter().map(limit).collect()
 }
 
 /// Parses a memory size, such as `100mb`, into bytes; `None` if it is invalid.

@@ -125,7 +125,7 @@ impl ConfigValue for Vec<(u64, u64)> {
     }
     fn write(&mut self, text: &str) {
         let numbers: Vec<u64> = text.split_whitespace().filter_map(|w| w.parse().ok()).collect();
-        *self = numbers.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect();
+        *self = numbers.as_chunks::<2>().0.iter().map(|pair| (pair[0], pair[1])).collect();
     }
 }
 

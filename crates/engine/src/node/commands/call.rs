@@ -155,7 +155,7 @@ impl Node {
         let touched = if no_touch { crate::data::KeyPlaces::None } else { call.command.keys };
         self.track_command(call.now, (call.command.name, touched), &call.argv, &mut answer);
         // A real server runs a script as a separate client.
-        let by = Some(call.conn).filter(|_| call.shown != MonitorSource::ByScript);
+        let by = (call.shown != MonitorSource::ByScript).then_some(call.conn);
         self.note_effects(effects, by);
         let Some(wait) = wait else { return answer.into() };
         self.clients.wait_for_keys(call.conn, wait);

@@ -147,7 +147,7 @@ fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
 /// Returns a copy of the configuration with these changes, or the error for the first invalid one.
 fn changed(node: &Node, words: &[Bytes]) -> Result<crate::model::Config, CommandError> {
     let mut asked: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
-    for pair in words.chunks_exact(2) {
+    for pair in words.as_chunks::<2>().0 {
         let name = text(&pair[0]);
         let Some(directive) = node.profile.directive(&name) else {
             return Err(CommandError::text(format!(

@@ -123,7 +123,7 @@ fn replicaof(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 fn replconf(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let option = call.argv[1..].chunks_exact(2).rfind(|pair| is(&pair[0], "rdb-only"));
+    let option = call.argv[1..].as_chunks::<2>().0.iter().rfind(|pair| is(&pair[0], "rdb-only"));
     if let (Some(pair), Some(client)) = (option, node.clients.get_mut(call.conn)) {
         client.rdb_only = pair[1] == "1";
     }

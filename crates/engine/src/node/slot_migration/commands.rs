@@ -69,7 +69,7 @@ fn import(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
         return Err(CommandError::WrongArity(call.command.name.into()));
     }
     let mut slots = SlotSet::EMPTY;
-    for pair in call.argv[3..].chunks_exact(2) {
+    for pair in call.argv[3..].as_chunks::<2>().0 {
         let (first, last) = (slot(&pair[0])?, slot(&pair[1])?);
         if last < first {
             return refuse(format!(

@@ -63,7 +63,7 @@ fn message_of(command: &Argv) -> Option<Vec<String>> {
 /// Parses slot ranges from pairs of bounds, such as `3300 3301 10 10`.
 fn read_bounds(words: &[&str]) -> Vec<(Slot, Slot)> {
     let slot = |word: &str| Slot::new(word.parse().ok()?);
-    words.chunks_exact(2).filter_map(|pair| slot(pair[0]).zip(slot(pair[1]))).collect()
+    words.as_chunks::<2>().0.iter().filter_map(|pair| slot(pair[0]).zip(slot(pair[1]))).collect()
 }
 
 impl Node {

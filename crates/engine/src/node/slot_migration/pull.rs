@@ -329,7 +329,7 @@ fn fail(node: &mut Node, job: &mut MigrationJob, now: Time, why: &str, out: &mut
         log_trim(job, job.snapshot.len(), out);
     }
     node.release_job(job, now, out);
-    (job.state, job.ended) = (Failed, Some(now).filter(|_| !job.is_import));
+    (job.state, job.ended) = (Failed, (!job.is_import).then_some(now));
 }
 
 pub(super) fn cancel(

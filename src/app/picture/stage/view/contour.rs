@@ -48,7 +48,7 @@ pub(crate) fn lines(grid: Grid, field: &dyn Fn(Point) -> Option<f64>) -> Vec<Vec
             let around = [(x, y, true), (x + 1, y, false), (x, y + 1, true), (x, y, false)];
             let crossed: Vec<Edge> =
                 around.into_iter().filter(|edge| cross(*edge).is_some()).collect();
-            for pair in crossed.chunks_exact(2) {
+            for pair in crossed.as_chunks::<2>().0 {
                 next.entry(pair[0]).or_default().push(pair[1]);
                 next.entry(pair[1]).or_default().push(pair[0]);
             }

@@ -59,13 +59,13 @@ fn first_tour(
     current: Option<&Step>,
     latest: &Draft,
 ) -> Option<Draft> {
-    let run = Some(source.run).filter(|_| source.session.guest.is_none())?;
+    let run = source.session.guest.is_none().then_some(source.run)?;
     let is_failure = latest.story.is_some_and(|it| run.operations().get(it).is_none());
     let has_failed_writes = actions::progress(run).is_some_and(|it| !it.failed.is_empty());
     match (TourStep::of(run)?, latest.card.kind) {
         (TourStep::Watch(_), CardKind::Chapter)
         | (TourStep::Done { .. }, CardKind::Chapter | CardKind::Summary) => {
-            Some(latest.clone()).filter(|_| is_failure)
+            is_failure.then(|| latest.clone())
         }
         // The new master is serving, but some other nodes have not learned of it yet.
         (TourStep::Watch(_), CardKind::Summary) if is_failure => {
@@ -114,7 +114,7 @@ fn of_lab(
         _ => false,
     };
     if latest.status == Status::Running {
-        return Some(latest.clone()).filter(|_| is_expected && !tour.done);
+        return (is_expected && !tour.done).then(|| latest.clone());
     }
     is_expected.then(|| Draft { story: latest.story, ..step(source, tour, current) })
 }

@@ -46,7 +46,7 @@ fn ranges(name: &str, words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, CommandError
     if !words.len().is_multiple_of(2) {
         return Err(CommandError::WrongArity(name.into()));
     }
-    let range = |pair: &[Bytes]| {
+    let range = |pair: &[Bytes; 2]| {
         let (first, last) = (slot(&pair[0])?, slot(&pair[1])?);
         if last < first {
             return Err(CommandError::text(format!(
@@ -55,7 +55,7 @@ fn ranges(name: &str, words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, CommandError
         }
         Ok((first, last))
     };
-    words.chunks_exact(2).map(range).collect()
+    words.as_chunks::<2>().0.iter().map(range).collect()
 }
 
 pub(super) fn addslots(node: &mut Node, call: &mut Call<'_>) -> CommandResult {

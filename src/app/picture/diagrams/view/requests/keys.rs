@@ -110,7 +110,7 @@ pub(super) fn lost_value(scene: &Scene, node: ContainerIx) -> Option<String> {
     Some(match &write.command[..] {
         [name, _, value, ..] if name.eq_ignore_ascii_case(b"set") => text::quoted(value),
         [name, pairs @ ..] if name.eq_ignore_ascii_case(b"mset") => {
-            text::quoted(&pairs.chunks_exact(2).rfind(|pair| pair[0] == *key)?[1])
+            text::quoted(&pairs.as_chunks::<2>().0.iter().rfind(|pair| pair[0] == *key)?[1])
         }
         _ => text::command(&write.command),
     })
