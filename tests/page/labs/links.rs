@@ -358,7 +358,7 @@ fn files_in_a_link_are_bounded_and_stay_in_their_project() {
     check(&with(many).to_link(), &RecordingError::Impossible("setting".into()));
     let large = Files::new().with("a", "x".repeat(MAX_BYTES));
     check(&with(large).to_link(), &RecordingError::TooLarge { most: MAX_BYTES });
-    let text = with(own_files()).to_json().replace("notes/why.txt", "../../why.txt");
+    let text = with(own_files()).to_json().replace("lab.json", "../../lab.json");
     let read = Recording::read(&text).expect("it can be read");
     let files = read.setting.expect("it has files").files;
     assert_eq!(files.iter().map(|(path, _)| path).collect::<Vec<_>>(), ["docker-compose.yml"]);
