@@ -94,7 +94,7 @@ fn each_error_is_reported_with_its_line() {
         ("Part", "Part\n  ```begin\n  kill 7001\n  ```", "6: this block is shown as text"),
         ("Part", "Part\n```answer\n- N? => 6 / total_keys\n```", "7: the answer is empty"),
         ("20 s", "1 s", "11: the solution ends without meeting: Promoted"),
-        ("kill 7001\nwait 20 s", "wait 360 min", "11: the solution exceeds the limits"),
+        ("kill 7001\nwait 20 s", "$ setbit a 520000000 1", "11: the solution exceeds the limits"),
         ("```solution", "```hint", "7: there is no solution block"),
         ("Part", "Part\n```answer\n- N? => masters\n  * 1\n  * 2\n```", "7: the answer is empty"),
         (

@@ -183,6 +183,8 @@ impl Builder<'_> {
         let at = self.place(span);
         match event {
             Event::Scalar(text, style, anchor, tag) => {
+                let is_block = matches!(style, ScalarStyle::Literal | ScalarStyle::Folded);
+                let at = if is_block { self.block_place(span, &text).unwrap_or(at) } else { at };
                 let mut value = self.scalar(&text, style, at);
                 if tag.is_some() {
                     value.style = YamlStyle::of(tag.as_deref()).unwrap_or(YamlStyle::Normal);
@@ -209,6 +211,12 @@ impl Builder<'_> {
     fn place(&self, span: Span) -> FilePlace {
         let (line, column) = (span.start.line(), span.start.col());
         place(self.file, line, self.moved.column(line, column))
+    }
+
+    /// Where the text of a block scalar begins, below its `|` or `>`. `None` if it has none.
+    fn block_place(&self, span: Span, text: &str) -> Option<FilePlace> {
+        let line = span.start.line() + 1 + text.find(|it| it != '\n')?;
+        Some(place(self.file, line, *self.moved.indents.get(line - 1)?))
     }
 
     fn scalar(&mut self, text: &str, style: ScalarStyle, at: FilePlace) -> YamlValue {

@@ -5,10 +5,13 @@
 //! here, which are subtracted again from source positions. A tab after a colon becomes a space.
 
 /// The re-indented text, and the indentation that was added.
+#[derive(Default)]
 pub(super) struct Reindented {
     pub(super) text: String,
     /// The number of spaces added to each line, indexed from 0.
     margins: Vec<usize>,
+    /// The indentation of each original line, indexed from 0.
+    pub(super) indents: Vec<usize>,
 }
 
 impl Reindented {
@@ -21,7 +24,7 @@ impl Reindented {
 
 /// Indents the lines that are too far to the left.
 pub(super) fn reindent(text: &str) -> Reindented {
-    let mut moved = Reindented { text: String::with_capacity(text.len()), margins: Vec::new() };
+    let mut moved = Reindented { text: String::with_capacity(text.len()), ..Reindented::default() };
     let mut open = OpenConstructs::default();
     for line in text.split_inclusive('\n') {
         let indent = line.len() - line.trim_start_matches(' ').len();
@@ -33,6 +36,7 @@ pub(super) fn reindent(text: &str) -> Reindented {
             _ => 0,
         };
         moved.margins.push(margin);
+        moved.indents.push(indent);
         if is_text || blank {
             moved.text += line;
             continue;
