@@ -1,7 +1,8 @@
 //! Keeps the part of a Compose file that the simulation reads.
 
 use super::conf_text::MASK;
-use super::usage::{Usage, file_name};
+use super::names::file_name;
+use super::usage::Usage;
 use crate::compose::inputs::rewrite;
 use std::collections::BTreeSet;
 

@@ -9,6 +9,7 @@
 mod compose_file;
 pub(crate) mod conf_text;
 mod content;
+mod names;
 mod passwords;
 mod report;
 mod requests;

@@ -8,10 +8,11 @@ use super::conf_text::{
     words,
 };
 use super::content::{Content, Item, visit_spec};
+use super::names::{file_name, references};
 use super::report::rejected_passwords;
 use super::scan::{Candidate, candidates, is_hash};
-use super::script::{has_command, references};
-use super::usage::{Names, Usage, file_name, redis_name};
+use super::script::has_command;
+use super::usage::{Names, Usage, redis_name};
 use crate::compose::inputs::IMAGE_SCRIPTS;
 use crate::model::Config;
 use crate::model::config::AclUser;

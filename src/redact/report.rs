@@ -4,7 +4,7 @@ use super::conf_text::{
     MASK, PASSWORD_RULES, USER, is_password_directive, map_passwords, mask_name, mask_value,
     name_and_value, parse_directives, words,
 };
-use super::usage::is_yaml;
+use super::names::is_yaml;
 use super::{Secrets, redact};
 use crate::compose::Code;
 use crate::internal::diagnostic::Diagnostic;

@@ -3,7 +3,8 @@
 //! A script loses its comments, the values of variables that nothing reads, and the arguments of programs that are not
 //! simulated. Its lines keep their numbers, because errors cite them.
 
-use super::usage::{Usage, file_name};
+use super::names::{file_name, is_name, is_name_char, references};
+use super::usage::Usage;
 use crate::shell::{is_built_in, outline, program};
 use std::ops::Range;
 
@@ -293,20 +294,6 @@ impl Usage {
             }
         }
     }
-}
-
-/// The variables that `$NAME`, `${NAME…}` and make's `$(NAME)` refer to.
-pub(super) fn references(text: &str) -> impl Iterator<Item = &str> {
-    let names = text.split('$').skip(1).map(|it| it.trim_start_matches(['{', '(', '#', '!']));
-    names.filter_map(|it| it.split(|it| !is_name_char(it)).next()).filter(|it| is_name(it))
-}
-
-fn is_name_char(letter: char) -> bool {
-    letter.is_ascii_alphanumeric() || letter == '_'
-}
-
-fn is_name(word: &str) -> bool {
-    word.starts_with(|it: char| !it.is_ascii_digit()) && word.chars().all(is_name_char)
 }
 
 pub(super) fn has_command(word: &str) -> bool {

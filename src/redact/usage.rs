@@ -5,8 +5,8 @@
 //! as by `cat`, does not count as read. The lines of the built-in labs are public, and always stay.
 
 use super::content::{Content, Item, Texts};
+use super::names::{file_name, is_yaml, references};
 use super::report::mask_unknown_directive;
-use super::script::references;
 use crate::compose::inputs::{self, IMAGE_SCRIPTS, ServiceInputs};
 use crate::compose::{Files, labs};
 use crate::i18n::Lang;
@@ -316,12 +316,4 @@ impl Usage {
 /// The name in the scripts of Redis's images that a variable of Valkey's images has.
 pub(super) fn redis_name(variable: &str) -> String {
     variable.replacen("VALKEY_PRIMARY_", "REDIS_MASTER_", 1).replacen("VALKEY_", "REDIS_", 1)
-}
-
-pub(super) fn file_name(path: &str) -> &str {
-    path.trim_end_matches('/').rsplit('/').next().unwrap_or_default()
-}
-
-pub(super) fn is_yaml(path: &str) -> bool {
-    path.ends_with(".yml") || path.ends_with(".yaml")
 }

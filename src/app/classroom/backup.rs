@@ -4,8 +4,9 @@
 //! exercises are merged as a change that `change_review` checks.
 
 use crate::app::classroom::handler::ClassroomHandler;
+use crate::app::classroom::saved_exercise::OwnExercise;
 use crate::app::classroom::saved_gradebooks::{merged, record_id};
-use crate::app::classroom::teacher_storage::{ClassFile, OwnExercise};
+use crate::app::classroom::teacher_storage::ClassFile;
 use crate::app::effects::Effect;
 use crate::app::labs::storage::lab_records::SavedLab;
 use crate::app::labs::storage::records::Records;

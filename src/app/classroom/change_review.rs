@@ -6,9 +6,10 @@
 
 use super::gradebook::{Catalog, Gradebook, Grader, InputReport, LoweredGrade};
 use super::handler::ClassroomHandler;
+use super::saved_exercise::{OwnExercise, latest_wordings};
 use super::saved_gradebooks::{merged, record_id};
 use super::staged::Staged;
-use super::teacher_storage::{OwnExercise, RemovedWork, latest_wordings};
+use super::teacher_storage::RemovedWork;
 use super::{Classroom, ClassroomState};
 use crate::app::effects::Effect;
 use crate::app::labs::storage::RecordKind;

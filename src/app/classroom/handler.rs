@@ -2,7 +2,7 @@
 //! frame.
 
 use crate::app::classroom::gradebook::{Catalog, InputOutcome};
-use crate::app::classroom::teacher_storage::OwnExercise;
+use crate::app::classroom::saved_exercise::OwnExercise;
 use crate::app::classroom::{Classroom, STATE_KEY};
 use crate::app::context::Context;
 use crate::app::effects::Effect;

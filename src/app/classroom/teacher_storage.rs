@@ -4,6 +4,7 @@
 //! exercise. An exercise draft and removed hand-ins last as long as the browser tab.
 
 use super::draft::ExerciseDraft;
+use super::saved_exercise::{OwnExercise, latest_wordings};
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::{BrowserState, Effect};
 use crate::app::labs::storage::{RecordKind, SavedRecord};
@@ -48,21 +49,6 @@ impl RemovedWork {
         let text = exercise.filter(|own| own.id == OWN).map(|own| own.text.clone());
         RemovedWork { title, text, hand_ins }
     }
-}
-
-/// A teacher's own exercise, as opposed to a built-in one.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct OwnExercise {
-    /// The digest by which hand-ins refer to the exercise.
-    pub digest: String,
-    /// The title that is shown.
-    pub title: String,
-    /// The text of the exercise file.
-    pub text: String,
-}
-
-impl SavedRecord for OwnExercise {
-    const KIND: RecordKind = RecordKind::Exercise;
 }
 
 /// The stored form of a teacher's own class.
@@ -142,16 +128,6 @@ impl ClassroomHandler<'_> {
         self.classroom.change.exercises.put(self.storage, digest, exercise, earlier);
         self.load_exercises();
     }
-}
-
-/// Of two copies with one digest, which differ only in wording, the later counts.
-pub(super) fn latest_wordings(copies: Vec<OwnExercise>) -> Vec<OwnExercise> {
-    let mut exercises: Vec<OwnExercise> = Vec::new();
-    for saved in copies {
-        exercises.retain(|other| other.digest != saved.digest);
-        exercises.push(saved);
-    }
-    exercises
 }
 
 impl ExerciseDraft {

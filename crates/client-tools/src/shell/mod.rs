@@ -46,10 +46,11 @@ mod wrappers;
 
 #[doc(hidden)]
 pub use interactive::{NOTE_PREFIX, not_simulated, note};
-pub use parse::outline::{Outline, outline};
+pub use parse::outline::outline;
 pub use program_name::program;
 #[doc(hidden)]
 pub use session::{ProgramCall, ShellSession, is_incomplete, literal_command};
+pub use syntax::Outline;
 pub use tape::{Syscall, SyscallResult};
 pub use tools::is_program;
 #[doc(hidden)]

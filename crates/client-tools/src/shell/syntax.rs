@@ -1,5 +1,6 @@
 //! The syntax tree of a shell script: lists, pipelines, commands, and words that are expanded at run time.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 /// A sequence of commands.
@@ -215,4 +216,15 @@ pub(super) fn unescaped(letter: char) -> char {
         'e' => '\u{1b}',
         other => other,
     }
+}
+
+/// The byte ranges of the parts of a script.
+#[derive(Clone, Debug, Default)]
+pub struct Outline {
+    /// Each comment, from its `#` on.
+    pub comments: Vec<Range<usize>>,
+    /// The assignments and words of each simple command, without its redirections.
+    pub commands: Vec<Vec<Range<usize>>>,
+    /// The lines of each here-document.
+    pub documents: Vec<Range<usize>>,
 }

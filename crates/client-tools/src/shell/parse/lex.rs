@@ -4,8 +4,7 @@
 //! here-document is read at its `<<` operator, and skipped when the lexer reaches its lines.
 
 use super::SyntaxError;
-use super::outline::Outline;
-use crate::shell::syntax::{CommandList, ParameterOp, Word, WordPart, unescaped};
+use crate::shell::syntax::{CommandList, Outline, ParameterOp, Word, WordPart, unescaped};
 use std::collections::BTreeMap;
 
 /// A piece of a script.

@@ -2,18 +2,8 @@
 
 use super::lex::Lexer;
 use super::parse_all;
+use crate::shell::syntax::Outline;
 use std::ops::Range;
-
-/// The byte ranges of the parts of a script.
-#[derive(Clone, Debug, Default)]
-pub struct Outline {
-    /// Each comment, from its `#` on.
-    pub comments: Vec<Range<usize>>,
-    /// The assignments and words of each simple command, without its redirections.
-    pub commands: Vec<Vec<Range<usize>>>,
-    /// The lines of each here-document.
-    pub documents: Vec<Range<usize>>,
-}
 
 /// The outline of a script, up to its first syntax error.
 pub fn outline(text: &str) -> Outline {

@@ -71,14 +71,14 @@ pub(super) fn section(
 #[component]
 fn BackupNote(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
     let onclick = super::send(on_msg, ClassroomMsg::Gradebook(GradebookMsg::Backup));
-    let saves_backup = use_context_parts().teacher.iter().any(|it| it.saves_backup);
+    if !use_context_parts().teacher.iter().any(|it| it.saves_backup) {
+        return Html::from("");
+    }
     html! {
-        if saves_backup {
-            <p class="row-of grade-backup">
-                <span class="sec" id="grade-backup">{ word(*lang, "gradebook-backup-says") }</span>
-                <button class="btn bare" aria-describedby="grade-backup" {onclick}>{ word(*lang, "gradebook-backup") }</button>
-            </p>
-        }
+        <p class="row-of grade-backup">
+            <span class="sec" id="grade-backup">{ word(*lang, "gradebook-backup-says") }</span>
+            <button class="btn bare" aria-describedby="grade-backup" {onclick}>{ word(*lang, "gradebook-backup") }</button>
+        </p>
     }
 }
 
