@@ -13,21 +13,22 @@ use crate::publish::{loopback_ports, ports_to, publish};
 use crate::setup::Setup;
 use crate::source::{ClusterSource, LabArgs};
 use crate::state;
+use crate::terminal;
 use slotlab::cli::pins;
 use slotlab::compose::server_choice::{self, ServerChoice};
 use slotlab::compose::{self, Files, Severity};
 use slotlab::i18n::Lang;
-use slotlab::internal::diagnostic::LoadedProject;
+use slotlab::internal::diagnostic::{Diagnostic, LoadedProject};
 use slotlab::model::Profile;
-use slotlab::model::Spec;
 use slotlab::model::spec::{ContainerIx, Program};
+use slotlab::model::{Config, Spec};
 use slotlab::primitives::{Time, quote};
 use slotlab::redact::{mask_diagnostics, mask_line};
 use slotlab::script;
 use slotlab::sim::{Action, Place};
 use slotlab::what_if::Host;
 use std::collections::BTreeMap;
-use std::net::{SocketAddr, SocketAddrV4};
+use std::net::{IpAddr, SocketAddr, SocketAddrV4};
 use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -44,6 +45,8 @@ pub(crate) struct PortMap {
 #[derive(Debug)]
 pub(crate) struct ServePlan {
     pub(crate) spec: Spec,
+    /// The address of this machine on which the ports are opened.
+    pub(crate) bind: IpAddr,
     pub(crate) port_maps: Vec<PortMap>,
     /// With `--publish`, the port of each server. A container that Compose creates again no longer
     /// publishes it, and is then reached at its own address.
@@ -87,7 +90,8 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
             simulated_address: there,
         })
         .collect();
-    if port_maps.is_empty() {
+    let awaits_servers = setup.is_some() && spec.containers.is_empty();
+    if port_maps.is_empty() && !awaits_servers {
         return Err(
             "no client port of a server is published, so nothing could connect; --publish \
                     opens one for each"
@@ -96,7 +100,7 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     }
     let publishes = matches!(&options.source, ClusterSource::Lab(lab) if lab.publish);
     let kept_ports = if publishes { server_ports(&spec) } else { BTreeMap::new() };
-    Ok(ServePlan { spec, port_maps, kept_ports, create, setup, hosts })
+    Ok(ServePlan { spec, bind: options.bind, port_maps, kept_ports, create, setup, hosts })
 }
 
 /// Builds the servers of `--nodes`. A directive on the command line applies even if it would be ignored in a
@@ -132,7 +136,9 @@ fn unquoted(value: &str) -> String {
 fn report_ignored(names: &[String]) {
     if !names.is_empty() {
         let names = names.join(", ");
-        eprintln!("slotlab: left out, as they differ by node or are not simulated: {names}");
+        terminal::log_line(format_args!(
+            "slotlab: left out, as they differ by node or are not simulated: {names}"
+        ));
     }
 }
 
@@ -177,7 +183,20 @@ pub(crate) fn read_lab(
     }
     let setup = Setup::read_for_project(setup, &mut files, &caller, lang)?;
     let LoadedProject { reading, mut diagnostics } = LoadedProject::read_for(&caller, &files, None);
+    if setup.is_some() && files.compose_file().is_none() {
+        // The script starts the servers.
+        let empty = Spec::loopback(reading.lab.starts(), &Config::default(), &[]);
+        return Ok(Lab {
+            spec: Spec { project: reading.lab.project, ..empty },
+            files,
+            caller,
+            setup,
+        });
+    }
     mask_diagnostics(&mut diagnostics, reading.spec.as_ref());
+    if setup.is_none() && diagnostics.iter().any(Diagnostic::is_about_missing_file) {
+        suggest_setup(&files);
+    }
     diagnostics.into_iter().for_each(|diagnostic| notes.add_diagnostic(diagnostic, lang));
     if let (None, Some(setup)) = (&reading.spec, &setup) {
         // The script may have failed before it generated the project.
@@ -188,6 +207,19 @@ pub(crate) fn read_lab(
         publish(&mut spec);
     }
     Ok(Lab { spec, files, caller, setup })
+}
+
+/// Names a script of the project that starts it, and may therefore write a file that is missing.
+fn suggest_setup(files: &Files) {
+    let starts = |text: &str| {
+        ["docker compose", "docker-compose", "docker run"].iter().any(|it| text.contains(it))
+    };
+    if let Some((path, _)) = files.iter().find(|(path, text)| path.ends_with(".sh") && starts(text))
+    {
+        terminal::warn(&format!(
+            "if the project is started with its script {path}, pass that with --setup"
+        ));
+    }
 }
 
 /// The ports of the host that lead to a server's client port, with the address that they have there.

@@ -12,6 +12,7 @@ pub(crate) use feedback::FeedbackArgs;
 pub(crate) use roster::RosterArgs;
 
 use crate::progress;
+use crate::terminal;
 use slotlab::i18n::Lang;
 use slotlab::internal::roster::{replace_grades, upload_advice};
 use slotlab::internal::{lesson, submitters};
@@ -104,7 +105,7 @@ fn output(options: &GradeOptions) -> Result<(String, ExitCode), String> {
         }
         if roster.upload {
             // The file has no place for the gradebook's notes, such as an opened solution.
-            eprint!("{}\n{account}", gradebook::plain_text(lang, &grader));
+            terminal::log(format_args!("{}\n{account}", gradebook::plain_text(lang, &grader)));
             return Ok((upload(options, &grader)?, ExitCode::SUCCESS));
         }
     }
@@ -119,7 +120,7 @@ fn output(options: &GradeOptions) -> Result<(String, ExitCode), String> {
         (.., false) => gradebook::plain_text(lang, &grader),
     });
     if options.csv || options.feedback.links {
-        eprint!("{account}");
+        terminal::log(&account);
         return Ok((table, code));
     }
     Ok((format!("{table}\n{account}"), code))
@@ -133,7 +134,7 @@ fn upload(options: &GradeOptions, grader: &Grader) -> Result<String, String> {
     let advice = upload_advice(options.lang, grader, site.is_some());
     let csv = gradebook::upload_csv(options.lang, grader, site)
         .map_err(|reason| format!("{reason}\n{advice}").trim_end().to_owned())?;
-    eprintln!("{advice}");
+    terminal::log_line(&advice);
     Ok(csv)
 }
 

@@ -6,6 +6,9 @@
 //!
 //! All input reaches the simulation as an `Action` at a simulated time, and is recorded.
 
+// `eprintln!` panics when the reader has closed the pipe.
+#![warn(clippy::print_stderr)]
+
 mod addresses;
 mod args;
 mod boot;
@@ -43,7 +46,7 @@ fn main() -> ExitCode {
     let words: Vec<_> = std::env::args_os().skip(1).collect();
     match args::read(&words).and_then(|command| run(command).map_err(Rejection::Other)) {
         Ok(code) => return code,
-        Err(Rejection::Other(message)) => eprintln!("slotlab: {message}"),
+        Err(Rejection::Other(message)) => terminal::log_line(format_args!("slotlab: {message}")),
         Err(Rejection::Usage(error)) => {
             // The reader may have closed the pipe.
             _ = error.print();

@@ -1,6 +1,7 @@
 //! Warnings, hints and errors about the input. `serve` prints them at once; an analysis holds them back until it has
 //! printed its result.
 
+use crate::terminal;
 use slotlab::compose::Severity;
 use slotlab::i18n::Lang;
 use slotlab::internal::diagnostic::Diagnostic;
@@ -50,10 +51,18 @@ impl Notes {
 
     /// Whether a buffered error of the project can explain why a server does not run.
     pub(crate) fn has_server_error(&self) -> bool {
+        self.has_error_that(|it| !it.is_about_creation())
+    }
+
+    pub(crate) fn has_error(&self) -> bool {
+        self.has_error_that(|_| true)
+    }
+
+    fn has_error_that(&self, holds: fn(&Diagnostic) -> bool) -> bool {
         let Notes::Held(all) = self else { return false };
         let all = all.lock().unwrap_or_else(PoisonError::into_inner);
         let mut diagnostics = all.iter().filter_map(|note| note.diagnostic.as_ref());
-        diagnostics.any(|it| it.severity() == Severity::Error && !it.is_about_creation())
+        diagnostics.any(|it| it.severity() == Severity::Error && holds(it))
     }
 
     /// Removes and returns the project's errors among the buffered notes.
@@ -66,7 +75,7 @@ impl Notes {
 
     fn push(&self, note: Note) {
         match self {
-            Notes::Printed => eprintln!("{}", note.line()),
+            Notes::Printed => terminal::log_line(note.line()),
             Notes::Held(all) => all.lock().unwrap_or_else(PoisonError::into_inner).push(note),
         }
     }

@@ -1,5 +1,6 @@
 //! Progress on standard error: a bar in a terminal, or lines in a log.
 
+use crate::terminal;
 use std::io::{IsTerminal, stderr};
 
 const WIDTH: usize = 30;
@@ -14,7 +15,7 @@ pub(crate) fn show(progress: Option<(usize, usize)>) {
         format!("[{:width$}] {done}/{of}", "#".repeat(done * width / of.max(1)))
     };
     if stderr().is_terminal() {
-        eprint!("\r\x1b[K{}", progress.map(bar).unwrap_or_default());
+        terminal::log(format_args!("\r\x1b[K{}", progress.map(bar).unwrap_or_default()));
     }
 }
 
@@ -22,7 +23,7 @@ pub(crate) fn show(progress: Option<(usize, usize)>) {
 pub(crate) fn show_or_log(label: &str, progress: Option<(usize, usize)>) {
     show(progress);
     if let Some((done, of)) = progress.filter(|it| is_logged(*it) && !stderr().is_terminal()) {
-        eprintln!("{label} {done}/{of}");
+        terminal::log_line(format_args!("{label} {done}/{of}"));
     }
 }
 

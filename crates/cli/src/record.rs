@@ -2,6 +2,7 @@
 //! and `export`.
 
 use crate::output;
+use crate::terminal;
 use slotlab::compose::labs::{self, ReadyLab};
 use slotlab::export;
 use slotlab::i18n::Lang;
@@ -75,7 +76,9 @@ impl Recorder {
     fn end(&mut self, world: &World) {
         (self.recording, self.bytes_left) = (self.snapshot(world), None);
         let count = self.recording.actions.len();
-        eprintln!("slotlab: the recording is full and ends here, after {count} actions");
+        terminal::log_line(format_args!(
+            "slotlab: the recording is full and ends here, after {count} actions"
+        ));
     }
 
     /// The redacted recording up to now, or up to the point where it became full. All events that are due now must have been
@@ -127,9 +130,18 @@ pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
     let recording = Recording::read(&text).map_err(|why| named(error_message(&why)))?;
     let address = link(&redact(recording).0, page).map_err(named)?;
     if let Some(warning) = length_warning(Lang::En, &address) {
-        eprintln!("slotlab: {warning}");
+        terminal::log_line(format_args!("slotlab: {warning}"));
     }
     Ok(address + "\n")
+}
+
+/// The input's name in an error. A link is cut short, so that the reason stays in view.
+fn name(path: &Path) -> String {
+    const MAX_LINK_CHARS: usize = 60;
+    let text = path.to_string_lossy();
+    let end =
+        text.char_indices().nth(MAX_LINK_CHARS).filter(|_| !path.exists() && text.contains('#'));
+    end.map_or_else(|| text.to_string(), |(at, _)| format!("{}…", &text[..at]))
 }
 
 fn error_message(why: &RecordingError) -> String {
@@ -141,7 +153,7 @@ fn error_message(why: &RecordingError) -> String {
 /// `slotlab replay`: replays a recorded file or link, and prints its log, a summary of each failure, and its final
 /// fingerprint. It then fails if that differs from the recorded fingerprint.
 pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Result<(), String> {
-    let named = |why: String| format!("{}: {why}", path.display());
+    let named = |why: String| format!("{}: {why}", name(path));
     let recording = read(path).map_err(named)?;
     let Played { world, log, services } = play(&recording).map_err(|why| named(why.to_string()))?;
     let mut said = String::new();
@@ -165,7 +177,7 @@ pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Resu
 
 /// `slotlab export`: writes a recorded run as a project folder for real containers.
 pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
-    let recording = read(path).map_err(|why| format!("{}: {why}", path.display()))?;
+    let recording = read(path).map_err(|why| format!("{}: {why}", name(path)))?;
     let setting = recording.setting.as_deref();
     let ready = setting.and_then(|setting| labs::find(&setting.ready)).map(ReadyLab::files);
     let files = ready.or_else(|| Some(setting?.files.clone())).unwrap_or_default();
@@ -178,7 +190,7 @@ pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     let mut files = export::folder(&files, run.world(), run.log(), Lang::En);
     files.push((export::TRANSCRIPT.into(), transcript(Lang::En, &run)));
     output::write_new(files.into_iter().map(|(name, text)| (folder.join(name), text)).collect())?;
-    eprintln!("slotlab: wrote {}", folder.display());
+    terminal::log_line(format_args!("slotlab: wrote {}", folder.display()));
     Ok(())
 }
 

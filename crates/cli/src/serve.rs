@@ -5,10 +5,11 @@ use crate::args::ServeOptions;
 use crate::boot::{self, PortMap, ServePlan};
 use crate::host::Host;
 use crate::source::ClusterSource;
+use crate::terminal;
 use crate::world::{Simulation, SocketEvent};
 use crate::{output, signals, sockets};
 use slotlab::internal::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
-use std::io::{self, Write};
+use std::io;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::mpsc;
 use std::thread;
@@ -57,15 +58,13 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     // If the simulation thread has already stopped, joining it reports why.
     _ = to_world.send(SocketEvent::Stop);
     let (record, world) = world.join().map_err(|_| "the simulation panicked")?;
-    // After a hangup there is no terminal to print to.
     if let Some(path) = &options.record {
-        _ = writeln!(io::stderr(), "slotlab: {}", record.save(&world, path)?);
+        terminal::log_line(format_args!("slotlab: {}", record.save(&world, path)?));
     }
     if world.nodes().any(|(_, node)| exceeds_eviction_samples(node.config())) {
-        _ = writeln!(
-            io::stderr(),
+        terminal::log_line(format_args!(
             "slotlab: maxmemory-samples was limited to {MAX_EVICTION_SAMPLES} keys per eviction"
-        );
+        ));
     }
     Ok(())
 }
@@ -104,15 +103,17 @@ fn probe(address: SocketAddr) -> io::Result<TcpSocket> {
 
 fn print_startup_banner(plan: &ServePlan, control: SocketAddr, options: &ServeOptions) {
     if options.translates_addresses() {
-        eprintln!("slotlab: clients are given these addresses in place of the simulated ones:");
+        terminal::log_line(format_args!(
+            "slotlab: clients are given these addresses in place of the simulated ones:"
+        ));
         for line in addresses::describe(&plan.spec, options.bind, &plan.kept_ports) {
-            eprintln!("slotlab:   {line}");
+            terminal::log_line(format_args!("slotlab:   {line}"));
         }
     } else if options.announced_addresses {
-        eprintln!(
+        terminal::log_line(format_args!(
             "slotlab: warning: --announced-addresses: a client that follows a redirection leaves the \
              simulation, and may write to a real server at that address"
-        );
+        ));
     }
     let listen_addresses: Vec<String> = plan
         .port_maps
@@ -129,11 +130,13 @@ fn print_startup_banner(plan: &ServePlan, control: SocketAddr, options: &ServeOp
     let line = format!(
         "slotlab: serving {listen_addresses} (seed {seed}){separator}control port {control}\n"
     );
-    eprint!("{line}");
+    terminal::log(&line);
     if let Some(first) = plan.port_maps.first() {
         let (ip, port) = (first.listen_address.ip(), first.listen_address.port());
         let follow = if options.announced_addresses { "" } else { " -c" };
-        eprintln!("slotlab: try  redis-cli{follow} -h {ip} -p {port}    Ctrl-C to stop");
+        terminal::log_line(format_args!(
+            "slotlab: try  redis-cli{follow} -h {ip} -p {port}    Ctrl-C to stop"
+        ));
     }
 }
 

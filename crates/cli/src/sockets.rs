@@ -5,6 +5,7 @@
 //! written to the socket. There is backpressure: a client that sends faster than the simulation can process is not read
 //! from, and one that connects faster is not accepted.
 
+use crate::terminal;
 use crate::world::{PortChange, ReplyChannel, SocketEvent, SocketId};
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -91,7 +92,7 @@ async fn accept_connections(
     socket_permits: Arc<Semaphore>,
 ) {
     if let Err(error) = &bound {
-        eprintln!("slotlab: {here}: {error}; trying again");
+        terminal::log_line(format_args!("slotlab: {here}: {error}; trying again"));
     }
     let listener = loop {
         if let Ok(listener) = bound {

@@ -1,6 +1,7 @@
 //! Prints text that is wrapped to the terminal.
 
 use slotlab::internal::report::wrap;
+use std::fmt::Display;
 use std::io::{IsTerminal, Write, stdout};
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -51,7 +52,16 @@ pub(crate) fn warn(text: &str) {
 pub(crate) fn print_to_stderr(text: &str) {
     let text = wrapped(text);
     PRINTED_LINES.fetch_add(text.lines().count(), Ordering::Relaxed);
-    eprint!("{text}");
+    log(&text);
+}
+
+/// Writes to standard error in one piece, without wrapping. Errors are ignored, since the reader may have gone.
+pub(crate) fn log(text: impl Display) {
+    _ = std::io::stderr().write_all(text.to_string().as_bytes());
+}
+
+pub(crate) fn log_line(text: impl Display) {
+    log(format_args!("{text}\n"));
 }
 
 /// How many lines of the screen these functions have used.

@@ -13,6 +13,7 @@ mod site;
 pub(crate) mod stills;
 mod update;
 
+use crate::terminal;
 use crate::text_file;
 use markdown::Document;
 use rayon::prelude::*;
@@ -65,7 +66,11 @@ impl Problem {
 
     fn report(&self, path: &Path) {
         let line = self.line.map(|index| format!(":{}", index + 1)).unwrap_or_default();
-        eprintln!("slotlab: {}{line}: {}", path.display(), self.message.trim_end());
+        terminal::log_line(format_args!(
+            "slotlab: {}{line}: {}",
+            path.display(),
+            self.message.trim_end()
+        ));
     }
 }
 
@@ -91,7 +96,10 @@ pub(crate) fn run(options: &TestOptions) -> ExitCode {
         Ok(Outcome::Passed(report)) => print(report, 0),
         Ok(Outcome::Failed(report)) => print(report, 1),
         Ok(Outcome::NothingToTest(reason)) => {
-            eprintln!("slotlab: {}: nothing to test: {reason}", path.display());
+            terminal::log_line(format_args!(
+                "slotlab: {}: nothing to test: {reason}",
+                path.display()
+            ));
             None
         }
         Err(problem) => {

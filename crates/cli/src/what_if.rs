@@ -300,9 +300,9 @@ fn save_all(
             id.replace(|letter: char| !letter.is_alphanumeric() && !".+_".contains(letter), "-");
         match recording {
             Some(recording) => _ = files.insert(folder.join(name + ".json"), recording.to_json()),
-            None => eprintln!(
+            None => terminal::log_line(format_args!(
                 "slotlab: {id} is not saved: it ends differently without the real passwords"
-            ),
+            )),
         }
     }
     output::write_new(files)
@@ -318,7 +318,10 @@ fn compare(
     let mut comparison = Comparison::new(cluster, seeds, setting, values, case, pause)?;
     finish(&mut comparison, options)?;
     if matches!(options.format, Format::Csv | Format::Svg) {
-        comparison.notes(options.lang).iter().for_each(|note| eprintln!("slotlab: {note}"));
+        comparison
+            .notes(options.lang)
+            .iter()
+            .for_each(|note| terminal::log_line(format_args!("slotlab: {note}")));
     }
     let output = match options.format {
         Format::Json => comparison.to_json(),
@@ -346,7 +349,7 @@ fn search(
     }
     let link = recording.and_then(|recording| {
         let link = record::link(&recording, page)
-            .inspect_err(|why| eprintln!("slotlab: {why} (--record FILE)"));
+            .inspect_err(|why| terminal::log_line(format_args!("slotlab: {why} (--record FILE)")));
         link.ok().map(|link| link.trim_end().to_owned())
     });
     let output = match options.format {

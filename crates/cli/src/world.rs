@@ -194,6 +194,8 @@ pub(crate) struct Simulation {
     connections: BTreeMap<SocketId, RealConnection>,
     sockets: BTreeMap<ClientId, SocketId>,
     ports: Vec<(PortMap, bool)>,
+    /// See [`ServePlan::bind`].
+    bind: std::net::IpAddr,
     /// See [`ServePlan::kept_ports`].
     kept_ports: BTreeMap<ContainerIx, u16>,
     /// Whether address translation begins when a node leaves the address that is served.
@@ -230,6 +232,7 @@ impl Simulation {
             connections: BTreeMap::new(),
             sockets: BTreeMap::new(),
             ports: plan.port_maps.iter().map(|&port_map| (port_map, false)).collect(),
+            bind: plan.bind,
             kept_ports: plan.kept_ports.clone(),
             translates_new_addresses: false,
             port_changes,

@@ -18,6 +18,7 @@ mod findings;
 mod gaps;
 mod grade;
 mod hostile;
+mod inputs;
 mod limits;
 mod manual;
 mod memory;

@@ -137,7 +137,6 @@ fn orders_say_what_is_wrong_with_them() {
     assert_eq!(said(&["kill"]), "ERR usage: kill <node>...");
     assert_eq!(said(&["run", "2s"]), "ERR time follows the clock here: no run");
     assert_eq!(said(&["speed", "fast"]), "ERR the speed must be between 0 and 100000");
-    assert_eq!(said(&["clock", "x"]), "ERR usage: SLOTLAB CLOCK");
     assert_eq!(said(&["story"]), "Nothing has failed yet.");
     assert_eq!(said(&["speed", "4"]), "OK");
     assert_eq!(said(&["speed"]), "4");
@@ -224,4 +223,67 @@ fn a_wrong_command_line_is_told_in_a_sentence() {
         "serve --nodes 9 --port 60000",
         "client ports and bus ports (10000 higher) must be below 65536",
     );
+}
+
+/// The forms that a line of the help allows, with a sample for each placeholder.
+fn forms(usage: &str, [a, b]: [&str; 2]) -> Vec<String> {
+    let (name, args) = usage.split_once(' ').unwrap_or((usage, ""));
+    let own: &[&str] = match name {
+        "CLOCK" if !args.is_empty() => {
+            &["A ahead 5s", "A back 5s", "A fast 10", "A slow 10", "A right"]
+        }
+        "NEW-ADDRESS" => &["A", "A no-disk", "all", "all no-disk"],
+        "DOCKER" => &["ps"],
+        "SH" => &["echo a"],
+        "ANSWER" => &["yes"],
+        "SPEED" => &["", "2"],
+        "SCRIPT" => &["heal"],
+        "RECORD" => &["", "link", "link http://localhost/"],
+        "STORY" => &["", "chapters"],
+        "ADD" => &["", "A"],
+        "BEGIN" => &["A ping", "A -c get a"],
+        "APPLICATION" => {
+            &["", "client jedis incr n count 2 every 1s keys 2 seed 1 wait 1 at A via Z"]
+        }
+        "DROP" => &["Bus(Ping)"],
+        "DELAY" => &["1ms Bus(Ping)"],
+        "LATENCY" => &["1ms 0us"],
+        _ => &[args],
+    };
+    let samples = [
+        ("<place>... | <place>... [bus|clients]", "A | Z bus"),
+        ("<node>...", "A"),
+        ("<node>", "A"),
+        ("<span>", "1ms"),
+        ("<per mille>", "5"),
+        ("A", a),
+        ("Z", b),
+    ];
+    let fill =
+        |form: &&str| samples.iter().fold(form.to_string(), |it, (from, to)| it.replace(from, to));
+    own.iter().map(fill).map(|it| format!("{name} {it}")).collect()
+}
+
+#[test]
+fn every_form_in_the_help_is_understood() {
+    if skipped(&[Need::Cli]) {
+        return;
+    }
+    let served = Served::start(6, &["--replicas", "1"]);
+    let help = served.order(served.port, &["help"]);
+    let [replica, other] = [5, 4].map(|it| (served.port + it).to_string());
+    let usages = help.lines().skip(1).filter(|it| !it.starts_with(' ') && !it.is_empty());
+    let mut all: Vec<_> = usages.flat_map(|it| forms(it, [&replica, &other])).collect();
+    // These change the node that takes the commands, so they come last.
+    all.sort_by_key(|it| {
+        it.contains(" all") || it.starts_with("POWER-OFF") || it.starts_with("LOSE-POWER")
+    });
+    assert!(60 < all.len(), "{all:?}");
+    for form in all {
+        let reply = served.order(served.port, &form.split_whitespace().collect::<Vec<_>>());
+        let is_misread = ["usage", "there is no directive", "time follows"]
+            .iter()
+            .any(|it| reply.starts_with(&format!("ERR {it}")));
+        assert!(!is_misread && !form.contains('<'), "{form}: {reply}");
+    }
 }

@@ -11,7 +11,7 @@ mod startup;
 mod terminal;
 
 pub use findings::{Findings, project_error};
-pub use startup::{missing_servers, start_error};
+pub use startup::{creation_error, missing_servers, start_error};
 
 use super::remedy::{Remedies, Source};
 use super::service::DowntimeMeter;

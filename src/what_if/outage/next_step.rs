@@ -10,7 +10,7 @@ use crate::model::Spec;
 use crate::model::message::Flags;
 use crate::model::spec::{ContainerIx, Server};
 use crate::model::topology::NodeLine;
-use crate::paste::internal::has_whole_layout;
+use crate::paste::internal::{blocking_gaps, has_whole_layout};
 use crate::primitives::quote::for_shell;
 use crate::what_if::listing;
 
@@ -102,7 +102,10 @@ impl NextStep {
                 let host = pod.unwrap_or(&host).trim_matches(['[', ']']);
                 Some(for_shell(&format!("{host}:{port}")))
             };
-            let nodes: Vec<String> = spec.servers().filter_map(address).collect();
+            let mut nodes: Vec<String> = spec.servers().filter_map(address).collect();
+            for (_, omitted) in blocking_gaps(spec).iter().filter(|it| it.0 == Gap::Omitted) {
+                nodes.extend(omitted.split(", ").filter(|it| !it.contains('…')).map(for_shell));
+            }
             format!("for node in {}; do\n{COLLECT}", nodes.join(" "))
         })
     }
@@ -203,7 +206,7 @@ fn possible_causes(wording: Wording<'_>, spec: &Spec, diagnosis: &Diagnosis) -> 
 fn usual_remedies(cause: &Cause) -> Option<&'static str> {
     Some(match cause {
         Cause::Gap { gap: Gap::HalfOpen, .. } | Cause::OpenSlot { .. } => "outage-usual.open-slot",
-        Cause::Gap { gap: Gap::NoMaster, .. }
+        Cause::Gap { gap: Gap::NoMaster | Gap::Omitted, .. }
         | Cause::UncoveredSlots { .. }
         | Cause::NoReplica { .. } => "outage-usual.slots",
         Cause::NoPod { .. }

@@ -1,13 +1,13 @@
-//! Finds out why a server of a project does not run, where only the simulation shows that and not the project's files.
+//! Finds out why a server of a project does not run or its cluster is not created, where only the simulation shows that and not the project's files.
 
 use crate::compose::FilePlace;
 use crate::internal::diagnostic::{Diagnostic, DiagnosticCode};
 use crate::model::Spec;
-use crate::model::spec::ContainerIx;
+use crate::model::spec::{Container, ContainerIx, Program};
 use crate::node::log::Level;
 use crate::primitives::{Seed, Time};
 use crate::redact::Secrets;
-use crate::sim::{Entry, Life, What, Who, World};
+use crate::sim::{ContainerState, Entry, Life, What, Who, World};
 
 /// How many of a container's last messages are quoted. Redis often logs the cause, and then that it aborts.
 const QUOTED_MESSAGES: usize = 2;
@@ -55,6 +55,30 @@ pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic 
     let last = messages[messages.len().saturating_sub(QUOTED_MESSAGES)..].join(" ");
     let last = Secrets::of(spec, Vec::new()).mask(&last);
     Diagnostic::container_exits(FilePlace::default(), service(ix), code, &last)
+}
+
+/// Why a project that has a `redis-cli` or a script for that has no cluster at `until`: the container has failed, or
+/// still waits.
+pub fn creation_error(spec: &Spec, until: Time) -> Option<Diagnostic> {
+    let mut world = World::new(spec, Seed(1));
+    world.run_until(until, &mut ());
+    let error = |(ix, container): (ContainerIx, &Container)| {
+        let output: Vec<String> = world.container_output(ix).into_iter().map(|it| it.1).collect();
+        let last = output.iter().rfind(|it| it.contains(char::is_alphabetic))?;
+        let (last, service) = (Secrets::of(spec, Vec::new()).mask(last), container.service.clone());
+        let (code, status) = match world.state(ix) {
+            ContainerState::Exited(0) => return None,
+            ContainerState::Exited(status) => (DiagnosticCode::JobFails, status.to_string()),
+            _ => (DiagnosticCode::JobWaits, String::new()),
+        };
+        let args = vec![("service", service), ("code", status), ("text", last.trim().to_owned())];
+        Some(Diagnostic { at: FilePlace::default(), code, args })
+    };
+    let is_job = |it: &(ContainerIx, &Container)| {
+        matches!(it.1.program, Program::Cli { .. } | Program::Shell(_))
+            && spec.containers.iter().all(|other| other.inside != Some(it.0))
+    };
+    world.container_ixs().zip(&spec.containers).filter(is_job).find_map(error)
 }
 
 /// The container in which a program runs.

@@ -150,7 +150,21 @@ pub(super) fn why(lang: Lang, cluster: &Cluster, worst: &Outcome, is_split: bool
         };
         text(lang, &format!("{id}.{attribute}"), &args)
     };
-    worst.causes.iter().map(why).collect()
+    let lacks_majority = worst.causes.iter().any(|it| matches!(it, Cause::NoMajority { .. }));
+    worst
+        .causes
+        .iter()
+        .map(why)
+        .chain(empty_masters(lang, cluster).filter(|_| lacks_majority))
+        .collect()
+}
+
+/// Names the masters that a count of masters leaves out, because they have no vote.
+pub(super) fn empty_masters(lang: Lang, cluster: &Cluster) -> Option<String> {
+    let empty = cluster.members.iter().filter(|it| it.master.is_none() && !it.has_slots());
+    let names: Vec<&str> = empty.map(|it| it.name.as_str()).collect();
+    let args = [("count", names.len().into()), ("nodes", names.join(", ").into())];
+    (!names.is_empty()).then(|| text(lang, "what-if-empty-masters", &args))
 }
 
 /// Why the worst run of a case ends as it does.

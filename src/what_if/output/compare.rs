@@ -165,7 +165,7 @@ impl Comparison {
         rows.iter()
             .filter_map(failed)
             .chain(client_notes(lang, self))
-            .chain(is_same.then(|| word(lang, "what-if-no-effect")))
+            .chain(is_same.then(|| without_effect(lang, &self.setting)))
             .collect()
     }
 
@@ -231,4 +231,14 @@ impl Comparison {
         }
         csv_of(&lines)
     }
+}
+
+/// Why the values of a setting make no difference.
+fn without_effect(lang: Lang, setting: &str) -> String {
+    if ["replica-priority", "slave-priority"].iter().any(|it| setting.eq_ignore_ascii_case(it)) {
+        return ["", ".meaning", ".mend"]
+            .map(|it| word(lang, &format!("remark-replica-priority{it}")))
+            .join(" ");
+    }
+    word(lang, "what-if-no-effect")
 }

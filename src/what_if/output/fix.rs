@@ -2,7 +2,7 @@
 
 mod warnings;
 
-use super::case::{CaseJson, case_json, causes, reason};
+use super::case::{CaseJson, case_json, causes, empty_masters, reason};
 use super::columns::Layout;
 use super::headline::{exceeded, guessed_hosts};
 use super::wrap::wrap;
@@ -128,7 +128,13 @@ fn limits(lang: Lang, report: &Report) -> Vec<String> {
         (all_move(false), "what-if-fix-no-disks"),
         (causes.any(|it| matches!(it, Cause::SnapshotVersion(_))), "what-if-fix-versions"),
     ];
-    limits.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| word(lang, id)).collect()
+    let empty = empty_masters(lang, cluster).filter(|_| cluster.masters().count() < 3);
+    limits
+        .into_iter()
+        .filter(|(applies, _)| *applies)
+        .map(|(_, id)| word(lang, id))
+        .chain(empty)
+        .collect()
 }
 
 fn remains(tally: &Tally) -> bool {

@@ -31,8 +31,8 @@ remark-invisible-character = { $character ->
     }
     .meaning = The program that reads the file rejects it, on your machine too.
     .mend = { $character ->
-        [utf16] Save the file as UTF-8 without a BOM. Any edit here does that.
-        [bom] Save the file as UTF-8 without a BOM. Any edit here does that.
+        [utf16] Save the file as UTF-8 without a BOM. In the page, any edit does that.
+        [bom] Save the file as UTF-8 without a BOM. In the page, any edit does that.
        *[other] Retype the spaces, here and in the other lines. Text copied from a web page often has these characters.
     }
 remark-encoding-refused = { $encoding ->
@@ -140,7 +140,7 @@ remark-kubernetes-manifest = This is a Kubernetes manifest, not a Compose file.
 remark-no-redis = No service runs redis-server.
     .meaning = There are no nodes, so there is no cluster.
     .mend = Give at least three services a redis image and “cluster-enabled yes”.
-remark-too-many-containers = This project has { $count } containers; the limit is { $limit }.
+remark-too-many-containers = This project has more than { $limit } containers, which is the limit.
     .meaning = Nothing is built.
     .mend = Lower the number of replicas.
 remark-image-missing = Service { $service } has neither “image” nor “build”.
@@ -272,12 +272,21 @@ remark-shell-ends = The shell of { $service } exits while its servers run in the
 remark-container-exits = The container of { $service } exits at the start, with code { $code }. { $text }
     .meaning = The project does not come up as it is written.
     .mend = Correct its variables, command or configuration.
+remark-job-fails = { $service } exits with code { $code }: { $text }
+    .meaning = No cluster is created.
+    .mend = Correct its command, or the servers’ settings.
+remark-job-waits = { $service } never finishes. Its last line is: { $text }
+    .meaning = No cluster is created.
+    .mend = Check the addresses, ports and password that it uses.
+remark-replica-priority = replica-priority has no effect in a cluster.
+    .meaning = Only Sentinel reads it, so even a replica with priority 0 is promoted.
+    .mend = To keep a replica from taking over, set cluster-replica-no-failover yes.
 remark-server-not-started = The server of { $service } never starts.
     .meaning = The project does not come up as it is written.
     .mend = Check its network and the services that it depends on.
 remark-script-line-ends = This script has Windows line ends (CRLF).
     .meaning = The container's shell reads each carriage return as part of a word, so the script fails.
-    .mend = Save it with LF line ends. Any edit here does that. In Git, add “*.sh text eol=lf” to .gitattributes.
+    .mend = Save it with LF line ends. In the page, any edit does that. In Git, add “*.sh text eol=lf” to .gitattributes.
 remark-command-cut = docker compose drops this command from “{ $sign }” on.
     .meaning = No shell runs it, so pipes, redirections and “&&” have no effect.
     .mend = Run it in a shell: sh -c "…".
@@ -287,9 +296,9 @@ remark-tls = TLS is not simulated.
 remark-config-missing = { $file } is not in this project.
     .meaning = Docker creates an empty directory at { $path }; Redis starts with its defaults: port 6379, no cluster mode.
     .mend = Add the file.
-remark-config-not-mounted = Nothing is mounted at { $path }.
+remark-config-not-mounted = The container has no file { $path }.
     .meaning = The server exits: it cannot open its configuration.
-    .mend = Mount the file under “volumes”.
+    .mend = Mount the file under “volumes”, or put it into the folder that is mounted there.
 remark-config-fatal = redis-server rejects “{ $line }”: { $text }
     .meaning = Servers with this line do not start.
     .mend = Correct the line.

@@ -31,8 +31,8 @@ remark-invisible-character = { $character ->
     }
     .meaning = 이 파일을 읽는 프로그램이 거부합니다. 실제 환경에서도 마찬가지입니다.
     .mend = { $character ->
-        [utf16] BOM 없는 UTF-8로 저장하세요. 여기서 파일을 한 번 수정해도 됩니다.
-        [bom] BOM 없는 UTF-8로 저장하세요. 여기서 파일을 한 번 수정해도 됩니다.
+        [utf16] BOM 없는 UTF-8로 저장하세요. 페이지에서는 파일을 한 번 수정해도 됩니다.
+        [bom] BOM 없는 UTF-8로 저장하세요. 페이지에서는 파일을 한 번 수정해도 됩니다.
        *[other] 이 줄과 다른 줄의 공백을 다시 입력하세요. 웹 페이지에서 복사한 글에 흔히 섞여 들어옵니다.
     }
 remark-encoding-refused = { $encoding ->
@@ -140,7 +140,7 @@ remark-kubernetes-manifest = Compose 파일이 아니라 Kubernetes 매니페스
 remark-no-redis = redis-server를 실행하는 서비스가 없습니다.
     .meaning = 노드가 없으니 살펴볼 클러스터도 없습니다.
     .mend = 서비스 세 개 이상에 redis 이미지와 “cluster-enabled yes”를 설정하세요.
-remark-too-many-containers = 컨테이너가 { $count }개입니다. 최대 { $limit }개까지 만듭니다.
+remark-too-many-containers = 컨테이너가 최대 개수인 { $limit }개보다 많습니다.
     .meaning = 아무것도 만들지 않습니다.
     .mend = 복제본 수를 줄이세요.
 remark-image-missing = 서비스 { $service }에 “image”도 “build”도 없습니다.
@@ -272,12 +272,21 @@ remark-shell-ends = { $service }의 셸은 끝나는데 서버는 백그라운�
 remark-container-exits = { $service }의 컨테이너가 시작하자마자 종료 코드 { $code }(으)로 끝납니다. { $text }
     .meaning = 이대로는 프로젝트가 다 뜨지 않습니다.
     .mend = 환경 변수, 명령, 설정을 고치세요.
+remark-job-fails = { $service } 서비스가 종료 코드 { $code }(으)로 끝납니다: { $text }
+    .meaning = 클러스터가 만들어지지 않습니다.
+    .mend = 이 서비스의 명령이나 서버의 설정을 고치세요.
+remark-job-waits = { $service } 서비스가 끝나지 않습니다. 마지막 출력: { $text }
+    .meaning = 클러스터가 만들어지지 않습니다.
+    .mend = 이 서비스가 쓰는 주소, 포트, 비밀번호를 확인하세요.
+remark-replica-priority = replica-priority는 클러스터에서 효과가 없습니다.
+    .meaning = Sentinel만 읽는 설정이므로 우선순위가 0인 레플리카도 승격됩니다.
+    .mend = 레플리카가 승격되지 않게 하려면 cluster-replica-no-failover yes를 설정하세요.
 remark-server-not-started = { $service }의 서버가 끝내 시작되지 않습니다.
     .meaning = 이대로는 프로젝트가 다 뜨지 않습니다.
     .mend = 네트워크와 이 서비스가 기다리는 서비스를 확인하세요.
 remark-script-line-ends = 이 스크립트의 줄 끝이 Windows 방식(CRLF)입니다.
     .meaning = 컨테이너의 셸이 캐리지 리턴을 단어의 일부로 읽어 스크립트가 실패합니다.
-    .mend = 줄 끝을 LF로 저장하세요. 여기서 파일을 한 번 수정해도 됩니다. Git에서는 .gitattributes에 “*.sh text eol=lf”를 추가하세요.
+    .mend = 줄 끝을 LF로 저장하세요. 페이지에서는 파일을 한 번 수정해도 됩니다. Git에서는 .gitattributes에 “*.sh text eol=lf”를 추가하세요.
 remark-command-cut = docker compose는 이 명령에서 “{ $sign }”부터 뒤를 버립니다.
     .meaning = 셸을 거치지 않으므로 파이프, 리디렉션, “&&”가 동작하지 않습니다.
     .mend = sh -c "…" 형태로 셸에서 실행하세요.
@@ -287,9 +296,9 @@ remark-tls = TLS는 시뮬레이션하지 않습니다.
 remark-config-missing = { $file } 파일이 이 프로젝트에 없습니다.
     .meaning = Docker가 { $path }에 빈 폴더를 만들고, Redis는 아무 설정도 읽지 못한 채 기본값(포트 6379, 클러스터 꺼짐)으로 시작합니다.
     .mend = 파일을 추가하세요.
-remark-config-not-mounted = { $path }에 마운트된 것이 없습니다.
+remark-config-not-mounted = 컨테이너에 { $path } 파일이 없습니다.
     .meaning = 서버가 설정 파일을 열지 못하고 종료됩니다.
-    .mend = “volumes”에 파일을 마운트하세요.
+    .mend = “volumes”에 파일을 마운트하거나, 그곳에 마운트된 폴더에 파일을 넣으세요.
 remark-config-fatal = redis-server가 “{ $line }” 줄을 거부합니다: { $text }
     .meaning = 이 줄을 읽는 서버는 시작하지 못합니다.
     .mend = 이 줄을 고치세요.

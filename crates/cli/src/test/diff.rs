@@ -23,6 +23,28 @@ pub(super) struct Mismatch<'a> {
     pub(super) update_error: Option<&'static str>,
 }
 
+/// Why a command that works for the author may fail here.
+fn likely_cause(command: &Command, errors: &[String]) -> Option<&'static str> {
+    let has_program = [" redis-cli ", " valkey-cli ", " redis-server ", " docker "]
+        .iter()
+        .any(|it| command.text.contains(it));
+    let is_stock_file = |error: &String| {
+        error.contains("No such file")
+            && ["/redis.conf", "/valkey.conf"].iter().any(|it| error.contains(it))
+    };
+    if errors.iter().any(is_stock_file) {
+        Some(
+            "the redis.conf that comes with Redis is not simulated. Supply one in a block with file=",
+        )
+    } else if has_program && command.prompt.is_empty() && !errors.is_empty() {
+        Some(
+            "the text before the program may be a prompt that was not recognized. Write “$ ” instead",
+        )
+    } else {
+        None
+    }
+}
+
 /// Compares a command's output with the article. `None` if they agree. `is_unshared` tells whether the block's cluster
 /// name may be mistyped.
 pub(super) fn check<'a>(
@@ -59,6 +81,7 @@ pub(super) fn check<'a>(
     let hang = "the command has not ended. If that is intended, end its output with ^C";
     let mut problems: Vec<_> =
         errors.chain(question).chain(reply.hangs.then(|| hang.to_owned())).collect();
+    problems.extend(likely_cause(command, &reply.comparison.unshown_errors).map(str::to_owned));
     if matches!(command.timing, Timing::Stated(_)) {
         problems.push(
             "it ran after the wait that the article states, and no later time was tried".into(),

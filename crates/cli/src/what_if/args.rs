@@ -6,6 +6,7 @@ use crate::language;
 use crate::notes::Notes;
 use crate::record::PAGE;
 use crate::source::{self, ClusterSource};
+use crate::terminal;
 use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
 use clap::{Arg, ArgAction, Command, ValueHint};
 use slotlab::client::Preset;
@@ -344,7 +345,9 @@ fn format(flags: Flags<'_>) -> Format {
     let mut given = flags.switches(&["json", "csv", "svg"]);
     let Some(last) = given.pop() else { return Format::Text };
     for ignored in given {
-        eprintln!("slotlab: warning: --{ignored} is ignored, because --{last} follows it");
+        terminal::log_line(format_args!(
+            "slotlab: warning: --{ignored} is ignored, because --{last} follows it"
+        ));
     }
     match last {
         "json" => Format::Json,

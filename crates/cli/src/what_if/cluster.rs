@@ -8,8 +8,12 @@ use crate::setup::{Setup, read_script};
 use crate::source::ClusterSource;
 use crate::state;
 use slotlab::compose::{Caller, Files};
-use slotlab::internal::outage::{Outage, missing_servers, start_error, with_settings};
+use slotlab::internal::outage::{
+    Outage, creation_error, missing_servers, start_error, with_settings,
+};
 use slotlab::model::Spec;
+use slotlab::model::spec::ContainerIx;
+use slotlab::primitives::Time;
 use slotlab::script;
 use slotlab::sim::{Action, World};
 use slotlab::what_if::{Cluster, Host, Script, check_listing, start_cluster};
@@ -29,12 +33,8 @@ pub(super) fn read(
     };
     let (Lab { mut spec, mut files, caller, setup }, create) = match &options.source {
         ClusterSource::Nodes { count, replicas, empty, port } => {
-            let needed = MIN_MASTERS * (u32::from(*replicas) + 1);
-            if !empty && setup.is_none() && u32::from(*count) < needed {
-                return Err(Failure::Other(format!(
-                    "--nodes {count} is too few: create needs at least {MIN_MASTERS} masters, \
-                     which is {needed} nodes with --replicas {replicas}"
-                )));
+            if !empty && setup.is_none() {
+                check_count(*count, *replicas)?;
             }
             let spec = script::loopback_of(server.unwrap_or_default(), *port, *count, &[])?;
             (
@@ -58,12 +58,11 @@ pub(super) fn read(
         setup.prepare(&mut world)?;
         files = Script::files_after(&world, &files);
     }
-    // The setup script may start a server, or stop one on purpose.
-    if let Some(server) = missing.into_iter().find(|ix| world.node(*ix).is_none())
-        && matches!(options.source, ClusterSource::Lab(_))
-        && !options.notes.has_server_error()
-    {
-        options.notes.add_diagnostic(start_error(&spec, server, started_at), lang);
+    if matches!(options.source, ClusterSource::Lab(_)) {
+        // The setup script may start a server, or stop one on purpose.
+        let missing = missing.into_iter().find(|ix| world.node(*ix).is_none());
+        let lacks_cluster = setup.is_none() && world.service().owners().is_empty();
+        explain_start(options, &spec, started_at, missing, lacks_cluster);
     }
     if matches!(options.tool, Tool::Check { .. }) {
         *outage = diagnose(&world, &spec, create.as_ref(), setup, options);
@@ -105,4 +104,31 @@ fn diagnose(
         Some(Err(_)) => outage,
         Some(Ok(())) | None => Outage::of(&world),
     }
+}
+
+/// Adds the error that only the simulation shows, unless one of the project's files explains it.
+fn explain_start(
+    options: &WhatIfOptions,
+    spec: &Spec,
+    until: Time,
+    missing: Option<ContainerIx>,
+    lacks_cluster: bool,
+) {
+    let error = match missing {
+        Some(server) if !options.notes.has_server_error() => Some(start_error(spec, server, until)),
+        _ if lacks_cluster && !options.notes.has_error() => creation_error(spec, until),
+        _ => None,
+    };
+    error.into_iter().for_each(|it| options.notes.add_diagnostic(it, options.lang));
+}
+
+fn check_count(count: u16, replicas: u16) -> Result<(), String> {
+    let needed = MIN_MASTERS * (u32::from(replicas) + 1);
+    if u32::from(count) < needed {
+        return Err(format!(
+            "--nodes {count} is too few: create needs at least {MIN_MASTERS} masters, \
+             which is {needed} nodes with --replicas {replicas}"
+        ));
+    }
+    Ok(())
 }

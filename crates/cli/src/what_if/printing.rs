@@ -73,7 +73,7 @@ pub(super) fn headline(options: &WhatIfOptions, headline: &Headline) {
     let all = headline.to_text();
     match options.format {
         Format::Json => return,
-        Format::Csv => eprint!("{}", terminal::wrapped(&all)),
+        Format::Csv => terminal::log(terminal::wrapped(&all)),
         Format::Text | Format::Svg => terminal::print(&headline.title),
     }
     remarks(options, &all);
@@ -89,7 +89,7 @@ pub(super) fn remarks(options: &WhatIfOptions, said: &str) {
             Severity::Hint => has_hints && !options.quiet,
         };
         if is_shown {
-            eprint!("{}", terminal::wrapped(&note.line()));
+            terminal::log(terminal::wrapped(&note.line()));
         }
     }
 }

@@ -80,7 +80,7 @@ pub(crate) fn execute(simulation: &mut Simulation, argv: &Argv, from: ClientId) 
             link_to(simulation, &String::from_utf8_lossy(page))
         }
         ("script", [script]) => run_script(simulation, &String::from_utf8_lossy(script)),
-        ("clock" | "speed" | "record" | "script" | "story", _) => {
+        ("speed" | "record" | "script" | "story", _) => {
             Reply::error(format!("ERR usage: SLOTLAB {}", usage(&name)))
         }
         _ => return directive(simulation, &line_of(&name, &argv[2..]), from),

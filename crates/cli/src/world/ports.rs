@@ -2,6 +2,7 @@
 
 use super::Simulation;
 use crate::boot::{self, PortMap};
+use crate::terminal;
 use slotlab::sim::Place;
 use std::net::SocketAddr;
 use std::sync::mpsc::{Receiver, channel};
@@ -10,11 +11,13 @@ impl Simulation {
     /// Turns on address translation, if that is allowed, because a node is about to get an address on which no real
     /// port listens.
     pub(super) fn translate_new_addresses(&mut self) {
-        let Some(ip) = self.ports.first().map(|(port, _)| port.listen_address.ip()) else { return };
+        let ip = self.bind;
         if std::mem::take(&mut self.translates_new_addresses) {
             match crate::addresses::open_fallback_port(ip) {
                 Ok(port) => self.translate_addresses(port),
-                Err(error) => eprintln!("slotlab: new addresses are not translated: {ip}: {error}"),
+                Err(error) => terminal::log_line(format_args!(
+                    "slotlab: new addresses are not translated: {ip}: {error}"
+                )),
             }
         }
     }
@@ -22,9 +25,7 @@ impl Simulation {
     /// Asks for ports to be opened and closed. The returned channel disconnects when that is done.
     pub(super) fn sync_ports(&mut self) -> Receiver<()> {
         let (pending, done) = channel();
-        let Some(ip) = self.ports.first().map(|(port, _)| port.listen_address.ip()) else {
-            return done;
-        };
+        let ip = self.bind;
         let mut targets = boot::ports(self.world.spec());
         for (&ix, &port) in &self.kept_ports {
             targets.entry(port).or_insert_with(|| self.world.door_from(Place::Host, ix));

@@ -5,6 +5,7 @@ use super::{Collector, Simulation};
 use crate::boot::PortMap;
 use crate::clock::PacedClock;
 use crate::setup::Setup;
+use crate::terminal;
 use slotlab::model::spec::{Container, Program};
 use slotlab::primitives::{Millis, Time};
 use slotlab::sim::{Action, Entry, Log, What, World};
@@ -79,7 +80,10 @@ impl Simulation {
             let until = self.world.now() + STEP;
             while self.world.step_event(until, &mut self.collector) {
                 if PROGRESS_INTERVAL < printed_at.elapsed() {
-                    eprintln!("slotlab: {} of {total} servers {state}", count(&self.world));
+                    terminal::log_line(format_args!(
+                        "slotlab: {} of {total} servers {state}",
+                        count(&self.world)
+                    ));
                     printed_at = Instant::now();
                 }
             }

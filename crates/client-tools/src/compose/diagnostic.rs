@@ -64,6 +64,12 @@ diagnostic_codes! {
     ContainerExits = Error "container-exits";
     /// The server of `{service}` never starts, although no container has exited.
     ServerNotStarted = Error "server-not-started";
+    /// There is no cluster, and the job of `{service}` has exited with `{code}` after printing `{text}`.
+    JobFails = Error "job-fails";
+    /// There is no cluster, and the job of `{service}` does not end. It last printed `{text}`.
+    JobWaits = Error "job-waits";
+    /// `replica-priority` is set, which only Sentinel reads.
+    ReplicaPriority = Warning "replica-priority";
 }
 
 impl DiagnosticCode {
@@ -137,6 +143,12 @@ impl Diagnostic {
                 Code::CreateUnconfirmed,
                 Code::CreateLeavesOut,
             ])
+    }
+
+    /// Whether the project lacks its Compose file, or a file that a server needs.
+    pub fn is_about_missing_file(&self) -> bool {
+        self.missing_file().is_some()
+            || self.code.is_any(&[Code::NoComposeFile, Code::ConfigNotMounted])
     }
 
     /// The path of a file that the project names and lacks.

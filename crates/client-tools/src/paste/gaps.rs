@@ -87,10 +87,9 @@ impl Gaps {
             Gap::Partitioned => self.has(Gap::CutOff),
             _ => false,
         };
-        let new = self
-            .details()
-            .filter(|it| !is_repeated(it.0))
-            .filter(|it| !matches!(it.0, Gap::UnreadLines | Gap::Skipped | Gap::HalfOpen));
+        let new = self.details().filter(|it| !is_repeated(it.0)).filter(|it| {
+            !matches!(it.0, Gap::TooLong | Gap::UnreadLines | Gap::Skipped | Gap::HalfOpen)
+        });
         let mut notes: Vec<PasteNote> = new.map(|(gap, detail)| gap_note(gap, detail)).collect();
         if !self.lost_addresses.is_empty() {
             let names = list(self.lost_addresses.iter().cloned());
@@ -129,7 +128,8 @@ impl Gaps {
             note::BROKEN => (Gap::UnreadLines, "lines"),
             note::SKIPPED => (Gap::UnreadLines, note::ENTRY_LINES),
             "paste-half-open" => (Gap::HalfOpen, "slot"),
-            "paste-too-long" | "paste-too-many" | "paste-empty-shards" => {
+            "paste-too-long" => (Gap::TooLong, "most"),
+            "paste-too-many" | "paste-empty-shards" => {
                 return self.add(Gap::Incomplete, "");
             }
             _ => return,
@@ -245,6 +245,7 @@ impl Gaps {
         let looks_up = SlotSet::of_ranges(served).len() == Slot::COUNT;
         let failed = nodes.iter().filter(|node| node.flags.has(Flags::FAIL));
         let failed: BTreeSet<String> = failed.map(listed_address).gather();
+        let lacks_masters = self.has(Gap::NoMaster);
         for status in &listing.status {
             match status {
                 Status::Down if looks_up => self.add(Gap::Down, ""),
@@ -257,10 +258,14 @@ impl Gaps {
                 }
                 Status::NotSynced(field) => self.add(Gap::NotSynced, field),
                 Status::Loading(node) => self.add(Gap::NotSynced, &format!("{node} loading")),
+                Status::Unreachable(node) if best.source == PasteSource::Check && lacks_masters => {
+                    self.add(Gap::Omitted, node);
+                    self.found.remove(&Gap::NoMaster);
+                }
                 Status::Unreachable(node) if !failed.contains(node) => {
                     self.add(Gap::Suspected, node);
                     // `--cluster check` leaves out such a node, and calls its slots uncovered.
-                    if best.source == PasteSource::Check && !looks_up && !self.has(Gap::NoMaster) {
+                    if best.source == PasteSource::Check && !looks_up {
                         self.add(Gap::Incomplete, "");
                     }
                 }

@@ -46,7 +46,9 @@ pub fn has_settings(spec: &Spec) -> bool {
 
 /// Whether the text seems to have every node and slot.
 pub fn has_whole_layout(spec: &Spec) -> bool {
-    notes(spec, &|gap| matches!(gap, Gap::UnreadLines | Gap::Incomplete | Gap::NoMaster)).is_empty()
+    use Gap::{Incomplete, NoMaster, Omitted, TooLong, UnreadLines};
+    notes(spec, &|gap| matches!(gap, TooLong | UnreadLines | Incomplete | Omitted | NoMaster))
+        .is_empty()
 }
 
 /// The gaps that withhold a verdict, each with the nodes, lines or slots that it is about.
@@ -84,6 +86,8 @@ pub fn gap_note(gap: Gap, detail: String) -> PasteNote {
         Gap::Partitioned => "listing-partitioned",
         Gap::Suspected => "listing-suspected",
         Gap::NoAddress => "listing-no-address",
+        Gap::TooLong => "listing-too-long",
+        Gap::Omitted => "listing-omitted",
         Gap::NoMaster => "listing-no-master",
         Gap::Handshake => "listing-handshake",
         Gap::Disagreement => "listing-disagreement",

@@ -31,6 +31,12 @@ static UNIX: Pattern = Pattern::new(concat!(
     r#"|[^\s@"'=:$#%]+@[^\s"':$#%]+(?::[^$#%❯]*| [^\s$#%]+(?: \([^)]+\))?)? ?[$#%❯]"#,
     // `me@mac my folder %`
     r#"|[^\s@"'=:$#%]+@[^\s"':$#%]+ [^$#%❯]+ [$#%❯]"#,
+    // `I have no name!@4f2a9c:/$`, for a user that the container does not know
+    r#"|I have no name!@[\w.-]+:[^$#]*[$#]"#,
+    // Powerline's segments, each of which ends in an arrow
+    "|.*\u{e0b0}",
+    // `~/app on main ❯`
+    r#"|[~/][^❯]* ❯"#,
     // `/usr/local/bin #`
     r#"|(?:/[\w.-]+)+/[\w-]+(?:\.\d+)* #"#,
     // `pc:~/a#`
@@ -58,7 +64,7 @@ static INFO_SECTION: Pattern = Pattern::new(
 
 /// Every prompt and comment has one of these. A plain command therefore needs no regular expression, and does not wait
 /// for that part of the page to load.
-const SIGNS: &str = "$#%>?@/❯➜┌";
+const SIGNS: &str = "$#%>?@/❯➜┌\u{e0b0}";
 
 /// The kind of prompt before a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -212,7 +212,7 @@ what-if-no-address = a node has no address for another
 what-if-not-detected = failure not agreed on
     .why = The replicas of { $master } never learn that it is FAIL, because some nodes do not know or reach each other.
 what-if-open-slot = open slot
-    .why = Slot { $slot } is being migrated, and a promoted replica does not continue that: the keys that have moved cannot be reached. Finish the migration (redis-cli --cluster fix).
+    .why = Slot { $slot } is being migrated, and a promoted replica does not continue that: the keys that have moved cannot be reached. If the source fails, the importing master misses the failover and by default refuses all of its own slots. Finish the migration (redis-cli --cluster fix).
 what-if-addresses-changed = only old addresses are known
     .why = The nodes look for each other at the addresses in nodes.conf. Send CLUSTER MEET with the new ones.
 what-if-disk-lost = master returns as a new node
@@ -257,6 +257,10 @@ what-if-fix-configured = That copy starts with the new settings in its configura
 what-if-fix-rehearsed = The script was rehearsed under writing clients (seeds: { $runs }). Undisturbed it loses nothing; downtime: { $downtime }.
 what-if-fix-not-exposed = Each of { $cases } failures was injected at each step: none keeps the cluster down or loses data unless it already did.
 what-if-fix-remains = { $count } of { $total } cases can still stay down or lose data: { $cases }.
+what-if-empty-masters = { $nodes } { $count ->
+        [one] has
+       *[other] have
+    } no slots, and so no vote: “redis-cli --cluster rebalance --cluster-use-empty-masters” changes that.
 what-if-fix-few-masters = A failover needs at least three masters, so that a majority remains.
 what-if-fix-one-machine = These nodes know each other by one machine’s loopback address, so no second host can join them. Build the cluster on three hosts instead.
 what-if-fix-pairs = Fixes are planned for single failures. To survive any two, a cluster needs five masters with two replicas each.

@@ -42,6 +42,9 @@ pub(super) fn line_of(words: &[String]) -> Option<String> {
                     .join(" "),
             )
         }
+        [_, rest @ ..] if first == "sh" && is_command(rest) && !rest[0].ends_with(".sh") => {
+            line_of(rest)
+        }
         _ => {
             let word = |word: &String| {
                 if word.contains(char::is_whitespace) { for_shell(word) } else { word.clone() }

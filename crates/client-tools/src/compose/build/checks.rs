@@ -158,6 +158,13 @@ fn check_config(
     if HIGH_TIMEOUT < timeout {
         diagnostics.add(built.place("cluster-node-timeout"), Code::NodeTimeoutHigh, ms());
     }
+    if config.get("replica-priority").is_some_and(|it| it != "100") {
+        diagnostics.report(
+            built.place("replica-priority"),
+            DiagnosticCode::ReplicaPriority,
+            Vec::new(),
+        );
+    }
     if !config.appendonly && !matches!(it.service.restart, Restart::No) {
         diagnostics.add(&it.service.restart_at, Code::EmptyMasterReturns, []);
     }

@@ -62,6 +62,8 @@ pub fn server_gap(kind: GapKind, place: String, what: String) -> ServerGap {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ListingGap {
+    /// The text exceeds the size limit.
+    TooLong,
     /// Lines of a listing cannot be read.
     UnreadLines,
     /// Nodes are missing from it.
@@ -72,6 +74,8 @@ pub enum ListingGap {
     Suspected,
     /// A node has no address.
     NoAddress,
+    /// `--cluster check` could not connect to these addresses, and lists replicas without their masters.
+    Omitted,
     /// A replica's master is not listed.
     NoMaster,
     /// A node is still joining.
