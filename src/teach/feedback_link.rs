@@ -26,6 +26,9 @@ pub(crate) struct StudentFeedback {
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct ExerciseResult {
     pub(crate) title: String,
+    /// The key of a built-in exercise without `work`, which gives its title in the student's language.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) lesson: Option<String>,
     /// The percentage from the teacher's replay.
     pub(crate) graded: Option<usize>,
     /// The percentage that the teacher set instead.

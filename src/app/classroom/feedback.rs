@@ -10,6 +10,7 @@ use super::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
 use crate::app::lessons::Lessons;
 use crate::app::simulation::ids::LabId;
 use crate::i18n::Lang;
+use crate::teach::OWN;
 use crate::teach::feedback_link::{ExerciseResult, FeedbackError, ReturnedWork, StudentFeedback};
 use review::WorkReview;
 use serde::{Deserialize, Serialize};
@@ -132,12 +133,17 @@ pub(crate) fn columns_of(
 /// score.
 pub(crate) fn feedback_for(
     grader: &Grader,
+    table: &ScoreTable<'_>,
     student: &StudentScores<'_>,
     titles: &[String],
     columns: &[usize],
 ) -> StudentFeedback {
     let result = |&column: &usize| ExerciseResult {
         title: titles[column].clone(),
+        lesson: table.columns[column]
+            .1
+            .filter(|it| it.id != OWN && student.best[column].is_none())
+            .map(|it| it.key().to_owned()),
         graded: student.graded[column],
         adjusted: student.overrides[column],
         work: student.best[column].and_then(|it| work_of(grader, it.entry)),

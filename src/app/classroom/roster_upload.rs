@@ -195,7 +195,7 @@ pub(crate) fn upload_csv_with(
     let score = |student: &StudentScores<'_>| {
         let percent = student.exact_mean(columns);
         let link = |target| {
-            let fragment = feedback_for(grader, student, &titles, columns).into_link();
+            let fragment = feedback_for(grader, &plan.table, student, &titles, columns).into_link();
             match target {
                 FeedbackTarget::Site(address) => address.to_owned() + &fragment,
                 FeedbackTarget::File => fragment,

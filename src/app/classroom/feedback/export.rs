@@ -140,7 +140,8 @@ pub fn feedback_csv(
     let line = |(row, student): (usize, &StudentScores<'_>)| {
         let email = roster.students.get(row).map(|it| it.email.clone()).unwrap_or_default();
         let score = student.mean(&columns).unwrap_or(0).to_string();
-        let link = site.to_owned() + &feedback_for(grader, student, &titles, &columns).into_link();
+        let link =
+            site.to_owned() + &feedback_for(grader, &table, student, &titles, &columns).into_link();
         let (score, link) = if unknown[row].is_some() { Default::default() } else { (score, link) };
         vec![student.name.clone(), student.id.clone(), email, score, student.comment.clone(), link]
     };

@@ -21,7 +21,7 @@ use crate::protocol::view::feedback::{
     ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView, TaskFeedback,
 };
 use crate::teach::feedback_link::{ExerciseResult, FeedbackError};
-use crate::teach::points::{assignment_score, exercise_score, percent, points_text};
+use crate::teach::points::{exact_mean, exercise_score, percent, points_text, rounded};
 
 pub(crate) fn draw(session: &Session) -> FeedbackView {
     let (grader, state) = (&session.desk.grader, &session.desk.feedback);
@@ -55,12 +55,14 @@ fn report(session: &Session) -> FeedbackReport {
         });
     }
     let all = &state.report.exercises;
-    let average = assignment_score(all.iter().map(ExerciseResult::exact_score)).unwrap_or(0);
+    // The upload file has the same two decimals.
+    let average = exact_mean(all.iter().map(ExerciseResult::exact_score)).unwrap_or(0.0);
+    let average = (rounded(100.0 * average) / 100.0).to_string();
     build!(FeedbackReport {
         title: text(lang, "feedback-title", &[("name", state.report.name.as_str().into())]),
         summary: text(lang, "feedback-total", &[("score", average.into())]),
         comment: state.report.comment.clone(),
-        exercises: (0..all.len()).map(|index| exercise(lang, state, index)).collect(),
+        exercises: (0..all.len()).map(|index| exercise(session, index)).collect(),
         editor: editor(session),
     })
 }
@@ -94,10 +96,12 @@ fn editor(session: &Session) -> Option<FeedbackEditor> {
     }))
 }
 
-fn exercise(lang: Lang, state: &FeedbackState, index: usize) -> ExerciseFeedback {
+fn exercise(session: &Session, index: usize) -> ExerciseFeedback {
+    let (lang, state) = (session.page.lang, &session.desk.feedback);
     let (result, invalid) = (&state.report.exercises[index], state.invalid_scores.get(&index));
+    let lesson = result.lesson.as_ref().and_then(|it| session.class.assigned(it));
     let mut view = build!(ExerciseFeedback {
-        title: result.title.clone(),
+        title: lesson.map_or(&result.title, |it| &it.title).clone(),
         score: match result.score() {
             Some(score) => format!("{score} / 100"),
             None if result.work.is_some() => word(lang, "gradebook-pending"),

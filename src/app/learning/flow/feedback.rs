@@ -148,6 +148,7 @@ fn follow_gradebook(session: &mut Session) {
     let columns = columns_of(grader, &table, state.assignment(grader));
     state.update(feedback_for(
         grader,
+        &table,
         &table.students[row],
         &titles(session.page.lang, grader, &table),
         &columns,
