@@ -31,6 +31,7 @@
     .picture.is-outdated { opacity: .35 }
     ::slotted(img) { position: absolute !important; inset: 0; width: 100% !important; max-width: none !important; height: 100% !important;
       margin: 0 !important; color-scheme: inherit !important }
+    ::slotted(p) { display: none !important }
     ::slotted(img:not([src*=".svg"], [src^="data:image/svg"])) { object-fit: contain }
     .caption { display: grid; flex: none; align-items: center; min-height: 48px; max-height: 40%; padding: 0 12px 4px; overflow: auto; color: var(--text); text-align: center }
     .caption p { grid-area: 1 / 1; min-width: 0; margin: 0; overflow-wrap: anywhere }
@@ -102,9 +103,12 @@
       addStyle(root, `${STYLE} :host { height: ${parseInt(options.height ?? '', 10) || figureHeight(options)}px }`);
       this.#cover = add(root, 'div', 'cover');
       this.#picture = add(this.#cover, 'div', 'picture');
-      add(this.#picture, 'slot', '').addEventListener('slotchange', () => this.#loadIfDue());
       const caption = add(this.#cover, 'div', 'caption');
-      add(caption, 'p', 'task', options.task);
+      const task = add(caption, 'p', 'task', options.task);
+      add(this.#picture, 'slot', '').addEventListener('slotchange', () => {
+        task.textContent = options.task || (element.querySelector('p')?.textContent ?? '');
+        this.#loadIfDue();
+      });
       this.#status = add(caption, 'p', 'status');
       this.#status.setAttribute('role', 'status');
       this.#addButtons();
@@ -126,8 +130,8 @@
       const addButton = (row, label, index) => {
         const button = add(row, 'button', '', label);
         button.onclick = () => {
-          // A reader who presses again while the simulator loads means it once.
-          if (button.ariaBusy !== 'true') this.#presses.push(index);
+          // A reader who presses the same button again while the simulator loads means it once.
+          if (!this.#presses.length || this.#presses.at(-1) !== index) this.#presses.push(index);
           button.ariaBusy = 'true';
           this.#show();
         };

@@ -175,6 +175,19 @@ impl LabStore {
         let others = self.labs.iter().filter(|(own, other)| **own != id && other.is_used());
         others.filter(|(_, other)| same(other)).map(|(_, other)| other.nth + 1).max().unwrap_or(0)
     }
+    /// Numbers the open lab's name if another browser tab has saved `other` under the same one. Only the tab with the
+    /// higher id does so, so that both agree.
+    pub(crate) fn distinguish_open_lab_from(&mut self, other: LabId) {
+        let id = self.open().lab;
+        let (Some(mine), Some(theirs)) = (self.get(id), self.get(other)) else { return };
+        let is_same =
+            (&mine.name, &mine.ready, mine.nth) == (&theirs.name, &theirs.ready, theirs.nth);
+        if is_same && theirs.is_used() && (other < id || other != id && !mine.is_used()) {
+            let nth = self.name_ordinal(id, mine);
+            self.get_mut(id).into_iter().for_each(|lab| lab.nth = nth);
+            self.schedule_save();
+        }
+    }
     /// Inserts a lab, or removes it if `lab` is `None`. Returns the previous one.
     pub(crate) fn put(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         match lab {

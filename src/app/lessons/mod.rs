@@ -90,6 +90,8 @@ pub struct Lessons {
     saved_progress: saved_progress::SavedProgress,
     /// The number of entries that an imported progress file changed. Cleared by the next search.
     pub came: Option<usize>,
+    /// Whether the last progress file that was chosen is damaged.
+    pub(crate) has_damaged_file: bool,
     /// The open lesson and the learner's position in it.
     pub at: Option<ActiveLesson>,
     /// The open lesson instantiated with the learner's own values, if it is an individual exercise.
@@ -279,6 +281,11 @@ pub struct LessonVisit {
 }
 
 impl Lessons {
+    /// Sets the search, whose result takes the place of what was said about a progress file.
+    pub(crate) fn search(&mut self, words: String) {
+        (self.wanted, self.came, self.has_damaged_file) = (words, None, false);
+    }
+
     /// Restores the student's name, the assignment and the last presentation from the browser's storage.
     pub(crate) fn restore(&mut self, kept: &BrowserState) {
         self.student = kept.always.get("student").cloned().unwrap_or_default();

@@ -149,7 +149,15 @@ impl SavedProgress {
     /// Reads a progress file; None if the text is something else.
     pub(crate) fn of_file(text: &str) -> Option<Result<SavedProgress, ReadError>> {
         let text = text.trim_start_matches('\u{feff}');
-        let header = from_json::<FileHeader>(text).ok().filter(|it| it.slotlab == FILE_KIND)?;
+        let header = match from_json::<FileHeader>(text) {
+            Ok(header) => Some(header).filter(|it| it.slotlab == FILE_KIND)?,
+            // A file that is cut short still begins with its kind.
+            Err(error) => {
+                let is_progress =
+                    text.split('"').take(4).skip(1).step_by(2).eq(["slotlab", FILE_KIND]);
+                return is_progress.then(|| Err(ReadError::Damaged(error.to_string())));
+            }
+        };
         let read = match header.version.unwrap_or(1) {
             version if Self::KIND.version() < version => {
                 return Some(Err(ReadError::Newer(version)));

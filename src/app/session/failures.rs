@@ -24,6 +24,12 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
         FailuresMessage::ListNodes(is_open) => panel.lists_nodes = is_open,
         FailuresMessage::TogglePartition => panel.lists_nodes = false,
         FailuresMessage::CutOff(node) => cut_off(session, node),
+        FailuresMessage::PowerOff(node) => {
+            panel.lists_nodes = false;
+            let servers = cx.run.iter().flat_map(|run| run.servers_beside(node)).collect();
+            cx.effects.push(Effect::Focus(PANEL_ID));
+            session.route_basic(Msg::Act(Action::LosePower(servers)));
+        }
         FailuresMessage::AddRule(rule) => {
             if cx.run.as_ref().is_some_and(|run| run.world().rules().all(|it| *it != rule)) {
                 session.route_basic(Msg::Act(Action::Rule(rule)));

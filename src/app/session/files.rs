@@ -29,7 +29,6 @@ use crate::model::files::Upload;
 use crate::primitives::Millis;
 use crate::protocol::internal::challenges::CHALLENGE;
 use crate::protocol::internal::links::has_link;
-use crate::protocol::internal::links::with_short_query;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
 use crate::protocol::msg::feedback::FEEDBACK;
@@ -41,7 +40,7 @@ use crate::teach::assignment::ASSIGNMENT;
 use crate::teach::hand_in::HAND_IN;
 use crate::teach::{Handout, Homework};
 use crate::timeline::Recording;
-use crate::{compose, export, paste};
+use crate::{compose, paste};
 use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::msg::paste::PasteMsg;
 
@@ -465,35 +464,15 @@ impl Session {
     fn merge_progress(&mut self, theirs: Result<SavedProgress, ReadError>) {
         let theirs = match theirs {
             Ok(theirs) => theirs,
+            Err(ReadError::Damaged(_)) => {
+                (self.class.came, self.class.has_damaged_file) = (None, true);
+                return self.show_dialog(Some(Dialog::Lessons));
+            }
             Err(error) => return self.show_import_result(Err(error)),
         };
+        self.class.has_damaged_file = false;
         self.class.came = Some(self.class.merge_progress(theirs));
         self.lessons().persist_progress();
         self.show_dialog(Some(Dialog::Lessons));
-    }
-
-    /// Downloads the run up to this moment as a JSON file.
-    pub(super) fn save(&mut self) {
-        if let Some(recording) = self.recording() {
-            self.effects
-                .push(Effect::Save { name: "slotlab-run.json".into(), text: recording.to_json() });
-        }
-    }
-
-    /// Downloads this run as a zipped project that works without this page.
-    pub(crate) fn export(&mut self) {
-        let Some(run) = &self.run else { return };
-        let lang = self.page.lang;
-        let files = export::folder(self.bench.files(), run.world(), run.log(), lang);
-        self.effects.push(Effect::Pack { name: "slotlab-lab.zip".into(), files });
-    }
-
-    /// Opens this moment in the full page in a new window, where the run is saved.
-    pub(crate) fn open_in_new_window(&mut self) {
-        let link =
-            self.own_recording().map(|recording| recording.to_short_link()).unwrap_or_default();
-        let pins = self.pins.query('?');
-        self.effects
-            .push(Effect::Window(with_short_query(&format!("{}{pins}{link}", self.page.address))));
     }
 }

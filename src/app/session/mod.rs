@@ -7,6 +7,7 @@ pub(crate) mod block_command;
 mod card;
 pub(crate) mod diagnosis;
 mod dialogs;
+mod downloads;
 pub(crate) mod embed_source;
 pub(crate) mod embed_work;
 mod failures;

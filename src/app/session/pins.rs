@@ -56,7 +56,9 @@ fn send(session: &mut Session, key: Option<Vec<u8>>, verb: Verb) {
         if verb == Verb::Write { session.can_write_pin() } else { session.can_send_to_pin() };
     if let Some(request) = key.filter(|_| is_allowed).and_then(|it| session.pin_request(&it, verb))
     {
-        request.send(&mut session.context());
+        let front = session.foreground();
+        request.send(&mut session.context(), front);
+        session.asked = None;
     }
 }
 

@@ -424,8 +424,11 @@ impl Session {
             return;
         }
         let node = client_side::move_client(&mut self.context(), is_behind);
-        self.asked = node.filter(|_| !is_behind);
-        if is_behind {
+        self.asked = None;
+        if let Some(node) = node.filter(|_| !is_behind) {
+            // The prompt carries the client's side into links and saved runs.
+            self.console().open(node);
+        } else if is_behind {
             // The master accepts writes only until its node timeout ends.
             self.waits = false;
             self.playback.pause();
@@ -445,7 +448,7 @@ impl Session {
     }
 
     fn on_build(&mut self, msg: BuildMsg) {
-        let creates = msg == BuildMsg::Create;
+        let creates = msg == BuildMsg::Create && self.builder.field_error().is_none();
         // The steps of the lab's own cluster lead back to it, and not to the builder's other layout.
         let returns = msg == BuildMsg::Steps(CreateStepsMsg::Close)
             && self.builder.steps().is_some_and(|it| it.is_of_lab());

@@ -149,6 +149,7 @@ impl Session {
             Some(SavedLab { lab, deleted: None }) => _ = self.shelf.put(id, Some(lab)),
             None => {}
         }
+        self.shelf.distinguish_open_lab_from(id);
         if let Some(spot) = self.opening_spot().filter(|spot| spot.lab == id) {
             self.close_opening();
             self.go_to(spot);

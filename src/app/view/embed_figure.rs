@@ -4,7 +4,7 @@
 //! same cluster, the figure gets the run's link instead.
 
 use super::animation::{self, PictureFrames};
-use super::figure::{describe_cluster, description};
+use super::figure::describe_cluster;
 use crate::app::Session;
 use crate::app::labs::editor::SEED;
 use crate::app::labs::sharing::embed_options::{Embedding, FigureContent};
@@ -55,11 +55,13 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
     let needs_link = readable.is_none();
     let mut options = readable.unwrap_or(shared);
     options.extend((!chosen.article.at.is_empty()).then(|| ("at", chosen.article.at.clone())));
-    let mut content = FigureContent { options, needs_link, description: String::new() };
+    let mut content = FigureContent { options, needs_link, ..FigureContent::default() };
     if let Some(mut reader) = reader(session, chosen, &content, link) {
         skip_to_end(&mut reader);
-        let members = reader.run.as_ref().map(Members::of);
-        content.description = members.map(|it| description(&reader, &it)).unwrap_or_default();
+        if let Some(figure) = super::of(&reader).figure {
+            let caption = format!("{} {}", figure.caption.title, figure.caption.text);
+            (content.description, content.caption) = (figure.description, caption.trim().into());
+        }
     }
     content
 }

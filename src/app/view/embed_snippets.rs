@@ -98,8 +98,8 @@ pub(crate) struct Embedded<'a> {
     pub(crate) height: u32,
     sizes_itself: bool,
     pub(crate) kind: EmbedKind,
-    /// The file name and the alternative text of a figure's still.
-    still: Option<[String; 2]>,
+    /// The file name, the alternative text and the caption of a figure's still.
+    still: Option<[String; 3]>,
 }
 
 impl<'a> Embedded<'a> {
@@ -134,7 +134,11 @@ impl<'a> Embedded<'a> {
                 options.extend(non_empty_options(&texts));
                 run = if content.needs_link { link } else { "" };
                 let file = embed_figure::file_name(session, chosen, link);
-                still = Some([file, content.description.clone()]);
+                let caption = match article.task.trim() {
+                    "" if article.at.is_empty() => &content.caption,
+                    task => task,
+                };
+                still = Some([file, content.description.clone(), caption.to_owned()]);
                 // `embed/parts/figure-element.js` has the same heights.
                 428 + 52 * (u32::from(!buttons.is_empty()) + u32::from(!article.at.is_empty()))
             }
@@ -270,9 +274,16 @@ impl<'a> Embedded<'a> {
             (EmbedKind::HashWidget, _) => {
                 format!("<slotlab-hash{options} home=\"{home}/\"></slotlab-hash>")
             }
-            (_, Some([file, description])) => {
+            (_, Some([file, description, caption])) => {
                 let image = still_image(file, description);
-                format!("<slotlab-lab{options}{height} home=\"{home}/\">{image}</slotlab-lab>")
+                // In MDX, a brace would begin an expression.
+                let caption = match escape_html(caption).replace('{', "&#123;") {
+                    caption if caption.is_empty() => caption,
+                    caption => format!("<p>{caption}</p>"),
+                };
+                format!(
+                    "<slotlab-lab{options}{height} home=\"{home}/\">{image}{caption}</slotlab-lab>"
+                )
             }
             (_, None) => {
                 format!(
@@ -296,11 +307,11 @@ fn home(session: &Session) -> &str {
     session.page.address.rsplit_once('/').map_or("", |(home, _)| home)
 }
 
-/// The `<img>` of a figure's still. It is closed, because MDX requires that.
+/// The `<img>` of a figure's still. It is closed and has no `style`, because MDX requires that.
 pub(crate) fn still_image(source: &str, description: &str) -> String {
-    let (source, description, (width, height)) =
+    let (source, description, (_, height)) =
         (escape_html(source), escape_html(description), STILL_SIZES[0]);
-    format!("<img src=\"{source}\" alt=\"{description}\" width=\"{width}\" height=\"{height}\" />")
+    format!("<img src=\"{source}\" alt=\"{description}\" width=\"100%\" height=\"{height}\" />")
 }
 
 /// The options that have a value.

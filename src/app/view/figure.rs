@@ -1,18 +1,24 @@
 //! Builds the view data of a figure: its caption, its controls and the picture's alternative text.
 
 use super::View;
-use super::card::subject::{self, Subject};
+use super::card::subject::{self, Candidate, Status, Subject};
 use crate::app::Session;
 use crate::app::controls::pins::view::ring_labels;
-use crate::app::labs::sharing::figure::Figure;
+use crate::app::labs::sharing::figure::{Figure, Press};
 use crate::app::session::figure::scrubber;
+use crate::app::simulation::narration::view::change_text;
 use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::requests::wording::RequestText;
 use crate::app::simulation::run::Run;
+use crate::app::simulation::run::changes::Change;
+use crate::app::simulation::run::log_importance::{Weight, weight};
 use crate::app::simulation::run::view::server_state::{Member, Members};
+use crate::app::simulation::run::view::timers::{self, Timer, TimerKind};
 use crate::app::text_width::{Typeface, width};
 use crate::i18n::{Lang, text, word};
+use crate::internal::traffic::traffic;
+use crate::primitives::Millis;
 use crate::protocol::internal::figure::{FigureCaption, FigureView, Player};
 use crate::protocol::page::StageKind;
 use crate::teach::LessonLine;
@@ -31,7 +37,8 @@ pub(super) fn draw(
 ) -> FigureView {
     let task = session.article.as_ref().map(|it| it.task.clone()).unwrap_or_default();
     let error = view.opening.as_ref().filter(|it| it.percent.is_none()).map(|it| it.says.clone());
-    let result = session.run.as_ref().and_then(|run| result(session, figure, run, view, &task));
+    let result =
+        session.run.as_ref().and_then(|run| result(session, figure, run, members, view, &task));
     let caption = match (error.or_else(|| super::notice(session)), result) {
         (Some(text), _) => FigureCaption { text, is_error: true, ..FigureCaption::default() },
         (None, Some([title, text])) => fitted(title, &text, session.page.window.0),
@@ -68,11 +75,12 @@ fn result(
     session: &Session,
     figure: &Figure,
     run: &Run,
+    members: &Members,
     view: &View,
     task: &str,
 ) -> Option<[String; 2]> {
     let (now, latest) = (run.world().now(), subject::newest(session, run)[0]);
-    let press = figure.last_press.as_ref().filter(|it| it.at <= now);
+    let press = figure.last_press.as_ref().filter(|it| it.before.at <= now);
     let has_begun =
         press.is_some() || figure.is_driven || figure.is_replay && figure.start?.at < now;
     if !has_begun && (!task.is_empty() || figure.is_replay) {
@@ -85,15 +93,62 @@ fn result(
     {
         return Some([diagram.title.clone(), diagram.status.clone()]);
     }
-    match press {
-        Some(press) if latest.at < press.at && figure.end() == Some(now) => {
-            let unchanged = || [String::new(), word(session.page.lang, "figure-unchanged")];
-            let shortened = |[line, reply]: [String; 2]| [line, shortened(&reply)];
-            Some(press.reply.clone().map_or_else(unchanged, shortened))
+    let card = view.main_card.as_ref().map(|it| [with_full_stop(&it.title), it.text.to_text()]);
+    let Some(press) = press.filter(|_| figure.end() == Some(now)) else {
+        let is_setup = press.is_none() && matches!(latest.subject, Subject::Start | Subject::Keys);
+        return card.filter(|_| !is_setup);
+    };
+    let (lang, changes) = (session.page.lang, run.changes_since(&press.before));
+    let is_told = |it: &&Change| {
+        latest.at < press.before.at || !matches!(it, Change::Moved { .. } | Change::Deleted { .. })
+    };
+    let told = changes.iter().filter(is_told).map(|it| change_text::sentence(lang, run, it));
+    let told = told.collect::<Vec<_>>().join(" ");
+    let joined = |first: &str, rest: &str| format!("{first} {rest}").trim().to_owned();
+    match &press.reply {
+        _ if press.before.at <= latest.at => {
+            card.map(|[title, text]| [title, joined(&told, &text)])
         }
-        None if matches!(latest.subject, Subject::Start | Subject::Keys) => None,
-        _ => view.main_card.as_ref().map(|it| [with_full_stop(&it.title), it.text.to_text()]),
+        Some([line, reply]) if told.is_empty() => Some([line.clone(), shortened(reply)]),
+        Some([line, reply]) => {
+            Some([line.clone(), joined(&with_full_stop(&shortened(reply)), &told)])
+        }
+        None => match joined(&told, &longest_wait(lang, run, members).unwrap_or_default()) {
+            told if !told.is_empty() => Some([String::new(), told]),
+            _ if is_changing(session, run, latest, press) => card,
+            _ => Some([String::new(), word(lang, "figure-unchanged")]),
+        },
     }
+}
+
+/// Whether something goes on, or the press has acted, although there is no newer result.
+fn is_changing(session: &Session, run: &Run, latest: Candidate, press: &Press) -> bool {
+    let is_new = |at| press.before.at <= at;
+    let mut logged = run.log().iter().rev().take_while(|it| is_new(it.at));
+    latest.status == Status::Running
+        || session.is_writing()
+        || traffic(run.world()).is_some()
+        || run.last_baseline().is_some_and(|it| is_new(it.at))
+        || logged.any(|it| Weight::Plain <= weight(it))
+}
+
+/// The master that has waited longest for the reply to a ping.
+fn longest_wait(lang: Lang, run: &Run, members: &Members) -> Option<String> {
+    let all: Vec<usize> = (0..members.0.len()).collect();
+    let pings = all.iter().filter_map(|&node| match timers::of(run, members, node, &all)? {
+        Timer { kind: TimerKind::Ping(peer), elapsed, total } => Some((elapsed, total, node, peer)),
+        Timer { .. } => None,
+    });
+    let (elapsed, total, node, peer) = pings.max()?;
+    let seconds = |span: Millis| ((span.0 / 100) as f64 / 10.0).to_string().into();
+    let name = |index: usize| members.0[index].name.as_str().into();
+    let args = [
+        ("who", name(node)),
+        ("of", name(peer)),
+        ("elapsed", seconds(elapsed)),
+        ("total", seconds(total)),
+    ];
+    Some(text(lang, "figure-waiting", &args))
 }
 
 fn shortened(reply: &str) -> String {
@@ -118,7 +173,7 @@ fn fitted(title: String, text: &str, window: f64) -> FigureCaption {
 }
 
 /// The picture in words: the cluster, and the request and the pinned values if the view draws them.
-pub(super) fn description(session: &Session, members: &Members) -> String {
+fn description(session: &Session, members: &Members) -> String {
     let (lang, Some(run)) = (session.page.lang, &session.run) else { return String::new() };
     let (kind, mut sentences) = (session.stage_kind(), vec![describe_cluster(session, members)]);
     if matches!(kind, StageKind::Ring | StageKind::Requests) {

@@ -28,6 +28,7 @@ use crate::protocol::msg::partition::{PartitionEffect, Scope};
 use crate::protocol::view::hints::Hints;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
+use crate::sim::Place;
 use crate::sim::What;
 
 /// The maximum number of nodes that are listed by name.
@@ -197,8 +198,10 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
             {
                 (draft.marked.iter().copied().collect(), draft.has_client)
             }
-            (None, Some(cut)) => {
-                (cut.behind.clone(), client_side::is_behind(run, &cut, session.foreground()))
+            (None, Some(cut)) if client_side::entry_node(run, &cut, true).is_some() => {
+                let place = session.current_client(run).place;
+                let is_behind = matches!(place, Place::Container(ix) if cut.behind.contains(&ix));
+                (cut.behind, is_behind)
             }
             _ => return,
         };
@@ -216,7 +219,7 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
         on: side == is_behind,
     };
     hints.sides = vec![side(word(lang, "hint-side-rest"), false), side(with, true)];
-    if is_behind && session.drawing.is_none() {
+    if session.drawing.is_none() && client_side::node_beside(run, session.foreground()).is_some() {
         hints.write = nodes.iter().find_map(|ix| write_button(lang, run, *ix));
         let is_waiting =
             hints.write.is_some() && !session.playback.playing && session.side_card().is_none();

@@ -248,7 +248,7 @@ fn use_every_control(mut tab: Tab) -> String {
 fn the_controls_log_in_only_where_the_servers_ask_for_it() {
     assert_eq!(
         use_every_control(Tab::new()),
-        r"printf '%s\n' 'DEL user:46' | redis-cli -c -p 7001"
+        r"printf '%s\n' 'DEL user:46' | redis-cli -c -p 7003"
     );
     for (conf, login) in [
         ("requirepass secret", "-a secret"),

@@ -127,7 +127,8 @@ fn a_newer_or_damaged_progress_file_says_so_and_changes_nothing() {
         let mut session = browser.load();
         let files = Files::new().with("p.json", format!(r#"{{"slotlab":"progress",{rest}}}"#));
         browser.send(&mut session, Msg::Files(FileChange::Take(files)));
-        assert!(list(&mut session).storage.contains(reason), "{rest}");
+        let learn = crate::view::of(&session).learn.map(|it| it.status);
+        assert!(learn.unwrap_or_else(|| list(&mut session).storage).contains(reason), "{rest}");
         assert_eq!(session.class.progress.of("moved"), None);
     }
 }

@@ -1,6 +1,7 @@
 //! The course: its file, playing it, continuing it, and its addresses.
 
 mod assigned;
+mod commands;
 mod learn;
 mod rearranged;
 mod released;

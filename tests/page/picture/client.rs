@@ -78,7 +78,11 @@ fn a_write_travels_hop_by_hop_and_the_pin_follows() {
     assert_has(&announced, "7002 replied OK.");
     let console: Vec<_> =
         tab.view().console.lines.iter().map(|it| it.prompt.clone() + &it.text()).collect();
-    assert_eq!(console[console.len() - 2..], ["7002> SET order:hat paid", "OK"]);
+    let redirected = "-> Redirected to slot [6299] located at 127.0.0.1:7002";
+    assert_eq!(
+        console[console.len() - 3..],
+        ["127.0.0.1:7001> SET order:hat paid", redirected, "OK"]
+    );
     let mut seen = Vec::new();
     for _ in 0..6 {
         let drawn = drawing(&tab);

@@ -4,10 +4,10 @@
 mod blocks;
 mod figure_dialog;
 mod figure_failover;
-mod figures;
+pub(super) mod figures;
 mod options;
 mod reload;
-mod screens;
+pub(super) mod screens;
 
 use crate::browser::lessons;
 use crate::view;

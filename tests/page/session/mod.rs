@@ -2,6 +2,7 @@
 
 pub(crate) mod article;
 pub(crate) mod card;
+mod causes;
 pub(crate) mod history;
 pub(crate) mod journeys;
 pub(crate) mod playground;

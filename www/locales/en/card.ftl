@@ -66,6 +66,26 @@ card-other-remedies =
         [one] 1 other
        *[other] { $count } others
     }
+change-evicted = { $count ->
+    [one] { $who } evicted 1 key to stay within its maxmemory.
+   *[other] { $who } evicted { $number } keys to stay within its maxmemory.
+}
+change-deleted = { $count ->
+    [one] 1 key was deleted.
+   *[other] { $number } keys were deleted.
+}
+change-expired = { $count ->
+    [one] 1 key has expired.
+   *[other] { $number } keys have expired.
+}
+change-moved = { $count ->
+    [one] 1 key of slot { $slot } has moved to { $who }.
+   *[other] { $number } keys of slot { $slot } have moved to { $who }.
+}
+change-setting = { $count ->
+    [one] { $who } now has the setting { $setting }.
+   *[other] { $number } nodes now have the setting { $setting }.
+}
 card-refusal = Nothing has changed
 card-full-coverage = The healthy masters now stop serving too, because [full coverage](full-coverage) requires a working master for the slots of { $of }.
 # A figure in an article.
@@ -74,6 +94,10 @@ figure-play = Play
 figure-pause = Pause
 figure-position = Position in the replay
 figure-start = This is the cluster at the start.
+figure-waiting = { $who } has waited { $elapsed } of { $total } s for a reply from { $of }.
+figure-no-open-slot = No slot is being moved.
+figure-removed = That node has been removed already.
+figure-failed = The cluster did not accept this change.
 figure-unchanged = Nothing has changed.
 figure-balanced = The masters are already balanced.
 figure-fault-exists = The network already has this fault.

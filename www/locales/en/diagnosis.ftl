@@ -16,6 +16,7 @@ diagnosis-failover-in-progress = { $node } is unavailable. { $count ->
        *[other] One of its replicas
     } { $nodes } can be elected in its place.
     .title = Failover in progress
+diagnosis-same-host = { $nodes } share one host, { $host }.
 diagnosis-no-replica = { $node } is unavailable and has no replica { $count ->
         [0] to take over.
         [one] left: { $nodes } is unavailable too.
@@ -64,6 +65,7 @@ diagnosis-unassigned-slots = { $slots ->
     .title = Uncovered slots
 diagnosis-open-slot = Slot { $slot } is open: its migration from { $node } to { $nodes } is unfinished.
     .title = Open slot
+    .stops-target = { $nodes } is importing slot { $slot }, so it ignores the claim of the slot’s new master. It still gives the slot to the failed { $node }, and therefore refuses all of its own slots.
 diagnosis-disk-lost = { $node } started without its nodes.conf and has a new node ID. Its slots still belong to the old one.
     .title = Node ID lost
 diagnosis-partition = { $ways ->

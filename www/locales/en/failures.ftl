@@ -14,6 +14,7 @@ failures-no-container = It does not run in a container.
 failures-already = It has this fault already.
 failures-target-master = master
 failures-target-replica = replica
+failures-power-off = Power off { $host }
 failures-target-down = down
 failures-quick-cut = Cut off one master
 failures-active = Active faults

@@ -29,6 +29,10 @@ add-keys-written = { $count ->
    *[other] Added { $number } keys.
 }
 add-keys-cancelled = Cancelled. Keys added until then: { $number }.
+add-keys-all-existing = { $count ->
+    [one] This key exists already. It keeps its value.
+   *[other] All { $number } keys exist already. They keep their values.
+}
 add-keys-existing = { $count ->
     [one] 1 already existed and keeps its value.
    *[other] { $number } already existed and keep their values.

@@ -5,6 +5,7 @@
 
 state-ok = Cluster ok
 state-for-clients = What the client in the picture gets from the cluster now
+state-first-sync = replicas not synced yet
 state-all-served = all slots served
 state-cut-off =
     { $count ->

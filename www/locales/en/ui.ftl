@@ -279,6 +279,7 @@ ledger-absent = not simulated
 
 share-open = Share this moment, or open a recording
 share-title = Share this moment
+share-omits-later = The link ends at this moment: your later actions are left out.
 share-note = The link holds the run so far, with the commands that you typed. Passwords get placeholders, and whatever the run does not read in your files is left out. Nothing after the # is sent to a server.
 share-link = Link to this moment
 share-copy = Copy the link

@@ -53,6 +53,14 @@ mark-replica-moved = 레플리카 이동
 card-trying = 복사본에서 해결 방법을 시험하는 중…
 card-watch = 보기
 card-other-remedies = 다른 방법 { $count }개
+change-evicted = { JOSA($who, "이", "가") } maxmemory를 넘지 않으려고 키 { $number }개를 축출했습니다.
+change-deleted = 키 { $number }개를 삭제했습니다.
+change-expired = 키 { $number }개가 만료되었습니다.
+change-moved = 슬롯 { $slot }의 키 { $number }개가 { JOSA($who, "으로", "로") } 옮겨졌습니다.
+change-setting = { $count ->
+    [1] { $who }의 설정이 바뀌었습니다: { $setting }.
+   *[other] 노드 { $number }개의 설정이 바뀌었습니다: { $setting }.
+}
 card-refusal = 바뀐 것이 없습니다
 card-full-coverage = [전체 커버리지](full-coverage) 설정 때문에, { $of }의 슬롯을 맡을 마스터가 생길 때까지 정상인 마스터도 요청을 거부합니다.
 figure-again = 처음부터
@@ -60,6 +68,10 @@ figure-play = 재생
 figure-pause = 일시 정지
 figure-position = 재생 위치
 figure-start = 시작할 때의 클러스터입니다.
+figure-waiting = { JOSA($who, "이", "가") } { $of }의 응답을 { $total }초 중 { $elapsed }초째 기다리고 있습니다.
+figure-no-open-slot = 옮기는 중인 슬롯이 없습니다.
+figure-removed = 이미 제거된 노드입니다.
+figure-failed = 클러스터가 이 변경을 받아들이지 않았습니다.
 figure-unchanged = 달라진 것이 없습니다.
 figure-balanced = 슬롯이 이미 고르게 나뉘어 있습니다.
 figure-fault-exists = 네트워크에 이미 같은 장애가 있습니다.

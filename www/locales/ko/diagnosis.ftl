@@ -12,6 +12,7 @@ diagnosis-failover-in-progress = { JOSA($node, "을", "를") } 사용할 수 없
        *[other] { $nodes } 중 하나가
     } 대신 선출될 수 있습니다.
     .title = 페일오버 진행 중
+diagnosis-same-host = { JOSA($nodes, "은", "는") } 같은 호스트({ $host })에 있습니다.
 diagnosis-no-replica = { JOSA($node, "을", "를") } 사용할 수 없고, { $count ->
         [0] 대신할 레플리카가 없습니다.
        *[other] 레플리카 { $nodes }도 사용할 수 없습니다.
@@ -40,6 +41,7 @@ diagnosis-unassigned-slots = 슬롯 { JOSA($ranges, "을", "를") } 맡은 것�
     .title = 할당되지 않은 슬롯
 diagnosis-open-slot = 슬롯 { JOSA($slot, "이", "가") } 열려 있습니다. { $node }에서 { JOSA($nodes, "으로", "로") } 옮기는 작업이 끝나지 않았습니다.
     .title = 열린 슬롯
+    .stops-target = { JOSA($nodes, "은", "는") } 슬롯 { JOSA($slot, "을", "를") } 가져오는 중이어서 이 슬롯의 새 마스터가 보낸 알림을 무시합니다. 여전히 장애가 난 { $node }의 슬롯으로 보기 때문에 자신의 모든 슬롯에 대한 요청을 거부합니다.
 diagnosis-disk-lost = { JOSA($node, "이", "가") } nodes.conf 없이 시작해 노드 ID가 바뀌었습니다. 슬롯은 여전히 이전 ID에 할당되어 있습니다.
     .title = 노드 ID 유실
 diagnosis-partition = { $ways ->

@@ -14,6 +14,7 @@ failures-no-container = 컨테이너에서 실행되는 노드가 아닙니다.
 failures-already = 이미 이 장애가 발생한 노드입니다.
 failures-target-master = 마스터
 failures-target-replica = 레플리카
+failures-power-off = { $host } 전원 끄기
 failures-target-down = 꺼짐
 failures-quick-cut = 마스터 하나만 격리
 failures-active = 현재 장애

@@ -25,6 +25,7 @@ add-keys-written = { $count ->
    *[other] 키 { $number }개를 추가했습니다.
 }
 add-keys-cancelled = 취소했습니다. 그때까지 키 { $number }개를 추가했습니다.
+add-keys-all-existing = 키 { $number }개가 이미 있습니다. 값은 그대로입니다.
 add-keys-existing = 이미 있던 { $number }개는 값을 그대로 두었습니다.
 
 find-key-pin = 고정

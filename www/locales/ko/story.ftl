@@ -5,6 +5,7 @@
 
 state-ok = 클러스터 정상
 state-for-clients = 그림 속 클라이언트가 지금 보는 클러스터 상태
+state-first-sync = 레플리카 동기화 전
 state-all-served = 모든 슬롯 응답
 state-cut-off = 노드 { $count }개 격리
 state-nodes-away = 노드 { $count }개 꺼짐·격리

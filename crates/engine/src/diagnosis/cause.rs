@@ -35,8 +35,13 @@ pub enum Cause {
     TooFewReplicas { master: ContainerIx, needed: u32, lost: Vec<ContainerIx> },
     /// These inclusive ranges have no owner, in truth or in a master's view.
     UncoveredSlots { ranges: Vec<(Slot, Slot)> },
-    /// A migration was left unfinished.
-    OpenSlot { slot: Slot, source: Option<ContainerIx>, target: Option<ContainerIx> },
+    /// A migration was left unfinished. If it `stops_target`, that node still gives the slot to a failed master.
+    OpenSlot {
+        slot: Slot,
+        source: Option<ContainerIx>,
+        target: Option<ContainerIx>,
+        stops_target: bool,
+    },
     /// The node's former `id` still owns slots.
     IdentityLost { node: ContainerIx, id: NodeId },
     /// Network rules keep these nodes from others.

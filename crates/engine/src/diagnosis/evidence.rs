@@ -111,7 +111,7 @@ pub(super) fn of(survey: &Survey<'_>, cause: &Cause) -> Vec<Evidence> {
             all.flags(&[*master], lost);
         }
         Cause::NotCreated | Cause::UncoveredSlots { .. } => all.coverage(observers),
-        &Cause::OpenSlot { slot, source, target } => all.open_slot(slot, source, target),
+        &Cause::OpenSlot { slot, source, target, .. } => all.open_slot(slot, source, target),
         Cause::IdentityLost { node, .. } => all.flags(observers, &[*node]),
         Cause::NoAddress { node, peer } => all.flags(&[*node], &[*peer]),
         Cause::Partition { nodes, .. } => all.flags(nodes, &survey.available_masters()),

@@ -20,7 +20,7 @@ mod wording;
 
 pub use cause::Cause;
 pub use evidence::{Evidence, Statement};
-pub use nodes::{flagged_peers, is_served, master_of, replicas_of, running_node};
+pub use nodes::{flagged_peers, has_never_synced, is_served, master_of, replicas_of, running_node};
 pub use slots::broken_migrations;
 pub use survey::Survey;
 pub use wording::Wording;

@@ -48,7 +48,7 @@ pub(super) fn holder(world: &World, id: NodeId) -> Option<ContainerIx> {
 }
 
 /// Whether it is a replica whose link was never up, so that its data's age counts from 1970.
-pub(super) fn has_never_synced(world: &World, ix: ContainerIx) -> bool {
+pub fn has_never_synced(world: &World, ix: ContainerIx) -> bool {
     let now = world.now();
     world.node(ix).is_some_and(|node| node.replication().data_age_ms(now) == now.unix_s() * 1000)
 }

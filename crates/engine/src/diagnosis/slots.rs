@@ -103,7 +103,8 @@ fn check_migrations(survey: &Survey<'_>, found: &mut CheckResults) {
                 continue;
             }
             seen.insert(slot);
-            let cause = Cause::OpenSlot { slot, source, target };
+            let stops_target = target.is_some_and(|it| awaits_failed_owner(survey, it, slot));
+            let cause = Cause::OpenSlot { slot, source, target, stops_target };
             if broken.contains(slot) || redirects_back(survey, slot) {
                 let may_follow = rules.replicated_setslot && broken.contains(slot);
                 let is_in_doubt =
@@ -115,6 +116,16 @@ fn check_migrations(survey: &Survey<'_>, found: &mut CheckResults) {
             }
         }
     }
+}
+
+/// Whether a master refuses commands because it has missed the slot's failover: it ignores claims to a slot that it imports.
+fn awaits_failed_owner(survey: &Survey<'_>, master: ContainerIx, slot: Slot) -> bool {
+    let Some(view) = running_node(survey.world, master).map(|it| it.cluster()) else {
+        return false;
+    };
+    let is_replaced = survey.service.of(slot).owner.is_some_and(|it| survey.is_available(it));
+    let has_failed = view.owner(slot).is_some_and(|it| view.peer(it).has_failed());
+    is_replaced && has_failed && view.importing(slot).is_some() && !view.state_ok()
 }
 
 /// Whether clients are redirected in a loop: the owner answers `ASK`, but the target is not importing the slot and

@@ -46,7 +46,12 @@ impl Wording<'_> {
                 let list = self.list(ranges.iter().map(range).collect());
                 args.extend([("slots", slots.into()), ("ranges", list.into())]);
             }
-            Cause::OpenSlot { slot, .. } => args.push(("slot", slot.index().into())),
+            Cause::OpenSlot { slot, stops_target, .. } => {
+                args.push(("slot", slot.index().into()));
+                if *stops_target {
+                    return text(self.lang, "diagnosis-open-slot.stops-target", &args);
+                }
+            }
             Cause::Partition { is_one_way, .. } => {
                 args.push(("ways", (2 - u64::from(*is_one_way)).into()))
             }

@@ -12,6 +12,8 @@ pub enum FailuresMessage {
     ListNodes(bool),
     /// Cuts off a node. If it is a master, time pauses so that a key can still be written on it.
     CutOff(ContainerIx),
+    /// Powers off the host of this server.
+    PowerOff(ContainerIx),
     /// Adds a network rule, unless it is active already.
     AddRule(Rule),
     /// Begins or cancels drawing a partition.

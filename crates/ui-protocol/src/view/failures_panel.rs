@@ -12,13 +12,15 @@ pub struct FailuresPanelView {
     pub what_if: Button,
     /// While "Fail a node…" is open: the nodes, each of which opens its menu.
     pub nodes: Vec<FaultTarget>,
+    /// Below those nodes: the hosts, each of which one press powers off.
+    pub hosts: Vec<FaultTarget>,
     /// While a partition is drawn: the masters, each of which one press cuts off.
     pub quick_cuts: Vec<FaultTarget>,
     pub faults: Vec<FaultRow>,
     pub restore_all: Button,
 }
 
-/// A node in a list.
+/// A node or a host in a list.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct FaultTarget {
     pub button: Button,

@@ -45,7 +45,10 @@ fn targets(targets: &[FaultTarget], on_msg: &Callback<Msg>) -> Html {
 pub fn node_list(view: &FailuresPanelView, on_msg: &Callback<Msg>) -> Html {
     html! {
         if !view.nodes.is_empty() {
-            <div class="fault-picker" role="group" aria-label={view.fail_node.label.clone()}>{ targets(&view.nodes, on_msg) }</div>
+            <div class="fault-picker" role="group" aria-label={view.fail_node.label.clone()}>
+                { targets(&view.nodes, on_msg) }
+                if !view.hosts.is_empty() { { targets(&view.hosts, on_msg) } }
+            </div>
         }
     }
 }

@@ -75,6 +75,7 @@ impl Strip<'_> {
                     autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" onkeydown={on_enter(&self.dispatch, button.message.clone())}
                     oninput={self.dispatch.reform(|event: InputEvent| Message::Pins(PinsMessage::TypeValue(value(&event))))} />
                 { self.button(button, "btn") }
+                if !button.reason.is_empty() { <small>{ &button.reason }</small> }
             </>
         });
         html! {

@@ -54,7 +54,7 @@ fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             { for form.fields.iter().map(|it| field(it, lang, on_msg)) }
             <div class="build-server"><ChoiceSelect label={word(lang, "server-version")} choices={form.servers.clone()} {on_msg} /></div>
             <div class="build-actions">
-                <p class="bad" role="alert">{ &form.error }</p>
+                <p class="bad" id="build-error" tabindex="-1" role="alert">{ &form.error }</p>
                 { button("btn pri", "build-create", Msg::Build(BuildMsg::Create)) }
                 { button("btn", "build-steps", steps(CreateStepsMsg::OfLayout)) }
             </div>

@@ -25,8 +25,12 @@ const SEEDS: usize = 3;
 
 /// Starts adding the keys, and lets time run. False if the action was refused.
 pub(crate) fn add_keys(context: &mut Context<'_>, keys: KeySet) -> bool {
-    let action = context.run.as_ref().map(|run| add_action(run, keys));
-    let is_done = action.and_then(|action| context.act(action)).is_some();
+    let Some(run) = context.run.as_ref() else { return false };
+    let action = add_action(run, keys);
+    // A second press would take the keys that the first has written for existing ones.
+    let is_under_way = progress(run).is_some_and(AddProgress::is_running)
+        && run.timeline().actions_played().last().is_some_and(|it| it.1 == action);
+    let is_done = is_under_way || context.act(action).is_some();
     context.playback.play_if(is_done);
     is_done
 }

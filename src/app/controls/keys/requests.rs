@@ -69,17 +69,33 @@ pub(crate) fn wait_while(run: &mut Run, limit: Millis, condition: impl Fn(&Run) 
     }
 }
 
-pub(crate) fn job(
+/// The options with which a `redis-cli` at this place connects to a node and logs in.
+pub(crate) fn options(
+    run: &Run,
+    at: Place,
+    node: ContainerIx,
+    follows_redirects: bool,
+) -> Vec<String> {
+    let address = run.world().door_from(at, node);
+    let mut argv = Vec::from_iter(follows_redirects.then(|| "-c".to_owned()));
+    argv.extend(["-h".into(), address.ip().to_string(), "-p".into(), address.port().to_string()]);
+    argv.extend(login_options(run.world(), node));
+    argv
+}
+
+/// A command as it is typed.
+pub(crate) fn line(command: &Words) -> String {
+    command.iter().map(|it| display_name(it)).collect::<Vec<_>>().join(" ")
+}
+
+fn job(
     run: &Run,
     at: Place,
     node: ContainerIx,
     follows_redirects: bool,
     commands: &[Words],
 ) -> Action {
-    let address = run.world().door_from(at, node);
-    let mut argv = Vec::from_iter(follows_redirects.then(|| "-c".to_owned()));
-    argv.extend(["-h".into(), address.ip().to_string(), "-p".into(), address.port().to_string()]);
-    argv.extend(login_options(run.world(), node));
+    let mut argv = options(run, at, node, follows_redirects);
     let as_text = |word: &Vec<u8>| String::from_utf8(word.clone()).ok();
     if let [command] = commands
         && let Some(words) = command.iter().map(as_text).collect::<Option<Vec<_>>>()
@@ -87,9 +103,7 @@ pub(crate) fn job(
         argv.extend(words);
         return Action::RunJob { at, argv, stdin: None };
     }
-    let line =
-        |it: &Words| it.iter().map(|it| display_name(it)).collect::<Vec<_>>().join(" ") + "\n";
-    Action::RunJob { at, argv, stdin: Some(commands.iter().map(line).collect()) }
+    Action::RunJob { at, argv, stdin: Some(commands.iter().map(|it| line(it) + "\n").collect()) }
 }
 
 fn finish(run: &mut Run, jobs: Vec<Action>) -> Result<Vec<ClientId>, String> {

@@ -1,16 +1,18 @@
-//! Writing, reading and deleting a pinned key with `redis-cli -c`, from the client's side of a partition.
+//! Writing, reading and deleting a pinned key with the console's `redis-cli -c`, from the client's side of a partition.
 
 use crate::app::context::Context;
-use crate::app::controls::cluster_commands::{is_running, wait_until};
+use crate::app::controls::cluster_commands::wait_until;
 use crate::app::controls::keys::{actions, requests};
+use crate::app::simulation::console::shell::availability::connected_server;
+use crate::app::simulation::console::terminal::Foreground;
 use crate::app::simulation::run::Run;
-use crate::internal::key_set::display_name;
+use crate::app::simulation::run::host_access::login_options;
 use crate::model::spec::ContainerIx;
 use crate::primitives::quote::for_shell;
 use crate::primitives::{Millis, Slot};
-use crate::sim::Place;
-use crate::sim::history::ClientKind;
+use crate::sim::history::{ClientKind, Outcome};
 use crate::sim::service::SlotAnswer;
+use crate::sim::{Action, ClientId, Place, World};
 use crate::teach::data_line::Words;
 
 /// The time in which a healthy replica receives a write. It is simulated after each reply, so that a paused page does
@@ -89,26 +91,52 @@ impl Request {
 
     /// The equivalent shell line.
     pub(super) fn line(&self, run: &Run) -> Option<String> {
-        let line = |words: &Words| {
-            for_shell(&words.iter().map(|it| display_name(it)).collect::<Vec<_>>().join(" "))
-        };
-        let lines: Vec<_> = self.commands.iter().map(line).collect();
+        let lines: Vec<_> = self.commands.iter().map(|it| for_shell(&requests::line(it))).collect();
         let cli = actions::cli(run, Some((self.place, self.node)))?;
         Some(format!("printf '%s\\n' {} | {cli}", lines.join(" ")))
     }
 
-    /// Sends the request and waits briefly for the reply. If none arrives, playback starts.
-    pub(crate) fn send(self, cx: &mut Context<'_>) -> Option<()> {
+    /// Types the request into the console and waits briefly for the reply. If none arrives, playback starts.
+    pub(crate) fn send(self, cx: &mut Context<'_>, front: Option<Foreground>) -> Option<()> {
         let run = cx.run.as_ref()?;
-        let (at, job) =
-            (run.world().now(), requests::job(run, self.place, self.node, true, &self.commands));
-        let client = cx.act(job)?.client?;
+        let at = run.world().now();
+        let client = match front {
+            Some(Foreground::Cli(client)) if self.can_use(run, client) => client,
+            _ => {
+                let argv = requests::options(run, self.place, self.node, true);
+                cx.act(Action::OpenClient { at: self.place, argv })?.client?
+            }
+        };
+        let is_busy =
+            |world: &World| world.clients().any(|it| it.id == client && it.prompt.is_none());
+        for command in &self.commands {
+            wait_until(cx, |world| !is_busy(world) || at + self.timeout <= world.now());
+            cx.act(Action::Type { client, line: requests::line(command) })?;
+        }
         wait_until(cx, |world| {
-            let limit = if is_running(world, client) { self.timeout } else { REPLICATION_TIME };
-            at + limit <= world.now()
+            at + if is_busy(world) { self.timeout } else { REPLICATION_TIME } <= world.now()
         });
-        cx.playback.play_if(self.resumes_time || is_running(cx.run.as_ref()?.world(), client));
+        cx.playback.play_if(self.resumes_time || is_busy(cx.run.as_ref()?.world()));
         Some(())
+    }
+
+    /// Whether a running `redis-cli` would treat the request as a new one does.
+    fn can_use(&self, run: &Run, client: ClientId) -> bool {
+        let world = run.world();
+        let own = || world.history().operations().rev().filter(|it| it.client == client);
+        let has_mode = own().any(|it| {
+            ["readonly", "multi", "asking", "select"]
+                .iter()
+                .any(|name| it.command[0].eq_ignore_ascii_case(name.as_bytes()))
+        });
+        let is_logged_in = login_options(world, self.node).is_empty()
+            || own().next().is_some_and(|it| it.outcome == Outcome::Acknowledged);
+        run.branch_data().terminals.get(client).is_some_and(|it| it.follow && it.reads)
+            && world.clients().any(|it| it.id == client && it.place == self.place && !it.cut)
+            && run.is_at_command(client)
+            && connected_server(run, client) == Some(self.node)
+            && is_logged_in
+            && !has_mode
     }
 }
 

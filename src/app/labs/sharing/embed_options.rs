@@ -87,4 +87,6 @@ pub(crate) struct FigureContent {
     pub(crate) needs_link: bool,
     /// The alternative text of its still.
     pub(crate) description: String,
+    /// What the live figure's caption says before any press, if it has no task.
+    pub(crate) caption: String,
 }

@@ -4,6 +4,7 @@
 
 use super::article_script;
 use crate::app::simulation::run::branch_switch::RunMark;
+use crate::app::simulation::run::changes::Baseline;
 use crate::i18n::{Lang, text};
 use crate::primitives::Time;
 use crate::protocol::internal::figure::BUTTON_IDS;
@@ -51,8 +52,9 @@ pub(crate) struct Start {
 
 #[derive(Debug)]
 pub(crate) struct Press {
-    pub(crate) at: Time,
-    /// Its last typed line and the reply, if it has one.
+    /// The moment at which it began.
+    pub(crate) before: Baseline,
+    /// Its last command and the reply, if it has one.
     pub(crate) reply: Option<[String; 2]>,
 }
 

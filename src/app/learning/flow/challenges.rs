@@ -103,7 +103,8 @@ fn follow_dialog(session: &mut Session) {
     }
     let is_challenge =
         class.open_lesson().is_some_and(|(it, _)| it.challenge.is_some() && !it.is_excerpt());
-    let asks_for_outline = class.course_state.is_addressed || class.came.is_some();
+    let asks_for_outline =
+        class.course_state.is_addressed || class.came.is_some() || class.has_damaged_file;
     if !was_open && is_challenge && state.screen.is_none() && !asks_for_outline {
         course_steps::on_course(session, CourseMsg::Challenges);
     } else if !was_open && state.screen.is_none() && !asks_for_outline {

@@ -44,7 +44,7 @@ impl Session {
                 }
             }
             ClassMsg::Fetch => (self.class.requested_lang, self.class.failed) = (None, false),
-            ClassMsg::Search(words) => (self.class.wanted, self.class.came) = (words, None),
+            ClassMsg::Search(words) => self.class.search(words),
             ClassMsg::Enter(id) => lab::open(self, &id),
             ClassMsg::Leave => self.leave_lesson(),
             ClassMsg::Guess(choice) => {

@@ -70,7 +70,9 @@ pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), Strin
         }
         NodeLine::FinishMove => step(session, open_slots::finish),
     };
-    done.ok_or_else(|| word(session.page.lang, "nodes-failed"))
+    // A figure has no console to refer to.
+    let id = if session.figure.is_some() { "figure-failed" } else { "nodes-failed" };
+    done.ok_or_else(|| word(session.page.lang, id))
 }
 
 fn find(session: &Session, name: &str) -> Result<ContainerIx, String> {
@@ -86,18 +88,16 @@ fn is_only_forgotten(session: &Session, node: ContainerIx) -> bool {
 }
 
 fn remove(session: &mut Session, node: ContainerIx) -> Option<()> {
-    if is_only_forgotten(session, node) {
-        return removal::remove(&mut session.context(), node);
+    if !is_only_forgotten(session, node) && drain::has_slots(session.run.as_ref()?.world(), node) {
+        let moved = program(session, |cx| drain::advance(cx, node));
+        if !drain::is_drained(session.run.as_ref()?.world(), node) {
+            return moved;
+        }
     }
-    let run = session.run.as_ref()?;
-    let has_slots = drain::has_slots(run.world(), node);
-    // The first call moves the node's slots away, or removes the node if it has none. Once its slots are gone, the
-    // second call removes it.
-    let first = program(session, |cx| drain::advance(cx, node));
-    if has_slots && drain::is_drained(session.run.as_ref()?.world(), node) {
-        program(session, |cx| drain::advance(cx, node))
+    if session.figure.is_some() || is_only_forgotten(session, node) {
+        removal::remove(&mut session.context(), node)
     } else {
-        first
+        program(session, |cx| drain::advance(cx, node))
     }
 }
 

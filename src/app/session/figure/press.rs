@@ -1,13 +1,17 @@
 //! Runs the script of a figure's button. A press takes effect as a whole, or not at all.
 
 use super::skip_to_end;
+use crate::app::controls::keys::requests;
 use crate::app::controls::nodes::cluster::needs_rebalance;
 use crate::app::labs::sharing::article_script::ANSWER_US;
 use crate::app::labs::sharing::figure::{Press, Start, Timing};
+use crate::app::learning::flow::node_line;
 use crate::app::session::keys::follow_client_side;
 use crate::app::simulation::console;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::branch_switch::RunMark;
+use crate::app::simulation::run::changes::Baseline;
+use crate::app::simulation::run::operations::sample::open_transfers;
 use crate::app::{Notice, Session};
 use crate::i18n::{text, word};
 use crate::internal::fault::FaultKind;
@@ -15,8 +19,9 @@ use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Topic;
 use crate::script::ScriptRequest;
-use crate::sim::Action;
+use crate::sim::{Action, What};
 use crate::teach::LessonLine;
+use crate::teach::data_line::DataLine;
 use crate::teach::node_line::NodeLine;
 
 /// The number of presses after which a figure has to start again.
@@ -44,6 +49,7 @@ pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
     let run = session.run.as_mut()?;
     let (mark, at) = (run.mark(), run.world().now() + GAP);
     run.seek(at);
+    let before = Baseline::of(run.world());
     let reply = match run_lines(session, lines) {
         Ok(reply) => reply,
         Err(why) => {
@@ -65,7 +71,7 @@ pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
     };
     let (figure, end) = (session.figure.as_mut()?, session.run.as_ref()?.world().now());
     figure.presses.push(index);
-    (figure.timing, figure.last_press) = (Timing::Until(end), Some(Press { at, reply }));
+    (figure.timing, figure.last_press) = (Timing::Until(end), Some(Press { before, reply }));
     show(session, at, end)
 }
 
@@ -112,7 +118,7 @@ fn show(session: &mut Session, at: Time, end: Time) -> Option<()> {
     Some(())
 }
 
-/// Returns the last typed line with its reply, or the reason why a line was refused.
+/// Returns the last command with its reply, or the reason why a line was refused.
 fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[String; 2]>, Notice> {
     if session.figure.iter().any(|it| MAX_PRESSES <= it.presses.len()) {
         let limit = [("limit", MAX_PRESSES.into())];
@@ -121,13 +127,27 @@ fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[Stri
     let mut reply = None;
     for line in lines {
         let remaining = session.run.as_ref().and_then(|run| for_remaining_nodes(run, line));
+        let logged = session.run.as_ref().map_or(0, |run| run.log().len());
         run_line(session, remaining.as_ref().unwrap_or(line))?;
+        if let (Some(DataLine::Send(request)), Some(run)) = (DataLine::of(line), &session.run) {
+            reply =
+                request.commands.last().map(|it| [requests::line(it), printed_since(run, logged)]);
+        }
         if let LessonLine::Type(typed) = line {
             session.perform(&LessonLine::Wait(ANSWER_US));
             reply = Some([typed.clone(), console::view::so_far(session).join(" ")]);
         }
     }
     Ok(reply)
+}
+
+/// The last line that a program has printed after this many entries of the log.
+fn printed_since(run: &Run, logged: usize) -> String {
+    let outputs = run.log().iter().skip(logged).filter_map(|it| match &it.what {
+        What::Output(output) => Some(String::from_utf8_lossy(&output.bytes)),
+        _ => None,
+    });
+    outputs.collect::<String>().trim().lines().last().unwrap_or_default().to_owned()
 }
 
 /// A line that starts or kills several nodes, without those that are in that state already. `None` if none remains.
@@ -150,7 +170,11 @@ fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), Notice> {
     // A typed line waits for its reply only while playback is paused.
     session.playback.pause();
     let mark = session.run.as_ref().map(Run::mark);
-    let error = session.perform(line);
+    let error = match NodeLine::parse(0, directive) {
+        // A reader does not know the script's words, with which a lesson's errors begin.
+        Ok(Some(line)) => node_line::perform(session, line).err(),
+        _ => session.perform(line),
+    };
     session.navigation.open(Topic::Failover);
     if let Some(why) = session.notice.take().or(error.map(Notice::Miscued)) {
         return Err(why);
@@ -176,8 +200,21 @@ pub(super) fn cuts_off(line: &LessonLine) -> bool {
 fn needless(run: &Run, directive: &str) -> Option<&'static str> {
     let world = run.world();
     if let Ok(Some(line)) = NodeLine::parse(0, directive) {
-        return (line == NodeLine::Rebalance && !needs_rebalance(world))
-            .then_some("figure-balanced");
+        return match line {
+            NodeLine::Remove { node }
+                if run
+                    .servers()
+                    .iter()
+                    .any(|it| run.is_removed(*it) && run.name_of(*it) == node) =>
+            {
+                Some("figure-removed")
+            }
+            NodeLine::Rebalance if !needs_rebalance(world) => Some("figure-balanced"),
+            NodeLine::MoveNextKey | NodeLine::FinishMove if open_transfers(world).is_empty() => {
+                Some("figure-no-open-slot")
+            }
+            _ => None,
+        };
     }
     let Ok(ScriptRequest::Act(actions)) = run.directive(directive) else { return None };
     match &actions[..] {

@@ -15,6 +15,7 @@ use super::terminal::Foreground;
 use crate::app::Notice;
 use crate::app::context::Context;
 use crate::app::effects::Effect;
+use crate::app::simulation::client_side;
 use crate::app::simulation::console::fallback_node::FallbackNode;
 use crate::app::simulation::console::line_editor::LineEditor;
 use crate::app::simulation::console::prompt::Prompt;
@@ -393,7 +394,12 @@ impl ConsoleHandler<'_> {
 
     /// Points the console at a node and focuses the prompt.
     pub(crate) fn talk_to(&mut self, node: ContainerIx) {
+        let front = self.prompt().foreground();
         *self.asked = Some(node);
+        // Leaving a partition's far side is part of the run.
+        if self.cx.run.iter().any(|run| client_side::node_beside(run, front).is_some()) {
+            self.open(node);
+        }
         self.cx.effects.push(Effect::Focus("cli"));
     }
 

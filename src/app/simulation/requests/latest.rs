@@ -5,10 +5,13 @@
 use super::hops::master_of;
 use super::index::is_typed;
 use crate::app::simulation::run::Run;
+use crate::cli::args::reads_commands;
+use crate::internal::action::SimAction;
 use crate::internal::traffic::traffic;
 use crate::primitives::{Millis, Time};
 use crate::sim::World;
 use crate::sim::history::{ClientKind, Operation, Outcome};
+use crate::story::StoryOutcome;
 use bytes::Bytes;
 
 /// The number of the latest operations that are searched.
@@ -34,18 +37,27 @@ pub(super) fn find(run: &Run, since: Time) -> Option<&Operation> {
 fn typed(run: &Run, since: Time) -> Option<&Operation> {
     let world = run.world();
     let last = recent(world).find(|it| is_typed(it))?;
-    let acted = run.timeline().actions_played().last()?.0;
+    let &(acted, ref action) = run.timeline().actions_played().last()?;
+    let has_left = matches!(SimAction::decode(action), SimAction::OpenClient { argv, .. } if reads_commands(&argv));
     let has_streams = traffic(world).is_some() || world.clients().any(|it| it.writes);
     let is_over = |ended: Time| {
         last.started_at < acted && ended <= acted
             || has_streams && ended + SHOWN_OVER_STREAMS <= world.now()
+            || last.outcome != Outcome::Acknowledged && has_promotion_since(run, ended)
     };
-    if last.kind != ClientKind::RedisCli || last.ended_at.is_some_and(is_over) {
+    if last.kind != ClientKind::RedisCli || has_left || last.ended_at.is_some_and(is_over) {
         return None;
     }
     let previous = || recent(world).find(|it| it.client == last.client && !is(it, "wait"));
     let request = if is(last, "wait") { previous().filter(|it| it.is_write())? } else { last };
     Some(request).filter(|it| since <= it.started_at && it.slot().is_some() && !is(it, "migrate"))
+}
+
+fn has_promotion_since(run: &Run, since: Time) -> bool {
+    let is_since = |at| since < at && at <= run.world().now();
+    run.stories()
+        .all()
+        .any(|it| matches!(it.outcome, StoryOutcome::TookOver { at, .. } if is_since(at)))
 }
 
 /// The last call of an application that makes too few of them for a stream.

@@ -3,6 +3,7 @@
 //! A branch forks when the user acts in the past. The new branch keeps the earlier terminal state, but its log is
 //! indexed again, since its future may differ.
 
+use super::changes::Baseline;
 use super::log_index::{Index, KnownClients};
 use super::operations::Operations;
 use super::placement::ServerPlacement;
@@ -28,6 +29,8 @@ pub(crate) struct BranchData {
     pub(crate) seats: ServerPlacement,
     /// The client that each action started, by the index of the action.
     pub(crate) started_clients: Vec<Option<ClientId>>,
+    /// The moment before each action that may change something, with the index of the action.
+    pub(super) baselines: Vec<(usize, Baseline)>,
     /// The prompts at which lines were typed, by the entry of the line.
     prompts: BTreeMap<EntryId, (Option<ClientId>, String)>,
     /// The shell's reply to each line, by the line's log entry. It is determined by the line and its time.
@@ -48,6 +51,7 @@ impl BranchData {
             operations: Operations::default(),
             beats: Vec::new(),
             started_clients: Vec::new(),
+            baselines: Vec::new(),
             prompts: BTreeMap::new(),
             replies: BTreeMap::new(),
         }
@@ -58,6 +62,7 @@ impl BranchData {
             terminals: self.terminals.clone(),
             prompts: self.prompts.clone(),
             started_clients: self.started_clients.clone(),
+            baselines: self.baselines.clone(),
             replies: self.replies.clone(),
             operations: self.operations.for_new_branch(),
             ..BranchData::new(spec, seats)
@@ -73,6 +78,19 @@ impl BranchData {
         self.index.read(timeline.whole_log(), timeline.world().spec(), &known);
         self.stories.read_branch(timeline);
         self.beats = beats(&self.stories, &self.operations);
+    }
+    /// Notes the action with this index in place of any later ones. Actions of one moment share the first baseline.
+    pub(super) fn record_action(
+        &mut self,
+        index: usize,
+        client: Option<ClientId>,
+        baseline: Option<Baseline>,
+    ) {
+        self.started_clients.resize(index, None);
+        self.started_clients.push(client);
+        self.baselines.truncate(self.baselines.partition_point(|it| it.0 < index));
+        let last = self.baselines.last().map(|it| it.1.at);
+        self.baselines.extend(baseline.filter(|it| last != Some(it.at)).map(|it| (index, it)));
     }
     pub(crate) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
         self.prompts.insert(line, (client, prompt));

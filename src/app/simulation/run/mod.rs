@@ -6,6 +6,7 @@ pub(crate) mod action_impact;
 pub mod bootstrap;
 pub(crate) mod branch_state;
 pub(crate) mod branch_switch;
+pub(crate) mod changes;
 mod design;
 mod diagnosis;
 mod duplicate;
@@ -346,8 +347,10 @@ impl Run {
     }
     /// Applies an action and records its effect on the terminals. If it starts a branch, creates its `BranchData`.
     fn apply_and_record(&mut self, action: Action) -> Result<Done, Refusal> {
-        let (from, change) =
-            (self.timeline.current_branch(), self.foreground_change(&SimAction::decode(&action)));
+        let (from, decoded) = (self.timeline.current_branch(), SimAction::decode(&action));
+        let change = self.foreground_change(&decoded);
+        let baseline =
+            action_impact::changes(&decoded).then(|| changes::Baseline::of(self.world()));
         let done = self.timeline.act(action)?;
         self.user_action_count += 1;
         if self.timeline.current_branch() != from {
@@ -357,9 +360,7 @@ impl Run {
             self.numbers.push(self.next_number());
         }
         let index = self.timeline.actions_played().len() - 1;
-        let started = &mut self.branch_data_mut().started_clients;
-        started.resize(index, None);
-        started.push(done.client);
+        self.branch_data_mut().record_action(index, done.client, baseline);
         self.record_foreground_change(change, done);
         Ok(done)
     }

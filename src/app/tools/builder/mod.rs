@@ -126,7 +126,21 @@ impl Builder {
         }
     }
 
+    /// Why the text in a field is not part of the layout.
+    pub(crate) fn field_error(&self) -> Option<LayoutError> {
+        let (field, text) = self.typed.as_ref()?;
+        self.layout.with(*field, text).err()
+    }
+
     pub(crate) fn update(&mut self, msg: BuildMsg, cx: &mut Context<'_>) {
+        let uses_layout = matches!(
+            msg,
+            BuildMsg::Create | BuildMsg::Download | BuildMsg::Steps(CreateStepsMsg::OfLayout)
+        );
+        if let Some(error) = self.field_error().filter(|_| uses_layout) {
+            self.error = Some(BuildError::Layout(error));
+            return cx.effects.push(Effect::Focus("build-error"));
+        }
         match msg {
             BuildMsg::Set(field, text) => {
                 match self.layout.with(field, &text) {

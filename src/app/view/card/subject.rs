@@ -9,6 +9,7 @@ use crate::app::simulation::partition::Cut;
 use crate::app::simulation::playback::auto_speed::Director;
 use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::run::Run;
+use crate::app::simulation::run::changes::{Baseline, Change};
 use crate::app::simulation::run::log_importance::Weight;
 use crate::app::simulation::run::log_index::until;
 use crate::app::simulation::run::removed::REMOVAL_DURATION;
@@ -50,6 +51,8 @@ pub(crate) enum Subject {
     ReplicaMove(usize),
     Keys,
     Traffic,
+    /// What has happened to the keys and settings since the last action.
+    Changes,
     /// The action at this index of the log.
     Action(usize),
     Start,
@@ -94,6 +97,11 @@ pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
     all.extend(workloads(run));
     all.extend(partition(run));
     all.extend(last_action(run));
+    // A figure compares with the moment before its last press instead.
+    let baseline = run.last_baseline().filter(|it| session.figure.is_none() && run.zero() <= it.at);
+    let has_changes =
+        |it: &&Baseline| run.changes_since(it).iter().any(|it| !matches!(it, Change::Moved { .. }));
+    all.extend(baseline.filter(has_changes).map(|it| ended(Subject::Changes, it.at)));
     if let Some(candidate) = lost_writes(run, &all) {
         all.insert(0, candidate);
     }

@@ -66,7 +66,7 @@ impl Tab {
 }
 
 #[test]
-fn every_step_has_a_rule_and_a_command_and_keeps_its_result() {
+fn every_step_has_a_rule_and_keeps_its_result() {
     let mut forms = 0;
     for step in steps() {
         let mut tab = Tab::at(&step);
@@ -76,7 +76,7 @@ fn every_step_has_a_rule_and_a_command_and_keeps_its_result() {
             assert!(goals.iter().all(|it| it.miss.is_empty()), "{step}");
         }
         tab.answer();
-        assert!(tab.controls().summary.is_some() && !tab.controls().commands.is_empty(), "{step}");
+        assert!(tab.controls().summary.is_some(), "{step}");
         let result = tab.result();
         assert!(!result.contains('?'), "{step}: {result}");
         tab.class(ClassMsg::Next);

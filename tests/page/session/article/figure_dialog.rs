@@ -96,7 +96,12 @@ fn the_caption_the_buttons_and_the_height_return_with_their_lab() {
     tab.send(Msg::Embed(EmbedMsg::Height(360)));
     let mut tab = tab.reopened();
     let [element, _] = snippets(&mut tab.session);
-    for part in [r#"task="키를 읽어 보세요.""#, r#"buttons="Read: get a""#, "360"] {
+    for part in [
+        r#"task="키를 읽어 보세요.""#,
+        r#"buttons="Read: get a""#,
+        "360",
+        "/><p>키를 읽어 보세요.</p>",
+    ] {
         assert!(element.contains(part), "{element}");
     }
 }

@@ -16,7 +16,7 @@ const GROWTH: &str =
 pub(super) const REPLAY: &str =
     "lab=tutorial-6&keys=user:1..300&script=kill 7002; wait 15 s&at=replay";
 
-pub(super) fn open(options: &str) -> Session {
+pub(crate) fn open(options: &str) -> Session {
     let mut session = screens::open(&format!("?embed&figure&{options}"));
     session.update(Msg::Resized { window: (680.0, 480.0), stage: (680.0, 380.0), track: 0.0 });
     while session.is_preparing_article() {
@@ -49,7 +49,7 @@ pub(super) fn finish(session: &mut Session) -> u64 {
     millis
 }
 
-pub(super) fn press(session: &mut Session, index: usize) -> String {
+pub(crate) fn press(session: &mut Session, index: usize) -> String {
     send(session, FigureMessage::Press(index));
     finish(session);
     caption(session)

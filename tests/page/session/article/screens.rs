@@ -42,7 +42,7 @@ fn decoded(value: &str) -> String {
     String::from_utf8(bytes).expect("UTF-8")
 }
 
-pub(super) fn open(address: &str) -> Session {
+pub(crate) fn open(address: &str) -> Session {
     let (address, link) = address.split_at(address.find('#').unwrap_or(address.len()));
     let pairs = options(address.split_once('?').expect("a query").1, link).into_iter();
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));

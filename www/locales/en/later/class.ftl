@@ -72,6 +72,7 @@ map-failed = The lessons could not be loaded. Check your connection.
 map-again = Try again
 map-save = Save my progress
 map-load = Load progress
+map-damaged = That progress file is damaged, and nothing was loaded. Save it again where it came from.
 map-came = { $count ->
     [0] Nothing new in that file
     [one] Imported progress for 1 lesson

@@ -72,6 +72,7 @@ map-failed = 학습 목록을 불러오지 못했습니다. 인터넷 연결을 
 map-again = 다시 시도
 map-save = 진도 저장
 map-load = 진도 불러오기
+map-damaged = 진도 파일이 손상되어 아무것도 불러오지 못했습니다. 원래 쓰던 브라우저에서 다시 저장하세요.
 map-came = { $count ->
     [0] 이 파일에는 새로운 진도가 없습니다
    *[other] 학습 { $count }개의 진도를 불러왔습니다

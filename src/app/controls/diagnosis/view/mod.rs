@@ -6,6 +6,7 @@ pub(crate) use remedies::remedy_commands;
 
 use crate::app::Session;
 use crate::app::controls::diagnosis::Visibility;
+use crate::app::simulation::narration::view::outage;
 use crate::app::simulation::run::Run;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
@@ -57,7 +58,7 @@ fn card(session: &Session, run: &Run) -> CardView {
     };
     let findings =
         diagnosis.findings.iter().take(MAX_FINDINGS).enumerate().map(|(finding, it)| FindingView {
-            cause: wording.cause(&it.cause),
+            cause: outage::cause_text(wording, run, &it.cause),
             evidence: it
                 .evidence
                 .iter()

@@ -42,6 +42,7 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
         ),
         what_if: Button::new(word(lang, "failures-what-if"), Msg::Topic(Topic::WhatIf)),
         nodes: if lists_nodes { picker::nodes(lang, members) } else { Vec::new() },
+        hosts: Vec::new(),
         quick_cuts: Vec::new(),
         faults: Vec::new(),
         restore_all: Button {
@@ -51,6 +52,9 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
         },
     };
     let Some(run) = &session.run else { return Some(view) };
+    if lists_nodes {
+        view.hosts = picker::hosts(lang, run);
+    }
     let (list, faults) = (fault_list::FaultList { lang, run, members }, active::all(run));
     if !session.sections().has(Section::Restore) {
         // A step that offers only partitions must not undo the faults of its own setup.

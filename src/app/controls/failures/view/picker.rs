@@ -1,15 +1,19 @@
-//! The lists of nodes under "Fail a node…" and "Cut network…".
+//! The lists of nodes and hosts under "Fail a node…" and "Cut network…".
 
 use crate::app::controls::view::node_actions::NodeActionBuilder;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
-use crate::i18n::{Lang, word};
+use crate::hosts::Host;
+use crate::i18n::{Lang, text, word};
+use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
-use crate::protocol::internal::failures::{FaultKind, FaultTarget};
+use crate::protocol::internal::failures::{FailuresMessage, FaultKind, FaultTarget};
 use crate::protocol::msg::Msg;
 
 /// The maximum number of masters with a button. More would push the partition card out of view.
 const MAX_QUICK_CUTS: usize = 6;
+/// The maximum number of servers that a host's button names.
+const MAX_NAMED: usize = 3;
 
 /// A button for each node, which opens its menu.
 #[inline(never)]
@@ -25,6 +29,24 @@ pub(super) fn nodes(lang: Lang, members: &Members) -> Vec<FaultTarget> {
         FaultTarget { button, name: format!("{} {detail}", member.name), detail }
     };
     members.0.iter().map(target).collect()
+}
+
+/// A button for each host that has power. Empty if no host has two servers, because a node's menu then does the same.
+#[inline(never)]
+pub(super) fn hosts(lang: Lang, run: &Run) -> Vec<FaultTarget> {
+    let mut hosts = run.hosts();
+    if hosts.iter().all(|it| it.servers.len() < 2) {
+        hosts.clear();
+    }
+    let target = |host: &Host| {
+        let running = host.servers.iter().find(|it| run.world().is_up(**it))?;
+        let label = text(lang, "failures-power-off", &[("host", host.name.as_str().into())]);
+        let names: Vec<_> = host.servers.iter().map(|it| run.name_of(*it)).collect();
+        let detail = if names.len() <= MAX_NAMED { names.join(", ") } else { String::new() };
+        let button = Button::new(label, Message::Failures(FailuresMessage::PowerOff(*running)));
+        Some(FaultTarget { name: format!("{} {detail}", button.label), button, detail })
+    };
+    hosts.iter().filter_map(target).collect()
 }
 
 #[inline(never)]

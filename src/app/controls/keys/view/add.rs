@@ -117,6 +117,9 @@ fn found_text(lang: Lang, key: &[u8], owners: &Owners) -> String {
 pub(crate) fn result_text(lang: Lang, progress: &AddProgress) -> String {
     let first = match progress.state {
         AddState::Running => return counted(lang, "add-keys-running", progress.total),
+        AddState::Finished if progress.existing == progress.total => {
+            return counted(lang, "add-keys-all-existing", progress.total);
+        }
         AddState::Finished => counted(lang, "add-keys-written", progress.written),
         AddState::Cancelled => counted(lang, "add-keys-cancelled", progress.written),
     };

@@ -42,8 +42,11 @@ pub fn share(session: &Session) -> Option<Share> {
             length_warning(lang, &link).unwrap_or_else(|| text(lang, "share-length", &args));
         let note =
             session.builder.sharing_note(lang).filter(|_| session.navigation.topic == Topic::Build);
+        let timeline = session.original_run().map(Run::timeline);
+        let omits = timeline.is_some_and(|it| it.actions_played().len() < it.actions().len());
+        let omission = omits.then(|| word(lang, "share-omits-later"));
         Share {
-            says: note.into_iter().chain([length]).collect::<Vec<_>>().join(" "),
+            says: note.into_iter().chain(omission).chain([length]).collect::<Vec<_>>().join(" "),
             link: Some(link),
             works: true,
             only_here: links::note(&session.page),

@@ -28,6 +28,7 @@ fn page(session: &Session) -> LearnView {
     let status = match (class.came, &found) {
         _ if class.failed => word(lang, "map-failed"),
         _ if class.loaded_library.is_none() => word(lang, "map-loading"),
+        _ if class.has_damaged_file => word(lang, "map-damaged"),
         (Some(count), _) => text(lang, "map-came", &[("count", count.into())]),
         (None, Some(found)) if found.is_empty() => word(lang, "map-none"),
         (None, Some(found)) => text(lang, "learn-found", &[("count", found.len().into())]),

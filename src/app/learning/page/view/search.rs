@@ -26,17 +26,21 @@ pub(crate) fn asks_for_course(lang: Lang, class: &Lessons) -> bool {
         && words.all(|it| is_keyword(it) || is_filler(it))
 }
 
-/// The steps whose title or rule has every word of the search.
+/// The steps whose title or rule has every word of the search, or else those whose details have.
 pub(super) fn steps(class: &Lessons) -> Vec<CourseStep> {
     let wanted = class.wanted.to_lowercase();
-    let fits = |at: &CourseStep| {
+    let fits = |at: &CourseStep, with_details: bool| {
         class.course.part(*at).is_some_and(|(lesson, part)| {
-            let ParsedPart { title, rule, .. } = &lesson.parts[part];
-            let text = format!("{title} {}", rule.as_deref().unwrap_or_default()).to_lowercase();
-            wanted.split_whitespace().all(|word| text.contains(word))
+            let ParsedPart { title, rule, details, .. } = &lesson.parts[part];
+            let details = if with_details { details.join(" ") } else { String::new() };
+            let text = format!("{title} {} {details}", rule.as_deref().unwrap_or_default());
+            wanted.split_whitespace().all(|word| text.to_lowercase().contains(word))
         })
     };
-    class.course.steps().filter(fits).take(MAX_FOUND).collect()
+    let found = |with_details| -> Vec<CourseStep> {
+        class.course.steps().filter(|it| fits(it, with_details)).take(MAX_FOUND).collect()
+    };
+    Some(found(false)).filter(|it| !it.is_empty()).unwrap_or_else(|| found(true))
 }
 
 /// The text of all of a lesson's paragraphs.
@@ -93,7 +97,13 @@ pub(crate) fn lessons(lang: Lang, class: &Lessons) -> Vec<&ParsedLesson> {
         let (all, prose) = (all.join(" ").to_lowercase(), prose(lesson).to_lowercase());
         let has = |text: &str| words.iter().filter(|word| text.contains(**word)).count();
         let is_named = lesson.title.to_lowercase().contains(&wanted);
-        whole + 20 * usize::from(is_named) + 10 * has(&all) + 3 * has(&prose)
+        let is_title =
+            lesson.title.to_lowercase().trim_end_matches('?') == wanted.trim_end_matches('?');
+        whole
+            + 200 * usize::from(is_title)
+            + 20 * usize::from(is_named)
+            + 10 * has(&all)
+            + 3 * has(&prose)
     };
     let mut found: Vec<(usize, &ParsedLesson)> = class
         .searchable()

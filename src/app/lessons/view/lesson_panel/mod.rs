@@ -63,6 +63,8 @@ fn for_learner(view: &PanelBuilder<'_>) -> Option<ClassView> {
     prose::label_buttons(&mut after, &mut labels);
     if !session.class.shows_follow_up() && part.rule.is_none() {
         moments::append_evidence(&mut after, &body);
+    } else if over && part.after.is_empty() {
+        after.extend(moments::outage_cause(session));
     }
     let is_alone = session.open_attempt().is_none()
         && at.presented.is_none()

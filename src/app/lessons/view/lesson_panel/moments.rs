@@ -10,6 +10,7 @@ use crate::app::simulation::console::view::plain;
 use crate::app::simulation::narration::view::narrator::with_teller;
 use crate::app::simulation::narration::view::outage;
 use crate::app::simulation::playback::view::time_format::row;
+use crate::internal::diagnosis::Wording;
 use crate::primitives::Time;
 use crate::protocol::msg::Msg;
 
@@ -71,4 +72,13 @@ pub(super) fn append_evidence(text: &mut Vec<PieceView>, task: &TaskView) {
     if !commands.is_empty() && !text.iter().any(|it| matches!(it, PieceView::Output(_))) {
         text.push(PieceView::Output(commands));
     }
+}
+
+/// The result of a step that has no text for it: why the cluster that the learner has broken stays down.
+pub(super) fn outage_cause(session: &Session) -> Option<PieceView> {
+    let (lang, run) = (session.page.lang, session.run.as_ref()?);
+    let (diagnosis, wording) = (run.diagnosis(), Wording { lang, name: &|ix| run.name_of(ix) });
+    let cause = diagnosis.causes().next().filter(|_| diagnosis.is_down)?;
+    let says = format!("{}. {}", wording.title(cause), outage::cause_text(wording, run, cause));
+    Some(PieceView::Text(Rich::of(&says)))
 }

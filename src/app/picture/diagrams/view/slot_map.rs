@@ -11,6 +11,8 @@ const ROW: usize = SLOTS_PER_ROW as usize;
 /// The classes of the shades for key counts, from few to many.
 const SHADES: [&str; 3] = ["few", "some", "many"];
 const LEGEND: f64 = 132.0;
+/// A smaller map has no room for its owners' names, so the legend gives way.
+const MIN_SIDE_BESIDE_LEGEND: f64 = 192.0;
 
 /// Neighbouring slots with one owner.
 #[derive(Clone, Debug)]
@@ -92,11 +94,15 @@ impl SlotMap {
     }
 
     fn picture(&self, frame: Frame) -> Diagram {
-        let side = (frame.width - LEGEND - 2.0 * MARGIN).min(frame.height - 8.0).max(128.0);
+        let room = |legend: f64| (frame.width - legend - 2.0 * MARGIN).min(frame.height - 8.0);
+        let has_legend =
+            MIN_SIDE_BESIDE_LEGEND <= room(LEGEND) || room(0.0) < MIN_SIDE_BESIDE_LEGEND;
+        let legend_width = if has_legend { LEGEND } else { 0.0 };
+        let side = room(legend_width).max(128.0);
         // Rounding to half pixels keeps all cells the same size on a high-density screen.
         let cell = (side / ROW as f64 * 2.0).floor() / 2.0;
         let side = cell * ROW as f64;
-        let left = ((frame.width - side - LEGEND) / 2.0).max(MARGIN).floor();
+        let left = ((frame.width - side - legend_width) / 2.0).max(MARGIN).floor();
         let grid = SlotGrid { origin: at(left, 4.0), cell, selected: self.selected };
         let most = self.counts.iter().copied().max().unwrap_or(0);
         let mut shapes = Vec::new();
@@ -118,9 +124,11 @@ impl SlotMap {
         if !self.has_no_cursor {
             shapes.push(pill("cursor", center(self.selected), cell + 10.0, cell + 10.0));
         }
-        shapes.extend(legend(frame, left + side + MARGIN, most));
+        if has_legend {
+            shapes.extend(legend(frame, left + side + MARGIN, most));
+        }
         Diagram {
-            size: (left + side + LEGEND, side.max(132.0) + 8.0),
+            size: (left + side + legend_width, side.max(132.0) + 8.0),
             shapes,
             slot_grid: Some(grid),
             ..Diagram::default()

@@ -50,22 +50,23 @@ fn remark_line(page: &Page, run: &Run, remark: &Remark) -> ConsoleLine {
     line(run, remark.at, surprise::remark(page.lang, run, &remark.surprise), REMARK_CLASS)
 }
 
-/// The request on the ring and its reply, if a button has sent it. The reply is here before the drawing has ended.
+/// The request on the ring and its reply, if a lesson's `send` line has sent it. The reply is here before the drawing has ended.
 pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
     let request = session
         .navigation
         .requests
         .drawn(run)
         .filter(|it| is_typed(it) && !run.is_terminal(it.client))?;
-    // A button starts a cluster client. A typed line prints for itself, and a slot's move only asks one node.
+    // That line starts a cluster client. A typed line prints for itself, and a slot's move only asks one node.
     let is_button = |it: &Action| matches!(SimAction::decode(it), SimAction::RunJob { argv, .. } if argv.first().is_some_and(|it| it == "-c"));
     let cause = run.timeline().actions_played().iter().rfind(|it| it.0 <= request.started_at)?;
     if run.busy().is_some() || !is_button(&cause.1) {
         return None;
     }
     let mut screen = Screen::default();
-    for operation in [request].into_iter().chain(latest::wait_after(run.world(), request)) {
-        let (attempt, at) = (operation.attempts.last()?, operation.started_at);
+    let operations = [request].into_iter().chain(latest::wait_after(run.world(), request));
+    for (operation, attempt) in operations.flat_map(|it| std::iter::repeat(it).zip(&it.attempts)) {
+        let at = operation.started_at;
         let prompt = format!("{}> ", attempt.node.map(|it| run.name_of(it)).unwrap_or_default());
         screen.lines.push(ConsoleLine {
             prompt,
@@ -77,7 +78,7 @@ pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
         let printed = reply.or_else(|| text::response(attempt)).unwrap_or_default();
         screen.lines.extend(printed.lines().take(MAX_LINES).map(|it| line(run, at, it, class(it))));
     }
-    Some(screen)
+    (!screen.lines.is_empty()).then_some(screen)
 }
 
 /// The last typed line and its output.

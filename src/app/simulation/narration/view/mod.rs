@@ -1,6 +1,7 @@
 //! View data for narration.
 
 pub mod caption;
+pub(crate) mod change_text;
 pub(crate) mod chapter_text;
 pub mod initial_caption;
 pub mod log_sentence;

@@ -2,7 +2,8 @@
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
-use crate::i18n::Lang;
+use crate::hosts::Host;
+use crate::i18n::{Lang, text};
 use crate::internal::diagnosis::{Cause, Diagnosis, Waiting, Wording};
 use crate::internal::story::{events, has_failure, still_down};
 use crate::primitives::Millis;
@@ -26,13 +27,25 @@ pub(crate) fn lasts(run: &Run, diagnosis: &Diagnosis) -> bool {
 #[inline(never)]
 pub(crate) fn sentences(lang: Lang, run: &Run, diagnosis: &Diagnosis) -> String {
     let wording = Wording { lang, name: &|ix| run.name_of(ix) };
-    let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| wording.cause(it));
+    let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| cause_text(wording, run, it));
     // Do not predict recovery while nodes are starting. The diagnosis can only tell once they are up.
     let is_starting = diagnosis.causes().all(|it| matches!(it, Cause::Restarting { .. }));
     causes
         .chain((!is_starting).then(|| wording.waiting(diagnosis.waiting)))
         .collect::<Vec<_>>()
         .join(" ")
+}
+
+/// Describes a cause. If one of several hosts had the nodes that are missing, that comes first.
+pub(crate) fn cause_text(wording: Wording<'_>, run: &Run, cause: &Cause) -> String {
+    let is_loss = matches!(cause, Cause::NoReplica { .. } | Cause::NoMajority { .. });
+    let (nodes, hosts) = (cause.nodes(), if is_loss { run.hosts() } else { Vec::new() });
+    let has_all = |host: &&Host| nodes.iter().all(|it| host.servers.contains(it));
+    let Some(host) = hosts.iter().find(has_all).filter(|_| 1 < nodes.len().min(hosts.len())) else {
+        return wording.cause(cause);
+    };
+    let args = [("nodes", wording.names(&nodes).into()), ("host", host.name.as_str().into())];
+    format!("{} {}", text(wording.lang, "diagnosis-same-host", &args), wording.cause(cause))
 }
 
 /// Says that the cluster is still down, since when and why. This can be so even after the current story has ended.

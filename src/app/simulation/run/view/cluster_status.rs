@@ -7,6 +7,7 @@ use crate::app::simulation::current_client::Obstacle;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::formation::{has_cluster, is_forming};
 use crate::i18n::{Arg, Lang, text, word};
+use crate::internal::diagnosis::has_never_synced;
 use crate::internal::key_census::Viewpoint;
 use crate::model::spec::{Container, ContainerIx, Program};
 use crate::primitives::Slot;
@@ -34,7 +35,11 @@ pub fn of(lang: Lang, run: &Run) -> PillState {
         let detail = running(lang, run.world(), run.shown_servers());
         return PillState { tone: "pill idle", title: word(lang, "state-forming"), detail };
     }
-    describe(lang, run.world(), &service, run.shown_servers(), &name)
+    let state = describe(lang, run.world(), &service, run.shown_servers(), &name);
+    if state.tone == "pill" && has_unsynced_replica(run) {
+        return PillState { tone: "pill weak", detail: word(lang, "state-first-sync"), ..state };
+    }
+    state
 }
 
 /// The state for a client that may be behind a partition, or have a stale slot map.
@@ -118,6 +123,17 @@ fn describe(
         _ => count("state-not-served", all - served),
     };
     state("pill warn", title, describe_owners(lang, service, lacks, name))
+}
+
+/// Whether a replica cannot take over yet, because it has not had its first copy. A master that was just replaced
+/// has the data already.
+fn has_unsynced_replica(run: &Run) -> bool {
+    let world = run.world();
+    world.nodes().any(|(ix, node)| {
+        node.cluster().is_replica()
+            && has_never_synced(world, ix)
+            && run.stories().all().all(|it| it.of != ix)
+    })
 }
 
 /// A container whose `redis-cli` or script has not finished, and may still create the cluster.

@@ -4,7 +4,7 @@ use super::sentences::join;
 use super::source::{Draft, Source, action};
 use crate::app::controls::diagnosis::view::remedy_commands;
 use crate::i18n::{text, word};
-use crate::internal::diagnosis::Wording;
+use crate::internal::diagnosis::{Cause, Wording};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::card::{ActionStyle, Block, CardAction, CardKind, CardMessage};
@@ -50,6 +50,15 @@ fn open(source: &Source<'_>) -> Option<Draft> {
         draft.card.block = (!advice.is_empty()).then_some(Block::Paragraph(advice));
     }
     Some(draft)
+}
+
+/// The card of a figure whose nodes have lost the network that they shared. No node's own story shows that cause.
+pub(super) fn shared_network(source: &Source<'_>) -> Option<Draft> {
+    let (run, lang) = (source.run, source.lang);
+    run.world().nodes().find(|(ix, _)| run.world().has_lost_network(*ix))?;
+    let (diagnosis, wording) = (run.diagnosis(), Wording { lang, name: &|ix| run.name_of(ix) });
+    let cause = diagnosis.causes().find(|it| matches!(it, Cause::SharedNetwork { .. }))?;
+    Some(Draft::new(CardKind::Diagnosis, wording.title(cause), Rich::of(&wording.cause(cause))))
 }
 
 /// Adds the selected remedy, or else the best one. The best is only named once all have been tried.

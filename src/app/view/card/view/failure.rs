@@ -220,7 +220,7 @@ fn took_over(source: &Source<'_>, teller: &Teller<'_>, story: &Story, by: Contai
         text(lang, "card-replaced", &args),
         Rich::of_narration(lang, &says),
     );
-    let mut timings: Vec<(String, String)> = Vec::new();
+    let (mut timings, mut elapsed) = (Vec::<(String, String)>::new(), 0);
     for number in story.numbers(teller.now) {
         let id = match number.measure {
             Measure::Noticed if 0 < number.value => "card-time-noticed",
@@ -230,7 +230,12 @@ fn took_over(source: &Source<'_>, teller: &Teller<'_>, story: &Story, by: Contai
             _ => continue,
         };
         let sign = if timings.is_empty() { "" } else { "+" };
-        timings.push((text(lang, id, &args), format!("{sign}{}", teller.span(number.value))));
+        // Each phase ends at a rounded moment, so that the phases add up to the rounded total.
+        let rounded = |micros: u64| (micros + 50_000) / 100_000 * 100_000;
+        let span = rounded(elapsed + number.value) - rounded(elapsed);
+        elapsed += number.value;
+        let span = teller.span(if number.value < 100_000 { number.value } else { span });
+        timings.push((text(lang, id, &args), format!("{sign}{span}")));
     }
     draft.card.block = Some(Block::Timings(timings));
     draft

@@ -46,13 +46,15 @@ pub(crate) fn draw(
     }
     let lang = session.page.lang;
     let Some(run) = &session.run else {
-        let draft = session.screen().follows_run.then(|| results::without_run(session, members))?;
+        // The files say nothing about a run that is being opened, or has failed to open.
+        let has_files = session.screen().follows_run && session.opening.is_none();
+        let draft = has_files.then(|| results::without_run(session, members))?;
         return Some(finish(session, view, draft));
     };
     let source = Source { session, run, members, view, lang, shows_details };
     if session.figure.is_some() {
         let latest = subject::newest(session, run).into_iter().find_map(|it| describe(&source, it));
-        return latest.map(|it| it.card);
+        return diagnosis::shared_network(&source).or(latest).map(|it| it.card);
     }
     let opened = results::refusal(&source).or_else(|| editors::draw(&source));
     if let Some(opened) = opened.or_else(|| setup::draw(&source)) {
@@ -71,13 +73,19 @@ pub(crate) fn draw(
     {
         draft.add(button, ActionStyle::Plain);
     }
+    if matches!(
+        candidates[0].subject,
+        Subject::Request | Subject::Keys | Subject::Traffic | Subject::Action(_)
+    ) {
+        draft.card.notes.extend(results::removed_keys(&source));
+    }
     draft.card.notes.extend(hints::notes(session, run));
     let said = draft.card.text.to_text();
     draft.card.notes.retain(|it| it.to_text() != said);
     draft.shorten();
     if shows_details {
         // An older result may no longer be true.
-        let is_request = candidates[0].subject == Subject::Request;
+        let is_request = matches!(candidates[0].subject, Subject::Request | Subject::Changes);
         let (ended, others): (Vec<_>, Vec<_>) = drafts.partition(|it| it.status == Status::Ended);
         let others = outranked.into_iter().chain(others);
         // A request often tests what a failure has left, so its Details keep the figures of that failure.
@@ -115,6 +123,7 @@ fn describe(source: &Source<'_>, Candidate { subject, status, .. }: Candidate) -
         Subject::ReplicaMove(index) => results::replica_move(source, index),
         Subject::Keys => results::keys(source),
         Subject::Traffic => Some(results::traffic(source)),
+        Subject::Changes => results::changes(source),
         Subject::Action(index) => results::action(source, index),
         Subject::Start => Some(results::start(source)),
     }?;

@@ -1,13 +1,15 @@
 //! The cards of added keys, traffic and other changes, and the one before anything has happened.
 
-use super::sentences::{join, split_off};
+use super::sentences::{join, split_off, with_full_stop};
 use super::source::{Draft, Source};
 use crate::app::controls::keys::view::result_text;
 use crate::app::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::app::controls::view::node_actions;
 use crate::app::session::screen::panel_placement;
+use crate::app::simulation::narration::view::change_text;
 use crate::app::simulation::narration::view::initial_caption::describe_cluster;
 use crate::app::simulation::narration::view::log_sentence;
+use crate::app::simulation::run::changes::Change;
 use crate::app::simulation::run::view::next_step::Advice;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::{Notice, Session};
@@ -41,7 +43,13 @@ pub(super) fn keys(source: &Source<'_>) -> Option<Draft> {
         sentences.extend(actions::failure_texts(lang, progress).into_iter().chain([existing]));
         sentences.extend(headline(source).into_iter().filter(|_| progress.failed.is_empty()));
     }
-    Some(Draft::new(CardKind::Keys, title.to_text(), Rich::of(&join(sentences))))
+    let awaits_play = progress.is_running() && source.session.is_paused();
+    sentences.extend(awaits_play.then(|| word(lang, "nodes-paused")));
+    let mut draft = Draft::new(CardKind::Keys, title.to_text(), Rich::of(&join(sentences)));
+    if awaits_play {
+        draft.add(source.button("toast-play", Msg::TogglePlay), ActionStyle::Main);
+    }
+    Some(draft)
 }
 
 #[inline(never)]
@@ -104,6 +112,30 @@ pub(super) fn replica_move(source: &Source<'_>, index: usize) -> Option<Draft> {
     });
     let says = join([text(lang, &format!("{id}.says"), &args)].into_iter().chain(warning));
     Some(Draft::new(CardKind::Change, text(lang, id, &args), Rich::of(&says)))
+}
+
+#[inline(never)]
+pub(super) fn changes(source: &Source<'_>) -> Option<Draft> {
+    let Source { run, lang, .. } = *source;
+    let changes = run.changes_since(run.last_baseline()?);
+    let mut sentences = changes.iter().map(|it| change_text::sentence(lang, run, it));
+    let title = sentences.next()?;
+    let draft = Draft::new(
+        CardKind::Change,
+        title,
+        Rich::of(&join(sentences.chain([with_full_stop(&source.view.data.status)]))),
+    );
+    Some(Draft { has_live_counts: true, ..draft })
+}
+
+/// The keys that the servers have removed by themselves since the last action, as a note under its result.
+pub(super) fn removed_keys(source: &Source<'_>) -> Option<Rich> {
+    let Source { run, lang, .. } = *source;
+    let changes = run.changes_since(run.last_baseline()?);
+    let removed =
+        changes.iter().filter(|it| matches!(it, Change::Evicted { .. } | Change::Expired { .. }));
+    let note = join(removed.map(|it| change_text::sentence(lang, run, it)));
+    (!note.is_empty()).then(|| Rich::of(&note))
 }
 
 pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {

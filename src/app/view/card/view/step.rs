@@ -75,7 +75,7 @@ fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
             let screen = source.session.screen();
             !is_watching && (screen.has_bar() || screen.has_node_menu) && !class.hides_replicas()
         }
-        Subject::Start => false,
+        Subject::Start | Subject::Changes => false,
     };
     is_acting && is_new && is_reported && !class.is_asking() && !shows_board(source.session)
 }

@@ -125,6 +125,11 @@ fn busiest_node(source: &Source<'_>) -> Option<Sentence> {
 
 fn spread(source: &Source<'_>) -> Option<Sentence> {
     let owners = source.scene.service.owners();
+    // Hashing does not explain the counts once a master has evicted keys.
+    let mut nodes = owners.iter().filter_map(|ix| source.run.world().node(*ix));
+    if nodes.any(|it| 0 < it.clients().stats.evicted_keys) {
+        return None;
+    }
     let counts: Vec<u32> =
         owners.iter().map(|ix| source.census.node(*ix).dbsize).collect::<Option<_>>()?;
     let (least, most) = (*counts.iter().min()? as usize, *counts.iter().max()? as usize);

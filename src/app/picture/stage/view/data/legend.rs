@@ -25,7 +25,7 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
     // During a failure the legend counts the keys, because an embed or a lesson may have no header.
     let count = |mark| match mark {
         _ if keys.served == keys.total() => None,
-        KeyMark::Served => Some(keys.served - source.moved.total().min(keys.served)),
+        KeyMark::Served => Some(keys.served),
         KeyMark::Unavailable => Some(keys.unavailable),
         KeyMark::Lost => Some(keys.lost),
         KeyMark::Moved | KeyMark::Preview => None,
