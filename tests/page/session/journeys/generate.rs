@@ -2,9 +2,12 @@
 //! steps and usually by its repair.
 
 use super::controls::Control::*;
+use super::offers;
 use super::step::Step::{self, *};
+use crate::tab::Tab;
 use slotlab::model::Profile;
 use slotlab::primitives::{Rng, Seed};
+use slotlab_protocol::internal::bar::ControlTab;
 use slotlab_protocol::internal::failures::FaultKind;
 use slotlab_protocol::internal::keys::TrafficMode;
 
@@ -13,6 +16,102 @@ const LABS: [&str; 5] = ["tutorial-6", "tutorial-6", "three-hosts", "three-zones
 const KEYS: [&str; 3] = ["b", "c", "a"];
 /// Drawn as named dots, stacks, a spike and bars.
 const PATTERNS: [&str; 5] = ["user:1..4", "user:1..60", "user:1..300", "{b}:1..30", "user:1..700"];
+
+/// The scripts from which a figure's buttons are drawn.
+const SCRIPTS: [&str; 20] = [
+    "kill 7002",
+    "start 7002",
+    "freeze 7002",
+    "crash 7001; wait 15 s",
+    "cut-off 7001",
+    "heal",
+    "wait 3 s",
+    "wait 10 s",
+    "set order:pen paid",
+    "set session 1 px 2000",
+    "get order:pen",
+    "delete-keys",
+    "config-all cluster-require-full-coverage no",
+    "send to 7002 cluster failover; wait 5 s",
+    "add-master",
+    "rebalance",
+    "remove 7005",
+    "move-slots 3300 to 7002 key-by-key",
+    "move-next-key",
+    "finish-move",
+];
+const LESSONS: [&str; 6] = [
+    "shop-servers",
+    "shop-slots",
+    "shop-replicas",
+    "shop-failover",
+    "shop-writes",
+    "challenge-half-moved",
+];
+
+/// A journey that presses the buttons on offer, in the playground, a figure or a lesson. It is played while it is
+/// generated, because each press decides what is offered next.
+pub(super) fn press_journey(seed: u64) -> Vec<Step> {
+    let (rng, tab) = (&mut Rng::new(Seed(seed), 3), &mut Tab::new());
+    let mut steps = Vec::new();
+    for turn in 0..12 {
+        let next = match (turn, seed % 6) {
+            (0, 0) => vec![figure(rng)],
+            (0, 1) => vec![Lesson(pick(rng, &LESSONS))],
+            (0, 2) => vec![DoublePress(offered_label(rng, tab))],
+            (0, _) => vec![Use(AddKeys("user:1..60")), Wait(500), Use(Pin("user:1"))],
+            (_, 0) => vec![offered(rng, tab)],
+            (_, 1) => {
+                vec![pick(rng, &[Wait(3000), Undo, Reload, Now, Now, Now]), offered(rng, tab)]
+            }
+            _ => press_or_other(rng, tab),
+        };
+        for step in next {
+            steps.push(step);
+            step.take(tab, steps.len());
+            Step::close_tools(tab);
+        }
+    }
+    steps
+}
+
+fn figure(rng: &mut Rng) -> Step {
+    let mut scripts: Vec<_> = (0..6).map(|_| pick(rng, &SCRIPTS)).collect();
+    scripts.sort_unstable();
+    scripts.dedup();
+    let buttons: Vec<_> =
+        scripts.iter().map(|it| format!("{}: {it}", it.replace([':', ';'], ""))).collect();
+    Figure(format!("keys={{b}}:1..3 user:1..60&buttons={}", buttons.join(" | ")).leak())
+}
+
+/// The label of an enabled button, in any part of the page that has one.
+fn offered_label(rng: &mut Rng, tab: &Tab) -> &'static str {
+    let parts = offers::by_part(&tab.view());
+    let Some(part) = parts.get(rng.below(parts.len().max(1) as u64) as usize) else { return "" };
+    part[rng.below(part.len() as u64) as usize].label.clone().leak()
+}
+
+fn offered(rng: &mut Rng, tab: &Tab) -> Step {
+    let label = offered_label(rng, tab);
+    if rng.below(3) == 0 { DoublePress(label) } else { Press(label) }
+}
+
+fn press_or_other(rng: &mut Rng, tab: &Tab) -> Vec<Step> {
+    match rng.below(24) {
+        _ if tab.view().node_menu.is_some() => vec![offered(rng, tab)],
+        0..=10 => vec![offered(rng, tab)],
+        11..=13 => {
+            vec![OpenTab(pick(rng, &[ControlTab::Nodes, ControlTab::Keys, ControlTab::Failures]))]
+        }
+        14 => change_nodes(rng),
+        15 | 16 => vec![panel_fault(rng).0],
+        17 => vec![Use(Inject(FaultKind::CutOff, pick(rng, &[1, 2])))],
+        18 => vec![write(rng)],
+        19 | 20 => vec![Wait(100 * rng.below(100))],
+        21 => vec![pick(rng, &[Undo, Redo, Rewind(2000), Create("2"), Create("4")])],
+        _ => vec![pick(rng, &[Reload, Share])],
+    }
+}
 
 pub(super) fn journey(seed: u64) -> Vec<Step> {
     let rng = &mut Rng::new(Seed(seed), 0);

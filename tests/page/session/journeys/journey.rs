@@ -5,13 +5,14 @@ use super::keys::KeyChecks;
 use super::probe::Cluster;
 use super::step::Step;
 use super::writes::{self, EverLost, Write};
-use super::{card, client, counts, status};
+use super::{card, client, counts, screen, status};
 use crate::tab::Tab;
 use crate::view;
-use slotlab::protocol::page::Topic;
+use crate::view::View;
+use slotlab::protocol::page::ConsoleTab;
 use slotlab::protocol::view::story_card::StoryCard;
-use slotlab::session::Msg;
 use slotlab::session::card::NarrationItem;
+use slotlab::sim::World;
 
 /// More than any failover has.
 const MAX_CHAPTERS: usize = 14;
@@ -49,21 +50,30 @@ impl Journey {
     /// Also opens the last moment from its link.
     pub(super) fn play_and_share(steps: &[Step]) -> Journey {
         let mut journey = Journey::play(steps);
-        card::check_link(&mut journey.tab, &mut journey.findings);
+        if journey.tab.view().figure.is_none() && journey.tab.view().class.is_none() {
+            card::check_link(&mut journey.tab, &mut journey.findings);
+        }
+        screen::check_reopened(&mut journey.tab, Step::Share, &mut journey.findings);
         journey
     }
 
     fn take(&mut self, step: Step) {
         self.findings.step += 1;
         self.keys.begin_step(step);
-        self.checks_only_keys |= matches!(step, Step::Use(_));
+        self.checks_only_keys |= matches!(
+            step,
+            Step::Use(_)
+                | Step::Press(_)
+                | Step::DoublePress(_)
+                | Step::Lesson(_)
+                | Step::Figure(_)
+        );
+        self.tab.session.page.console = ConsoleTab::Cli;
         for _ in 0..MAX_CHAPTERS {
-            let before = self.tab.world().clone();
+            let (before, shown) = (self.tab.world().clone(), self.tab.view());
             step.take(&mut self.tab, self.findings.step);
             self.tab.send(view::finish_hops());
-            if matches!(step, Step::Set(_)) {
-                client::check_first_reply(&self.tab, &before, &mut self.findings);
-            }
+            self.check_result(step, &before, &shown);
             self.check();
             if step != Step::Summary
                 || !matches!(self.tab.session.side_card(), Some(NarrationItem::Chapter(..)))
@@ -71,9 +81,27 @@ impl Journey {
                 break;
             }
         }
-        // The builder stops time, and What if would run a case in every frame.
-        if matches!(step, Step::BuildTopic | Step::WhatIf) {
-            self.tab.send(Msg::Topic(Topic::Failover));
+        Step::close_tools(&mut self.tab);
+    }
+
+    /// The checks that compare the page with the world and the view before the step.
+    fn check_result(&mut self, step: Step, before: &World, shown: &View) {
+        let Journey { tab, findings, .. } = self;
+        match step {
+            Step::Set(_) => {
+                client::check_first_reply(tab, before, findings);
+                screen::check_console(shown, &tab.view(), findings);
+            }
+            Step::Press(_) | Step::DoublePress(_) | Step::Use(_) => {
+                screen::check_console(shown, &tab.view(), findings);
+                screen::check_caption(tab, before, &tab.view(), findings);
+                if !matches!(step, Step::Use(_)) {
+                    screen::check_added(tab, before, findings);
+                }
+            }
+            Step::Reload | Step::Share => screen::check_reopened(tab, step, findings),
+            Step::Create(masters) => screen::check_created(tab, masters, findings),
+            _ => {}
         }
     }
 
@@ -85,6 +113,15 @@ impl Journey {
         }
         let run = self.tab.session.run.as_ref().expect("it runs");
         let cluster = Cluster::observe(run.world(), run.shown_servers());
+        screen::check_counts(&view, &mut self.findings);
+        screen::check_side(&self.tab, &view, &mut self.findings);
+        // A lesson may hide the keys, and shows the servers that were removed.
+        if view.class.is_some() {
+            if !view.data.is_own_view && !view.data.nodes.is_empty() {
+                self.keys.check(run, &view.data, &cluster, &mut self.findings);
+            }
+            return;
+        }
         if view.data.is_own_view {
             client::check_own_view(&self.tab, &view, &cluster, &mut self.findings);
         } else {
@@ -95,7 +132,9 @@ impl Journey {
         status::check_nodes(run, &view, &cluster, &mut self.findings);
         self.has_hidden_node |= run.shown_servers().len() < run.world().spec().servers().count();
         super::pins::check(&self.tab, &cluster, &mut self.findings);
-        card::check(&self.tab, &cluster, &mut self.findings);
+        if view.figure.is_none() {
+            card::check(&self.tab, &cluster, &mut self.findings);
+        }
         if self.checks_only_keys {
             return;
         }

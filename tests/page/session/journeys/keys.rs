@@ -34,6 +34,10 @@ impl KeyChecks {
             Lab(_) | Version(_) | Replay(_) | Back | Rewind(_) | Undo | Redo => {
                 self.were_readable.clear()
             }
+            // A button may delete keys or open another run.
+            Press(_) | DoublePress(_) | Create(_) | Lesson(_) | Figure(_) => {
+                self.were_readable.clear()
+            }
             _ => {}
         }
     }

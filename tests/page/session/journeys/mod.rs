@@ -16,8 +16,10 @@ mod generate;
 mod journey;
 mod key_probe;
 mod keys;
+mod offers;
 mod pins;
 mod probe;
+mod screen;
 mod status;
 mod step;
 mod writes;
@@ -37,6 +39,7 @@ const DEFAULT_SEEDS: Range<u64> = 0..40;
 /// Fewer, because a rebalance takes seconds to simulate.
 const DEFAULT_DATA_SEEDS: Range<u64> = 0..12;
 const DEFAULT_REMOVAL_SEEDS: Range<u64> = 0..6;
+const DEFAULT_PRESS_SEEDS: Range<u64> = 0..24;
 
 fn seeds(default: Range<u64>) -> Range<u64> {
     let Ok(text) = std::env::var("SLOTLAB_JOURNEYS") else {
@@ -222,6 +225,11 @@ fn random_journeys_with_removals_show_true_roles() {
         seeds != DEFAULT_REMOVAL_SEEDS || seeds.end <= 2 * removals,
         "only {removals} removed a node"
     );
+}
+
+#[test]
+fn random_presses_leave_the_screen_true() {
+    play_seeds(seeds(DEFAULT_PRESS_SEEDS), generate::press_journey, |_| {});
 }
 
 fn play_seeds(

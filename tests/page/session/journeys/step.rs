@@ -1,16 +1,23 @@
 //! The user actions that make up a test journey, and how each is performed on the page.
 
 use super::controls::{Control, Node, server};
+use super::offers;
+use crate::session::article::figures;
 use crate::tab::Tab;
 use crate::view;
+use slotlab::internal::page;
 use slotlab::model::action::ClockChange;
 use slotlab::model::spec::ContainerIx;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::card::CardKind;
 use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
+use slotlab::protocol::msg::builder::{BuildMsg, LayoutField};
 use slotlab::protocol::msg::partition::{CutDirection, PartitionEffect, PartitionMsg};
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::session::Msg;
+use slotlab::session::class::ClassMsg;
 use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::sim::Action;
 
@@ -38,6 +45,19 @@ pub(super) enum Step {
     Type(&'static str),
     /// Uses a control, and plays one frame.
     Use(Control),
+    /// Opens a figure with these options.
+    Figure(&'static str),
+    Lesson(&'static str),
+    OpenTab(ControlTab),
+    /// Presses the button with this label, if it is enabled, and plays for a second.
+    Press(&'static str),
+    /// The same, with a second press after one frame.
+    DoublePress(&'static str),
+    /// Types this number of masters into the builder, and presses Create.
+    Create(&'static str),
+    Reload,
+    /// Someone else opens the link of the Share dialog.
+    Share,
 
     KillProcess(Node),
     KillContainer(Node),
@@ -100,6 +120,10 @@ impl Step {
                 control.take(tab);
                 play(tab, FRAME_MS);
             }
+            Step::Figure(options) => tab.session = figures::open(options),
+            Step::OpenTab(it) => tab.dispatch(Message::Bar(BarMessage::Open(it))),
+            Step::Press(label) => press(tab, label, 1),
+            Step::DoublePress(label) => press(tab, label, 2),
             Step::UntilSlotsMove => play_until_slots_move(tab),
             Step::Wait(ms) => play(tab, ms),
             Step::Set(_) | Step::Push(_) => play(tab, FRAME_MS),
@@ -109,6 +133,15 @@ impl Step {
         }
     }
 
+    /// Returns to the cluster. The builder stops time, and What if would run a case in every frame.
+    pub(super) fn close_tools(tab: &mut Tab) {
+        let view = tab.view();
+        if view.builder.is_some() || view.what_if.is_some() {
+            tab.send(Msg::Topic(Topic::Failover));
+        }
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a table: one line for each step")]
     fn messages(self, tab: &Tab, serial: usize) -> Vec<Msg> {
         let act = |action: fn(ContainerIx) -> Action, at| vec![Msg::Act(action(server(tab, at)))];
         let way = |node, way| partition(tab, &[node], Msg::Partition(PartitionMsg::Way(way)));
@@ -117,7 +150,14 @@ impl Step {
         match self {
             Step::Lab(name) => vec![Msg::OpenLab(name.into())],
             Step::Version(name) => vec![Msg::Server(name.into())],
-            Step::Tour => Vec::new(),
+            Step::Lesson(id) => vec![Msg::Class(ClassMsg::Enter(id.into()))],
+            Step::Create(masters) => {
+                [BuildMsg::Set(LayoutField::Masters, masters.into()), BuildMsg::Create]
+                    .map(Msg::Build)
+                    .into()
+            }
+            Step::Tour | Step::Figure(_) | Step::OpenTab(_) | Step::Press(_) => Vec::new(),
+            Step::DoublePress(_) | Step::Reload | Step::Share => Vec::new(),
             Step::KeepWriting(is_on) => vec![Msg::Application(is_on)],
             Step::Client(name) => {
                 vec![ApplicationMsg::Start(name.into()).into(), ApplicationMsg::Show(false).into()]
@@ -166,6 +206,19 @@ impl Step {
             Step::WhatIf => vec![Msg::Topic(Topic::WhatIf), Msg::WhatIf(WhatIfMsg::Run)],
         }
     }
+}
+
+fn press(tab: &mut Tab, label: &str, times: usize) {
+    let offered = offers::find(&tab.view(), label);
+    // The page sends a second press before the view that answers the first has arrived.
+    for message in std::iter::repeat_n(offered, times).flatten() {
+        tab.dispatch(message);
+        tab.browser.settle(&mut tab.session);
+        tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 / 2 });
+    }
+    page::skip_to_end(&mut tab.session);
+    (0..10).for_each(|_| tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 }));
+    tab.browser.settle(&mut tab.session);
 }
 
 fn press_tour_button(tab: &mut Tab) {
