@@ -24,7 +24,7 @@ pub(crate) mod removal;
 pub mod results;
 mod roster_handler;
 pub(crate) mod roster_upload;
-pub mod saved_exercise;
+pub(crate) mod saved_exercise;
 pub(crate) mod saved_gradebooks;
 pub(crate) mod score_replay;
 mod staged;
