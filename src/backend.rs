@@ -5,6 +5,8 @@
 //! in the run, and periodically while the simulation plays.
 
 #[doc(hidden)]
+#[cfg(test)]
+mod round_trip;
 pub(crate) mod session_access;
 
 use crate::api::ArticleConnection;

@@ -54,7 +54,7 @@ async function beginsExercise(page) {
   await page.getByText('7001 runs again').first().waitFor();
 }
 
-for (const folder of ['released/1f724b2', 'released/741d0831', 'released/b53bc98d', 'released/c3ae1202', 'released/3257ff94', 'released/d2e998d6', 'samples']) {
+for (const folder of ['released/1f724b2', 'released/741d0831', 'released/b53bc98d', 'released/c3ae1202', 'released/3257ff94', 'released/d2e998d6', 'released/e68c1992', 'samples']) {
   test(`the links in ${folder} open at their recorded moments`, async ({ open }) => {
     const [first, ...others] = readdirSync(file(folder)).filter((name) => /^run-.*\.(txt|link)$/.test(name));
     check(first, 'the folder has no link');

@@ -63,6 +63,16 @@ fn released_runs_print_their_expected_lines() {
         "d2e998d6/recording-pins-remove-drag.json",
         "d2e998d6/run-article.link",
         "d2e998d6/run-pins-remove-drag.link",
+        "e68c1992/recording-article.json",
+        "e68c1992/recording-faults.json",
+        "e68c1992/recording-page.json",
+        "e68c1992/recording-rare.json",
+        "e68c1992/recording-rehearsal.json",
+        "e68c1992/run-article.link",
+        "e68c1992/run-faults.link",
+        "e68c1992/run-page.link",
+        "e68c1992/run-rare.link",
+        "e68c1992/run-rehearsal.link",
     ] {
         let path = format!("tests/released/{file}");
         let (stem, _) = path.rsplit_once('.').expect("an extension");

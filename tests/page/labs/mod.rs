@@ -15,5 +15,6 @@ pub(crate) mod secrets;
 pub(crate) mod short_links;
 pub(crate) mod storage;
 pub(crate) mod stored_samples;
+mod stored_undo;
 pub(crate) mod undo;
 pub(crate) mod uploads;

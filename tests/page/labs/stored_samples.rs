@@ -104,6 +104,9 @@ fn every_sample_opens() {
                 assert!(tests.contains(&format!("{name:?}")), "no test opens {name}");
             }
             (Some("run" | "recording"), _) => check_run(name, text),
+            _ if path.starts_with("tests/released/e68c1992") => {
+                assert!(include_str!("stored_undo.rs").contains(name), "no test opens {name}");
+            }
             (Some("handin"), _) => check_hand_in(name, text),
             (Some("own"), _) => assert_eq!(digest(Handout::read(text)), "0f13d5ed", "{name}"),
             (Some("exercise"), _) => {
