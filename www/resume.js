@@ -110,6 +110,8 @@ const nameOf = (/** @type {Element} */ field) => field.id || field.getAttribute(
 const labelOf = (/** @type {Element} */ button) => `${button.className} ${button.getAttribute('aria-label') ?? button.textContent}`;
 const buttonsWith = (/** @type {string} */ label) => [...document.querySelectorAll('#app button')].filter((button) => labelOf(button) === label);
 
+const hasConsole = () => Boolean(document.querySelector('#app .has-console'));
+
 /** Makes an embed's history entry lead to what it shows now. */
 function updateEmbedAddress() {
   const url = new URL(location.href);
@@ -129,14 +131,14 @@ function saveText() {
     return [nameOf(field), field.value + (field === document.activeElement ? heldText() : ''), ''];
   });
   try {
-    const saved = { url: location.href, texts, pressed: isReloading && wasWaiting ? pendingPress : undefined, isUpdating };
+    const saved = { url: location.href, texts, pressed: isReloading && wasWaiting ? pendingPress : undefined, isUpdating, hadConsole: hasConsole() };
     if (texts.length > 0 || saved.pressed || isUpdating) sessionStorage.setItem(storageKey(), JSON.stringify(saved));
   } catch {
     // Storage is forbidden or full.
   }
 }
 
-/** @returns {{ texts?: [name: string, value: string, keys: string][], pressed?: Press, isUpdating?: boolean }} */
+/** @returns {{ texts?: [name: string, value: string, keys: string][], pressed?: Press, isUpdating?: boolean, hadConsole?: boolean }} */
 function takeSavedText() {
   try {
     const text = sessionStorage.getItem(storageKey());
@@ -152,8 +154,10 @@ function takeSavedText() {
 /** Puts the saved text back. A field appears only when its lab or lesson has opened, so this waits until the user types. */
 export function restoreText() {
   const app = /** @type {HTMLElement} */ (document.getElementById('app'));
-  const { texts, pressed, isUpdating: wasUpdated } = takeSavedText();
+  const { texts, pressed, isUpdating: wasUpdated, hadConsole } = takeSavedText();
   if (wasUpdated) loader.announceUpdate();
+  // An embed's saved lab has no panels, and the waiting press may be in the console.
+  if (isEmbed && hadConsole) inTurn([() => hasConsole() || /** @type {HTMLElement | null} */ (app.querySelector('.type > .ib'))?.click()]);
   if (pressed) inTurn([() => /** @type {HTMLElement | undefined} */ (buttonsWith(pressed.label)[pressed.index])?.click()]);
   const saved = new Set(texts);
   if (saved.size === 0) return;

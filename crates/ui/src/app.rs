@@ -16,6 +16,7 @@ use slotlab_protocol::msg::storage::StorageMsg;
 use slotlab_protocol::page::NarrationPace;
 use slotlab_protocol::{Hello, UnloadEffects};
 use slotlab_ui_kit::internal::{CommandPreviewProvider, ContextParts, Parts};
+use slotlab_ui_kit::resume;
 use yew::prelude::*;
 
 /// The root component.
@@ -285,9 +286,9 @@ impl App {
         }
         match &update.embed_work {
             Some(EmbedWork::Lab { text, is_scripted }) => self.keep_embed_lab(text, *is_scripted),
-            Some(EmbedWork::Options(query)) => crate::connection::remember_options(query),
+            Some(EmbedWork::Options(query)) => resume::remember_options(query),
             Some(EmbedWork::Nothing) => self.keep_embed_lab("", false),
-            Some(EmbedWork::Unlinkable) => crate::connection::note_unlinkable_work(),
+            Some(EmbedWork::Unlinkable) => resume::note_unlinkable_work(),
             None => {}
         }
         if let Some(parting) = update.parting {
@@ -301,14 +302,14 @@ impl App {
 
     fn set_unsaved(&mut self, has_unsaved: bool) {
         if std::mem::replace(&mut self.has_unsaved_work, has_unsaved) != has_unsaved {
-            crate::connection::note_unsaved_work(has_unsaved);
+            resume::note_unsaved_work(has_unsaved);
         }
     }
 
     /// Keeps an embed's lab for a reload and for a new engine, and reports when storing it fails or works again.
     fn keep_embed_lab(&mut self, text: &str, is_scripted: bool) {
         self.storage.noted.insert(EmbedWork::RESUMED_KEY.into(), text.into());
-        let is_saved = crate::connection::remember_lab(text, is_scripted);
+        let is_saved = resume::remember_lab(text, is_scripted);
         if std::mem::replace(&mut self.is_embed_saved, is_saved) != is_saved {
             self.handle_message(Msg::Storage(StorageMsg::FrameSaved(is_saved)).into());
         }

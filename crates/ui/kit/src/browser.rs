@@ -4,7 +4,7 @@
 //! Storage may be forbidden or full; the page then still works and reports that once. Keys begin with `slotlab.`, as
 //! `www/boot.js` expects. The session decides what to store.
 
-use crate::connection::{resumed_lab, saved_lab};
+use crate::resume::{resumed_lab, saved_lab};
 use crate::transfer;
 use js_sys::{Function, Reflect};
 use slotlab_protocol::article::Article;

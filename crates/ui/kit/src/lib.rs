@@ -38,6 +38,7 @@ pub mod picture;
 mod popup;
 #[doc(hidden)]
 mod result_row;
+pub mod resume;
 pub mod shared;
 pub mod storage;
 #[doc(hidden)]

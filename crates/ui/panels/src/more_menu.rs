@@ -85,7 +85,7 @@ fn lab_entries(props: &MoreMenuProps) -> Html {
                 { row(Icon::Eye, "more-node", Msg::Panel(Panel::Node)) }
             }
             if options.has_start_over {
-                <button class="btn" onclick={|_| slotlab_ui_kit::internal::connection::start_over()}><IconView icon={Icon::Start} />{ word(*lang, "lesson-again") }</button>
+                <button class="btn" onclick={|_| slotlab_ui_kit::resume::start_over()}><IconView icon={Icon::Start} />{ word(*lang, "lesson-again") }</button>
             }
             if options.has_exits { { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share) } }
             if options.follows_run { { for navigation.iter().map(|it| server(&it.servers, *lang, on_msg)) } }
