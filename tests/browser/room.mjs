@@ -15,8 +15,8 @@ function brokenRules() {
   const [stage, drawing, band] = ['.stage', '.stage-svg', '.stage-svg .band'].map((it) => document.querySelector(`#app ${it}`));
   if (drawing && 1.5 < Math.abs(stage.clientWidth - drawing.getBoundingClientRect().width)) broken.push('the drawing has another size');
   const ring = band && band.getBBox().width + parseFloat(getComputedStyle(band).strokeWidth);
-  // The choices of a question never give way.
-  if (band && ring < MIN_RING_PX && !document.querySelector('#app .choices')) broken.push(`the ring is ${Math.round(ring)} px`);
+  // The choices of a question never give way, nor do graded work and a step that is answered from the console.
+  if (band && ring < MIN_RING_PX && !document.querySelector('#app :is(.choices, .is-graded.is-working, .prompt-only)')) broken.push(`the ring is ${Math.round(ring)} px`);
   for (const disc of document.querySelectorAll('#app .stage-svg [data-node] .disc')) {
     const { left, top, width, height } = disc.getBoundingClientRect();
     const corners = [[0.2, 0.2], [0.8, 0.2], [0.2, 0.8], [0.8, 0.8]];

@@ -104,3 +104,12 @@ fn both_values_are_drawn_before_an_acknowledged_write_is_lost() {
     browser.send(&mut session, Msg::Seek(after_write));
     assert_eq!(values(&session), [true, true]);
 }
+
+#[test]
+fn the_slot_bar_hides_what_the_step_hides() {
+    let mut tab = crate::tab::Tab::at("lesson=exercise-missing-slots");
+    tab.browser.settle(&mut tab.session);
+    tab.send(Msg::Resized { window: (390.0, 664.0), stage: (390.0, 96.0), track: 390.0 });
+    let bar = tab.diagram();
+    assert_eq!((bar.shapes.len(), bar.targets.len()), (0, 3));
+}

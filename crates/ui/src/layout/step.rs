@@ -31,6 +31,8 @@ pub(super) fn classes(parts: &Parts, class: &ClassView) -> Classes {
         },
         parts.lesson_controls.iter().any(|it| it.pins_task).then_some("pins-task"),
         has_board(parts).then_some("has-board"),
+        (!parts.screen.is_self_study && parts.presentation.is_none()).then_some("is-graded"),
+        (parts.screen.has_prompt && !parts.screen.has_bar()).then_some("prompt-only"),
     )
 }
 

@@ -51,7 +51,7 @@ slots-open = migrating
 slots-migrating = { $who } is migrating it to { $peer }.
 slots-importing = { $who } is importing it from { $peer }.
 
-beliefs-title = What each node (row) thinks of each other node (column)
+beliefs-title = What each row’s node thinks of the others
 beliefs-title-large = Suspected nodes, and how many others see them as failing
 beliefs-quorum = PFAIL is one node’s suspicion. FAIL needs reports from { $needed } of the { $masters } masters, or a FAIL message from a node that has them.
 beliefs-observer = Seen by

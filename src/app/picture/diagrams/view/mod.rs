@@ -30,7 +30,7 @@ use crate::primitives::Slot;
 use crate::primitives::order::Arrange;
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::diagram::Diagram;
-use crate::teach::part_view::PartView;
+use crate::teach::part_view::{Detail, PartView};
 use canvas::Frame;
 use live::LiveCluster;
 
@@ -60,7 +60,8 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
         }
         None => is_wanted.then(|| {
             let all = PartView::default();
-            of_cluster(session, &LiveCluster::new(frame(session), session, run, members, &all))
+            let part = lesson::part(session).filter(|_| is_bar(session)).unwrap_or(&all);
+            of_cluster(session, &LiveCluster::new(frame(session), session, run, members, part))
         }),
     }
 }
@@ -72,10 +73,12 @@ fn of_cluster(session: &Session, cluster: &LiveCluster<'_>) -> Diagram {
     let (frame, state, kind) = (cluster.frame, &session.navigation, session.stage_kind());
     match kind {
         _ if is_bar(session) => {
-            let mut nodes: Vec<usize> = (0..cluster.len()).collect();
+            let is_shown = |it: &usize| shown_nodes::is_shown(cluster.part, cluster.members, *it);
+            let mut nodes: Vec<usize> = (0..cluster.len()).filter(is_shown).collect();
             nodes.arrange_by(|node| (cluster.shards[*node].is_none(), cluster.shards[*node]));
             let marks: Vec<_> = nodes.into_iter().map(|node| cluster.mark(node)).collect();
-            slot_map::bar(frame, &cluster.ranges(), &marks)
+            let hides_slots = cluster.part.hides(Detail::Slots);
+            slot_map::bar(frame, &if hides_slots { Vec::new() } else { cluster.ranges() }, &marks)
         }
         StageKind::Hosts => hosts::draw(
             cluster,
