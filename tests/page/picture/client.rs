@@ -107,8 +107,11 @@ fn a_write_travels_hop_by_hop_and_the_pin_follows() {
     );
     assert!(drawing(&tab).map.is_empty(), "redis-cli has no map");
 
-    tab.dispatch(Message::Pins(PinsMessage::Write));
-    assert!(drawing(&tab).travel.is_some_and(|it| it.is_fast), "the route is the same");
+    // The client has followed the redirection, so the next two writes take one route.
+    for is_repeated in [false, true] {
+        tab.dispatch(Message::Pins(PinsMessage::Write));
+        assert_eq!(drawing(&tab).travel.map(|it| it.is_fast), Some(is_repeated));
+    }
     tab.kill("7006");
     assert_eq!(view::hops(&tab.session), "", "the next press ends it");
 }

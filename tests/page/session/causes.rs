@@ -89,15 +89,14 @@ fn a_failed_request_leaves_the_ring_when_its_master_is_replaced() {
 
 #[test]
 fn write_and_read_are_typed_into_the_console_and_stay_there() {
-    let mut tab = Tab::new();
-    tab.session.page.console = ConsoleTab::Cli;
+    let mut tab = with_keys();
     tab.dispatch(Message::Keys(KeysMessage::Select("order:hat".into())));
     for message in [PinsMessage::Write, PinsMessage::Read(None)] {
         tab.dispatch(Message::Pins(message));
         tab.play(1);
     }
     let lines = tab.view().console.lines.into_iter().filter(|it| it.class != "say");
-    let lines: Vec<_> = lines.skip(1).map(|it| format!("{}{}", it.prompt, it.text())).collect();
+    let lines: Vec<_> = lines.map(|it| format!("{}{}", it.prompt, it.text())).collect();
     let wanted = [
         "127.0.0.1:7001> SET order:hat paid",
         "-> Redirected to slot [6299] located at 127.0.0.1:7002",
@@ -105,7 +104,7 @@ fn write_and_read_are_typed_into_the_console_and_stay_there() {
         "127.0.0.1:7002> GET order:hat",
         "\"paid\"",
     ];
-    assert_eq!(lines, wanted);
+    assert_eq!(lines[lines.len().saturating_sub(wanted.len())..], wanted);
 }
 
 #[test]

@@ -29,9 +29,10 @@ fn every_real_command_runs_on_the_cluster_of_its_step() {
             tab.send(Msg::Say(line.clone()));
             wait(&mut tab);
             let lines = view::of(&tab.session).console.lines;
-            let typed =
-                lines.iter().rposition(|it| it.class == "cmd" && it.text() == *line).expect(line);
-            let printed: Vec<_> = lines[typed + 1..].iter().map(|it| it.text()).collect();
+            // A long output pushes the typed line out of the console.
+            let typed = lines.iter().rposition(|it| it.class == "cmd" && it.text() == *line);
+            let printed: Vec<_> =
+                lines[typed.map_or(0, |it| it + 1)..].iter().map(|it| it.text()).collect();
             let is_error = |it: &String| {
                 ["ERR", "(error)", "not simulated", "not found", "Could not"]
                     .iter()

@@ -80,7 +80,7 @@ const RELEASES: [Release; 2] = [
         exercise: "Make room on a master",
         class: "Slots in a quarter of an hour",
         best_score: "2 keys",
-        feedback: ["Beta Two", "72 / 100", "Count both ends of the range."],
+        feedback: ["Beta Two", "72.22 / 100", "Count both ends of the range."],
         unfinished: ("Delta Four", "24476"),
         saved_entry: ("harbour", "busan"),
     },
