@@ -7,7 +7,7 @@
 #[doc(hidden)]
 #[cfg(test)]
 mod round_trip;
-pub(crate) mod session_access;
+pub mod session_access;
 
 use crate::api::ArticleConnection;
 use crate::app::classroom::Classroom;
@@ -24,9 +24,11 @@ use crate::app::view::{embed_figure, frame};
 use crate::app::{Session, view};
 use crate::export;
 use crate::i18n::Lang;
-use crate::protocol::internal::figure::{EmbedFormMessage, ReelDetails};
-use crate::protocol::internal::{EmbedWork, Message, Request, Update, ViewChanges};
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::figure::EmbedFormMessage;
+use crate::protocol::msg::message::{Message, Request};
+use crate::protocol::update::{EmbedWork, Update, ViewChanges};
+use crate::protocol::view::figure::ReelDetails;
 use crate::protocol::{FrameCadence, Packed, UnloadEffects, UnloadUpdate, pack};
 use crate::timeline::RecordingError;
 use crate::what_if::{Job, Output};
@@ -69,8 +71,6 @@ pub struct Backend {
     article: Option<ArticleConnection>,
     /// The last full view, the state that it was built from, and the session's wall-clock time then.
     drawn: Option<(View, ViewInputs, u64)>,
-    /// The number of full views that were built.
-    views: u64,
     /// The time that building the last view took, in wall-clock microseconds.
     drawing_took: u64,
     /// The file revision and the language for which the files panel was last built.
@@ -129,7 +129,6 @@ impl Backend {
             gauges,
             article: None,
             drawn: None,
-            views: 0,
             drawing_took: 0,
             edited: None,
             sent: ViewChanges::default(),
@@ -145,11 +144,6 @@ impl Backend {
     /// The session.
     pub fn session(&self) -> &Session {
         &self.session
-    }
-
-    /// The last full view, and how many were built.
-    pub(crate) fn last_view(&self) -> (Option<&View>, u64) {
-        (self.drawn.as_ref().map(|it| &it.0), self.views)
     }
 
     /// The classroom, for other threads that help to grade its submissions.
@@ -406,7 +400,6 @@ impl Backend {
         if self.edited.replace(edited) != Some(edited) {
             changes.rail = Packed::of(&sidebar::draw(session));
         }
-        self.views += 1;
         self.drawn = Some((view, self.view_inputs(), session.playback.wall));
         changes
     }

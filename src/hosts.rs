@@ -11,9 +11,9 @@ pub(crate) use declare::move_server;
 
 use crate::compose::Files;
 use crate::compose::hosts::{self, DeclaredHost};
-use crate::internal::variables::Variables;
 use crate::model::Spec;
 use crate::model::spec::{ContainerIx, NamespaceIx, Program};
+use crate::model::variables::Variables;
 use serde::{Deserialize, Serialize};
 
 /// A machine whose servers fail together.

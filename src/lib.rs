@@ -73,7 +73,10 @@ pub use slotlab_engine::primitives::{Reply, Slot};
 // The simulation is a separate crate that does not depend on this one. Its modules are re-exported under their own
 // names.
 #[doc(hidden)]
-pub use slotlab_engine::{cli, export, i18n, manager, paste, shell, story, timeline};
+pub use slotlab_engine::{
+    action, cli, diagnosis, export, i18n, key_set, manager, paste, pins, shell, story, timeline,
+    workload,
+};
 pub use slotlab_engine::{client, compose, model, node, primitives, script, sim};
 
 // The protocol between page and engine is a separate crate too. Its messages and views are also re-exported where they
@@ -83,11 +86,14 @@ pub use slotlab_protocol as protocol;
 
 #[doc(hidden)]
 pub mod api;
-mod app;
-mod article;
-mod backend;
-mod compat;
-mod design;
+#[doc(hidden)]
+pub mod app;
+#[doc(hidden)]
+pub mod article;
+#[doc(hidden)]
+pub mod backend;
+#[doc(hidden)]
+pub mod design;
 mod facade;
 mod hosts;
 #[doc(hidden)]
@@ -100,17 +106,6 @@ pub mod teach;
 pub mod verify;
 pub mod what_if;
 
-#[doc(hidden)]
-pub use compat::{backstage, session, view};
-
-#[doc(hidden)]
-pub mod internal;
-
 #[cfg(doctest)]
 #[doc = include_str!("../docs/install.md")]
 struct InstallGuide;
-
-#[doc(hidden)]
-pub use self::protocol as seam;
-#[doc(hidden)]
-pub use self::{i18n as say, model as shapes, primitives as words};

@@ -3,16 +3,10 @@
 //! The checks read the source as text; a rule that needs more belongs in clippy or in a type. Each failure lists all
 //! violations at once, as `file:line: what is wrong`.
 
-#[path = "tidy/actions.rs"]
-mod actions;
 #[path = "tidy/app.rs"]
 mod app;
 #[path = "tidy/imports.rs"]
 mod imports;
-#[path = "tidy/internal.rs"]
-mod internal;
-#[path = "tidy/messages.rs"]
-mod messages;
 
 use imports::{each_path, import_cycles};
 use std::fs;
@@ -49,9 +43,6 @@ const LAYERS: &[&[&str]] = &[
     &["article"],
     &["api", "verify"],
     &["backend"],
-    &["compat"],
-    // It only re-exports. A path through it counts as the path that it stands for.
-    &["internal"],
 ];
 
 /// The subsystems of a node, and the context that they share.
@@ -97,11 +88,10 @@ const LONGEST_FILE: usize = 500;
 
 #[test]
 fn a_module_uses_only_its_own_and_lower_layers() {
-    let exports = internal::Exports::of(&files(&LAYERED));
     let offences = each_path(&LAYERED, |file, path| {
         let mine = file.layer()?;
         let is_higher = |used: &&str| rank(mine) < rank(used);
-        let used = exports.layers(path).into_iter().find(is_higher)?;
+        let used = path.split('/').next().filter(is_higher)?;
         Some(format!("{mine} must not know {used}"))
     });
     report("a layer knows a higher one (the list is in tests/tidy.rs)", &offences);

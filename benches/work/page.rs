@@ -2,12 +2,12 @@
 
 use super::best;
 use crate::{memory_mib, seconds};
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::{ConsoleTab, Page};
-use slotlab::session::paste::PasteMsg;
-use slotlab::session::{Msg, Session};
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::labs::pasted_cluster::PasteMsg;
+use slotlab::app::{Session, view};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::Action;
-use slotlab::view;
 use std::hint::black_box;
 
 /// A tutorial session after one simulated hour, with a command every second and a killed server every ten minutes.

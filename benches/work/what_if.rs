@@ -3,12 +3,13 @@
 
 use super::{START, best, config, settled};
 use slotlab::compose::{self, Files};
-use slotlab::internal::design::{Design, FailureKind, FailureSpec, FailureTest, Target};
-use slotlab::internal::key_set::KeySet;
+use slotlab::design::Design;
+use slotlab::key_set::KeySet;
 use slotlab::model::Spec;
 use slotlab::model::writer::Writer;
 use slotlab::primitives::{Millis, Seed};
 use slotlab::sim::{Action, Place, World};
+use slotlab::what_if::failure_test::{FailureKind, FailureSpec, FailureTest, Target};
 use slotlab::what_if::{Analysis, Cluster, Host, Rehearsal, Report, Script, start_cluster};
 use std::hint::black_box;
 

@@ -4,8 +4,10 @@
 //! A console command is answered when its prompt returns, which takes several frames. Later requests wait, so that an
 //! article's commands run in the order in which they were sent.
 
-pub(crate) mod article;
-pub(crate) mod block;
+#[doc(hidden)]
+pub mod article;
+#[doc(hidden)]
+pub mod block;
 mod figure;
 mod saved_work;
 
@@ -20,11 +22,12 @@ use crate::app::session::figure::{follow_request, release_time};
 use crate::app::simulation::console;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::{Session, view};
-use crate::internal::sim::lacks_writes;
 use crate::primitives::{Millis, Time, from_json};
-use crate::protocol::internal::{EmbedWork, Message};
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
+use crate::protocol::update::EmbedWork;
 use crate::script::ScriptRequest;
+use crate::sim::access::lacks_writes;
 use article::{ArticleRequest, BlockRunner, RunBlockRequest};
 use block::{BlockCommand, RunningCommand};
 use figure::{PressRequest, WorkReply};
@@ -128,10 +131,6 @@ impl ArticleConnection {
         }
         self.work(session);
     }
-    #[doc(hidden)]
-    pub fn hear(&mut self, text: &str, session: &mut Session) {
-        self.receive(text, session)
-    }
 
     /// Whether a request is waiting for a command's output.
     pub fn is_busy(&self) -> bool {
@@ -150,10 +149,6 @@ impl ArticleConnection {
         self.report_work(session);
         self.report_changes(session);
         std::mem::take(&mut self.out)
-    }
-    #[doc(hidden)]
-    pub fn tell(&mut self, session: &mut Session) -> Vec<String> {
-        self.take_outgoing(session)
     }
 
     fn work(&mut self, session: &mut Session) {
@@ -448,6 +443,3 @@ fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {
     }
     Ok(ApiOutcome::Done {})
 }
-
-#[doc(hidden)]
-pub use self::ArticleConnection as Door;

@@ -5,21 +5,18 @@
 //! that is invalid or fails gets the reason in its reply, and the request queue is bounded. `app::effects` decides what
 //! an embed may store.
 
-pub(crate) mod connection;
+#[doc(hidden)]
+pub mod connection;
 mod help;
 mod setup;
 mod source;
 mod state;
 
 pub use slotlab_protocol::article::VERSION;
-#[doc(hidden)]
-pub use slotlab_protocol::request::ApiOrder;
 pub use slotlab_protocol::request::{ApiCommand, ApiRequest};
 
 pub(crate) use crate::article::wait::sleep_us;
 pub use connection::ArticleConnection;
-#[doc(hidden)]
-pub use connection::Door;
 pub use state::{ClusterStatus, NodeStatus};
 
 use serde::Serialize;

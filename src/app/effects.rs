@@ -1,9 +1,5 @@
 //! The queue of [`Effect`]s: requests to the browser, such as saving or moving the focus, represented as data.
 
-#[doc(hidden)]
-pub use slotlab_protocol::effect::Kept;
-#[doc(hidden)]
-pub use slotlab_protocol::effect::Visit;
 pub use slotlab_protocol::effect::{BrowserState, Effect, HistoryUpdate};
 
 /// The effects that the browser has not taken yet, in order.
@@ -20,6 +16,3 @@ impl Effects {
         self.push(Effect::Keep { key: key.into(), value: value.into() });
     }
 }
-
-#[doc(hidden)]
-pub use self::Effect as Wish;

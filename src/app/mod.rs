@@ -11,21 +11,21 @@
 
 pub(crate) mod address;
 pub(crate) mod build;
-pub(crate) mod classroom;
+pub mod classroom;
 mod context;
-pub(crate) mod controls;
+pub mod controls;
 pub mod effects;
-pub(crate) mod labs;
+pub mod labs;
 pub(crate) mod learning;
-pub(crate) mod lessons;
+pub mod lessons;
 pub(crate) mod links;
 pub(crate) mod numbers;
-pub(crate) mod picture;
+pub mod picture;
 pub(crate) mod session;
-pub(crate) mod simulation;
+pub mod simulation;
 pub mod text_width;
 pub(crate) mod tools;
-pub(crate) mod view;
+pub mod view;
 pub(crate) mod warnings;
 
 use crate::app::controls::handler::OpenMenu;
@@ -35,16 +35,16 @@ use crate::compose::Files;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Seed;
 use crate::protocol::article::Article;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::Tabs;
+use crate::protocol::msg::message::Message;
 use crate::protocol::msg::why::Question;
 use crate::protocol::page::Page;
+use crate::protocol::view::bar::Tabs;
 use crate::sim::{EntryId, Refusal};
 use classroom::Classroom;
 use classroom::draft::ExerciseDraft;
 use controls::{
-    diagnosis, failures, hashing, key_form, keys, nodes, partition_draft, pins, playground,
-    slot_migration, slot_selection,
+    diagnosis, failures, hashing, keys, nodes, partition_draft, pins, playground, slot_migration,
+    slot_selection,
 };
 use labs::editor::Workbench;
 use labs::opening::Opening;
@@ -117,6 +117,8 @@ pub struct Session {
     pub card: NarrationState,
     /// The selected server.
     pub selected: Option<ContainerIx>,
+    /// The key whose value the inspector shows.
+    pub open_key: Option<String>,
     /// The server that the user chose to send console commands to.
     pub asked: Option<ContainerIx>,
     /// Whether the console follows redirections.
@@ -202,8 +204,6 @@ pub struct Session {
     pub bin: Trash,
     /// The state of the browser's storage.
     pub(crate) storage: storage::Storage,
-    /// The form that writes keys.
-    pub keys: key_form::KeysForm,
     /// The slots that the user has picked up from the ring in order to move them.
     pub hand: Option<slot_selection::SlotSelection>,
     /// The slot migration in progress.

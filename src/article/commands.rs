@@ -8,9 +8,9 @@ use super::wait::{Timing, WaitComment, final_comments};
 use super::{ReadError, plain_line};
 use crate::app::session::block_command::is_redis;
 use crate::app::simulation::console::shell::command::is_for_a_shell;
-use crate::internal::shell::{Pattern, Prompt, is_comment, split_prompt, without_second_prompt};
 use crate::script::DIRECTIVES;
 use crate::shell::is_incomplete;
+use crate::shell::prompt::{Pattern, Prompt, is_comment, split_prompt, without_second_prompt};
 
 pub(super) const SHELL: &str = "shell";
 pub(super) const MAX_COMMANDS: usize = 2000;

@@ -4,9 +4,9 @@
 use super::commands::file_command;
 use super::header::split_word;
 use crate::compose::HOME;
-use crate::internal::shell::{is_comment, split_prompt};
 use crate::model::files::clean;
 use crate::model::history::MAX_FILES;
+use crate::shell::prompt::{is_comment, split_prompt};
 
 /// The shortest brace value that is also replaced in the file's text. A shorter one, such as `1`, occurs in unrelated
 /// places.

@@ -2,7 +2,7 @@
 //!
 //! The article's script finds this line with the patterns in `embed/parts/block-grammar.js`.
 
-use crate::internal::shell::Pattern;
+use crate::shell::prompt::Pattern;
 use std::collections::BTreeMap;
 
 static MARKER: Pattern = Pattern::new(

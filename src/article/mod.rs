@@ -3,19 +3,23 @@
 //!
 //! The article's script and the command line find the blocks, and `api::connection` runs them.
 
-pub(crate) mod block;
+#[doc(hidden)]
+pub mod block;
 pub(crate) mod commands;
 pub mod compare;
 pub(crate) mod container_names;
 mod file_block;
 pub(crate) mod files;
-pub(crate) mod header;
+#[doc(hidden)]
+pub mod header;
 mod host;
 pub(crate) mod pins;
-pub(crate) mod project;
+#[doc(hidden)]
+pub mod project;
 pub(crate) mod quoted;
 pub(crate) mod skipped;
-pub(crate) mod wait;
+#[doc(hidden)]
+pub mod wait;
 
 pub use commands::Command;
 

@@ -12,7 +12,7 @@ use super::Command;
 use crate::app::Session;
 use crate::app::session::article_pins;
 use crate::cli::pins::CreatePins;
-use crate::internal::pins::{IdEvent, OTHER_NODES, Pins, ServerName};
+use crate::pins::{IdEvent, OTHER_NODES, Pins, ServerName};
 use crate::primitives::NodeId;
 use crate::sim::World;
 use ids::KnownIds;

@@ -7,10 +7,10 @@ use super::commands::{Command, MAX_COMMANDS, check_output_limit, link_answers, l
 use super::header::BlockOptions;
 use crate::app::labs::opening::is_compose;
 use crate::compose::Files;
-use crate::internal::shell::Pattern;
 use crate::model::history::MAX_FILES;
 use crate::primitives::quote::for_shell;
 use crate::protocol::msg::lab::EMPTY_LAB;
+use crate::shell::prompt::Pattern;
 
 /// The maximum number of clusters in an article. `embed/blocks.js` has the same limit.
 const MAX_CLUSTERS: usize = 50;

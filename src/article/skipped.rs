@@ -3,7 +3,7 @@
 
 use super::Command;
 use super::block::Block;
-use crate::internal::shell::Pattern;
+use crate::shell::prompt::Pattern;
 
 static PLACEHOLDER: Pattern = Pattern::new(
     r#"^(?:[^"'#;&]*-cli [^"'#;&]*)?(?:cluster|CLUSTER) (?:[^"'#;&]*[ :])?(?:<[^ <>(][^<>]*[^ <>]>|\[[^\]]*(?:[Ii][DdPp]|port|PORT|host)\])"#,

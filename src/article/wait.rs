@@ -11,9 +11,9 @@ pub(crate) use comment::WaitComment;
 use super::Command;
 use super::compare::{CommandInfo, is_omission, is_prose, log_text, without_remark};
 use crate::app::session::block_command::is_redis;
-use crate::internal::shell::{Pattern, is_comment, split_prompt};
 use crate::primitives::Millis;
 use crate::script::DIRECTIVES;
+use crate::shell::prompt::{Pattern, is_comment, split_prompt};
 use crate::teach::{LessonLine, loose_line};
 use comment::Meaning;
 

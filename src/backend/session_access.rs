@@ -1,22 +1,27 @@
-//! Functions on a session that the worker, the command line and the tests need beside the released ones.
+//! Functions on a session that the worker, the command line and the tests need.
 
 use crate::app::Session;
 use crate::app::controls::nodes;
+use crate::app::picture::stage::view::drawing::{self, Stage};
+use crate::app::picture::stage::view::node_text::{LabelSource, NodeDetails};
+use crate::app::picture::stage::view::scene::Scene;
+use crate::app::picture::stage::view::{node_labels, ring, slot_labels};
 use crate::app::session::block_command::is_redis;
 use crate::app::session::{diagnosis, figure};
 use crate::app::simulation::console::failure::{Failure, failures};
 use crate::app::simulation::run::view::server_state::Members;
+use crate::app::simulation::run::view::slot_owners;
 use crate::app::view::animation::{self, PictureFrames, PictureOptions};
 use crate::app::view::frame::Moment;
 use crate::app::view::{self, View};
 use crate::client::CachedRange;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::card::Card;
-use crate::protocol::internal::figure::ReelDetails;
-use crate::protocol::internal::nodes::MigrationView;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::card::Card;
+use crate::protocol::view::figure::ReelDetails;
+use crate::protocol::view::nodes_panel::MigrationView;
 use crate::sim::Place;
 
-/// Handles any message, as `Session::update` does a released one.
+/// Handles any message.
 pub fn dispatch(session: &mut Session, message: Message) {
     session.dispatch(message);
 }
@@ -86,4 +91,32 @@ pub fn drawn_client(session: &Session) -> Option<(Place, Vec<CachedRange>)> {
 /// The `<img>` of a figure's still, as the embed dialog writes it.
 pub fn still_image(source: &str, description: &str) -> String {
     view::embed_snippets::still_image(source, description)
+}
+
+/// Opens the summary of the failure with this index, as closing its replay does.
+pub fn open_summary(session: &mut Session, story: usize) {
+    session.playback_handler().open_card(story);
+}
+
+/// The labelled ring of a scene that has no run behind it.
+pub fn ring_of(scene: &Scene<'_>) -> Stage {
+    let runs = &slot_owners::runs(scene.members, scene.service);
+    let (mut stage, mut layout) = drawing::unlabelled(scene, runs, Place::Host, &[]);
+    let details = &|_| NodeDetails::default();
+    let labels = LabelSource {
+        scene,
+        runs,
+        part: None,
+        hides_counts: false,
+        is_figure: false,
+        is_about_requests: false,
+        fullest: None,
+        details,
+    };
+    node_labels::draw(&labels, &mut stage, &mut layout);
+    for named in slot_labels::of_keys(scene.keys) {
+        named.draw(scene, &mut stage, &mut layout);
+    }
+    ring::label_slots(&labels, &mut stage, &mut layout);
+    stage
 }

@@ -1,15 +1,16 @@
 //! Builds a learner's design as a cluster in a simulated world. It uses only actions, so a recording can replay it.
 
 use super::{Design, DesignError, Role, Setting, application_wait, container};
+use crate::action::mount_files;
 use crate::client::{ApplicationSpec, ClientConfig};
 use crate::i18n::Lang;
-use crate::internal::action::mount_files;
-use crate::internal::key_set::KeySet;
-use crate::internal::key_workload::{Access, AddKeys, AddProgress};
-use crate::internal::traffic::add_progress;
+use crate::key_set::KeySet;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Millis;
+use crate::sim::client::application::keys::add_progress;
 use crate::sim::{Action, Place, World};
+use crate::workload::keys::adding::AddProgress;
+use crate::workload::keys::spec::{Access, AddKeys};
 
 /// The interval between progress checks. A master starts streaming to a new replica once that has acknowledged, which
 /// happens within this time.

@@ -13,7 +13,7 @@ pub use build::BuildTarget;
 pub use error::DesignError;
 pub use spec::DesignSpec;
 
-use crate::internal::diagnosis::master_of;
+use crate::diagnosis::master_of;
 use crate::manager::allocate::slot_ranges;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;

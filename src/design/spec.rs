@@ -3,7 +3,7 @@
 use super::{Design, DesignError, Setting, container};
 use crate::compose;
 use crate::i18n::Lang;
-use crate::internal::key_set::KeySet;
+use crate::key_set::KeySet;
 use crate::sim::World;
 
 /// The limits of a design, and where the editor starts.

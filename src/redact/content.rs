@@ -1,8 +1,8 @@
 //! Visits every text in a recording that came from the user.
 
 use super::requests::Requests;
+use crate::action::SimAction;
 use crate::compose::{Files, HOME};
-use crate::internal::action::SimAction;
 use crate::model::Spec;
 use crate::model::spec::{Program, Server};
 use crate::primitives::order::Gather;

@@ -7,7 +7,7 @@ use super::conf_text::{
 use super::names::is_yaml;
 use super::{Secrets, redact};
 use crate::compose::Code;
-use crate::internal::diagnostic::Diagnostic;
+use crate::compose::diagnostic::Diagnostic;
 use crate::model::{Config, Spec};
 use crate::primitives::{Seed, Time};
 use crate::sim::Action;

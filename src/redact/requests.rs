@@ -1,6 +1,6 @@
 //! Finds the commands in the bytes that real clients sent to `slotlab serve`, and writes changed ones back.
 
-use crate::internal::action::SimAction;
+use crate::action::SimAction;
 use crate::primitives::Reply;
 use crate::primitives::resp::Protocol;
 use crate::sim::ClientId;

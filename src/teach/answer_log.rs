@@ -129,7 +129,7 @@ impl AnswerLog {
     }
 }
 
-impl super::ParsedPart {
+impl super::Part {
     /// Its `why` question.
     pub(crate) fn follow_up(&self) -> Option<&super::Why> {
         self.before.iter().chain(&self.after).find_map(|piece| match piece {

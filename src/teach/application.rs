@@ -3,8 +3,8 @@
 
 use super::check_context::{CheckContext, number, slot_arg};
 use super::evaluated::Evaluated;
-use crate::internal::action::SimAction;
-use crate::internal::sim::EntryExt;
+use crate::action::SimAction;
+use crate::sim::entry::kind::EntryExt;
 use crate::sim::history::{ApplicationOutage, ClientKind, Operation};
 use crate::sim::service::SlotAnswer;
 

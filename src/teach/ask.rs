@@ -14,8 +14,8 @@ pub(super) mod predicate;
 use self::predicate::{ExpressionType, Predicate};
 use super::check_context::CheckContext;
 use super::topology::NameKind;
-use crate::internal::sim::lacks_writes;
 use crate::primitives::Slot;
+use crate::sim::access::lacks_writes;
 use crate::teach::evaluated::Evaluated;
 use std::cmp::Ordering;
 

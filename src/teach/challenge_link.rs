@@ -3,7 +3,7 @@
 
 use super::HandIn;
 use super::hand_in::{HandInError, unpack_json};
-use crate::protocol::internal::challenges::CHALLENGE;
+use crate::protocol::view::challenges::CHALLENGE;
 use crate::timeline::link::pack_version;
 use serde::{Deserialize, Serialize};
 

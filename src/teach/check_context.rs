@@ -1,8 +1,7 @@
 //! The view of a run that a lesson's checks are evaluated against, and the implementations of the basic check
 //! functions.
 
-use crate::internal::action::SimAction;
-use crate::internal::sim::{EntryExt, EntryKind};
+use crate::action::SimAction;
 use crate::model::Fact;
 use crate::model::fact::ManualMode;
 use crate::model::spec::ContainerIx;
@@ -11,6 +10,7 @@ use crate::node::keyspace::Value as Stored;
 use crate::node::slot_migration::JobState;
 use crate::primitives::slot::hash_tag;
 use crate::primitives::{Slot, SlotSet, Time};
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 use crate::sim::{Action, Entry, What, Who, World};
 use crate::teach::evaluated::Evaluated;
@@ -355,6 +355,3 @@ impl<'a> CheckContext<'a> {
         Evaluated::Span(lasted)
     }
 }
-
-#[doc(hidden)]
-pub use self::CheckContext as Seen;

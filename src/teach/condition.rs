@@ -2,7 +2,7 @@
 //! grade lists them last.
 
 use super::score::Score;
-use super::{CheckContext, ParsedLesson, ParsedPart};
+use super::{CheckContext, Lesson, Part};
 use crate::design::DesignSpec;
 use crate::i18n::{Lang, text, word};
 
@@ -15,7 +15,7 @@ pub(crate) enum Condition<'a> {
     Failures,
 }
 
-impl ParsedPart {
+impl Part {
     pub(crate) fn conditions(&self) -> impl Iterator<Item = Condition<'_>> {
         self.score
             .iter()
@@ -25,10 +25,10 @@ impl ParsedPart {
     }
 }
 
-impl ParsedLesson {
+impl Lesson {
     /// The wording of a part's goals, questions and conditions, in the order of its grade.
     pub(crate) fn graded_goals(&self, lang: Lang, part: usize) -> Vec<String> {
-        let conditions = self.parts.get(part).into_iter().flat_map(ParsedPart::conditions);
+        let conditions = self.parts.get(part).into_iter().flat_map(Part::conditions);
         self.goal_texts(part).into_iter().chain(conditions.map(|it| it.text(lang))).collect()
     }
 }

@@ -3,10 +3,11 @@
 //! Consecutive steps from one lesson form an excerpt: that lesson, limited to those parts. An excerpt has its own name
 //! and digest, so saved work and hand-ins for it are never mistaken for those of the whole lesson.
 
-pub(crate) mod parser;
+#[doc(hidden)]
+pub mod parser;
 
 use super::drill::Topic;
-use super::{Cached, Handout, Lesson, OWN, ParsedLesson};
+use super::{Handout, Lesson, OWN};
 use std::ops::Range;
 
 /// Separates the key of a lesson's edition from the first and the last part of an excerpt, as in `ask--1-2`.
@@ -40,8 +41,7 @@ pub struct Course {
     /// The chapters. Never empty after parsing.
     pub(crate) chapters: Vec<CourseChapter>,
     /// The exercises that make up the course when it is assigned, in order.
-    pub(crate) excerpts: Vec<ParsedLesson>,
-    pub(super) released: Cached<Vec<Lesson>>,
+    pub excerpts: Vec<Lesson>,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -116,7 +116,7 @@ impl Course {
     }
 
     /// A step's excerpt and its part there.
-    pub(crate) fn part(&self, at: CourseStep) -> Option<(&ParsedLesson, usize)> {
+    pub(crate) fn part(&self, at: CourseStep) -> Option<(&Lesson, usize)> {
         let (excerpt, part) = *self.chapters.get(at.chapter)?.steps.get(at.step)?;
         Some((&self.excerpts[excerpt], part))
     }
@@ -152,7 +152,7 @@ pub(crate) fn own_file_stem(digest: &str) -> String {
     format!("exercise-{digest}")
 }
 
-impl ParsedLesson {
+impl Lesson {
     /// The name of its file without `.md`, by which a course refers to it.
     pub(crate) fn file_stem(&self) -> String {
         if self.id == OWN { own_file_stem(&self.digest) } else { self.id.clone() }
@@ -173,10 +173,10 @@ impl ParsedLesson {
     }
 
     /// The excerpt with these parts. It keeps the earlier parts, because they set up the cluster.
-    pub(super) fn excerpt(&self, parts: &Range<usize>) -> Option<ParsedLesson> {
+    pub(super) fn excerpt(&self, parts: &Range<usize>) -> Option<Lesson> {
         let limited = |name: &str| format!("{name}{EXCERPT}{}-{}", parts.start + 1, parts.end);
         let replaces: Vec<String> = self.replaces().map(limited).collect();
-        Some(ParsedLesson {
+        Some(Lesson {
             id: limited(self.key()),
             source: Some(self.source_id().to_owned()),
             edition_key: None,
@@ -190,8 +190,8 @@ impl ParsedLesson {
     }
 
     /// The digest of an excerpt names its parts, so that a grader needs only the lesson's file and the hand-in.
-    pub(crate) fn with_digest(self, digest: &str) -> ParsedLesson {
-        ParsedLesson { digest: digest.to_owned(), excerpt: LessonRef::decode(digest).parts, ..self }
+    pub(crate) fn with_digest(self, digest: &str) -> Lesson {
+        Lesson { digest: digest.to_owned(), excerpt: LessonRef::decode(digest).parts, ..self }
     }
 
     pub(crate) fn is_excerpt(&self) -> bool {

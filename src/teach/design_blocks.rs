@@ -3,7 +3,7 @@
 use super::error::LessonError;
 use super::tokens::span;
 use crate::design::{Design, DesignError, DesignSpec, MAX_HOSTS, MAX_NODES, Setting};
-use crate::internal::key_set::KeySet;
+use crate::key_set::KeySet;
 use crate::primitives::Millis;
 use crate::sim::World;
 use crate::what_if::failure_test::{FailureKind, FailureSpec, Target};

@@ -5,7 +5,7 @@
 
 pub use slotlab_protocol::msg::drill::Topic;
 
-use super::{Lesson, ParsedLesson};
+use super::Lesson;
 use crate::i18n::{Arg, Lang, text, word};
 use std::sync::OnceLock;
 
@@ -65,26 +65,19 @@ impl PracticeFile {
 }
 
 /// The exercise of each topic, in the order of [`Topic::ALL`].
-pub fn exercises(lang: Lang) -> &'static [Lesson] {
-    static ALL: [OnceLock<Vec<Lesson>>; Lang::ALL.len()] = [const { OnceLock::new() }; _];
-    ALL[lang as usize]
-        .get_or_init(|| templates(lang).iter().map(ParsedLesson::to_released).collect())
-}
-
-/// Like `exercises`, as `ParsedLesson`s.
 #[inline(never)]
-pub(crate) fn templates(lang: Lang) -> &'static [ParsedLesson] {
-    static ALL: [OnceLock<[ParsedLesson; Topic::ALL.len()]>; Lang::ALL.len()] =
+pub fn templates(lang: Lang) -> &'static [Lesson] {
+    static ALL: [OnceLock<[Lesson; Topic::ALL.len()]>; Lang::ALL.len()] =
         [const { OnceLock::new() }; _];
     ALL[lang as usize].get_or_init(|| Topic::ALL.map(|topic| exercise(topic, lang)))
 }
 
 /// The exercise with this name. Any other name loads no text.
-pub(crate) fn find(lang: Lang, id: &str) -> Option<&'static ParsedLesson> {
+pub(crate) fn find(lang: Lang, id: &str) -> Option<&'static Lesson> {
     id.starts_with(PREFIX).then(|| templates(lang).iter().find(|it| it.id == id))?
 }
 
-fn exercise(topic: Topic, lang: Lang) -> ParsedLesson {
+fn exercise(topic: Topic, lang: Lang) -> Lesson {
     let file = PracticeFile::of(topic);
     let args: Vec<(&str, Arg)> =
         file.value_names().map(|name| (name, format!("${{{name}}}").into())).collect();
@@ -95,6 +88,5 @@ fn exercise(topic: Topic, lang: Lang) -> ParsedLesson {
         None => piece.to_owned(),
     };
     let source: String = file.template.split("[[").map(localized).collect();
-    ParsedLesson::parse(&format!("{PREFIX}{}", file.name), &source)
-        .expect("the practice files are valid")
+    Lesson::parse(&format!("{PREFIX}{}", file.name), &source).expect("the practice files are valid")
 }

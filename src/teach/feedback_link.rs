@@ -4,7 +4,7 @@
 
 use super::handout::without_solutions;
 use super::points::Points;
-use super::{OWN, ParsedLesson};
+use super::{Lesson, OWN};
 use crate::protocol::msg::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
 use crate::timeline::RecordingError;
 use crate::timeline::link::{LONGEST_LINK, pack_version, unpack_version};
@@ -63,7 +63,7 @@ pub(crate) enum FeedbackError {
 }
 
 impl ReturnedWork {
-    pub(crate) fn new(exercise: &ParsedLesson, hand_in: &str) -> ReturnedWork {
+    pub(crate) fn new(exercise: &Lesson, hand_in: &str) -> ReturnedWork {
         let exercise = match exercise.id.as_str() {
             OWN => ExerciseSource::File(without_solutions(&exercise.text)),
             _ => ExerciseSource::Lesson(exercise.key().to_owned()),

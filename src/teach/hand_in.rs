@@ -161,15 +161,6 @@ pub fn all(text: &str) -> impl Iterator<Item = &str> {
     starts.into_iter().zip(ends).map(|(from, to)| &text[from..to])
 }
 
-#[doc(hidden)]
-pub use self::HandInError as Trouble;
-#[doc(hidden)]
-pub use self::MAX_NAME_CHARS as LONGEST_NAME;
-#[doc(hidden)]
-pub use self::MAX_PART_US as LONGEST_PART;
-#[doc(hidden)]
-pub use self::MAX_TEXT_BYTES as LONGEST;
-
 #[cfg(test)]
 mod tests {
     use super::{HandIn, HandInError, all, name};

@@ -3,7 +3,7 @@
 pub use slotlab_protocol::msg::class::EXERCISE;
 
 use super::whitespace::{trimmed, with_plain_spaces};
-use super::{LessonError, ParsedLesson};
+use super::{Lesson, LessonError};
 use crate::timeline::RecordingError;
 use crate::timeline::link::{pack_version, split_version, unpack_version};
 
@@ -24,7 +24,7 @@ pub enum Handout {
 }
 
 impl Handout {
-    pub(crate) fn of(exercise: &ParsedLesson) -> Handout {
+    pub(crate) fn of(exercise: &Lesson) -> Handout {
         match exercise.id.as_str() {
             OWN => Handout::File(exercise.text.clone()),
             _ => Handout::Known(exercise.key().to_owned()),
@@ -58,11 +58,11 @@ impl Handout {
 }
 
 /// Parses an exercise from its file or its packed link. It must have a task to solve.
-pub fn parse_exercise(text: &str) -> Result<ParsedLesson, LessonError> {
+pub fn parse_exercise(text: &str) -> Result<Lesson, LessonError> {
     let lesson = match text.strip_prefix(EXERCISE) {
-        Some(packed) => ParsedLesson::parse(OWN, &unpack_file(packed).map_err(link_error)?)?,
+        Some(packed) => Lesson::parse(OWN, &unpack_file(packed).map_err(link_error)?)?,
         None if text.is_empty() => return Err(link_error(RecordingError::Damaged)),
-        None => ParsedLesson::parse(OWN, text)?,
+        None => Lesson::parse(OWN, text)?,
     };
     if lesson.is_exercise() { Ok(lesson) } else { Err(LessonError::new(1, "wrong-no-task")) }
 }

@@ -6,21 +6,17 @@ use super::error::LessonError;
 use super::read::parse_substituted;
 use super::student_name::canonical_name;
 use super::values::substitute;
-use super::{ParsedLesson, ParsedPart};
+use super::{Lesson, Part};
 
-impl ParsedLesson {
+impl Lesson {
     /// Whether it draws values for each student.
-    pub(crate) fn is_individual(&self) -> bool {
+    pub fn is_individual(&self) -> bool {
         !self.values.is_empty()
     }
 
     /// This lesson with the values of a student. `variant` tells assignments apart, and is empty outside of one.
     #[inline(never)]
-    pub(crate) fn for_student(
-        &self,
-        name: &str,
-        variant: &str,
-    ) -> Result<ParsedLesson, LessonError> {
+    pub fn for_student(&self, name: &str, variant: &str) -> Result<Lesson, LessonError> {
         let Some(text) = substitute(&self.text, &self.values, (name, variant))? else {
             return Ok(self.clone());
         };
@@ -28,11 +24,11 @@ impl ParsedLesson {
         if self.is_excerpt() {
             lesson.parts.truncate(self.parts.len());
         }
-        let kind = |part: &ParsedPart| std::mem::discriminant(&part.task);
+        let kind = |part: &Part| std::mem::discriminant(&part.task);
         if lesson.parts.iter().map(kind).ne(self.parts.iter().map(kind)) {
             return Err(LessonError::new(1, "wrong-values-parts"));
         }
-        Ok(ParsedLesson {
+        Ok(Lesson {
             digest: self.digest.clone(),
             title: self.title.clone(),
             values: self.values.clone(),
@@ -44,7 +40,7 @@ impl ParsedLesson {
     }
 
     /// The seed of a student's run. In an individual exercise it stays the same when a check is corrected.
-    pub(crate) fn seed_for(&self, name: &str) -> u64 {
+    pub fn seed_for(&self, name: &str) -> u64 {
         match self.seed {
             Some(seed) => seed,
             None if self.is_individual() => seed_of(&canonical_name(name), ""),
@@ -53,7 +49,7 @@ impl ParsedLesson {
     }
 
     /// Whether every student gets the same values in both lessons.
-    pub(super) fn draws_like(&self, other: &ParsedLesson) -> bool {
+    pub(super) fn draws_like(&self, other: &Lesson) -> bool {
         self.values.iter().map(|it| &it.1).eq(other.values.iter().map(|it| &it.1))
     }
 }

@@ -5,7 +5,7 @@
 use super::data_line::{DataLine, key_set, usage_error};
 use super::lines::parse_line;
 use super::{LessonError, LessonLine};
-use crate::internal::key_set::{KeySet, MAX_KEY_BYTES, display_name};
+use crate::key_set::{KeySet, MAX_KEY_BYTES, display_name};
 
 const KINDS: [&str; 7] = ["text", "key", "pattern", "number", "choice", "node", "button"];
 

@@ -6,10 +6,11 @@ use super::ask::predicate::{Predicate, of_data, of_node, of_patterns, present_on
 use super::check_context::{CheckContext, number, text};
 use super::data_line::key_set;
 use super::evaluated::Evaluated;
-use crate::internal::traffic::{add_progress, traffic};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
 use crate::primitives::slot::hash_tag;
+use crate::sim::client::application::keys::add_progress;
+use crate::sim::client::application::traffic::traffic;
 use std::collections::BTreeMap;
 
 pub(super) const ROWS: &[Predicate] = &[

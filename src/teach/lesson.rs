@@ -1,10 +1,9 @@
-//! The parsed form of a lesson that the application works with. `read` fills it, and `compat` derives the released
-//! `Lesson` from it.
+//! A lesson and its parts, as `read` parses them from a file.
 
 use super::challenge::{Challenge, Mechanism};
 use super::input::InputForm;
 use super::score::Score;
-use super::{Cached, Expression, Lesson, LessonLine, OWN, PartView, Piece, Task, TypedQuestion};
+use super::{Expression, LessonLine, OWN, PartView, Piece, Task, TypedQuestion};
 use crate::design::DesignSpec;
 use crate::timeline::Recording;
 use crate::what_if::failure_test::FailureSpec;
@@ -14,34 +13,34 @@ pub(super) const EMPTY_LAB: &str = "empty";
 
 /// A lesson or an exercise, with everything that its file says.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct ParsedLesson {
+pub struct Lesson {
     /// The file's name without its extension.
-    pub(crate) id: String,
-    pub(crate) title: String,
+    pub id: String,
+    pub title: String,
     /// Its index in `CHAPTERS`.
-    pub(crate) chapter: usize,
-    pub(crate) order: u32,
-    pub(crate) minutes: u32,
+    pub chapter: usize,
+    pub order: u32,
+    pub minutes: u32,
     pub(crate) challenge: Option<Challenge>,
     /// The page of the manual that its details link to.
     pub(crate) manual: Option<Mechanism>,
     /// Error messages and search terms that lead to it.
-    pub(crate) symptoms: Vec<String>,
+    pub symptoms: Vec<String>,
     /// Search terms that count less, such as the names of libraries.
     pub(crate) keywords: Vec<String>,
     /// The built-in lab that it starts in, unless it has a `run`.
-    pub(crate) lab: String,
+    pub lab: String,
     pub(crate) server: Option<crate::model::Profile>,
     /// Whether it begins when the containers start, before the cluster has formed.
-    pub(crate) from_boot: bool,
-    pub(crate) seed: Option<u64>,
-    pub(crate) begin: Vec<LessonLine>,
-    pub(crate) run: Option<Box<Recording>>,
+    pub from_boot: bool,
+    pub seed: Option<u64>,
+    pub begin: Vec<LessonLine>,
+    pub run: Option<Box<Recording>>,
     /// The lines of its `values` block, with their numbers.
     pub(super) values: Vec<(usize, String)>,
-    pub(crate) parts: Vec<ParsedPart>,
+    pub parts: Vec<Part>,
     /// Identifies its setup and checks; the same in every language.
-    pub(crate) digest: String,
+    pub digest: String,
     /// The digests of its earlier versions, the oldest first.
     pub(super) replaces: Vec<String>,
     /// A check that also reaches the goals, for work that began in an earlier version.
@@ -55,19 +54,18 @@ pub struct ParsedLesson {
     /// Whether it exists only for earlier assignments.
     pub(crate) is_retired: bool,
     /// Its file, for sharing, editing and drawing a student's values.
-    pub(crate) text: String,
-    pub(super) released: Cached<Lesson>,
+    pub text: String,
 }
 
-impl ParsedLesson {
+impl Lesson {
     /// The name by which assignments, gradebooks and feedback links refer to a built-in exercise.
     pub fn key(&self) -> &str {
         self.edition_key.as_ref().unwrap_or(&self.id)
     }
 
     /// A copy that a session can open without the library.
-    pub(crate) fn to_own(&self) -> ParsedLesson {
-        ParsedLesson { id: OWN.into(), ..self.clone() }
+    pub(crate) fn to_own(&self) -> Lesson {
+        Lesson { id: OWN.into(), ..self.clone() }
     }
 
     pub(crate) fn part_names(&self) -> Vec<&str> {
@@ -104,7 +102,7 @@ impl ParsedLesson {
 /// A line of a `mistake` block.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Mistake {
-    pub(crate) text: String,
+    pub text: String,
     pub(crate) check: Expression,
     /// Whether the learner is on the right way and only has to go on, so that there is nothing to undo.
     pub(crate) is_progress: bool,
@@ -112,18 +110,18 @@ pub(crate) struct Mistake {
 
 /// One screen of a lesson, with at most one task.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub(crate) struct ParsedPart {
+pub struct Part {
     /// Identifies it in its lesson: the heading's `{#name}`, or else its number.
     pub(crate) name: String,
-    pub(crate) title: String,
+    pub title: String,
     /// The line of its heading.
     pub(super) line: usize,
-    pub(crate) begin: Vec<LessonLine>,
+    pub begin: Vec<LessonLine>,
     /// Shown above the task.
-    pub(crate) before: Vec<Piece>,
-    pub(crate) task: Task,
+    pub before: Vec<Piece>,
+    pub task: Task,
     /// Shown once the task is done.
-    pub(crate) after: Vec<Piece>,
+    pub after: Vec<Piece>,
     /// The one sentence that it teaches. Like `commands` and `details`, it is shown once the task is done.
     pub(crate) rule: Option<String>,
     /// The commands that do the same on a real cluster.

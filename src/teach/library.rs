@@ -3,7 +3,7 @@
 use super::blocks::{COURSE, bundled_files, is_course};
 use super::course::LessonRef;
 use super::scan::find_links;
-use super::{Course, ParsedLesson, drill, editions};
+use super::{Course, Lesson, drill, editions};
 use crate::i18n::Lang;
 use crate::model::files::Upload;
 use crate::primitives::order::Arrange;
@@ -11,10 +11,10 @@ use crate::primitives::order::Arrange;
 /// The parsed contents of `www/lessons/` for one language.
 #[derive(Debug, Default)]
 pub struct LessonLibrary {
-    pub(crate) lessons: Vec<ParsedLesson>,
+    pub(crate) lessons: Vec<Lesson>,
     pub(crate) course: Course,
     /// Earlier editions of lessons, and excerpts that have left the course.
-    pub(crate) retired: Vec<ParsedLesson>,
+    pub(crate) retired: Vec<Lesson>,
 }
 
 impl LessonLibrary {
@@ -25,7 +25,7 @@ impl LessonLibrary {
             if name == COURSE {
                 course.get_or_insert(text);
             } else if !is_course(name, text)
-                && let Ok(lesson) = ParsedLesson::parse(name, text)
+                && let Ok(lesson) = Lesson::parse(name, text)
             {
                 library.add(lesson);
             }
@@ -44,12 +44,12 @@ impl LessonLibrary {
     }
 
     /// The lessons that have something to solve, and the practice exercises.
-    pub fn exercises(&self, lang: Lang) -> impl Iterator<Item = &ParsedLesson> {
+    pub fn exercises(&self, lang: Lang) -> impl Iterator<Item = &Lesson> {
         self.lessons.iter().filter(|it| it.is_exercise()).chain(drill::templates(lang))
     }
 
     /// The course's exercises in the edition that most of these hand-ins are for, or else in the newest.
-    pub fn course_excerpts(&self, uploads: &[Upload]) -> Vec<ParsedLesson> {
+    pub fn course_excerpts(&self, uploads: &[Upload]) -> Vec<Lesson> {
         let links = uploads.iter().flat_map(|it| &it.text).flat_map(|it| find_links(it));
         let hand_ins: Vec<_> =
             links.flat_map(|it| it.submission).flat_map(|it| it.hand_ins).collect();
@@ -58,19 +58,19 @@ impl LessonLibrary {
         let edition = |ids: Vec<Vec<&'static str>>| {
             ids.into_iter().flatten().filter_map(find).cloned().collect()
         };
-        let matches = |edition: &Vec<ParsedLesson>| {
-            let digests: Vec<_> = edition.iter().flat_map(ParsedLesson::versions).collect();
+        let matches = |edition: &Vec<Lesson>| {
+            let digests: Vec<_> = edition.iter().flat_map(Lesson::versions).collect();
             hand_ins.iter().filter(|it| digests.contains(&it.exercise.as_str())).count()
         };
         editions::course_excerpts().map(edition).max_by_key(matches).unwrap_or_default()
     }
 
     /// Everything that an assignment can name.
-    pub fn assignable(&self, lang: Lang) -> impl Iterator<Item = &ParsedLesson> {
+    pub fn assignable(&self, lang: Lang) -> impl Iterator<Item = &Lesson> {
         self.exercises(lang).chain(&self.course.excerpts).chain(&self.retired)
     }
 
-    fn add(&mut self, lesson: ParsedLesson) {
+    fn add(&mut self, lesson: Lesson) {
         let (published, names): (Vec<_>, _) =
             (editions::of_lesson(&lesson.id).collect(), lesson.part_names());
         let current = published.iter().position(|it| *it == names).unwrap_or(published.len());
@@ -79,12 +79,7 @@ impl LessonLibrary {
             .filter_map(|(index, names)| {
                 let (id, source) =
                     (format!("{}-v{}", lesson.id, index + 1), Some(lesson.id.clone()));
-                Some(ParsedLesson {
-                    id,
-                    source,
-                    is_retired: true,
-                    ..edition(&lesson, index, names)?
-                })
+                Some(Lesson { id, source, is_retired: true, ..edition(&lesson, index, names)? })
             })
             .collect();
         let keyed = if earlier.is_empty() { None } else { edition(&lesson, current, &names) };
@@ -99,7 +94,7 @@ impl LessonLibrary {
         let LessonRef { lesson, parts } = LessonRef::decode(id);
         let lesson = self.lessons.iter().chain(&self.retired).find(|it| it.key() == lesson)?;
         let title = format!("{chapter}.{step} {}", lesson.title);
-        self.retired.push(ParsedLesson { title, is_retired: true, ..lesson.excerpt(&parts?)? });
+        self.retired.push(Lesson { title, is_retired: true, ..lesson.excerpt(&parts?)? });
         Some(())
     }
 }
@@ -112,7 +107,7 @@ pub(crate) fn course_files(bundle: &str) -> Vec<(String, String)> {
 
 /// The lesson with only these parts, in this order. It gets a file of its own, which has the digest of that edition.
 #[inline(never)]
-fn edition(lesson: &ParsedLesson, index: usize, names: &[&str]) -> Option<ParsedLesson> {
+fn edition(lesson: &Lesson, index: usize, names: &[&str]) -> Option<Lesson> {
     let lines: Vec<&str> = lesson.text.lines().collect();
     let start = |part: usize| lesson.parts.get(part).map_or(lines.len(), |it| it.line - 1);
     let mut file = lines.get(..start(0))?.to_vec();
@@ -120,7 +115,7 @@ fn edition(lesson: &ParsedLesson, index: usize, names: &[&str]) -> Option<Parsed
         let part = lesson.part_named(name)?;
         file.extend(lines.get(start(part)..start(part + 1))?);
     }
-    let mut edition = ParsedLesson::parse(&lesson.id, &file.join("\n")).ok()?;
+    let mut edition = Lesson::parse(&lesson.id, &file.join("\n")).ok()?;
     // An earlier version of the second edition is listed as `v2:digest`.
     let tag = format!("v{}", index + 1);
     let tagged = lesson.replaces().map(|it| it.split_once(':').unwrap_or(("v1", it)));

@@ -4,7 +4,7 @@
 //! part that exceeds a limit is rejected.
 
 use super::hand_in::{MAX_PART_US, Work};
-use crate::internal::action::{ActionCategory, SimAction};
+use crate::action::{ActionCategory, SimAction};
 use crate::model::Spec;
 use crate::sim::Action;
 use serde::{Deserialize, Serialize};

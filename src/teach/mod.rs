@@ -19,9 +19,9 @@ pub(crate) mod challenge_link;
 mod check_context;
 mod check_parser;
 mod client_line;
-mod compat;
 pub(crate) mod condition;
-pub(crate) mod course;
+#[doc(hidden)]
+pub mod course;
 pub(crate) mod data_line;
 pub(crate) mod design_blocks;
 mod digest;
@@ -32,13 +32,16 @@ pub mod evaluated;
 pub(crate) mod feedback_link;
 mod fill;
 pub mod hand_in;
-pub(crate) mod handout;
+#[doc(hidden)]
+pub mod handout;
 mod individual;
 pub(crate) mod input;
 mod key_checks;
 mod labs;
-pub(crate) mod lesson;
-pub(crate) mod library;
+#[doc(hidden)]
+pub mod lesson;
+#[doc(hidden)]
+pub mod library;
 pub(crate) mod limits;
 mod lines;
 pub(crate) mod node_line;
@@ -71,20 +74,16 @@ pub use assignment::Homework;
 pub use blocks::bundle;
 pub(crate) use blocks::bundled_files;
 pub use check_context::CheckContext;
-#[doc(hidden)]
-pub use check_context::Seen;
 pub(crate) use client_line::ClientLine;
-pub(crate) use compat::Cached;
-pub use compat::{Lesson, Part, exercise, read};
 pub use course::Course;
 pub use digest::seed_of;
 pub use error::LessonError;
 pub use evaluated::Evaluated;
 pub use fill::fill;
 pub use hand_in::{HandIn, Work};
-pub(crate) use handout::parse_exercise;
+pub use handout::parse_exercise;
 pub use handout::{EXERCISE, Handout, OWN};
-pub(crate) use lesson::{ParsedLesson, ParsedPart};
+pub use lesson::{Lesson, Part};
 pub use limits::PartError;
 pub use lines::loose_line;
 pub(crate) use lines::{EXPORT_LINE, TEST_LINE, what_if_tool};
@@ -161,6 +160,3 @@ pub struct Why {
     /// The explanation, shown whichever answer was chosen.
     pub says: String,
 }
-
-#[doc(hidden)]
-pub use self::{ACTION_NAMES as DEEDS, LessonError as LessonFlaw};

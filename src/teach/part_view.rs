@@ -4,11 +4,11 @@
 //! below the task changes them for its result. None of this changes a run, so it is not in the lesson's digest.
 
 use super::blocks::{BlockKind, LessonBlock};
-use super::{LessonError, ParsedPart, Task};
-use crate::internal::key_set::KeySet;
+use super::{LessonError, Part, Task};
+use crate::key_set::KeySet;
 use crate::primitives::Slot;
-use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::page::StageKind;
+use crate::protocol::view::bar::{ControlTab, Section};
 
 pub(crate) const MAX_PINS: usize = 3;
 
@@ -436,7 +436,7 @@ fn choices<T: Copy>(
 
 /// Gives each part its views, from the front matter and the blocks of the file.
 pub(super) fn set_views(
-    parts: &mut [ParsedPart],
+    parts: &mut [Part],
     head: &str,
     blocks: &[LessonBlock<'_>],
 ) -> Result<(), LessonError> {
@@ -468,7 +468,7 @@ pub(super) fn set_views(
     Ok(())
 }
 
-impl ParsedPart {
+impl Part {
     /// Hides the links of replicas while a question asks for one, unless the file says what to hide.
     fn hide_answers(&mut self) {
         let mut terms = self.questions.iter().flat_map(|it| it.value.terms());

@@ -2,7 +2,7 @@
 //!
 //! An assignment of version 3 gives a point for each goal and question. Elsewhere only solved tasks count.
 
-use super::{ParsedLesson, ParsedPart, Task};
+use super::{Lesson, Part, Task};
 use crate::i18n::{Lang, text};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -45,7 +45,7 @@ impl AttemptPoints {
         self.parts.get(&part).copied().unwrap_or_default()
     }
 
-    pub(crate) fn in_part(&self, lesson: &ParsedLesson, part: usize, is_solved: bool) -> Points {
+    pub(crate) fn in_part(&self, lesson: &Lesson, part: usize, is_solved: bool) -> Points {
         let possible = lesson.parts.get(part).map_or(0, |it| it.goal_points() + it.questions.len());
         // Only a solved part has all its points.
         let partial = self.of(part).earned().min(possible.saturating_sub(1));
@@ -53,7 +53,7 @@ impl AttemptPoints {
     }
 }
 
-impl ParsedPart {
+impl Part {
     /// A task without goals has one point for its budget, design limits and failures.
     pub(crate) fn goal_points(&self) -> usize {
         let Task::Exercise(exercise) = &self.task else { return 0 };
@@ -62,13 +62,13 @@ impl ParsedPart {
 }
 
 /// The parts of a lesson that are graded.
-pub(crate) fn tasks(lesson: &ParsedLesson) -> impl Iterator<Item = usize> {
+pub(crate) fn tasks(lesson: &Lesson) -> impl Iterator<Item = usize> {
     lesson.steps().filter(|part| matches!(lesson.parts[*part].task, Task::Exercise(_)))
 }
 
 /// The points of an exercise, or without `points` its solved tasks.
 pub(crate) fn exercise_score(
-    lesson: &ParsedLesson,
+    lesson: &Lesson,
     solved: &[usize],
     points: Option<&AttemptPoints>,
 ) -> Points {

@@ -10,7 +10,7 @@ use super::ask::Expression;
 use super::error::LessonError;
 use super::evaluated::Evaluated;
 use super::tokens::{span, split_at_arrow};
-use super::{ParsedLesson, Task};
+use super::{Lesson, Task};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -68,14 +68,14 @@ pub(super) fn parse(
     Ok(questions.into_iter().map(|it| TypedQuestion { tries, ..it }).collect())
 }
 
-impl ParsedLesson {
+impl Lesson {
     /// The graded questions of a part.
-    pub(crate) fn questions(&self, part: usize) -> &[TypedQuestion] {
+    pub fn questions(&self, part: usize) -> &[TypedQuestion] {
         self.parts.get(part).map_or(&[], |part| &part.questions)
     }
 
     /// The wording of a part's goals and then of its questions, in the order in which a grade lists them.
-    pub(crate) fn goal_texts(&self, part: usize) -> Vec<String> {
+    pub fn goal_texts(&self, part: usize) -> Vec<String> {
         let Some(Task::Exercise(exercise)) = self.parts.get(part).map(|it| &it.task) else {
             return Vec::new();
         };

@@ -1,4 +1,4 @@
-//! Parses a lesson's Markdown file, its front matter and its blocks, into a `ParsedLesson`.
+//! Parses a lesson's Markdown file, its front matter and its blocks, into a `Lesson`.
 
 use super::ask::Expression;
 use super::blocks::{BlockKind, LessonBlock, Lines, blocks};
@@ -13,7 +13,7 @@ use super::score::Score;
 use super::tasks::{check, check_values, mistakes, predict, why};
 use super::values::{SAMPLE, definitions, substitute};
 use super::whitespace::{trimmed, with_plain_spaces};
-use super::{CHAPTERS, Exercise, ParsedLesson, ParsedPart, Piece, Task};
+use super::{CHAPTERS, Exercise, Lesson, Part, Piece, Task};
 use super::{design_blocks, input, labs, question};
 use crate::compose::labs::LABS;
 use crate::model::Profile;
@@ -35,14 +35,14 @@ const MAX_PARTS: usize = 200;
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
 
-impl ParsedLesson {
+impl Lesson {
     /// Parses the lesson `id`. Any line endings, trailing spaces and non-breaking spaces are accepted.
-    pub fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
+    pub fn parse(id: &str, text: &str) -> Result<Lesson, LessonError> {
         parse(id, &trimmed(text)).or_else(|_| parse(id, &with_plain_spaces(text)))
     }
 }
 
-fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
+fn parse(id: &str, text: &str) -> Result<Lesson, LessonError> {
     let (head, body) = head_and_body(text)?;
     check_version(head)?;
     let values = definitions(text);
@@ -54,13 +54,7 @@ fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
     // Assignments name a later edition of a built-in lesson by a key of its own.
     let edition = editions::of_lesson(id).position(|it| it == lesson.part_names());
     let edition_key = edition.filter(|it| 0 < *it).map(|it| editions::key(id, it));
-    Ok(ParsedLesson {
-        digest: digest(head, body),
-        text: text.to_owned(),
-        values,
-        edition_key,
-        ..lesson
-    })
+    Ok(Lesson { digest: digest(head, body), text: text.to_owned(), values, edition_key, ..lesson })
 }
 
 fn head_and_body(text: &str) -> Result<(&str, &str), LessonError> {
@@ -69,9 +63,8 @@ fn head_and_body(text: &str) -> Result<(&str, &str), LessonError> {
 }
 
 /// Reads a file whose drawn values are in place. The lesson has no digest and no `values` yet.
-pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
-    let mut lesson =
-        ParsedLesson { id: id.to_owned(), lab: LABS[0].name.into(), ..ParsedLesson::default() };
+pub(super) fn parse_substituted(id: &str, text: &str) -> Result<Lesson, LessonError> {
+    let mut lesson = Lesson { id: id.to_owned(), lab: LABS[0].name.into(), ..Lesson::default() };
     let (head, body) = head_and_body(text)?;
     for (line, text) in (2..).zip(head.lines()) {
         parse_front_matter_line(&mut lesson, line, text)?;
@@ -114,7 +107,7 @@ fn check_version(head: &str) -> Result<(), LessonError> {
 
 /// Parses one front matter line into `lesson`.
 fn parse_front_matter_line(
-    lesson: &mut ParsedLesson,
+    lesson: &mut Lesson,
     line: usize,
     text: &str,
 ) -> Result<(), LessonError> {
@@ -179,7 +172,7 @@ fn lab_names() -> impl Iterator<Item = &'static str> + Clone {
     LABS.iter().map(|lab| lab.name).chain(labs::names()).chain([EMPTY_LAB])
 }
 
-fn add_block(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonError> {
+fn add_block(lesson: &mut Lesson, block: &LessonBlock<'_>) -> Result<(), LessonError> {
     let line = block.line;
     match &block.kind {
         BlockKind::Heading(heading) => add_part(lesson, line, heading),
@@ -202,7 +195,7 @@ fn add_block(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), L
 
 /// `Title {#name}`. A name starts with a letter, so that it is never taken for a number. A repeated
 /// name stays in the title, because such files were valid before parts had names.
-fn add_part(lesson: &mut ParsedLesson, line: usize, heading: &str) {
+fn add_part(lesson: &mut Lesson, line: usize, heading: &str) {
     let is_name = |name: &str| {
         name.starts_with(|c: char| c.is_ascii_lowercase())
             && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'))
@@ -213,11 +206,11 @@ fn add_part(lesson: &mut ParsedLesson, line: usize, heading: &str) {
         .filter(|it| is_name(it.1) && lesson.part_named(it.1).is_none())
         .unwrap_or((heading, &number));
     let (name, title) = (name.to_owned(), title.trim_end().to_owned());
-    lesson.parts.push(ParsedPart { name, title, line, ..ParsedPart::default() });
+    lesson.parts.push(Part { name, title, line, ..Part::default() });
 }
 
 /// Adds a piece to the last part. Content below a task is shown only once the task is done.
-fn add_piece(lesson: &mut ParsedLesson, piece: Piece) {
+fn add_piece(lesson: &mut Lesson, piece: Piece) {
     if let Some(part) = lesson.parts.last_mut() {
         let list = if part.task == Task::Read { &mut part.before } else { &mut part.after };
         list.push(piece);
@@ -225,7 +218,7 @@ fn add_piece(lesson: &mut ParsedLesson, piece: Piece) {
 }
 
 fn fence(
-    lesson: &mut ParsedLesson,
+    lesson: &mut Lesson,
     line: usize,
     name: &str,
     lines: &Lines<'_>,
@@ -271,7 +264,7 @@ fn fence(
 
 /// Parses a block that is neither content nor a task.
 fn set_detail(
-    part: &mut ParsedPart,
+    part: &mut Part,
     line: usize,
     name: &str,
     lines: &Lines<'_>,
@@ -319,7 +312,7 @@ fn set_once<T>(
 }
 
 /// An `answer` or `failures` block is an exercise without goals, and may share its part with a `check` block.
-fn set_task(part: &mut ParsedPart, line: usize, task: Task) -> Result<(), LessonError> {
+fn set_task(part: &mut Part, line: usize, task: Task) -> Result<(), LessonError> {
     match (&mut part.task, task) {
         (Task::Read, task) => part.task = task,
         (Task::Exercise(own), Task::Exercise(new))
@@ -340,19 +333,19 @@ fn paragraph(lines: &Lines<'_>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use crate::teach::{LessonLine, Task, read};
+    use crate::teach::{Lesson, LessonLine, Task};
 
     const HEAD: &str = "---\ntitle: One\nchapter: failures\n---\n## Part\n";
 
     fn wrong(body: &str) -> String {
-        read("one", &format!("{HEAD}{body}")).expect_err("it is wrong").to_string()
+        Lesson::parse("one", &format!("{HEAD}{body}")).expect_err("it is wrong").to_string()
     }
 
     #[test]
     fn a_part_has_what_is_read_before_and_after_its_task() {
         let text = "First\nand on.\n\n```predict\nWho?\n- 7004 => promoted(\"7004\")\n- nobody => promotions == 0\n\
             > kill 7001\n> wait 20 s\n```\n\nThen.\n";
-        let lesson = read("one", &format!("{HEAD}{text}")).expect("it is right");
+        let lesson = Lesson::parse("one", &format!("{HEAD}{text}")).expect("it is right");
         let part = &lesson.parts[0];
         assert_eq!((lesson.chapter, part.before.len(), part.after.len()), (2, 1, 1));
         let Task::Predict(predict) = &part.task else { panic!("it asks") };
@@ -363,7 +356,8 @@ mod tests {
     #[test]
     fn a_comment_after_application_is_still_accepted() {
         let begin = |line: &str| format!("```begin\napplication {line}\n```\n");
-        let lesson = read("one", &format!("{HEAD}{}", begin("keeps writing"))).expect("it parses");
+        let lesson =
+            Lesson::parse("one", &format!("{HEAD}{}", begin("keeps writing"))).expect("it parses");
         assert_eq!(lesson.parts[0].begin, [LessonLine::Application]);
         assert!(wrong(&begin("client letuce")).contains("lettuce:6.8"));
     }
@@ -388,8 +382,8 @@ mod tests {
             "line 6: a value starts with { but has no closing }"
         );
         assert_eq!(wrong("```do\n"), "line 6: this block is not closed");
-        let head =
-            read("one", "---\ntitle: One\nchapter: failure\n---\n## Part\n").expect_err("it");
+        let head = Lesson::parse("one", "---\ntitle: One\nchapter: failure\n---\n## Part\n")
+            .expect_err("it");
         assert_eq!(
             head.to_string(),
             "line 3: there is no chapter \"failure\"; did you mean failures?"

@@ -3,7 +3,7 @@
 //! version instead.
 
 use super::course::LessonRef;
-use super::{ParsedLesson, ParsedPart, Task, TypedQuestion};
+use super::{Lesson, Part, Task, TypedQuestion};
 
 const KEY: &str = "replaces:";
 
@@ -15,20 +15,19 @@ const ARCHIVED: [(&str, &str); 4] = [
     ("260c8f11", include_str!("archived/replica-placement.md")),
 ];
 
-impl ParsedLesson {
+impl Lesson {
     /// The version that replays work on the earlier version `digest`, if this one cannot.
     #[inline(never)]
-    pub(crate) fn archived(&self, digest: &str) -> Option<ParsedLesson> {
+    pub(crate) fn archived(&self, digest: &str) -> Option<Lesson> {
         // `replaces` is in order, and an archived version also grades those before it.
         let mut since = self.replaces().skip_while(|it| *it != digest);
         let (_, text) = since
             .find_map(|it| ARCHIVED.iter().find(|(own, _)| *own == LessonRef::decode(it).lesson))?;
-        let mut archived = ParsedLesson::parse(self.source_id(), text).ok()?;
+        let mut archived = Lesson::parse(self.source_id(), text).ok()?;
         if let Some(parts) = &self.excerpt {
             archived = archived.excerpt(parts)?;
         }
-        (!archived.starts_like(self))
-            .then(|| ParsedLesson { title: self.title.clone(), ..archived })
+        (!archived.starts_like(self)).then(|| Lesson { title: self.title.clone(), ..archived })
     }
 
     /// Whether a run that is at `part` of the earlier version `digest` can go on in this version.
@@ -50,7 +49,7 @@ impl ParsedLesson {
     }
 
     /// Whether a student's work in `other` replays identically here, because only checks and wording differ.
-    pub(crate) fn starts_like(&self, other: &ParsedLesson) -> bool {
+    pub(crate) fn starts_like(&self, other: &Lesson) -> bool {
         (&self.lab, self.from_boot, self.seed) == (&other.lab, other.from_boot, other.seed)
             && (&self.begin, &self.run, self.server) == (&other.begin, &other.run, other.server)
             && self.draws_like(other)
@@ -61,7 +60,7 @@ impl ParsedLesson {
     }
 
     /// This exercise's file, marked as the successor of `earlier` and of all that it replaces.
-    pub(crate) fn text_replacing(&self, earlier: &ParsedLesson) -> String {
+    pub(crate) fn text_replacing(&self, earlier: &Lesson) -> String {
         let mut digests: Vec<&str> = Vec::new();
         for digest in earlier.replaces().chain([earlier.digest.as_str()]).chain(self.replaces()) {
             if digest != self.digest && !digests.contains(&digest) {
@@ -98,7 +97,7 @@ fn has_same_order(old: &[TypedQuestion], new: &[TypedQuestion]) -> bool {
         })
 }
 
-fn runs_same_lines((a, b): (&ParsedPart, &ParsedPart)) -> bool {
+fn runs_same_lines((a, b): (&Part, &Part)) -> bool {
     a.begin == b.begin
         && match (&a.task, &b.task) {
             (Task::Predict(a), Task::Predict(b)) => a.run == b.run,

@@ -48,6 +48,12 @@ impl ExerciseAttempt {
     }
 }
 
+impl From<HandIn> for ExerciseAttempt {
+    fn from(hand: HandIn) -> ExerciseAttempt {
+        ExerciseAttempt::new(hand, AnswerLog::default())
+    }
+}
+
 impl HandIn {
     /// Parses a link, or its packed text alone, ignoring any words around it. [`ExerciseAttempt::read`] also keeps the
     /// recorded answers, which grading needs.

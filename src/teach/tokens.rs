@@ -1,7 +1,7 @@
 //! The tokeniser for a lesson's checks: names, strings, numbers, durations and operators.
 
 use super::error::LessonError;
-use crate::internal::duration;
+use crate::primitives::duration;
 
 /// A token of a check.
 #[derive(Clone, PartialEq, Debug)]

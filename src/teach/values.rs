@@ -74,9 +74,9 @@ pub(super) fn formula_error(
     Some(LessonError::new(line, "wrong-values-formula").with("found", format!("${{{formula}}}")))
 }
 
-impl super::ParsedLesson {
+impl super::Lesson {
     /// The names and values that a student gets; empty if they cannot be drawn.
-    pub(crate) fn drawn_values(&self, name: &str, variant: &str) -> Vec<(String, String)> {
+    pub fn drawn_values(&self, name: &str, variant: &str) -> Vec<(String, String)> {
         let values = DrawnValues::of(&self.values, (name, variant)).unwrap_or_default();
         values.0.iter().map(|(name, value)| ((*name).to_owned(), value.to_plain())).collect()
     }

@@ -1,12 +1,12 @@
 //! Finds the lines of a solution for which the part offers no button.
 
-use crate::protocol::internal::bar::Section;
+use crate::protocol::view::bar::Section;
 use crate::teach::node_line::NodeLine;
 use crate::teach::part_view::control_name;
-use crate::teach::{Exercise, LessonLine, ParsedPart};
+use crate::teach::{Exercise, LessonLine, Part};
 
 /// The words that `controls` lacks for this solution. A form or the design editor brings its own buttons.
-pub(super) fn missing(part: &ParsedPart, exercise: &Exercise) -> Vec<&'static str> {
+pub(super) fn missing(part: &Part, exercise: &Exercise) -> Vec<&'static str> {
     if part.input.is_some() || part.design.is_some() {
         return Vec::new();
     }

@@ -9,13 +9,12 @@ mod controls;
 mod names;
 mod report;
 mod run;
-pub(crate) mod students;
 
 pub use report::{ExerciseFinding, ExerciseReport};
 pub use run::ExerciseRun;
 
 use crate::teach::part_view::Control;
-use crate::teach::{Exercise, Lesson, LessonLine, ParsedLesson, Task};
+use crate::teach::{Exercise, Lesson, LessonLine, Task};
 use report::Problem;
 use std::ops::Range;
 
@@ -34,10 +33,6 @@ struct Answers {
 /// Plays `template` as each of these students. The reports of adjacent ranges [merge](ExerciseReport::merge) into that
 /// of the whole range.
 pub fn verify_exercise(template: &Lesson, students: Range<usize>) -> ExerciseReport {
-    verify(&template.to_parsed(), students)
-}
-
-pub(crate) fn verify(template: &ParsedLesson, students: Range<usize>) -> ExerciseReport {
     let mut report = ExerciseReport::default();
     let mut previous = Vec::new();
     if template.is_individual() {
@@ -59,7 +54,7 @@ fn student_name(number: usize) -> String {
     format!("Student {number}")
 }
 
-fn answers_of(template: &ParsedLesson, name: &str) -> Vec<Answers> {
+fn answers_of(template: &Lesson, name: &str) -> Vec<Answers> {
     let Ok(mut run) = ExerciseRun::start(template, name) else { return Vec::new() };
     let of_part = |part| {
         run.go_to(part);

@@ -5,8 +5,8 @@ use super::report::Problem;
 use super::run::ExerciseRun;
 use crate::primitives::Slot;
 use crate::teach::{
-    Evaluated, Exercise, Expression, ExpressionType, LessonLine, NameKind, ParsedLesson, Piece,
-    Task, fill,
+    Evaluated, Exercise, Expression, ExpressionType, Lesson, LessonLine, NameKind, Piece, Task,
+    fill,
 };
 
 /// If a rule names an unknown node, adds a node once so that its name becomes known. A rule that forbids adding a node
@@ -64,7 +64,7 @@ fn unknown_slot(term: &Expression) -> Option<Problem> {
 }
 
 /// A part's checks, the answers to its questions, and the values in its text.
-fn expressions(lesson: &ParsedLesson, nth: usize) -> Vec<Expression> {
+fn expressions(lesson: &Lesson, nth: usize) -> Vec<Expression> {
     let part = &lesson.parts[nth];
     let checks = match &part.task {
         Task::Read => Vec::new(),

@@ -1,7 +1,7 @@
 //! The result of testing an exercise file: the errors that were found, with their line numbers and localized messages.
 
 use crate::i18n::{Arg, Lang, text};
-use crate::teach::{LessonError, NameKind, ParsedLesson};
+use crate::teach::{Lesson, LessonError, NameKind};
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
@@ -121,7 +121,7 @@ impl ExerciseReport {
 
 impl ExerciseFinding {
     pub(super) fn new(
-        template: &ParsedLesson,
+        template: &Lesson,
         part: usize,
         student: &str,
         problem: Problem,

@@ -7,11 +7,11 @@ use crate::app::labs::store::LabStore;
 use crate::app::lessons::{ClassMsg, PartPhase, StudentAttempt};
 use crate::app::simulation::console::failure::{Failure, failures};
 use crate::i18n::Lang;
-use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::page::Page;
 use crate::teach::condition::Condition;
-use crate::teach::{Exercise, HandIn, LessonLine, NameKind, OWN, ParsedLesson, TEST_LINE, Task};
+use crate::teach::{Exercise, HandIn, Lesson, LessonLine, NameKind, OWN, TEST_LINE, Task};
 use crate::what_if::failure_test::FailureTest;
 use std::collections::BTreeSet;
 
@@ -22,9 +22,9 @@ const STEP_MICROS: u64 = 100_000;
 #[derive(Debug)]
 pub struct ExerciseRun {
     session: Session,
-    template: ParsedLesson,
+    template: Lesson,
     /// The exercise with this student's values.
-    pub(crate) lesson: ParsedLesson,
+    pub lesson: Lesson,
     student: String,
     part: usize,
     /// The lowest score of this try.
@@ -48,10 +48,7 @@ pub(super) fn duration(line: &LessonLine) -> u64 {
 
 impl ExerciseRun {
     /// Opens the first part, with this student's values and seed.
-    pub(crate) fn start(
-        template: &ParsedLesson,
-        student: &str,
-    ) -> Result<ExerciseRun, ExerciseFinding> {
+    pub fn start(template: &Lesson, student: &str) -> Result<ExerciseRun, ExerciseFinding> {
         let template = template.to_own();
         let finding = |problem| ExerciseFinding::new(&template, 0, student, problem);
         let lesson =

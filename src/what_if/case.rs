@@ -3,8 +3,8 @@
 
 use super::{Cluster, Error, gaps};
 use crate::hosts::{Host, network_owner};
-use crate::internal::fault::FaultKind;
 use crate::model::Spec;
+use crate::model::fault::FaultKind;
 use crate::model::spec::{ContainerIx, Restart};
 use crate::primitives::Millis;
 use crate::sim::{Action, Group, Rule, Verdict, World};

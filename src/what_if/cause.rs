@@ -5,7 +5,7 @@
 
 use super::service::{broken_migrations, lacks_replicas};
 use super::{Case, Cluster, Fault};
-use crate::internal::diagnosis::{self, Survey, running_node};
+use crate::diagnosis::{Survey, running_node};
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
 use crate::sim::World;
@@ -182,7 +182,7 @@ fn of_shard(
     impact: &Impact,
     master: ContainerIx,
 ) -> Option<Cause> {
-    use diagnosis::Cause as Obstacle;
+    use crate::diagnosis::Cause as Obstacle;
     Some(match survey.obstacles(master).first()? {
         Obstacle::NoReplica { .. } => {
             let slot = survey.interrupted_import(master).filter(|_| impact.has_script);

@@ -2,11 +2,11 @@
 
 use super::application;
 use super::cluster::{Cluster, Member};
-use crate::internal::sim::{EntryExt, EntryKind};
 use crate::model::spec::ContainerIx;
 use crate::model::writer::Writer;
 use crate::model::{Config, Fact};
 use crate::primitives::{Argv, Millis, Slot};
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::{ClientKind, Operation, Outcome, Survival};
 use crate::sim::{Action, Entry, Log, Place, World};
 use crate::what_if::logins::logins;

@@ -3,9 +3,10 @@
 use super::Error;
 use crate::compose::gaps::{GapKind, ServerGap};
 use crate::i18n::{Lang, text};
-use crate::internal::variables::{ListedServer, Variables};
 use crate::model::Spec;
 use crate::model::spec::{ContainerIx, Restart};
+use crate::model::variables::Variables;
+use crate::model::variables::listed::ListedServer;
 
 /// The kinds of gap that matter in every case. `AT_RESTART` has those that matter when a server restarts, and
 /// `AT_REPLACEMENT` those that matter when its container is replaced.

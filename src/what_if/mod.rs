@@ -49,25 +49,31 @@ mod copy;
 mod data;
 mod equivalence;
 mod error;
-pub(crate) mod failure_test;
+#[doc(hidden)]
+pub mod failure_test;
 mod fix;
 mod gaps;
 mod job;
 pub(crate) mod listing;
 mod logins;
 mod node_state;
-pub(crate) mod outage;
-pub(crate) mod output;
+#[doc(hidden)]
+pub mod outage;
+#[doc(hidden)]
+pub mod output;
 mod preconditions;
 mod procedure;
 pub(crate) mod rehearsal;
-pub(crate) mod remedy;
-pub(crate) mod report;
+#[doc(hidden)]
+pub mod remedy;
+#[doc(hidden)]
+pub mod report;
 mod search;
 mod service;
 mod settings;
 mod simulation;
-pub(crate) mod size;
+#[doc(hidden)]
+pub mod size;
 pub(crate) mod survival;
 mod tally;
 mod thresholds;
@@ -80,8 +86,6 @@ pub use compare::Comparison;
 pub use error::Error;
 pub use job::{Analysis, Job, Output, Runner};
 pub(crate) use listing::is_pasted;
-#[doc(hidden)]
-pub use output::estimate as estimate_text;
 pub use preconditions::check_listing;
 #[doc(hidden)]
 pub use procedure::Progress;

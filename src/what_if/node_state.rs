@@ -1,6 +1,6 @@
 //! The part of a node's state on which a verdict depends, for comparing two points in time or two clusters.
 
-pub(super) use crate::internal::diagnosis::{flagged_peers, master_of, running_node};
+pub(super) use crate::diagnosis::{flagged_peers, master_of, running_node};
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
 use crate::sim::World;

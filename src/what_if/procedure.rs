@@ -6,9 +6,9 @@
 //! 2. [`Script::run`] the same script in that world.
 //! 3. Make any later script from [`Script::files_after`].
 
+use crate::action::mount_files;
 use crate::compose::{self, Caller, Files, HOST_FOLDER};
 use crate::i18n::{Lang, text, word};
-use crate::internal::action::mount_files;
 use crate::model::{Config, Spec};
 use crate::primitives::order::Gather;
 use crate::primitives::{Millis, Seed, Time};

@@ -8,7 +8,7 @@ use super::fix::state::FixState;
 use super::job::{Analysis, Job, Output, Product, Work, run_time, total_time};
 use super::trial::Outcome;
 use super::{Case, Cluster, Error, Fault, Tally, Thresholds, trial};
-use crate::internal::fault::FAULTS;
+use crate::model::fault::FAULTS;
 use crate::timeline::Recording;
 use std::ops::Range;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! Measures which slots are served during a run, and for how long they were not.
 
 use super::node_state::NodeState;
-pub(super) use crate::internal::diagnosis::{broken_migrations, is_served};
+pub(super) use crate::diagnosis::{broken_migrations, is_served};
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Slot, Time};
 use crate::sim::World;

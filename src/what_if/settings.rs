@@ -13,10 +13,9 @@ use super::{Cluster, Error};
 use crate::redact::conf_text::{MASK, is_password_directive, name_and_value};
 use client::is_client_setting;
 
-use crate::internal::duration;
 use crate::model::profile::UnknownProfile;
 use crate::model::spec::Latency;
-use crate::primitives::Millis;
+use crate::primitives::{Millis, duration};
 use std::ops::{Range, RangeInclusive};
 
 pub(crate) const NODE_TIMEOUT: &str = "cluster-node-timeout";

@@ -2,7 +2,7 @@
 //! take minutes.
 
 use super::Cluster;
-use crate::internal::diagnosis::{Cause, Diagnosis};
+use crate::diagnosis::{Cause, Diagnosis};
 use crate::sim::World;
 
 /// The maximum number of nodes, and of open slots, for an automatic search.

@@ -2,8 +2,8 @@
 
 use super::{Analysis, Case, Cluster, Report, Scope};
 use crate::hosts::{self, Host};
-use crate::internal::key_census::KeyCensus;
 use crate::sim::World;
+use crate::sim::key_census::KeyCensus;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError};

@@ -1,9 +1,9 @@
 //! Tests reading Docker Compose projects: every folder in `testdata/compose` and every built-in lab. `REWRITE=1`
 //! records the current results.
 
+use slotlab::compose::diagnostic::LoadedProject;
 use slotlab::compose::{self, Code, Files, Reading, Remark, labs};
 use slotlab::i18n::Lang;
-use slotlab::internal::diagnostic::LoadedProject;
 use slotlab::model::spec::{Container, Program};
 use slotlab::primitives::{Millis, Seed};
 use slotlab::sim::{Entry, Life, What, World};

@@ -1,9 +1,9 @@
 //! Tests the diagnosis of outages: that each cause is found, that the nodes' replies show its evidence, and that
 //! running on confirms whether waiting helps.
 
+use slotlab::diagnosis::Waiting::{No, Uncertain, Yes};
+use slotlab::diagnosis::{Cause, Diagnosis, Evidence, Statement, Waiting, Wording};
 use slotlab::i18n::Lang;
-use slotlab::internal::diagnosis::Waiting::{No, Uncertain, Yes};
-use slotlab::internal::diagnosis::{Cause, Diagnosis, Evidence, Statement, Waiting, Wording};
 use slotlab::model::NodeLine;
 use slotlab::model::message::Flags;
 use slotlab::model::spec::ContainerIx;

@@ -3,12 +3,13 @@
 use crate::support::export::{run, text};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
 use slotlab::compose::{Files, labs};
 use slotlab::export;
 use slotlab::i18n::Lang;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 
 #[test]
 fn the_folder_has_the_project_and_a_log_that_other_programs_read() {

@@ -1,7 +1,6 @@
 //! Tests the history of client operations against what clients can actually read. This file has the shared test
 //! cluster.
 
-mod driven_directly;
 mod entries;
 mod key_census;
 mod operations;

@@ -1,9 +1,10 @@
 //! Pasted `INFO` and `CONFIG GET` reach the right servers, and a broken listing starts a cluster that is broken alike.
 
 use crate::pasted_facts::{case, differences, files, healthy, notes, spec};
-use slotlab::internal::variables::{ListedLink, ListedServer, Variables};
 use slotlab::model::message::Flags;
-use slotlab::paste::{Listing, internal};
+use slotlab::model::variables::Variables;
+use slotlab::model::variables::listed::{ListedLink, ListedServer};
+use slotlab::paste::{Listing, stored_gaps};
 use slotlab::primitives::{Millis, Seed};
 use slotlab::sim::World;
 use slotlab::what_if::{Cluster, Host, Report, start_cluster};
@@ -62,7 +63,7 @@ fn the_whole_output_of_real_servers_is_read_without_a_caveat() {
         let real = real.replace("connected_slaves:0", "connected_slaves:1").replace('\n', "\r\n");
         assert_eq!(values(&real, "appendonly"), ["yes"; 6]);
         let text = healthy(1) + &real;
-        let assumed = internal::verdict_assumptions(&spec(&files(&text)));
+        let assumed = stored_gaps::verdict_assumptions(&spec(&files(&text)));
         let names: Vec<&str> = assumed.iter().map(|note| note.args[0].1.as_str()).collect();
         assert_eq!(names, ["appendonly, cluster-node-timeout"], "{name}");
         assert_eq!(differences(&files(&text)), "");

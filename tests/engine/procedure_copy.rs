@@ -217,7 +217,8 @@ fn a_restart_on_a_copy_undoes_config_set() {
     let cluster = Cluster::capture(&world, &[]).expect("a cluster");
     let mut report = Report::new(cluster, 0..1, false).expect("a report");
     report.run();
-    let mut replay = slotlab::session::replay::Replay::new(report.recording(0).expect("a run"));
+    let mut replay =
+        slotlab::app::simulation::run::replay::Replay::new(report.recording(0).expect("a run"));
     let played = std::iter::repeat_with(|| replay.play().expect("it replays")).flatten().next();
     let text = format!(
         "set -e; {cli} get appendonly | grep -x no

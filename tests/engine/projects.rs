@@ -5,11 +5,11 @@
 //! `$` line is repeated until its output contains the text after `...`, and `cluster` waits for a complete cluster.
 //! Each was verified with real servers and a real shell.
 
+use slotlab::app::simulation::console::shell::command::{ConsoleCommand, of_words};
 use slotlab::compose::{self, Caller, Files, Reading};
 use slotlab::i18n::Lang;
 use slotlab::model::message::Flags;
 use slotlab::primitives::{Millis, Seed};
-use slotlab::session::shell::command::{ConsoleCommand, of_words};
 use slotlab::sim::{Action, ClientId, Entry, Log, Place, What, Who, World};
 use std::fs;
 use std::path::Path;

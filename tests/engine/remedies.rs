@@ -2,13 +2,13 @@
 
 use slotlab::compose::{self, labs};
 use slotlab::i18n::Lang;
-use slotlab::internal::key_census::KeyCensus;
-use slotlab::internal::remedy::{Recovery, Remedies, Remedy, Shell, Source, Step};
-use slotlab::internal::sim::reseed;
 use slotlab::model::spec::ContainerIx as Ix;
 use slotlab::model::{Config, Profile};
 use slotlab::primitives::{Millis, Reply, Rng, Seed, Slot, Time};
+use slotlab::sim::access::reseed;
+use slotlab::sim::key_census::KeyCensus;
 use slotlab::sim::{Action, ContainerState, Group, Place, World};
+use slotlab::what_if::remedy::{Recovery, Remedies, Remedy, Shell, Source, Step};
 use slotlab::what_if::start_cluster;
 
 const PASSWORD: &str = "s3cret";

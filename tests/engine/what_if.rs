@@ -2,10 +2,10 @@
 
 use crate::support::layout::{FIRST_PORT, Layout, Node, container};
 use serde_json::{Value, json};
+use slotlab::app::simulation::run::replay::Replay;
 use slotlab::i18n::Lang;
 use slotlab::primitives::{Millis, Rng, Seed};
 use slotlab::script::fingerprint;
-use slotlab::session::replay::Replay;
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;
 use slotlab::what_if::{Analysis, Cluster, Comparison, Error, Report, Runner, Verdict};

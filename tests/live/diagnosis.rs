@@ -11,9 +11,9 @@ use crate::support::{parallel, programs};
 use serde_json::Value;
 use slotlab::compose;
 use slotlab::i18n::Lang;
-use slotlab::internal::outage::{Findings, Outage};
-use slotlab::internal::report::Layout;
 use slotlab::paste::Listing;
+use slotlab::what_if::outage::{Findings, Outage};
+use slotlab::what_if::output::columns::Layout;
 use slotlab::what_if::start_cluster;
 
 /// Nodes 0 to 2 are the masters, and 3 to 5 their replicas.

@@ -1,10 +1,11 @@
 //! Tests the locale files: every message exists in both languages and is used, and every fact has one.
 
+use slotlab::app::lessons::view::glossary;
+use slotlab::app::lessons::view::glossary::TERMS;
+use slotlab::compose::diagnostic::DiagnosticCode;
 use slotlab::i18n::{self, Lang, ids};
-use slotlab::internal::diagnostic::DiagnosticCode;
 use slotlab::model::Fact;
 use slotlab::primitives::NodeId;
-use slotlab::view::terms::{self, TERMS};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -113,7 +114,7 @@ fn every_other_sentence_is_used_by_the_code() {
     let is_predicate =
         |name: &str| slotlab::teach::TABLE.iter().any(|it| it.name.replace('_', "-") == name);
     let made = |id: &String| {
-        let is_term = id.strip_prefix("term-").is_some_and(|id| terms::find(id).is_some());
+        let is_term = id.strip_prefix("term-").is_some_and(|id| glossary::find(id).is_some());
         let is_note =
             id.strip_prefix("note-").is_some_and(|id| notes.contains(&format!("#= {id}\n")));
         is_term
@@ -154,7 +155,7 @@ fn every_marked_word_leads_to_a_term() {
         for rest in lines.flat_map(|line| line.split("](").skip(1)) {
             let id = rest.split(')').next().unwrap_or_default();
             marks += 1;
-            assert!(terms::find(id).is_some(), "{}: [...]({id})", lang.tag());
+            assert!(glossary::find(id).is_some(), "{}: [...]({id})", lang.tag());
         }
         assert!(10 < marks, "{marks} marks");
     }

@@ -21,7 +21,6 @@ mod learning;
 mod lessons;
 mod locales;
 mod picture;
-mod released_view;
 mod session;
 mod simulation;
 mod tab;

@@ -2,14 +2,15 @@
 
 use crate::browser::Browser;
 use crate::view::{self, View};
-use slotlab::internal::page;
+use slotlab::app::Session;
+use slotlab::app::controls::partition_draft::PartitionMsg;
+use slotlab::backend::session_access;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::internal::Message;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, StageKind};
 use slotlab::protocol::view::diagram::{Diagram, Table};
-use slotlab::session::partition::PartitionMsg;
-use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, World};
 
 pub(crate) struct Tab {
@@ -44,7 +45,7 @@ impl Tab {
         self.browser.send(&mut self.session, msg);
     }
     pub(crate) fn dispatch(&mut self, message: Message) {
-        page::dispatch(&mut self.session, message);
+        session_access::dispatch(&mut self.session, message);
         self.browser.serve(&mut self.session);
     }
     pub(crate) fn navigate(&mut self, msg: NavigationMsg) {

@@ -1,18 +1,20 @@
-//! Reads what the page shows. Only `released_view.rs` reads the released forms.
+//! Reads what the page shows.
 
-pub(crate) use slotlab::internal::page::{View, moment, view as of};
+pub(crate) use slotlab::app::view::{View, of};
+pub(crate) use slotlab::backend::session_access::moment;
 
-use slotlab::internal::page::card_with_details;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::button::Button;
-use slotlab::protocol::internal::card::{Block, Card, CardKind};
-use slotlab::protocol::internal::data::DrawnHop;
-use slotlab::protocol::internal::learn::{LearnLink, LearnView, LinkState};
-use slotlab::protocol::internal::node_menu::MenuItem;
+use slotlab::app::Session;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::backend::session_access::card_with_details;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::requests::RequestsMsg;
+use slotlab::protocol::view::button::Button;
+use slotlab::protocol::view::card::{Block, Card, CardKind};
+use slotlab::protocol::view::data::DrawnHop;
+use slotlab::protocol::view::learn::{LearnLink, LearnView, LinkState};
+use slotlab::protocol::view::node_menu::MenuItem;
 use slotlab::protocol::view::story_card::StoryCard;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::{Msg, Session};
 
 #[track_caller]
 pub(crate) fn card(session: &Session) -> Card {

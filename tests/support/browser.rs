@@ -2,13 +2,14 @@
 
 #![allow(dead_code, reason = "each test uses a part of it")]
 
+use slotlab::app::Session;
+use slotlab::app::effects::{BrowserState, Effect, HistoryUpdate};
+use slotlab::app::lessons::ClassMsg;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::page::Page;
 use slotlab::protocol::storage::StorageBackend;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::effect::{BrowserState, Effect, HistoryUpdate};
-use slotlab::session::page::Page;
-use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab::session::{Msg, Session};
 use std::collections::BTreeMap;
 
 /// The state that a browser keeps between page loads.
@@ -58,7 +59,6 @@ impl Browser {
             article: None,
         };
         let mut session = Session::start(&kept, Page::default());
-        session.enable_atomic_writes();
         session
     }
     pub(crate) fn send(&mut self, session: &mut Session, msg: Msg) {

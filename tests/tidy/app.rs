@@ -84,7 +84,7 @@ fn the_page_reads_every_part_of_the_view() {
     let parts: Vec<&str> = rows.map_while(|it| Some(it.trim().split_once(": ")?.0)).collect();
     assert!(parts.contains(&"main_card"), "{parts:?}");
     let mut page = files(&["crates/ui"]);
-    page.retain(|it| !it.path.contains("/compat/") && !it.path.contains("/tests/"));
+    page.retain(|it| !it.path.contains("/tests/"));
     let is_read = |part: &&str| {
         let uses = ["parts", "context", "use_context_parts()"].map(|it| format!("{it}.{part}"));
         page.iter().any(|file| {
@@ -93,7 +93,7 @@ fn the_page_reads_every_part_of_the_view() {
         })
     };
     let unread: Vec<String> = parts.into_iter().filter(|it| !is_read(it)).map(Into::into).collect();
-    report("remove it from `with_view_parts`, and compute it in `compat`", &unread);
+    report("remove it from `with_view_parts`", &unread);
 }
 
 #[test]

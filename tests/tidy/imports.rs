@@ -30,8 +30,7 @@ pub(super) fn import_cycles(files: &[File]) -> Vec<String> {
         let home = |(_, path): (usize, String)| modules.iter().rfind(|it| is_within(&path, it));
         let used = paths(file).into_iter().filter_map(home).map(String::as_str);
         let used = used.filter(|other| !is_part_of(other, &own) && !is_part_of(&own, other));
-        // That module only re-exports, so it is no step of a cycle.
-        let used = used.filter(|other| *other != "internal").collect();
+        let used = used.collect();
         imports.insert(own, used);
     }
     let all = imports.iter().flat_map(|(from, used)| used.iter().map(move |to| (from, to)));

@@ -8,7 +8,7 @@ use crate::text_file;
 use slotlab::i18n::Lang;
 use slotlab::model::spec::Server;
 use slotlab::model::{Config, Spec};
-use slotlab::paste::internal::has_settings;
+use slotlab::paste::stored_gaps::has_settings;
 use slotlab::primitives::{glob, quote};
 use slotlab::sim::World;
 use slotlab::what_if::{Cluster, Error, Host, configure};

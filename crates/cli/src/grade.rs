@@ -13,12 +13,13 @@ pub(crate) use roster::RosterArgs;
 
 use crate::progress;
 use crate::terminal;
+use slotlab::app::classroom::gradebook::Grader;
+use slotlab::app::classroom::owner_prompts;
+use slotlab::app::classroom::view::command_line::roster::{replace_grades, upload_advice};
+use slotlab::app::classroom::view::command_line::{results, submitters};
+use slotlab::app::classroom::view::{gradebook, outside_work};
 use slotlab::i18n::Lang;
-use slotlab::internal::roster::{replace_grades, upload_advice};
-use slotlab::internal::{lesson, submitters};
 use slotlab::model::files::Upload;
-use slotlab::session::gradebook::Grader;
-use slotlab::view::gradebook;
 use std::ffi::OsString;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -81,18 +82,18 @@ fn output(options: &GradeOptions) -> Result<(String, ExitCode), String> {
         selected.extend(exercises);
         assignments.extend(assignment.map(|it| Upload::of_text("", it.to_link())));
     }
-    let mut grader = lesson::grader(library.assignable(lang).cloned().collect(), &selected);
+    let mut grader = results::grader(library.assignable(lang).cloned().collect(), &selected);
     grader.add(&assignments);
     match &options.roster {
         Some(roster) => roster.load(lang, &mut grader, uploads?)?,
         None => grader.add(&uploads?),
     }
-    submitters::group_obstacle(lang, &grader).map_or(Ok(()), Err)?;
+    owner_prompts::group_obstacle(lang, &grader).map_or(Ok(()), Err)?;
     submitters::apply_matches(lang, &mut grader, &options.matches)?;
     replay_all(&mut grader);
-    lesson::accept_outside(lang, &mut grader, &options.accepted)?;
+    results::accept_outside(lang, &mut grader, &options.accepted)?;
     let mut account = gradebook::account(lang, &grader);
-    account += &lesson::outside_report(lang, &grader);
+    account += &outside_work::outside_report(lang, &grader);
     account += &submitters::report(lang, &grader);
     if !grader.has_hand_ins() {
         let advice = "no hand-in found: each starts with handin=";
@@ -115,7 +116,7 @@ fn output(options: &GradeOptions) -> Result<(String, ExitCode), String> {
     let wants_details = !options.gradebook && options.roster.is_none();
     let feedback = options.feedback.output(lang, &grader, options.csv)?;
     let table = feedback.unwrap_or_else(|| match (&selected[..], wants_details, options.csv) {
-        ([one], true, is_csv) => lesson::results_table(lang, &grader, one, is_csv),
+        ([one], true, is_csv) => results::results_table(lang, &grader, one, is_csv),
         (.., true) => gradebook::csv(lang, &grader),
         (.., false) => gradebook::plain_text(lang, &grader),
     });

@@ -3,8 +3,8 @@
 
 use crate::terminal;
 use slotlab::compose::Severity;
+use slotlab::compose::diagnostic::Diagnostic;
 use slotlab::i18n::Lang;
-use slotlab::internal::diagnostic::Diagnostic;
 use std::sync::{Arc, Mutex, PoisonError};
 
 #[derive(Debug)]

@@ -3,8 +3,8 @@
 use crate::record::read_text;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
+use slotlab::protocol::view::reel::PictureOptions;
 use slotlab::timeline::link::MARK;
-use slotlab::view::reel::PictureOptions;
 use slotlab_ui_stage::still::{self, PictureFormat, SIZE};
 use std::io::{IsTerminal, Write, stdout};
 use std::path::Path;
@@ -22,8 +22,8 @@ pub(crate) fn write(
         Some(link) => link.to_owned(),
         None => read_text(path).map_err(|error| format!("{}: {error}", path.display()))?,
     };
-    let (reel, data) = slotlab::internal::page::reel(&text, look)?;
-    let print = still::internal::print(&reel, &data);
+    let (reel, data) = slotlab::backend::session_access::reel(&text, look)?;
+    let print = still::print(&reel, &data);
     let bytes = match format {
         PictureFormat::Svg => print.svg().into_bytes(),
         PictureFormat::Png => {

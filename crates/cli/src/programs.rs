@@ -1,8 +1,8 @@
 //! Collects the output of the shell lines that real clients run in the simulation with `SLOTLAB`. A client gets its
 //! reply when the program ends or prompts for input.
 
+use slotlab::app::simulation::console::shell::notes::localize;
 use slotlab::i18n::Lang;
-use slotlab::session::shell::localize;
 use slotlab::sim::{ClientId, Entry, What, Who, World};
 use std::collections::BTreeMap;
 

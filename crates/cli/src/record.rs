@@ -3,6 +3,9 @@
 
 use crate::output;
 use crate::terminal;
+use slotlab::app::labs::sharing::view::share_dialog::length_warning;
+use slotlab::app::simulation::console::view::transcript;
+use slotlab::app::simulation::run::replay::Replay;
 use slotlab::compose::labs::{self, ReadyLab};
 use slotlab::export;
 use slotlab::i18n::Lang;
@@ -10,15 +13,12 @@ use slotlab::model::Spec;
 use slotlab::primitives::{Seed, Time};
 use slotlab::redact::redact;
 use slotlab::script::{fingerprint, line, recording_error, told as stories_told};
-use slotlab::session::replay::Replay;
 use slotlab::sim::service::Samples;
 use slotlab::sim::{Action, Done, Entry, Log, Refusal, World};
 use slotlab::story::Stories;
 use slotlab::timeline::check::MAX_ACTIONS;
 use slotlab::timeline::link::{LONGEST_LINK, MARK, MAX_JSON};
 use slotlab::timeline::{Recording, RecordingError};
-use slotlab::view::console::transcript;
-use slotlab::view::share::length_warning;
 use std::fmt::Write;
 use std::path::Path;
 

@@ -9,7 +9,7 @@ use slotlab::compose::{self, Files, Severity};
 use slotlab::i18n::Lang;
 use slotlab::model::files::decode_text;
 use slotlab::model::{Profile, Spec};
-use slotlab::paste::internal::outage_assumptions;
+use slotlab::paste::stored_gaps::outage_assumptions;
 use slotlab::paste::{self, Listing, Summary};
 use std::fs;
 use std::io::{self, Read};

@@ -11,9 +11,12 @@ use crate::{output, record, terminal};
 use args::{Format, Tool, WhatIfOptions};
 use diagnosis::Diagnosed;
 use printing::Answer;
-use slotlab::internal::outage::{Outage, project_error};
-use slotlab::internal::report::{Stage, is_large_cluster, rehearsal_headline, report_headline};
 use slotlab::timeline::Recording;
+use slotlab::what_if::outage::{Outage, project_error};
+use slotlab::what_if::output::rehearsal::headline;
+use slotlab::what_if::output::report::headline as report_headline;
+use slotlab::what_if::output::terminal::Stage;
+use slotlab::what_if::size::is_large_cluster;
 use slotlab::what_if::{
     Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds,
 };
@@ -268,7 +271,7 @@ fn rehearse(
             printing::layout(options).rehearsal(&rehearsal, lines)
         });
     } else {
-        printing::headline(options, &rehearsal_headline(options.lang, &rehearsal));
+        printing::headline(options, &headline(options.lang, &rehearsal));
     }
     match folder {
         Some(folder) => save_all(folder, rehearsal.recordings())?,

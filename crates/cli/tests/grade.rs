@@ -7,7 +7,7 @@ mod real_moodle;
 use slotlab::model::files::zip;
 use slotlab::model::spec::ContainerIx;
 use slotlab::sim::Action;
-use slotlab::teach::{HandIn, Handout, Homework, Submission, Work, exercise, seed_of};
+use slotlab::teach::{HandIn, Handout, Homework, Submission, Work, parse_exercise, seed_of};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -20,7 +20,7 @@ fn lesson() -> String {
 /// The hand-in of a student who performs `act` ten seconds after the exercise began, and then waits.
 fn hand_in(name: &str, act: Option<Action>) -> String {
     let file = fs::read_to_string(lesson()).expect("the lesson");
-    let exercise = exercise(&file).expect("it is one").digest;
+    let exercise = parse_exercise(&file).expect("it is one").digest;
     let acts = act.into_iter().map(|act| (10_000_000, act)).collect();
     let works = vec![Work { part: 1, acts, at: 50_000_000, ..Work::default() }];
     let (name, seed) = (name.to_owned(), seed_of(name, &exercise));
@@ -109,7 +109,7 @@ fn set(name: &str, solves: [bool; 2]) -> String {
     // Give each student's action its own microsecond.
     let at = 10_000_000 + first.seed % 100_000;
     first.works[0].acts.iter_mut().for_each(|act| act.0 = at);
-    let exercise = exercise(OWN).expect("it is one").digest;
+    let exercise = parse_exercise(OWN).expect("it is one").digest;
     let acts = start(solves[1]).into_iter().map(|act| (at, act)).collect();
     let works = vec![Work { acts, at: 12_000_000, ..Work::default() }];
     let second = HandIn { seed: seed_of(name, &exercise), exercise, works, ..first.clone() };
@@ -174,7 +174,7 @@ fn one_exercise_keeps_its_columns_and_gains_a_score() {
 fn the_course_is_graded_by_its_steps_and_not_by_whole_lessons() {
     let file = Path::new(&lesson()).with_file_name("ask.md");
     let digest =
-        exercise(&fs::read_to_string(file).expect("the lesson")).expect("it is one").digest;
+        parse_exercise(&fs::read_to_string(file).expect("the lesson")).expect("it is one").digest;
     let hand_in = |name: &str, exercise: String| {
         HandIn { seed: seed_of(name, &exercise), name: name.into(), exercise, ..HandIn::default() }
             .to_text()

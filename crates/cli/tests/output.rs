@@ -2,9 +2,9 @@
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Served, ask, ports, slotlab, temporary_file};
-use slotlab::session::Session;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::Page;
+use slotlab::app::Session;
+use slotlab::protocol::effect::BrowserState;
+use slotlab::protocol::page::Page;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};

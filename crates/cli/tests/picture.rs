@@ -3,10 +3,11 @@
 use crate::support::needs::Missing;
 use resvg::tiny_skia::Pixmap;
 use resvg::usvg::fontdb::Database;
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
 use slotlab::model::spec::ContainerIx;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 use slotlab::sim::Action;
 use std::process::{Command, Output};
 

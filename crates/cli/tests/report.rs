@@ -2,7 +2,7 @@
 
 use crate::support::text;
 use crate::verdicts::{json_of, write};
-use slotlab::internal::report::wrap;
+use slotlab::what_if::output::wrap::wrap;
 use std::io::Read;
 use std::path::Path;
 use std::process::Command;

@@ -6,7 +6,7 @@
 mod decode;
 mod encode;
 #[doc(hidden)]
-pub(crate) mod notes;
+pub mod notes;
 
 pub(crate) use decode::{check_encoding, recording_version};
 pub use encode::mount_files;

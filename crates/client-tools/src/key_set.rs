@@ -5,7 +5,7 @@ mod pattern;
 
 pub use lines::{is_redis_cli_text, key_in, list_lines};
 
-pub use crate::internal::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
+pub use crate::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
 
 use crate::primitives::{Slot, quote};
 use pattern::Pattern;

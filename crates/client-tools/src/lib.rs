@@ -8,14 +8,14 @@ use slotlab_common::{i18n, model, primitives};
 
 // The programs that talk to a server.
 #[doc(hidden)]
-mod action;
+pub mod action;
 pub mod cli;
 pub mod client;
 #[doc(hidden)]
-mod key_set;
+pub mod key_set;
 pub mod manager;
 #[doc(hidden)]
-mod pins;
+pub mod pins;
 pub mod shell;
 pub mod workload;
 
@@ -23,6 +23,3 @@ pub mod workload;
 pub mod compose;
 pub mod paste;
 pub mod recording;
-
-#[doc(hidden)]
-pub mod internal;

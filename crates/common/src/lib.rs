@@ -7,9 +7,3 @@
 pub mod i18n;
 pub mod model;
 pub mod primitives;
-
-#[doc(hidden)]
-pub mod internal;
-
-#[doc(hidden)]
-pub use self::{i18n as say, model as shapes, primitives as words};

@@ -16,16 +16,15 @@ pub use slotlab_common::i18n;
 pub use slotlab_common::{model, primitives};
 
 // Client programs, and the readers that turn text into a spec.
-mod compat;
 #[doc(hidden)]
-mod diagnosis;
-pub use compat::compose;
-#[doc(hidden)]
-pub use compat::{cli, manager};
+pub mod diagnosis;
 pub use slotlab_tools::client;
+pub use slotlab_tools::compose;
 use slotlab_tools::recording;
 #[doc(hidden)]
-pub use slotlab_tools::{paste, shell};
+pub use slotlab_tools::{action, key_set, paste, pins, shell, workload};
+#[doc(hidden)]
+pub use slotlab_tools::{cli, manager};
 
 // The data that a server stores.
 #[doc(hidden)]
@@ -45,9 +44,3 @@ pub mod export;
 pub mod script;
 #[doc(hidden)]
 pub mod story;
-
-#[doc(hidden)]
-pub mod internal;
-
-#[doc(hidden)]
-pub use self::{i18n as say, model as shapes, primitives as words};

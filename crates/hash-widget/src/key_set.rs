@@ -4,7 +4,7 @@
 
 use crate::exports::KEY;
 use slotlab_common::primitives::Slot;
-use slotlab_tools::internal::key_set::{KeySet, keys_per_slot};
+use slotlab_tools::key_set::{KeySet, keys_per_slot};
 use std::cell::RefCell;
 
 thread_local! {

@@ -173,10 +173,6 @@ impl<'a> Db<'a> {
             self.events.push((event, key.clone()));
         }
     }
-    #[doc(hidden)]
-    pub fn tell(&mut self, event: &'static str, key: &Bytes) {
-        self.notify(event, key)
-    }
     /// Marks `key` as ready, so that clients blocked on it retry.
     pub fn signal(&mut self, key: &Bytes) {
         self.ready.push(key.clone());
@@ -189,10 +185,6 @@ impl<'a> Db<'a> {
     pub fn count_change(&mut self) {
         self.changes += 1;
     }
-    #[doc(hidden)]
-    pub fn changed_anyway(&mut self) {
-        self.count_change()
-    }
     /// Propagates the command even if it changed nothing. In Redis: `forceCommandPropagation`.
     pub fn force(&mut self) {
         self.forced = true;
@@ -201,17 +193,9 @@ impl<'a> Db<'a> {
     pub fn is_from_master_or_aof(&self) -> bool {
         self.expired == Expired::IsThere
     }
-    #[doc(hidden)]
-    pub fn obeys(&self) -> bool {
-        self.is_from_master_or_aof()
-    }
     /// Whether expired keys are treated as missing without being deleted.
     pub fn hides_expired_keys(&self) -> bool {
         self.expired == Expired::IsHidden
-    }
-    #[doc(hidden)]
-    pub fn hides(&self) -> bool {
-        self.hides_expired_keys()
     }
     /// Propagates `command` instead of the original command.
     pub fn rewrite(&mut self, command: Argv) {
@@ -222,17 +206,9 @@ impl<'a> Db<'a> {
     pub fn also_propagate(&mut self, command: Argv) {
         self.rewritten.get_or_insert_default().push(command);
     }
-    #[doc(hidden)]
-    pub fn also(&mut self, command: Argv) {
-        self.also_propagate(command)
-    }
     /// Prevents the original command from being propagated. Those given to [`Db::also_propagate`] still are.
     pub fn prevent_propagation(&mut self) {
         self.rewritten.get_or_insert_default();
-    }
-    #[doc(hidden)]
-    pub fn nothing_else(&mut self) {
-        self.prevent_propagation()
     }
 
     /// Whether the deadline of `key` has passed.
@@ -244,10 +220,6 @@ impl<'a> Db<'a> {
     /// expired keys itself. In Redis: `checkAlreadyExpired`.
     pub fn is_already_expired(&self, at: u64) -> bool {
         at <= self.now_ms() && self.expired == Expired::IsDeleted
-    }
-    #[doc(hidden)]
-    pub fn is_over(&self, at: u64) -> bool {
-        self.is_already_expired(at)
     }
     /// Whether `key` exists and has not expired. Never deletes it.
     pub fn is_alive(&self, key: &[u8]) -> bool {
@@ -283,17 +255,9 @@ impl<'a> Db<'a> {
         self.lookups.misses += u64::from(!there);
         there
     }
-    #[doc(hidden)]
-    pub fn look_at(&mut self, key: &Bytes) -> bool {
-        self.look_up_quietly(key)
-    }
     /// Stops counting hits and misses for the rest of the command, which has already looked up its keys.
     pub fn stop_counting_lookups(&mut self) {
         self.counts_lookups = false;
-    }
-    #[doc(hidden)]
-    pub fn has_looked_up(&mut self) {
-        self.stop_counting_lookups()
     }
     /// Runs `look` without counting hits and misses, for keys that were already looked up.
     pub fn without_counting_lookups<T>(&mut self, look: impl FnOnce(&mut Db<'a>) -> T) -> T {
@@ -301,10 +265,6 @@ impl<'a> Db<'a> {
         let seen = look(self);
         self.counts_lookups = counts;
         seen
-    }
-    #[doc(hidden)]
-    pub fn again<T>(&mut self, look: impl FnOnce(&mut Db<'a>) -> T) -> T {
-        self.without_counting_lookups(look)
     }
     /// The value of `key`, of any type.
     pub fn value(&mut self, key: &Bytes) -> Option<&Value> {
@@ -363,10 +323,6 @@ impl<'a> Db<'a> {
     pub fn put_keeping_deadline(&mut self, key: &Bytes, value: impl Typed) {
         let expires = self.deadline(key);
         self.put(key, value.into_value(), expires);
-    }
-    #[doc(hidden)]
-    pub fn stays(&mut self, key: &Bytes, value: impl Typed) {
-        self.put_keeping_deadline(key, value)
     }
     /// When `key` expires, in Unix ms.
     pub fn deadline(&mut self, key: &Bytes) -> Option<u64> {

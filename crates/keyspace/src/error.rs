@@ -84,8 +84,3 @@ impl fmt::Display for CommandError {
         }
     }
 }
-
-#[doc(hidden)]
-pub use self::CommandError as Refused;
-#[doc(hidden)]
-pub use self::CommandResult as Answer;

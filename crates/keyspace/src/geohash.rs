@@ -91,10 +91,6 @@ impl GeoPoint {
         let letter = |at: u32| if at == 10 { 0 } else { bits >> (52 - (at + 1) * 5) & 31 };
         (0..11).map(|at| char::from(ALPHABET[letter(at) as usize])).collect()
     }
-    #[doc(hidden)]
-    pub fn letters(self) -> String {
-        self.geohash_string()
-    }
 
     /// The bounding box that extends `width` and `height` metres to each side of the point.
     fn around(self, width: f64, height: f64) -> BoundingBox {
@@ -198,6 +194,3 @@ impl Cell {
         }
     }
 }
-
-#[doc(hidden)]
-pub use self::BoundingBox as Edges;

@@ -215,6 +215,3 @@ fn murmur64a(bytes: &[u8], seed: u64) -> u64 {
     hash = (hash ^ hash >> R).wrapping_mul(M);
     hash ^ hash >> R
 }
-
-#[doc(hidden)]
-pub use self::HllParseError as NoHll;

@@ -11,20 +11,20 @@ pub mod commands;
 pub mod db;
 mod digest;
 pub mod dump;
-mod error;
+#[doc(hidden)]
+pub mod error;
 pub mod geohash;
 mod hll;
-#[doc(hidden)]
-pub mod internal;
 mod key_places;
 #[doc(hidden)]
-mod key_tracking;
-mod keyspace;
+pub mod key_tracking;
+#[doc(hidden)]
+pub mod keyspace;
 pub mod memory;
 pub mod number;
 pub mod row;
 #[doc(hidden)]
-mod slot_table;
+pub mod slot_table;
 pub mod stream;
 pub mod value;
 pub mod wait;
@@ -34,13 +34,7 @@ use slotlab_common::{model, primitives};
 
 pub use db::Db;
 pub use digest::Digest;
-#[doc(hidden)]
-pub use error::Answer;
-#[doc(hidden)]
-pub use error::Refused;
 pub use error::{CommandError, CommandResult};
-#[doc(hidden)]
-pub use hll::NoHll;
 pub use hll::{Hll, HllParseError, REGISTERS, estimate};
 pub use key_places::KeyPlaces;
 pub use keyspace::{KeyEntry, Keyspace};

@@ -151,6 +151,3 @@ impl std::fmt::Display for LongDouble {
         f.write_str(without_zeros(&format!("{sign}{whole}.{places:017}")))
     }
 }
-
-#[doc(hidden)]
-pub use self::LongDouble as Extended;

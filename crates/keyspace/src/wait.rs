@@ -62,6 +62,3 @@ impl BlockedOperation {
         }
     }
 }
-
-#[doc(hidden)]
-pub use self::BlockedOperation as Wants;

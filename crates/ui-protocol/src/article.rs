@@ -111,10 +111,6 @@ impl Article {
             ..page
         }
     }
-    #[doc(hidden)]
-    pub fn dress(&self, page: Page) -> Page {
-        self.apply_to_page(page)
-    }
 }
 
 /// The version of the messages between an article and its frame. It increases when one of them changes its meaning.

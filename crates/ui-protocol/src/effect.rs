@@ -74,7 +74,7 @@ pub enum Effect {
     Window(String),
     /// Fetch the lessons in this language.
     Lessons(Lang),
-    /// Save or remove a record. Only for drivers that called `Session::enable_atomic_writes`.
+    /// Save or remove a record.
     Store(StorageWrite),
 }
 
@@ -135,15 +135,4 @@ impl BrowserState {
             _ => {}
         }
     }
-    #[doc(hidden)]
-    pub fn follow(&mut self, effect: &Effect) {
-        self.apply_effect(effect)
-    }
 }
-
-#[doc(hidden)]
-pub use self::BrowserState as Kept;
-#[doc(hidden)]
-pub use self::Effect as Wish;
-#[doc(hidden)]
-pub use self::HistoryUpdate as Visit;

@@ -1,16 +1,13 @@
 //! The protocol between the page and the backend, which are two programs.
 //!
-//! Each `internal::Request` is answered by exactly one `internal::Update`, in order. Both are sent as bytes. The two
+//! Each `Request` is answered by exactly one `Update`, in order. Both are sent as bytes. The two
 //! programs come from the same build, so the bytes have no version and are trusted: outside input is a text within
 //! them. The page knows this package and nothing of the engine. `www/wire.js` is the transport.
 
 pub mod article;
-mod compat;
 pub mod effect;
 #[doc(hidden)]
-pub mod internal;
-#[doc(hidden)]
-mod links;
+pub mod links;
 pub mod msg;
 mod packed;
 pub mod page;
@@ -19,22 +16,14 @@ pub mod scorm;
 pub mod storage;
 mod unload;
 #[doc(hidden)]
-mod update;
+pub mod update;
 pub mod view;
 mod wire_format;
 pub mod workbook;
 
-pub use compat::message::Down;
-pub use compat::view::{Changes, ExtraChanges, ExtraView, Response, Up};
 pub use packed::Packed;
 pub use slotlab_common::{i18n, model, primitives};
-#[doc(hidden)]
-pub use unload::Farewell;
-#[doc(hidden)]
-pub use unload::Parting;
 pub use unload::{UnloadEffects, UnloadUpdate};
-#[doc(hidden)]
-pub use wire_format::Crossing;
 pub use wire_format::{WireFormat, pack, unpack};
 
 use crate::effect::BrowserState;
@@ -65,10 +54,3 @@ pub enum FrameCadence {
 }
 
 wire_format::impl_wire_format!(Hello);
-
-#[doc(hidden)]
-pub use self::FrameCadence as Cadence;
-#[doc(hidden)]
-pub use self::effect as wish;
-#[doc(hidden)]
-pub use self::{i18n as say, model as shapes, primitives as words};

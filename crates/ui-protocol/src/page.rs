@@ -437,10 +437,6 @@ impl Page {
     pub fn max_console_height(&self) -> f64 {
         (self.free_height() - SLOT_BAR).max(MIN_CONSOLE_HEIGHT)
     }
-    #[doc(hidden)]
-    pub fn most_console(&self) -> f64 {
-        self.max_console_height()
-    }
     /// The height that the stage and the console panel share.
     fn free_height(&self) -> f64 {
         self.window.1 - if self.window.1 < LOW { FLAT_BARS } else { BARS }
@@ -456,8 +452,3 @@ impl Page {
         self.open.set(panel, open);
     }
 }
-
-#[doc(hidden)]
-pub use self::ClaimStatus as Claims;
-#[doc(hidden)]
-pub use self::OpenTerm as Asked;

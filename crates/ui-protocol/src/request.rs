@@ -1,4 +1,4 @@
-//! Parses the requests that an article sends to the embedded page: the JSON in a [`Down::Asked`](crate::Down::Asked).
+//! Parses the requests that an article sends to the embedded page: the JSON in a `Request::Article`.
 //!
 //! Parsing never panics. `slotlab::api` carries out the requests and answers them.
 
@@ -81,6 +81,3 @@ fn id_of(text: &str) -> u64 {
     let value = from_json::<serde_json::Value>(text).ok();
     value.and_then(|value| value.get("id")?.as_u64()).unwrap_or_default()
 }
-
-#[doc(hidden)]
-pub use self::ApiCommand as ApiOrder;

@@ -30,25 +30,12 @@ impl UnloadEffects {
             }
         }
     }
-    #[doc(hidden)]
-    pub fn follow(&mut self, update: UnloadUpdate) {
-        self.apply_update(update)
-    }
     /// Drops the effects for this key, because a newer value was stored under it.
     pub fn remove_key(&mut self, key: &str) {
         self.0.retain(|effect| effect.key() != Some(key));
-    }
-    #[doc(hidden)]
-    pub fn outdate(&mut self, key: &str) {
-        self.remove_key(key)
     }
     /// Takes the effects, leaving none.
     pub fn take(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.0)
     }
 }
-
-#[doc(hidden)]
-pub use self::UnloadEffects as Farewell;
-#[doc(hidden)]
-pub use self::UnloadUpdate as Parting;

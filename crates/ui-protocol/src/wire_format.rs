@@ -36,6 +36,3 @@ pub fn pack(value: &impl Serialize) -> Vec<u8> {
 pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> T {
     postcard::from_bytes(bytes).expect("page and engine are of one build")
 }
-
-#[doc(hidden)]
-pub use self::WireFormat as Crossing;

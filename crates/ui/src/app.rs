@@ -1,6 +1,5 @@
 //! The root component: exchanges messages with the engine, and runs the browser effects that the engine requests.
 
-use crate::connection::Connection;
 use crate::events::{self, PageEvent};
 use crate::layout::{COMPONENT_COUNT, Screen, ScreenRefs};
 use crate::port::{ArticleListener, ArticlePort};
@@ -8,15 +7,18 @@ use crate::traffic::Painter;
 use crate::{browser, keyboard, transfer};
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::effect::{BrowserState, Effect};
-use slotlab_protocol::internal::bar::{ControlTab, Section};
-use slotlab_protocol::internal::keys::KeysMessage;
-use slotlab_protocol::internal::{EmbedWork, Message, Navigation, Request, Update};
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::{Message, Navigation, Request};
 use slotlab_protocol::msg::storage::StorageMsg;
 use slotlab_protocol::page::NarrationPace;
+use slotlab_protocol::update::{EmbedWork, Update};
+use slotlab_protocol::view::bar::{ControlTab, Section};
+use slotlab_protocol::view::keys_panel::KeysMessage;
 use slotlab_protocol::{Hello, UnloadEffects};
-use slotlab_ui_kit::internal::{CommandPreviewProvider, ContextParts, Parts};
+use slotlab_ui_kit::command_preview::CommandPreviewProvider;
+use slotlab_ui_kit::connection::Connection;
 use slotlab_ui_kit::resume;
+use slotlab_ui_kit::view_parts::{ContextParts, Parts};
 use yew::prelude::*;
 
 /// The root component.
@@ -115,7 +117,7 @@ impl Component for App {
                     schedule_next_component(ctx);
                 }
                 let (acts, mut differs) = (self.connection.acts, false);
-                for update in self.connection.receive(update.cadence, *update) {
+                for update in self.connection.receive(*update) {
                     differs |= self.apply_update(update) || acts != self.connection.acts;
                 }
                 self.paint();
@@ -233,9 +235,9 @@ impl App {
 
     fn handle_key(&mut self, event: &web_sys::KeyboardEvent) {
         let keymap = self.parts.as_ref().map(|parts| &parts.keymap);
-        if let Some(down) = keymap.and_then(|keymap| keyboard::pressed(event, keymap)) {
+        if let Some(request) = keymap.and_then(|keymap| keyboard::pressed(event, keymap)) {
             event.prevent_default();
-            self.connection.send(&down.into());
+            self.connection.send(&request);
         } else if is_find_key(event)
             && self.parts.iter().any(|it| it.screen.offers(ControlTab::Keys, Section::FindKey))
         {
@@ -341,7 +343,7 @@ impl App {
 
     fn paint(&mut self) {
         if let Some(parts) = self.parts.as_ref().filter(|parts| parts.diagram.is_none()) {
-            slotlab_ui_stage::internal::paint(&mut self.painter, &self.places.canvas, parts);
+            self.painter.paint(&self.places.canvas, parts);
         }
     }
 

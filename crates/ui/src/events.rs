@@ -3,10 +3,11 @@
 
 use crate::port::ArticlePort;
 use crate::{browser, transfer};
-use slotlab_protocol::internal::links::{has_link, split_fragment, with_plain_separators};
-use slotlab_protocol::internal::{Message, Navigation, Update};
+use slotlab_protocol::links::{has_link, split_fragment, with_plain_separators};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab_store::LabId;
+use slotlab_protocol::msg::message::{Message, Navigation};
+use slotlab_protocol::update::Update;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DragEvent, Event, KeyboardEvent};

@@ -26,22 +26,22 @@ use crate::stage::StageView;
 use crate::status::Notice;
 use crate::term::{self, Glossary};
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::internal::bar::PanelPlacement;
-use slotlab_protocol::internal::card::CardKind;
-use slotlab_protocol::internal::figure::ReelDetails;
-use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{Dialog, Panels, Topic};
+use slotlab_protocol::view::bar::PanelPlacement;
+use slotlab_protocol::view::card::CardKind;
+use slotlab_protocol::view::figure::ReelDetails;
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_protocol::view::outline::Outline;
+use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_ui_dialogs::grade_changes::GradeChangesDialog;
 use slotlab_ui_dialogs::help_dialog::HelpDialog;
 use slotlab_ui_dialogs::learn::LearnPage;
-use slotlab_ui_kit::internal::Parts;
-use slotlab_ui_kit::internal::design::DesignStage;
+use slotlab_ui_kit::design_editor::DesignStage;
+use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::more::Languages;
 use slotlab_ui_panels::top::Logo;
-use slotlab_ui_stage::internal::OpenMenu;
+use slotlab_ui_stage::node_menu::OpenMenu;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -52,39 +52,28 @@ pub struct ScreenRefs {
     pub(super) canvas: NodeRef,
 }
 
-/// Components that the released `Screen` in `compat` renders in place of the page's own.
-#[derive(Clone, PartialEq, Default)]
-pub(crate) struct Replacements {
-    pub(crate) column: Option<Html>,
-    pub(crate) toolbar: Option<Html>,
-    pub(crate) inspector: Option<Html>,
-    pub(crate) dialog: Option<Html>,
-}
-
 /// Properties of [`Screen`].
 #[derive(Properties, PartialEq)]
-pub(crate) struct ScreenProps {
+pub struct ScreenProps {
     /// The view of every part of the screen.
-    pub(crate) parts: Parts,
+    pub parts: Parts,
     /// The number of user actions so far. A change hides the tooltip.
     #[prop_or_default]
-    pub(crate) acts: u64,
+    pub acts: u64,
     /// The number of components to render; `None` for all.
     #[prop_or_default]
-    pub(crate) pieces: Option<usize>,
+    pub pieces: Option<usize>,
     /// References to the elements that are measured or painted on.
     #[prop_or_default]
-    pub(crate) places: ScreenRefs,
+    pub places: ScreenRefs,
     /// Receives the user's actions.
     #[prop_or_default]
-    pub(crate) on_msg: Callback<Msg>,
-    #[prop_or_default]
-    pub(crate) replacements: Replacements,
+    pub on_msg: Callback<Msg>,
 }
 
 /// The screen.
 #[component]
-pub(crate) fn Screen(props: &ScreenProps) -> Html {
+pub fn Screen(props: &ScreenProps) -> Html {
     let mut all = layout(props);
     if let Some(mut kept) = props.pieces {
         take_after(&mut all, &mut kept);
@@ -168,10 +157,7 @@ pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs, on_msg: &Call
 }
 
 /// The dialog that is open.
-fn dialog(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html {
-    if let Some(dialog) = &replacements.dialog {
-        return dialog.clone();
-    }
+fn dialog(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     let lang = parts.outline.lang;
     match parts.outline.dialog {
         None => match &*parts.explanation {

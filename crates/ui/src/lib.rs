@@ -7,11 +7,9 @@
 //!
 //! Labels, and whether a button is enabled and why, are decided in `view`.
 
-pub use compat::screen;
 use slotlab_ui_dialogs::{author, classroom, exercise, explanation, ledger, opening, paste, share};
-use slotlab_ui_kit::internal::connection;
-use slotlab_ui_kit::{browser, keyboard, term, transfer};
-pub use slotlab_ui_kit::{parts, shared};
+pub use slotlab_ui_kit::shared;
+use slotlab_ui_kit::{browser, connection, keyboard, term, transfer};
 use slotlab_ui_panels::{console, key_list};
 pub use slotlab_ui_panels::{indent, rail};
 pub use slotlab_ui_stage::still;
@@ -19,11 +17,10 @@ use slotlab_ui_stage::{diagram, embed, key_marks, stage, traffic};
 use slotlab_ui_story::{create_steps, navigation, status, timeline};
 
 mod app;
-mod compat;
 mod events;
 mod history;
 mod incremental_render;
-mod layout;
+pub mod layout;
 mod panic;
 pub mod port;
 mod sizes;

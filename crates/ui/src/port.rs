@@ -24,10 +24,6 @@ impl ArticlePort {
     pub fn send(&self, text: &str) {
         let _ = self.port.post_message(&JsValue::from_str(text));
     }
-    #[doc(hidden)]
-    pub fn say(&self, text: &str) {
-        self.send(text)
-    }
 }
 
 /// A listener that waits for the embedding article to open a channel.
@@ -63,13 +59,6 @@ impl ArticleListener {
         parent.post_message(&hello, "*").ok()?;
         Some(ArticleListener { _on_message: on_message })
     }
-    #[doc(hidden)]
-    pub fn hang(
-        opened: impl Fn(ArticlePort) + 'static,
-        heard: impl Fn(String) + Clone + 'static,
-    ) -> Option<ArticleListener> {
-        Self::listen(opened, heard)
-    }
 }
 
 /// The parent window, or `None` outside an iframe.
@@ -93,6 +82,3 @@ fn connect(port: MessagePort, heard: impl Fn(String) + 'static) -> ArticlePort {
     port.set_onmessage(Some(hear.as_ref().unchecked_ref()));
     ArticlePort { port, _on_message: hear }
 }
-
-#[doc(hidden)]
-pub use self::ArticleListener as Bell;

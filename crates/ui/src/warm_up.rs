@@ -3,16 +3,17 @@
 //! A browser compiles each function on its first call, which for the first screen takes a phone a second. Doing it here
 //! spends that second before the engine arrives, and one component at a time, so that touches are still handled.
 
-use crate::connection;
 use crate::incremental_render::take_after;
 use crate::layout::{self, ScreenProps};
 use crate::shared::Shared;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::WireFormat;
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::internal::Update;
+use slotlab_protocol::update::Update;
 use slotlab_protocol::view::outline::Outline;
-use slotlab_ui_kit::internal::{Parts, non_empty};
+use slotlab_ui_kit::connection;
+use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::view_parts::Parts;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 

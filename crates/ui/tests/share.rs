@@ -1,16 +1,16 @@
 //! Tests sharing a run and opening a shared one, through the view and its HTML, without a browser.
 
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::view::{self, View, keymap};
 use slotlab::i18n::Lang;
 use slotlab::model::{Config, Spec};
 use slotlab::primitives::{Millis, Rng, Seed, Time};
-use slotlab::session::effect::BrowserState;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::{Dialog, Page};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{Dialog, Page};
 use slotlab::sim::{Action, World};
 use slotlab::timeline::{Recording, Timeline};
-use slotlab::view::keymap;
-use slotlab::view::{self, View};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// A session with a known page URL, after `seconds` of the tutorial.
@@ -53,7 +53,7 @@ fn a_link_opens_the_chapter_that_was_shared() {
     let mut mine = Session::start(&BrowserState::default(), Page::default());
     let first = mine.run.as_ref().expect("it runs").servers()[0];
     mine.update(Msg::Act(Action::KillProcess(first)));
-    let chapter = |session: &Session| view::of(session).telling.map(|telling| telling.title);
+    let chapter = |session: &Session| view::of(session).main_card.map(|card| card.title);
     let dead = chapter(&mine);
     while chapter(&mine) == dead {
         mine.update(Msg::Frame { elapsed: 50_000 });
@@ -61,7 +61,7 @@ fn a_link_opens_the_chapter_that_was_shared() {
     let link = mine.recording().expect("it runs").to_link();
     let mut theirs = Session::start(&BrowserState::default(), Page::default());
     let shown = open(&mut theirs, link);
-    assert_eq!(shown.telling.map(|telling| telling.title), chapter(&mine));
+    assert_eq!(shown.main_card.map(|card| card.title), chapter(&mine));
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn served() -> Recording {
 fn the_console_shows_what_programs_outside_said_and_heard() {
     let mut session = page(Lang::En, 0);
     open(&mut session, served().to_json());
-    session.update(Msg::Console(slotlab::session::page::ConsoleTab::Cli));
+    session.update(Msg::Console(slotlab::protocol::page::ConsoleTab::Cli));
     let console = view::of(&session).console;
     let lines: Vec<String> =
         console.lines.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect();

@@ -1,15 +1,17 @@
 //! Tests exporting a recorded run as a picture without a browser.
 
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
 use slotlab::i18n::Lang;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::{Page, Theme};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{Page, Theme};
+use slotlab::protocol::view::reel::PictureOptions;
 use slotlab::sim::Action;
-use slotlab::view::reel::{self, PictureOptions};
 use slotlab_ui::still;
 
 fn picture(link: &str, look: PictureOptions) -> Result<String, String> {
-    Ok(still::print(&reel::of(link, look)?).svg())
+    let (frames, details) = slotlab::backend::session_access::reel(link, look)?;
+    Ok(still::print(&frames, &details).svg())
 }
 
 /// The page's share link to a moment some seconds after 7001 was killed.
@@ -64,8 +66,8 @@ fn a_picture_that_cannot_be_drawn_is_reported() {
 #[test]
 fn a_picture_shows_the_keys_and_their_states() {
     let look = PictureOptions { moves: true, ..PictureOptions::default() };
-    let (reel, data) = slotlab::internal::page::reel(&link(true), look).expect("it opens");
-    let drawn = still::internal::print(&reel, &data).svg();
+    let (reel, data) = slotlab::backend::session_access::reel(&link(true), look).expect("it opens");
+    let drawn = still::print(&reel, &data).svg();
     for part in ["key-dots served", "key-dots unavailable", ">1 key<", ">score<", ".sh-a.key-mark{"]
     {
         assert!(drawn.contains(part), "no {part}");

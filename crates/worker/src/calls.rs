@@ -5,13 +5,13 @@
 
 use std::cell::{Cell, RefCell};
 
-use slotlab::internal::page::{self, Backend};
-use slotlab::protocol::internal::{Message, Request};
+use slotlab::app::Session;
+use slotlab::app::classroom::grading_job::GradingJob;
+use slotlab::backend::{Backend, session_access};
 use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::{Message, Request};
 use slotlab::protocol::{Hello, WireFormat, pack, unpack};
 use slotlab::script;
-use slotlab::session::Session;
-use slotlab::session::class::pile::GradingJob;
 use slotlab::what_if::{Job, Runner};
 
 use crate::host::{GAUGES, read_buffer, write_buffer};
@@ -38,8 +38,7 @@ extern "C" fn hear() {
         None => {
             let Hello { kept, page } = Hello::from_bytes(&said);
             let mut session = Session::start(&kept, page);
-            session.enable_atomic_writes();
-            page::set_partial(&mut session, IS_PARTIAL.get());
+            session_access::set_partial(&mut session, IS_PARTIAL.get());
             let (started, update) = Backend::new(session, GAUGES);
             *backend = Some(started);
             update

@@ -5,8 +5,8 @@
 
 #![expect(unsafe_code, reason = "the script reads and writes the program's memory")]
 
+use slotlab::backend::Gauges;
 use slotlab::i18n;
-use slotlab::internal::page::Gauges;
 use slotlab::model::files::set_cp949_decoder;
 
 /// The imports, which `glue.js` implements.

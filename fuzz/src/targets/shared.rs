@@ -3,10 +3,11 @@
 
 use super::run_bounded;
 use slotlab::api::{ApiRequest, ArticleConnection};
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
 use slotlab::primitives::Millis;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 use slotlab::sim::World;
 use slotlab::teach::{self, HandIn, hand_in::HAND_IN};
 use slotlab::timeline::{Recording, link::pack};
@@ -50,7 +51,7 @@ pub(super) fn page(input: &[u8]) {
 }
 
 pub(super) fn lesson(input: &[u8]) {
-    _ = teach::read("lesson", &String::from_utf8_lossy(input));
+    _ = teach::Lesson::parse("lesson", &String::from_utf8_lossy(input));
 }
 
 /// Parses the JSON of a hand-in. Packing it is slow, so that is done only if it deserializes.

@@ -3,8 +3,9 @@
 use crate::app::effects::Effect;
 use crate::app::session::figure;
 use crate::app::{Session, view};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::figure::{BUTTON_IDS, FigureMessage, PLAY_ID};
+use crate::protocol::msg::figure::FigureMessage;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::figure::{BUTTON_IDS, PLAY_ID};
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Deserialize)]

@@ -7,7 +7,7 @@ use crate::app::lessons::drafts::CheckedDrafts;
 use crate::app::lessons::resume::state;
 use crate::teach::hand_in::HandInError;
 use crate::teach::points::{exercise_score, percent, tasks};
-use crate::teach::{ParsedLesson, Submission};
+use crate::teach::{Lesson, Submission};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -139,7 +139,7 @@ impl SaveEvent {
     fn new(
         event: &'static str,
         session: &Session,
-        exercises: &[(&ParsedLesson, Option<StudentAttempt>)],
+        exercises: &[(&Lesson, Option<StudentAttempt>)],
         max_length: Option<usize>,
     ) -> Option<SaveEvent> {
         let counts = exercises.iter().map(|(lesson, given)| {
@@ -150,14 +150,14 @@ impl SaveEvent {
             && exercises.iter().all(|(lesson, given)| {
                 tasks(lesson).all(|part| given.iter().any(|it| it.has_finished(lesson, part)))
             });
-        let (lessons, mut attempts): (Vec<&ParsedLesson>, Vec<StudentAttempt>) =
+        let (lessons, mut attempts): (Vec<&Lesson>, Vec<StudentAttempt>) =
             exercises.iter().filter_map(|it| Some((it.0, it.1.clone()?))).unzip();
         let first = attempts.first()?;
         let (hand_in, score) = match &session.class.assignment {
             Some(assignment) => {
                 let all = attempts.iter().map(StudentAttempt::attempt).collect();
                 let submission = Submission::of_attempts(&assignment.title, all);
-                let of = |lesson: &ParsedLesson| {
+                let of = |lesson: &Lesson| {
                     exercises.iter().find(|it| it.0.digest == lesson.digest)?.1.as_ref()
                 };
                 (submission.to_text(), assignment.percent(&session.class, |_, lesson| of(lesson)))
@@ -181,7 +181,7 @@ impl SaveEvent {
 }
 
 /// The distinct exercises of the assignment, or the single one, with the work on them.
-fn exercises(session: &Session) -> Option<Vec<(&ParsedLesson, Option<StudentAttempt>)>> {
+fn exercises(session: &Session) -> Option<Vec<(&Lesson, Option<StudentAttempt>)>> {
     let Some(assignment) = &session.class.assignment else {
         return Some(vec![(session.class.open_lesson()?.0, session.open_attempt().cloned())]);
     };
@@ -189,7 +189,7 @@ fn exercises(session: &Session) -> Option<Vec<(&ParsedLesson, Option<StudentAtte
     if open.is_none() && session.open_attempt().is_some() {
         return None;
     }
-    let mut all: Vec<(&ParsedLesson, Option<StudentAttempt>)> = Vec::new();
+    let mut all: Vec<(&Lesson, Option<StudentAttempt>)> = Vec::new();
     for (nth, assigned) in assignment.exercises.iter().enumerate() {
         let given =
             if open == Some(nth) { session.open_attempt() } else { assigned.attempt.as_ref() };
@@ -206,7 +206,7 @@ fn is_started(StudentAttempt { hand, log, solved, .. }: &StudentAttempt) -> bool
     has_answered || has_acted || !solved.is_empty() || !log.omitted.is_empty()
 }
 
-fn task_title(lesson: &ParsedLesson, part: usize) -> String {
+fn task_title(lesson: &Lesson, part: usize) -> String {
     match &lesson.parts[part].title {
         title if lesson.title.ends_with(title.as_str()) => lesson.title.clone(),
         title => format!("{} – {title}", lesson.title),

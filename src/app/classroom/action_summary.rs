@@ -1,12 +1,12 @@
 //! Summarizes a student's actions in a lesson part without translation: command lines as they were typed, and faults as
 //! a lesson file names them.
 
+use crate::action::SimAction;
 use crate::app::simulation::run::{Run, action_impact};
 use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
-use crate::internal::action::SimAction;
-use crate::internal::sim::EntryExt;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
+use crate::sim::entry::kind::EntryExt;
 use crate::sim::history::ClientKind;
 use crate::sim::{Action, Entry, Group, Place};
 

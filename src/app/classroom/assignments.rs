@@ -8,7 +8,7 @@ use super::gradebook::{Gradebook, Grader, SavedAssignment};
 use super::own_exercises::copy_title;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Effect;
-use crate::protocol::internal::outside_work::AcceptWork;
+use crate::protocol::msg::outside_work::AcceptWork;
 use crate::protocol::msg::roster::ScoreSource;
 use crate::protocol::storage::checksum;
 use crate::teach::assignment::max_exercises;
@@ -74,7 +74,6 @@ impl ClassroomHandler<'_> {
         let saved = grader.book.assignments.get(index).cloned();
         let mut assignment = saved.unwrap_or_else(|| grader.new_assignment(self.lab_store.date()));
         match msg {
-            HandOutMsg::Single => return self.classroom.state.assignment = None,
             HandOutMsg::Assignment(index) => {
                 return self.classroom.state.assignment = Some(index.min(count));
             }

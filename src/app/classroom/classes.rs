@@ -9,11 +9,11 @@ use super::{Classroom, ExerciseEditorMsg, HandOutMsg};
 use crate::app::effects::Effect;
 use crate::app::lessons::Lessons;
 use crate::model::files::Upload;
-use crate::protocol::internal::classes::ClassesMsg;
-use crate::protocol::internal::teacher::TeacherTab;
+use crate::protocol::view::classes::ClassesMsg;
+use crate::protocol::view::teacher::TeacherTab;
 use crate::teach::course::parser::{MAX_CLASS_BYTES, class_text};
 use crate::teach::whitespace::trimmed;
-use crate::teach::{Course, Homework, ParsedLesson, parse_exercise};
+use crate::teach::{Course, Homework, Lesson, parse_exercise};
 use serde::{Deserialize, Serialize};
 
 /// The state of the tab Teach. It survives a reload.
@@ -46,7 +46,7 @@ pub(crate) fn file<'a>(class: &'a Lessons, classroom: &'a Classroom, id: &str) -
 }
 
 /// The teacher's exercises, if there is a class that could use them.
-pub(crate) fn own_exercises(classroom: &Classroom) -> Vec<ParsedLesson> {
+pub(crate) fn own_exercises(classroom: &Classroom) -> Vec<Lesson> {
     let saved = classroom.drawer.exercises.iter().filter(|_| !classroom.drawer.classes.is_empty());
     saved.filter_map(|it| parse_exercise(&it.text).ok()).collect()
 }

@@ -4,8 +4,6 @@
 //! author's later actions should make it true, or the exercise may be impossible. The suggested checks are in
 //! `classroom::view::draft`.
 
-#[doc(hidden)]
-pub use slotlab_protocol::msg::author::Draw;
 pub use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
 
 use crate::app::effects::{Effect, Effects};
@@ -183,10 +181,6 @@ impl ExerciseDraft {
     pub fn error(&self) -> Option<LessonError> {
         parse_exercise(&self.text()).err()
     }
-    #[doc(hidden)]
-    pub fn flaw(&self) -> Option<LessonError> {
-        self.error()
-    }
 }
 
 /// Strips leading marks from a line of the instructions, so that it starts neither a part nor a fenced block. It may
@@ -209,6 +203,3 @@ fn escape_braces(paragraph: &str) -> String {
     }
     escaped
 }
-
-#[doc(hidden)]
-pub use self::CheckStatus as Stand;

@@ -1,7 +1,7 @@
 //! The result of replaying a hand-in.
 
 use crate::teach::course::LessonRef;
-use crate::teach::{Exercise, HandIn, ParsedLesson, PartError};
+use crate::teach::{Exercise, HandIn, Lesson, PartError};
 use serde::{Deserialize, Serialize};
 
 /// The result of grading one hand-in.
@@ -73,7 +73,7 @@ impl TaskResult {
     }
     /// The result of a part that was not replayed, because it has no work or was refused.
     pub(super) fn unplayed(
-        lesson: &ParsedLesson,
+        lesson: &Lesson,
         part: usize,
         exercise: &Exercise,
         error: Option<PartError>,
@@ -104,8 +104,3 @@ impl Grade {
         self.tasks.iter().find_map(|task| task.wrong.as_ref())
     }
 }
-
-#[doc(hidden)]
-pub use self::TaskMistake as Wrong;
-#[doc(hidden)]
-pub use self::TaskResult as Judged;

@@ -4,7 +4,7 @@ use super::grade::{Grade, TaskResult};
 use crate::app::lessons::Begin;
 use crate::app::simulation::run::Run;
 use crate::teach::points::{AttemptPoints, PartPoints, Points, exercise_score};
-use crate::teach::{AnswerLog, AnswerValue, HandIn, ParsedLesson, RecordedAnswer, Task};
+use crate::teach::{AnswerLog, AnswerValue, HandIn, Lesson, RecordedAnswer, Task};
 use serde::{Deserialize, Serialize};
 
 /// The findings of grading besides the score: answers, opened solutions and the times of mistakes.
@@ -52,7 +52,7 @@ pub struct GradedAnswer {
 }
 
 impl GradeDetails {
-    pub(super) fn new(lesson: &ParsedLesson, hand: &HandIn, log: &AnswerLog) -> GradeDetails {
+    pub(super) fn new(lesson: &Lesson, hand: &HandIn, log: &AnswerLog) -> GradeDetails {
         let was_opened = |part: &usize| match &lesson.parts[*part].task {
             // Hand-ins without a log count the solution as the last hint.
             Task::Exercise(exercise) if log.is_empty() && !exercise.solution.is_empty() => {
@@ -75,7 +75,7 @@ impl GradeDetails {
     /// Records the partial points that an unsolved part has earned at the end of its replay.
     pub(super) fn add_points(
         &mut self,
-        lesson: &ParsedLesson,
+        lesson: &Lesson,
         result: &TaskResult,
         (run, begin): (&Run, Begin),
         survives: bool,
@@ -92,7 +92,7 @@ impl GradeDetails {
     }
 
     /// The exercise's score in an assignment with points.
-    pub(crate) fn total_points(&self, lesson: &ParsedLesson, grade: &Grade) -> Points {
+    pub(crate) fn total_points(&self, lesson: &Lesson, grade: &Grade) -> Points {
         exercise_score(lesson, &grade.solved(), Some(&self.points))
     }
 

@@ -4,10 +4,6 @@
 //! Invariants: grading always terminates, because each part has an event budget; and a part that is refused does not
 //! affect the others. The text of the results is in `classroom::view::results`.
 
-#[doc(hidden)]
-pub use super::grade::Judged;
-#[doc(hidden)]
-pub use super::grade::Wrong;
 pub use super::grade::{Grade, Guess, TaskMistake, TaskResult};
 pub use super::grade_details::{GradeDetails, GradedAnswer};
 
@@ -23,8 +19,8 @@ use crate::teach::hand_in::HandInError;
 use crate::teach::limits::MAX_PART_EVENTS;
 use crate::teach::question::key::AnswerKey;
 use crate::teach::{
-    AnswerLog, AnswerValue, CheckContext, Exercise, ExerciseAttempt, Expression, HandIn, OWN,
-    ParsedLesson, PartError, RecordedAnswer, Task, Work, seed_of,
+    AnswerLog, AnswerValue, CheckContext, Exercise, ExerciseAttempt, Expression, HandIn, Lesson,
+    OWN, PartError, RecordedAnswer, Task, Work, seed_of,
 };
 use crate::timeline::{Recording, Setting};
 use crate::what_if::failure_test::FailureTest;
@@ -32,7 +28,7 @@ use crate::what_if::failure_test::FailureTest;
 /// The state of one hand-in's replay.
 #[derive(Debug)]
 pub struct Grading {
-    exercise: ParsedLesson,
+    exercise: Lesson,
     session: Session,
     grade: Grade,
     log: AnswerLog,
@@ -70,8 +66,8 @@ struct Replayed {
 
 impl Grading {
     /// Prepares the grading of a hand-in and its answers.
-    pub(crate) fn of(exercise: &ParsedLesson, attempt: ExerciseAttempt) -> Grading {
-        let ExerciseAttempt { hand, log } = attempt;
+    pub fn of(exercise: &Lesson, attempt: impl Into<ExerciseAttempt>) -> Grading {
+        let ExerciseAttempt { hand, log } = attempt.into();
         let mut session = Session::empty(Page::default(), LabStore::default());
         // An archived version has no hints or solutions, so the current one tells which were opened.
         let details = GradeDetails::new(exercise, &hand, &log);
@@ -146,10 +142,6 @@ impl Grading {
             self.details.add_choices(answers, AnswerValue::Why, why.choices.len(), Some(why.right));
         }
         None
-    }
-    #[doc(hidden)]
-    pub fn go_on(&mut self, events: u64) -> Option<Result<Grade, HandInError>> {
-        self.advance(events)
     }
 
     /// Opens the exercise. In an individual one, the name decides the values and the seed, whatever the hand-in claims.
@@ -374,7 +366,7 @@ fn grade_typed(
 }
 
 /// The lab in which a student's run is watched.
-fn setting(exercise: &ParsedLesson, student: &str) -> Box<Setting> {
+fn setting(exercise: &Lesson, student: &str) -> Box<Setting> {
     let mut setting = match exercise.run.as_ref().and_then(|run| run.setting.clone()) {
         Some(setting) => setting,
         None if exercise.server.is_some() || exercise.starts_empty() => Box::new(Setting {

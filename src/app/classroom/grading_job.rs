@@ -2,7 +2,7 @@
 
 use super::grading::{Grade, GradeDetails, Grading};
 use crate::teach::hand_in::HandInError;
-use crate::teach::{ExerciseAttempt, OWN, ParsedLesson};
+use crate::teach::{ExerciseAttempt, Lesson, OWN};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A grading job: everything that another thread needs to grade one hand-in.
@@ -62,14 +62,8 @@ impl GradingJob {
     }
     pub(crate) fn begin(self) -> Result<Grading, HandInError> {
         let attempt = self.hand?;
-        let exercise =
-            ParsedLesson::parse(OWN, &self.exercise).expect("it was read before it was lent");
+        let exercise = Lesson::parse(OWN, &self.exercise).expect("it was read before it was lent");
         // The hand-in may be for an earlier version, whose digest also gave the student their seed.
         Ok(Grading::of(&exercise.with_digest(&attempt.hand.exercise), attempt))
     }
 }
-
-#[doc(hidden)]
-pub use self::GradingJob as LentPaper;
-#[doc(hidden)]
-pub use self::GradingResult as GradedPaper;

@@ -11,9 +11,9 @@ use crate::app::labs::storage::records::Records;
 use crate::app::labs::store::LabStore;
 use crate::app::lessons::Lessons;
 use crate::model::files::Upload;
-use crate::protocol::internal::teacher::TeacherTab;
 use crate::protocol::page::Dialog;
-use crate::teach::{OWN, ParsedLesson, parse_exercise};
+use crate::protocol::view::teacher::TeacherTab;
+use crate::teach::{Lesson, OWN, parse_exercise};
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
@@ -138,7 +138,7 @@ impl ClassroomHandler<'_> {
     pub(super) fn catalog(&self, saved: &[OwnExercise]) -> Catalog {
         // Trying a corrected exercise as a student regrades nothing.
         let is_separate =
-            |it: &&ParsedLesson| it.replaces().all(|old| saved.iter().all(|own| own.digest != old));
+            |it: &&Lesson| it.replaces().all(|old| saved.iter().all(|own| own.digest != old));
         let given = self.class.named(OWN).filter(is_separate);
         let lang = self.class.loaded_library.as_ref().map(|(lang, _)| *lang);
         let practice = lang.map(crate::teach::drill::templates).unwrap_or_default();

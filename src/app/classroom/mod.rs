@@ -19,17 +19,17 @@ pub mod grading_job;
 pub(crate) mod handler;
 pub(crate) mod labels;
 pub(crate) mod own_exercises;
-pub(crate) mod owner_prompts;
+pub mod owner_prompts;
 pub(crate) mod removal;
 pub mod results;
 mod roster_handler;
-pub(crate) mod roster_upload;
+pub mod roster_upload;
 pub(crate) mod saved_exercise;
 pub(crate) mod saved_gradebooks;
 pub(crate) mod score_replay;
 mod staged;
 pub mod teacher_storage;
-pub(crate) mod view;
+pub mod view;
 
 pub use slotlab_protocol::msg::classroom::{
     ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg,
@@ -41,8 +41,8 @@ use crate::app::effects::BrowserState;
 use crate::app::labs::storage::RecordCopy;
 use crate::app::simulation::ids::LabId;
 use crate::i18n::Lang;
-use crate::protocol::internal::teacher::TeacherTab;
-use crate::teach::{Lesson, ParsedLesson};
+use crate::protocol::view::teacher::TeacherTab;
+use crate::teach::Lesson;
 use gradebook::{DetailRows, Gradebook, Grader};
 use grading_job::{GradingJob, GradingResult};
 use results::ClassMarks;
@@ -55,9 +55,7 @@ const STATE_KEY: &str = "desk";
 #[derive(Debug, Default)]
 pub struct Classroom {
     /// The selected exercise, which is offered for handing out and whose details are shown.
-    pub(crate) chosen: Option<ParsedLesson>,
-    /// The selected exercise as the public `Lesson` type.
-    pub exercise: Option<Lesson>,
+    pub chosen: Option<Lesson>,
     /// The results of the hand-ins for the selected exercise that have been replayed so far.
     pub marks: ClassMarks,
     /// The column by which those results are sorted, and whether the order is reversed.
@@ -121,10 +119,9 @@ impl Classroom {
         }
     }
     /// The selected exercise, if it is one of the teacher's own that this browser has saved.
-    pub(crate) fn chosen_own(&self) -> Option<&ParsedLesson> {
-        let is_kept = |own: &&ParsedLesson| {
-            self.drawer.exercises.iter().any(|kept| kept.digest == own.digest)
-        };
+    pub(crate) fn chosen_own(&self) -> Option<&Lesson> {
+        let is_kept =
+            |own: &&Lesson| self.drawer.exercises.iter().any(|kept| kept.digest == own.digest);
         self.chosen.as_ref().filter(is_kept)
     }
     /// Whether hand-ins are being replayed, or their results are not yet shown and saved.
@@ -150,18 +147,10 @@ impl Classroom {
     pub fn take_grading_job(&mut self) -> Option<GradingJob> {
         self.grader.job_for_worker()
     }
-    #[doc(hidden)]
-    pub fn lend(&mut self) -> Option<GradingJob> {
-        self.take_grading_job()
-    }
     /// Accepts the result of a job from `take_grading_job`. It appears in `marks` once all earlier hand-ins are
     /// graded.
     pub fn finish_grading_job(&mut self, graded: GradingResult) {
         self.grader.finish_job(graded);
-    }
-    #[doc(hidden)]
-    pub fn take_back(&mut self, graded: GradingResult) {
-        self.finish_grading_job(graded)
     }
 
     /// Looks up the chosen exercise and queues what has to be replayed. Call it after every change to the entries,
@@ -172,8 +161,7 @@ impl Classroom {
         let latest = || entries.find_map(|entry| grader.catalog.find(&entry.exercise));
         let chosen = grader.catalog.find(&state.chosen);
         let shown = chosen.or_else(latest);
-        let is_new =
-            |it: &&ParsedLesson| self.chosen.as_ref().is_none_or(|old| old.digest != it.digest);
+        let is_new = |it: &&Lesson| self.chosen.as_ref().is_none_or(|old| old.digest != it.digest);
         if let (None, Some(latest)) = (chosen, shown.filter(is_new)) {
             // Select its assignment. The exercise's own link would give a late student other values, and the solution.
             let has_it = |index: &usize| grader.is_in(Some(*index), &latest.digest);
@@ -181,7 +169,6 @@ impl Classroom {
                 state.assignment.or((0..grader.book.assignments.len()).rfind(has_it));
         }
         self.chosen = shown.cloned();
-        self.exercise = shown.map(ParsedLesson::to_released);
         grader.schedule(self.chosen.as_ref().map(|exercise| exercise.digest.as_str()));
         self.details = self.chosen.as_ref().map(|it| grader.details(it)).unwrap_or_default();
         self.marks = ClassMarks::default();

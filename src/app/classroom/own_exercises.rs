@@ -7,10 +7,10 @@ use super::ExerciseEditorMsg;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Effect;
 use crate::i18n::{Lang, text};
-use crate::protocol::internal::teacher::TeacherTab;
 use crate::protocol::storage::checksum;
+use crate::protocol::view::teacher::TeacherTab;
 use crate::teach::course::own_file_stem;
-use crate::teach::{ParsedLesson, parse_exercise};
+use crate::teach::{Lesson, parse_exercise};
 
 /// The outcome of saving another version of an exercise.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -87,16 +87,16 @@ impl ClassroomHandler<'_> {
     }
 
     /// The saved exercise of which this is another version: it has the same digest, or the same title and start.
-    pub(super) fn earlier_version(&self, new: &ParsedLesson) -> Option<ParsedLesson> {
+    pub(super) fn earlier_version(&self, new: &Lesson) -> Option<Lesson> {
         let saved =
             self.classroom.drawer.exercises.iter().filter_map(|it| parse_exercise(&it.text).ok());
-        let is_version = |old: &ParsedLesson| {
+        let is_version = |old: &Lesson| {
             old.digest == new.digest || (old.title == new.title && old.starts_like(new))
         };
         saved.filter(is_version).max_by_key(|old| old.digest == new.digest)
     }
 
-    pub(super) fn save_exercise(&mut self, new: &ParsedLesson, earlier: Option<&ParsedLesson>) {
+    pub(super) fn save_exercise(&mut self, new: &Lesson, earlier: Option<&Lesson>) {
         let (text, notice) = match earlier {
             None => (new.text.clone(), None),
             Some(old) if old.digest == new.digest => {

@@ -22,13 +22,6 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    pub(super) fn remove_student(&mut self, names: &[String]) {
-        let hand_ins = self.remove_entries(&|_, entry| names.contains(&entry.name));
-        self.classroom.drawer.taken =
-            Some(RemovedWork { title: names.join(", "), text: None, hand_ins });
-        self.cx.effects.push(Effect::Focus("desk-restore"));
-    }
-
     /// Removes what the student in this row submitted. Work that a classmate submitted too stays with the classmate.
     pub(super) fn remove_row(&mut self, row: usize) {
         let owners = self.classroom.grader.owners();

@@ -119,6 +119,3 @@ impl Grade {
         (self.tasks.iter().filter(|task| task.is_solved()).count(), self.tasks.len())
     }
 }
-
-#[doc(hidden)]
-pub use self::GradedHandIn as Marked;

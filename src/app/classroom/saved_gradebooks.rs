@@ -6,7 +6,7 @@ use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Effect;
 use crate::app::labs::storage::RecordKind;
 use crate::primitives::order::Arrange;
-use crate::protocol::internal::submitters_message::SubmittersMessage;
+use crate::protocol::msg::submitters::SubmittersMessage;
 
 pub(super) fn record_id(book: &Gradebook) -> String {
     format!("{:x}", book.id)
@@ -42,7 +42,6 @@ impl ClassroomHandler<'_> {
                 return self.save_roster();
             }
             GradebookMsg::RosterTable(msg) => return self.on_roster(msg),
-            GradebookMsg::RemoveStudent(names) => return self.remove_student(&names),
             GradebookMsg::DismissProblems => {
                 self.classroom.grader.dismiss_unreadable();
                 self.classroom.grader.report = InputReport::default();

@@ -4,7 +4,7 @@ use super::grading::Grading;
 use crate::app::lessons::StudentAttempt;
 use crate::primitives::order::Gather;
 use crate::teach::hand_in::HandInError;
-use crate::teach::{AnswerLog, ExerciseAttempt, HandIn, ParsedLesson};
+use crate::teach::{AnswerLog, ExerciseAttempt, HandIn, Lesson};
 
 /// The replay that verifies the score of a shared solution.
 #[derive(Debug)]
@@ -19,7 +19,7 @@ pub(crate) struct ReplayedSolution {
 }
 
 impl ScoreReplay {
-    pub(crate) fn new(lesson: &ParsedLesson, hand: HandIn) -> ScoreReplay {
+    pub(crate) fn new(lesson: &Lesson, hand: HandIn) -> ScoreReplay {
         let hand = HandIn { seed: lesson.seed.unwrap_or(hand.seed), ..hand };
         ScoreReplay(Box::new(Grading::of(lesson, ExerciseAttempt::new(hand, AnswerLog::default()))))
     }
@@ -37,7 +37,7 @@ impl ScoreReplay {
 
 /// An attempt with the results that a replay of its work gives.
 pub(crate) fn regraded(
-    exercise: &ParsedLesson,
+    exercise: &Lesson,
     given: StudentAttempt,
 ) -> Result<StudentAttempt, HandInError> {
     /// Nothing waits for a frame here, so this only bounds the overshoot of the event limit.

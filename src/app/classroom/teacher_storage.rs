@@ -9,7 +9,7 @@ use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::{BrowserState, Effect};
 use crate::app::labs::storage::{RecordKind, SavedRecord};
 use crate::primitives::from_json;
-use crate::teach::{OWN, ParsedLesson};
+use crate::teach::{Lesson, OWN};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -41,10 +41,7 @@ pub struct RemovedWork {
 }
 
 impl RemovedWork {
-    pub(crate) fn of(
-        exercise: Option<&ParsedLesson>,
-        hand_ins: Vec<(String, String)>,
-    ) -> RemovedWork {
+    pub(crate) fn of(exercise: Option<&Lesson>, hand_ins: Vec<(String, String)>) -> RemovedWork {
         let title = exercise.map(|own| own.title.clone()).unwrap_or_default();
         let text = exercise.filter(|own| own.id == OWN).map(|own| own.text.clone());
         RemovedWork { title, text, hand_ins }
@@ -113,8 +110,8 @@ impl ClassroomHandler<'_> {
     }
 
     /// Saves an exercise, in one write with the removal of the version with the digest `earlier`.
-    pub(super) fn keep_exercise(&mut self, lesson: &ParsedLesson, earlier: Option<&str>) {
-        let ParsedLesson { digest, title, text, .. } = lesson.clone();
+    pub(super) fn keep_exercise(&mut self, lesson: &Lesson, earlier: Option<&str>) {
+        let Lesson { digest, title, text, .. } = lesson.clone();
         self.stage_exercise(&lesson.digest, Some(OwnExercise { digest, title, text }), earlier);
     }
 
@@ -143,8 +140,3 @@ impl ExerciseDraft {
 pub(crate) fn noted<T: DeserializeOwned + Default>(kept: &BrowserState, key: &str) -> T {
     kept.noted.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
 }
-
-#[doc(hidden)]
-pub use self::RemovedWork as TakenAway;
-#[doc(hidden)]
-pub use self::TeacherStorage as Drawer;

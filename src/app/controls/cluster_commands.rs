@@ -1,6 +1,5 @@
 //! The `redis-cli` commands with which the controls change a cluster's layout. They run on the host.
 
-use super::key_form;
 use crate::app::context::Context;
 use crate::app::simulation::console::shell::{self, LineEffect};
 use crate::app::simulation::run::host_access::{login_options, shell_to};
@@ -98,7 +97,7 @@ pub(crate) fn migrate(
 /// Quotes arbitrary bytes as one word of `redis-cli`'s input.
 pub(crate) fn word(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
-        Ok(text) if !text.contains(char::is_control) => key_form::quote_argument(text),
+        Ok(text) if !text.contains(char::is_control) => quote_argument(text),
         _ => {
             let mut escaped = Vec::new();
             quoted(bytes, &mut escaped);
@@ -150,4 +149,14 @@ pub(crate) fn wait_until(cx: &mut Context<'_>, holds: impl Fn(&World) -> bool) -
     }
     cx.playback.director.follow(0, run.beats());
     holds(run.world()).then_some(())
+}
+
+/// Formats `text` as one `redis-cli` argument, quoting it if it is empty or contains spaces or quotes.
+pub(super) fn quote_argument(text: &str) -> String {
+    let plain = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+    if !text.is_empty() && (text.bytes().all(plain) || text.chars().all(char::is_alphanumeric)) {
+        return text.to_owned();
+    }
+    let escaped = text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
+    format!("\"{escaped}\"")
 }

@@ -1,7 +1,6 @@
 //! Handling of the stage's controls: the node menu, slot selection and partitions.
 
 use crate::app::context::Context;
-use crate::app::controls::key_form::KeysForm;
 use crate::app::controls::partition_draft::{PartitionDraft, shard};
 use crate::app::controls::slot_migration::{Arrival, SlotMigration};
 use crate::app::controls::slot_selection;
@@ -36,7 +35,7 @@ pub(crate) struct ControlsHandler<'a> {
     pub(crate) migration: &'a mut Option<SlotMigration>,
     /// A node of the shard that is expanded on the stage.
     pub(crate) unfolded: &'a mut Option<ContainerIx>,
-    pub(crate) keys: &'a mut KeysForm,
+    pub(crate) open_key: &'a mut Option<String>,
     pub(crate) cx: Context<'a>,
 }
 

@@ -5,8 +5,6 @@
 //! node is in `controls::view::node_actions`.
 
 use super::cluster_commands;
-use super::key_form;
-use super::key_form::KeysMsg;
 use super::slot_migration::{MoveStep, SlotMigration};
 use crate::app::controls::failures::active;
 use crate::app::controls::handler::{ControlsHandler, ControlsRequest};
@@ -17,6 +15,7 @@ use crate::app::simulation::console::terminal::Foreground;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::keys::KeysMsg;
 use crate::protocol::page::InspectorTab;
 use crate::sim::{Action, Place};
 
@@ -127,31 +126,19 @@ impl ControlsHandler<'_> {
         self.cx.act(Action::RunJob { at: Place::Host, argv, stdin: None });
     }
 
-    /// Handles a message of the key form. A single command is returned, to be typed into the console. Several commands
-    /// are piped into `redis-cli -c`.
+    /// Returns the command to type into the console, if there is one.
     fn keys_action(&mut self, action: KeysMsg) -> Option<String> {
-        self.keys.fill(&action);
         match action {
-            KeysMsg::Send => return self.write_keys(),
-            KeysMsg::Delete(key) => return Some(format!("del {}", key_form::quote_argument(&key))),
-            KeysMsg::Open(Some(key)) => self.inspect_key(&key),
-            KeysMsg::Name(_)
-            | KeysMsg::Value(_)
-            | KeysMsg::Count(_)
-            | KeysMsg::Spread(_)
-            | KeysMsg::Open(None) => {}
+            KeysMsg::Delete(key) => {
+                self.open_key.take_if(|open| *open == key);
+                Some(format!("del {}", cluster_commands::quote_argument(&key)))
+            }
+            KeysMsg::Open(key) => {
+                key.iter().for_each(|key| self.inspect_key(key));
+                *self.open_key = key;
+                None
+            }
         }
-        None
-    }
-
-    fn write_keys(&mut self) -> Option<String> {
-        let mut commands = self.keys.commands();
-        if commands.len() <= 1 {
-            return commands.pop();
-        }
-        let (door, _) = self.cx.run.as_ref()?.world().nodes().next()?;
-        self.cx.pipe(door, commands.join("\n") + "\n");
-        None
     }
 
     /// Opens the inspector's Keys tab, and selects the master that holds `key` unless the selected node has it.

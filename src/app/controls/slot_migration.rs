@@ -277,6 +277,3 @@ fn piped(
         END,
     ]
 }
-
-#[doc(hidden)]
-pub use self::SlotMigration as Moving;

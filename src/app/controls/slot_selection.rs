@@ -120,13 +120,6 @@ pub fn eligible_targets(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
     all.filter(|ix| takes(ix) && runs(from)).collect()
 }
 
-#[doc(hidden)]
-pub use self::DEFAULT_SELECTION_SIZE as PIECE;
-#[doc(hidden)]
-pub use self::SlotSelection as Handful;
-#[doc(hidden)]
-pub use self::eligible_targets as takers;
-
 #[cfg(test)]
 mod tests {
     use super::*;

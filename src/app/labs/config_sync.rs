@@ -128,9 +128,6 @@ impl Change<'_> {
     }
 }
 
-#[doc(hidden)]
-pub use self::ConfigSync as EditSpread;
-
 #[cfg(test)]
 mod tests {
     use super::changes;

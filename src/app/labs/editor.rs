@@ -2,16 +2,14 @@
 //!
 //! Invariant: edited text is always kept, even if the file cannot be parsed.
 
-#[doc(hidden)]
-pub use slotlab_protocol::msg::lab::Change;
 pub use slotlab_protocol::msg::lab::FileChange;
 
 pub use crate::app::simulation::run::seed::SEED;
 
+use crate::compose::diagnostic::LoadedProject;
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
 use crate::i18n::Lang;
-use crate::internal::diagnostic::LoadedProject;
 use crate::model::Spec;
 use crate::model::spec::ContainerIx;
 use crate::server_names;

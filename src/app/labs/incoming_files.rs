@@ -4,9 +4,9 @@
 //! lacks a file of that name. Files that arrived before their Compose file are added once it arrives.
 
 use crate::app::labs::editor::Workbench;
+use crate::compose::diagnostic::{Diagnostic, LoadedProject};
 use crate::compose::lab::LAB_FILE;
 use crate::compose::{Code, Files, Remark};
-use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 
 /// The path of the missing file that a diagnostic reports, if it reports one.
 pub fn missing(diagnostic: &Remark) -> Option<String> {

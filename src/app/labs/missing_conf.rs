@@ -3,8 +3,8 @@
 
 use super::editor::Workbench;
 use super::incoming_files::missing;
+use crate::compose::diagnostic::{Diagnostic, LoadedProject};
 use crate::compose::{Code, Files, Reading};
-use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 use crate::model::Spec;
 use crate::model::spec::{Container, Program};
 

@@ -274,6 +274,3 @@ impl LabStore {
         true
     }
 }
-
-#[doc(hidden)]
-pub use self::{LabStore as Shelf, LabStoreMsg as ShelfMsg};

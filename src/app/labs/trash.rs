@@ -44,6 +44,3 @@ impl Trash {
         MAX_LABS < self.0.len()
     }
 }
-
-#[doc(hidden)]
-pub use self::Trash as Bin;

@@ -12,7 +12,7 @@ use crate::teach::course::CourseStep;
 pub(crate) use crate::teach::points::tasks;
 use crate::teach::points::{assignment_score, exact_percent, exercise_score};
 use crate::teach::{
-    ExerciseAttempt, HandIn, Handout, Homework, LessonError, OWN, ParsedLesson, Submission,
+    ExerciseAttempt, HandIn, Handout, Homework, Lesson, LessonError, OWN, Submission,
     parse_exercise,
 };
 
@@ -51,7 +51,7 @@ pub(crate) struct OpenAssignment {
 pub(crate) struct AssignedExercise {
     pub(crate) handout: Handout,
     /// The result of parsing the exercise's file, or `None` for a built-in lesson.
-    file: Option<Result<ParsedLesson, LessonError>>,
+    file: Option<Result<Lesson, LessonError>>,
     /// The student's saved work, as it was when the list or the hand-in was last shown.
     pub(crate) attempt: Option<StudentAttempt>,
 }
@@ -86,19 +86,19 @@ impl OpenAssignment {
     }
     /// The tag that separates work in this assignment from other work on the lesson, and seeds its individual values.
     /// Empty if the work is not kept separately.
-    pub(crate) fn variant(&self, lesson: &ParsedLesson) -> String {
+    pub(crate) fn variant(&self, lesson: &Lesson) -> String {
         let is_separate = self.id != 0 && (self.has_points || lesson.is_individual());
         if is_separate { self.id.to_string() } else { String::new() }
     }
     /// Whether an attempt belongs to this lesson and has this assignment's variant.
-    pub(crate) fn matches(&self, lesson: &ParsedLesson, given: &StudentAttempt) -> bool {
+    pub(crate) fn matches(&self, lesson: &Lesson, given: &StudentAttempt) -> bool {
         lesson.digest == given.hand.exercise && self.variant(lesson) == given.log.variant
     }
     /// The score with the attempt that `attempt_at` gives for each exercise and its index; None without a task.
     pub(crate) fn percent<'a>(
         &self,
         class: &Lessons,
-        attempt_at: impl Fn(usize, &ParsedLesson) -> Option<&'a StudentAttempt>,
+        attempt_at: impl Fn(usize, &Lesson) -> Option<&'a StudentAttempt>,
     ) -> Option<usize> {
         assignment_score(self.exercises.iter().enumerate().filter_map(|(nth, assigned)| {
             let Ok(lesson) = assigned.lesson(class) else { return Some(None) };
@@ -124,7 +124,7 @@ impl AssignedExercise {
     pub(crate) fn lesson<'a>(
         &'a self,
         class: &'a Lessons,
-    ) -> Result<&'a ParsedLesson, UnavailableExercise<'a>> {
+    ) -> Result<&'a Lesson, UnavailableExercise<'a>> {
         if let Some(file) = &self.file {
             return file.as_ref().map_err(UnavailableExercise::BadFile);
         }
@@ -133,11 +133,11 @@ impl AssignedExercise {
         found.ok_or(UnavailableExercise::UnknownLesson(id))
     }
     /// How many of the lesson's tasks are solved, and how many it has.
-    pub(crate) fn score(&self, lesson: &ParsedLesson) -> (usize, usize) {
+    pub(crate) fn score(&self, lesson: &Lesson) -> (usize, usize) {
         exercise_score(lesson, self.attempt.as_ref().map_or(&[], |it| &it.solved), None)
     }
     /// Whether the exercise is complete. A lesson without tasks only has to be read to its end.
-    pub(crate) fn is_finished(&self, lesson: &ParsedLesson) -> bool {
+    pub(crate) fn is_finished(&self, lesson: &Lesson) -> bool {
         match self.score(lesson) {
             (_, 0) => self.attempt.as_ref().is_some_and(|attempt| attempt.was_at_end),
             (solved, of) => solved == of,
@@ -219,7 +219,7 @@ impl<'a> LessonState<'a> {
     }
 
     /// The first unfinished exercise after the open one, wrapping around.
-    pub(crate) fn next_assigned(self) -> Option<(usize, &'a ParsedLesson)> {
+    pub(crate) fn next_assigned(self) -> Option<(usize, &'a Lesson)> {
         let (open, given) = (self.assigned_position()?, self.given()?);
         let exercises = &self.class.assignment.as_ref()?.exercises;
         (open + 1..exercises.len()).chain(0..open).find_map(|nth| {

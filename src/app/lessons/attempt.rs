@@ -12,7 +12,7 @@ use crate::teach::omitted::AnswerVerdict;
 use crate::teach::points::AttemptPoints;
 use crate::teach::question::TypedQuestion;
 use crate::teach::{
-    AnswerLog, ExerciseAttempt, HandIn, Handout, OWN, ParsedLesson, Task, Work, parse_exercise,
+    AnswerLog, ExerciseAttempt, HandIn, Handout, Lesson, OWN, Task, Work, parse_exercise,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -66,7 +66,7 @@ impl StudentAttempt {
         self.solved.contains(&part)
     }
     /// Whether a task is solved, or can no longer be solved although the student has done all of it.
-    pub(crate) fn has_finished(&self, lesson: &ParsedLesson, part: usize) -> bool {
+    pub(crate) fn has_finished(&self, lesson: &Lesson, part: usize) -> bool {
         let tries = |question| {
             self.log.typed(part, question).count() + self.log.omitted.tries(part, question).0
         };
@@ -222,13 +222,10 @@ impl super::Lessons {
         self.at.as_ref().is_some_and(|at| at.id == OWN)
     }
     /// The exercise that was handed out and not started yet, once its lesson is loaded.
-    pub(crate) fn offered_lesson(&self) -> Option<&ParsedLesson> {
+    pub fn offered_lesson(&self) -> Option<&Lesson> {
         match self.offered.as_ref()? {
             Handout::Known(id) => self.assigned(id),
             Handout::File(_) => self.offered_file.as_ref(),
         }
     }
 }
-
-#[doc(hidden)]
-pub use self::StudentAttempt as Given;

@@ -9,7 +9,7 @@ use crate::app::simulation::ids::LabId;
 use crate::primitives::order::Arrange;
 use crate::protocol::msg::course::CourseMsg;
 use crate::teach::course::{CourseStep, step_name};
-use crate::teach::{ParsedLesson, ParsedPart, Piece, Task};
+use crate::teach::{Lesson, Part, Piece, Task};
 
 /// The step or screen to open, as requested by a button or a URL.
 #[derive(Clone, PartialEq, Debug)]
@@ -55,11 +55,11 @@ pub(crate) struct CourseState {
     recorded: Option<(LabId, usize, bool)>,
 }
 
-fn has_why(part: &ParsedPart) -> bool {
+fn has_why(part: &Part) -> bool {
     part.before.iter().chain(&part.after).any(|piece| matches!(piece, Piece::Why(_)))
 }
 
-fn asks_nothing(part: &ParsedPart) -> bool {
+fn asks_nothing(part: &Part) -> bool {
     part.task == Task::Read && !has_why(part)
 }
 
@@ -103,7 +103,7 @@ impl Lessons {
     }
 
     /// The part at which a lesson or an excerpt opens.
-    pub(crate) fn part_to_continue(&self, lesson: &ParsedLesson) -> usize {
+    pub(crate) fn part_to_continue(&self, lesson: &Lesson) -> usize {
         if !lesson.is_excerpt() && lesson.challenge.is_none() {
             return self.progress.of(&lesson.id).map_or(0, LessonProgress::next_part);
         }
@@ -112,20 +112,20 @@ impl Lessons {
     }
 
     /// The lessons, exercises and challenges that the Learn page lists, each with the index of its chapter.
-    pub(crate) fn listed(&self) -> impl Iterator<Item = (usize, &ParsedLesson)> {
+    pub(crate) fn listed(&self) -> impl Iterator<Item = (usize, &Lesson)> {
         let chapters = self.course.chapters.iter().enumerate();
         let ids = chapters.flat_map(|(index, it)| it.library.iter().map(move |id| (index, id)));
         ids.filter_map(|(index, id)| Some((index, self.library().iter().find(|it| it.id == *id)?)))
     }
 
     /// The lessons that the search covers: the listed ones, and any others that explain an error message.
-    pub(crate) fn searchable(&self) -> impl Iterator<Item = &ParsedLesson> {
+    pub(crate) fn searchable(&self) -> impl Iterator<Item = &Lesson> {
         let is_listed = |id: &String| self.course.chapters.iter().any(|it| it.library.contains(id));
         self.library().iter().filter(move |it| !it.symptoms.is_empty() || is_listed(&it.id))
     }
 
     /// The listed challenges, by their numbers.
-    pub(crate) fn challenges(&self) -> Vec<&ParsedLesson> {
+    pub(crate) fn challenges(&self) -> Vec<&Lesson> {
         let mut all: Vec<_> =
             self.listed().map(|it| it.1).filter(|it| it.challenge.is_some()).collect();
         all.arrange_by(|it| it.order);
@@ -142,14 +142,8 @@ impl Lessons {
         self.course.steps().filter(is_editable).last()
     }
 
-    /// Whether the learner has been at the course's last step.
-    pub(crate) fn has_reached_end(&self) -> bool {
-        let last = self.course.steps().last().and_then(|at| self.course.name_of(at));
-        last.is_some_and(|name| self.saved_progress.steps.contains_key(&name))
-    }
-
     /// The next lesson of the library that is not done, or the next unsolved challenge, wrapping around.
-    pub(crate) fn lesson_after(&self, id: &str) -> Option<&ParsedLesson> {
+    pub(crate) fn lesson_after(&self, id: &str) -> Option<&Lesson> {
         let lesson = self.library().iter().find(|it| it.id == id)?;
         if lesson.challenge.is_some() {
             let others = self.challenges().into_iter().filter(|it| it.id != id);
@@ -215,7 +209,7 @@ impl LessonHandler<'_> {
         self.class.refresh_progress();
         let class = &*self.class;
         let lesson = class.named(class.course.part(step)?.0.source_id())?;
-        let is_done = |part: &ParsedPart| {
+        let is_done = |part: &Part| {
             class
                 .saved_progress
                 .steps

@@ -6,10 +6,10 @@
 use crate::app::effects::{BrowserState, Effect, Effects};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
-use crate::internal::traffic::is_adding_keys;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Gather;
 use crate::primitives::{Slot, Time};
+use crate::sim::client::application::keys::is_adding_keys;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::story::{Fault, Story, StoryOutcome};
 use std::collections::BTreeSet;

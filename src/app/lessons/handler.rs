@@ -12,7 +12,7 @@ use crate::i18n::Lang;
 use crate::primitives::Millis;
 use crate::teach::library::{LessonLibrary, course_files};
 use crate::teach::question::names::ServerNames;
-use crate::teach::{AnswerLog, Cached, ExpectedAnswer, ParsedLesson, Task, bundled_files};
+use crate::teach::{AnswerLog, ExpectedAnswer, Lesson, Task, bundled_files};
 use crate::timeline::BranchId;
 
 /// Mutable access to the lesson state. Its methods for progress and attempts are in the modules of those names.
@@ -62,7 +62,6 @@ impl LessonHandler<'_> {
         let LessonLibrary { lessons, course, retired } = LessonLibrary::parse(bundled_files(text));
         (self.class.course, self.class.retired) = (course, retired);
         self.class.course_files = course_files(text);
-        self.class.released_library = Cached::default();
         self.class.loaded_library = Some((lang, lessons));
         self.class.refresh_progress();
         self.class.reinstantiate();
@@ -75,7 +74,7 @@ impl LessonHandler<'_> {
     }
 
     /// Makes the moment at the cursor the beginning of a part.
-    pub(crate) fn begin_part(&mut self, lesson: &ParsedLesson, part: usize) -> Option<PartPhase> {
+    pub(crate) fn begin_part(&mut self, lesson: &Lesson, part: usize) -> Option<PartPhase> {
         if let Some(given) = self.attempt_mut() {
             given.part = part;
         }

@@ -2,7 +2,7 @@
 
 use super::{Lessons, StudentAttempt};
 use crate::teach::values::SAMPLE;
-use crate::teach::{LessonError, ParsedLesson};
+use crate::teach::{Lesson, LessonError};
 use serde::{Deserialize, Serialize};
 
 /// The student's name and the variant from which the values are derived.
@@ -20,7 +20,7 @@ impl Lessons {
         id: &str,
         given: Option<&StudentAttempt>,
         is_presented: bool,
-    ) -> Option<Result<(ParsedLesson, Option<ValueSource>), LessonError>> {
+    ) -> Option<Result<(Lesson, Option<ValueSource>), LessonError>> {
         let template = self.named(id)?;
         if !template.is_individual() {
             return Some(Ok((template.clone(), None)));

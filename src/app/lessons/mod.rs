@@ -33,12 +33,10 @@ pub(crate) mod saved_progress;
 pub(crate) mod scoring;
 pub(crate) mod screen;
 mod settling;
-pub(crate) mod view;
+pub mod view;
 
 pub use slotlab_protocol::msg::class::ClassMsg;
 
-#[doc(hidden)]
-pub use attempt::Given;
 pub use attempt::StudentAttempt;
 pub use presentation::Presented;
 pub use progress::{LessonProgress, Progress};
@@ -52,8 +50,7 @@ use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::{
-    AnswerLog, Cached, CheckContext, Course, ExpectedAnswer, Handout, Lesson, LessonError, OWN,
-    ParsedLesson, PartError,
+    AnswerLog, CheckContext, Course, ExpectedAnswer, Handout, Lesson, LessonError, OWN, PartError,
 };
 use crate::timeline::BranchId;
 use crate::what_if::survival;
@@ -65,14 +62,13 @@ use std::collections::BTreeMap;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Lessons {
     /// The language and the lessons of the loaded library, in order.
-    pub(crate) loaded_library: Option<(Lang, Vec<ParsedLesson>)>,
+    pub(crate) loaded_library: Option<(Lang, Vec<Lesson>)>,
     /// The course in that language; without chapters until it is loaded.
     pub(crate) course: Course,
     /// The name and text of the course and of each built-in class.
     pub(crate) course_files: Vec<(String, String)>,
     /// The editions and excerpts that only earlier assignments name.
-    retired: Vec<ParsedLesson>,
-    pub(crate) released_library: Cached<Vec<Lesson>>,
+    retired: Vec<Lesson>,
     pub(crate) course_state: course_progress::CourseState,
     /// The host's name for the student's attempt, from which newly begun exercises draw their values.
     pub(crate) draw: String,
@@ -85,8 +81,6 @@ pub struct Lessons {
     /// The learner's progress in each lesson, by part index. It is derived from the saved progress, which uses part
     /// names.
     pub progress: Progress,
-    /// `progress` as it was derived, to notice when a program changes that public field.
-    derived_progress: Progress,
     saved_progress: saved_progress::SavedProgress,
     /// The number of entries that an imported progress file changed. Cleared by the next search.
     pub came: Option<usize>,
@@ -95,7 +89,7 @@ pub struct Lessons {
     /// The open lesson and the learner's position in it.
     pub at: Option<ActiveLesson>,
     /// The open lesson instantiated with the learner's own values, if it is an individual exercise.
-    pub(crate) instantiated: Option<ParsedLesson>,
+    pub(crate) instantiated: Option<Lesson>,
     pub(crate) screen: screen::ScreenState,
     pub(crate) presentation: Option<Box<presentation::Presentation>>,
     /// The class or assignment that was presented last in this browser.
@@ -103,7 +97,7 @@ pub struct Lessons {
     /// The error from a line of the lesson's script that failed, which is a mistake by the lesson's author.
     pub trouble: Option<String>,
     /// An exercise that was supplied as a file instead of being built in.
-    pub(crate) custom_exercise: Option<ParsedLesson>,
+    pub(crate) custom_exercise: Option<Lesson>,
     /// The parse error of that exercise file, if it is invalid.
     pub flaw: Option<LessonError>,
     /// Whether the lesson runs without a viewer, as when a hand-in is replayed.
@@ -112,7 +106,7 @@ pub struct Lessons {
     pub offered: Option<Handout>,
     /// The parsed file of `offered`, if it has one. It is separate from `custom_exercise`, which may be an exercise
     /// that is still open.
-    pub(crate) offered_file: Option<ParsedLesson>,
+    pub(crate) offered_file: Option<Lesson>,
     /// The assignment that was opened last.
     pub(crate) assignment: Option<assignment::OpenAssignment>,
     /// Why the assignment link that was just opened cannot be read.
@@ -293,19 +287,19 @@ impl Lessons {
         self.last_presentation = SavedPresentation::restore(kept);
     }
     /// The lessons, in order. Empty until they are loaded.
-    pub(crate) fn library(&self) -> &[ParsedLesson] {
+    pub fn library(&self) -> &[Lesson] {
         self.loaded_library.as_ref().map_or(&[], |(_, lessons)| lessons)
     }
     /// The lessons, the excerpts of the course, and the earlier editions of both.
-    pub(crate) fn built_in(&self) -> impl Iterator<Item = &ParsedLesson> {
+    pub(crate) fn built_in(&self) -> impl Iterator<Item = &Lesson> {
         self.library().iter().chain(&self.course.excerpts).chain(&self.retired)
     }
-    /// The exercise that an assignment or a link means by this [key](ParsedLesson::key).
-    pub(crate) fn assigned(&self, key: &str) -> Option<&ParsedLesson> {
+    /// The exercise that an assignment or a link means by this [key](Lesson::key).
+    pub(crate) fn assigned(&self, key: &str) -> Option<&Lesson> {
         self.built_in().find(|lesson| lesson.key() == key).or_else(|| self.named(key))
     }
     /// The lesson, or the excerpt of the course, with this name.
-    pub(crate) fn named(&self, id: &str) -> Option<&ParsedLesson> {
+    pub fn named(&self, id: &str) -> Option<&Lesson> {
         if id == OWN {
             return self.custom_exercise.as_ref();
         }
@@ -315,7 +309,7 @@ impl Lessons {
             .or_else(|| self.presentation.as_ref()?.deck.lessons.iter().find(|it| it.id == id))
     }
     /// The open lesson and the learner's state in it.
-    pub(crate) fn open_lesson(&self) -> Option<(&ParsedLesson, &ActiveLesson)> {
+    pub fn open_lesson(&self) -> Option<(&Lesson, &ActiveLesson)> {
         let at = self.at.as_ref()?;
         let lesson =
             if at.values.is_some() { self.instantiated.as_ref() } else { self.named(&at.id) };
@@ -334,10 +328,6 @@ impl PredictionRun {
     /// The timeline branch in which the prediction was simulated.
     pub fn branch_id(&self) -> BranchId {
         self.lane
-    }
-    #[doc(hidden)]
-    pub fn lane(&self) -> BranchId {
-        self.branch_id()
     }
 }
 
@@ -416,10 +406,3 @@ pub(crate) fn with_check_context<T>(
         name: &name,
     })
 }
-
-#[doc(hidden)]
-pub use self::ActiveLesson as Attended;
-#[doc(hidden)]
-pub use self::Lessons as Class;
-#[doc(hidden)]
-pub use self::PredictionRun as Seeing;

@@ -7,7 +7,7 @@ use super::query::LessonState;
 use super::{Begin, PartPhase, StudentAttempt, with_check_context};
 use crate::app::simulation::run::Run;
 use crate::teach::points::{AttemptPoints, PartPoints, Points, exercise_score};
-use crate::teach::{CheckContext, ParsedLesson, ParsedPart, Task, Work};
+use crate::teach::{CheckContext, Lesson, Part, Task, Work};
 
 /// The seconds after the start of a part at which its untouched cluster is checked.
 const UNAIDED_SECONDS: [u64; 8] = [0, 1, 2, 4, 8, 16, 32, 64];
@@ -15,14 +15,14 @@ const UNAIDED_SECONDS: [u64; 8] = [0, 1, 2, 4, 8, 16, 32, 64];
 const MAX_UNAIDED_EVENTS: u64 = 200_000;
 
 /// Whether each goal holds, followed by the same for each condition.
-fn reached(part: &ParsedPart, seen: &CheckContext<'_>, survives: bool) -> Vec<bool> {
+fn reached(part: &Part, seen: &CheckContext<'_>, survives: bool) -> Vec<bool> {
     let Task::Exercise(exercise) = &part.task else { return Vec::new() };
     let goals = exercise.goals.iter().map(|(_, check)| check.holds(seen));
     goals.chain(part.conditions().map(|it| it.holds(seen, survives))).collect()
 }
 
 /// Whether each goal and condition holds without any action, at the start of the part or after merely waiting.
-fn unaided(part: &ParsedPart, run: &Run, begin: Begin) -> Vec<bool> {
+fn unaided(part: &Part, run: &Run, begin: Begin) -> Vec<bool> {
     let (mut run, mut events) = (run.duplicate(), MAX_UNAIDED_EVENTS);
     run.rewind_to_mark(&begin.mark);
     run.refresh_derived_state();
@@ -38,7 +38,7 @@ impl AttemptPoints {
     #[inline(never)]
     pub(crate) fn assess(
         &mut self,
-        (lesson, index): (&ParsedLesson, usize),
+        (lesson, index): (&Lesson, usize),
         run: &Run,
         begin: Begin,
         known: PartPoints,
@@ -67,7 +67,7 @@ impl AttemptPoints {
 
 impl StudentAttempt {
     /// The points of this attempt, or its solved tasks if its assignment gives none.
-    pub(crate) fn score(&self, lesson: &ParsedLesson) -> Points {
+    pub(crate) fn score(&self, lesson: &Lesson) -> Points {
         exercise_score(lesson, &self.solved, self.log.has_points.then_some(&self.points))
     }
 }

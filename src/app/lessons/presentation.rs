@@ -9,7 +9,7 @@ pub(crate) mod saved;
 
 use super::Lessons;
 use crate::primitives::Time;
-use crate::protocol::internal::presentation::{Countdown, TimerAction};
+use crate::protocol::view::presentation::{Countdown, TimerAction};
 use deck::{Deck, Slide, SlideKind};
 use saved::{Ballot, Cursor, Round, SavedPresentation};
 use std::collections::BTreeMap;

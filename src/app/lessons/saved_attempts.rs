@@ -8,7 +8,7 @@ use crate::app::labs::storage::{RecordKind, SavedRecord, data};
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::protocol::storage::checksum;
-use crate::teach::ParsedLesson;
+use crate::teach::Lesson;
 use std::cmp::Reverse;
 
 /// The id under which Slotlab 0.1.0 saved its one attempt.
@@ -101,7 +101,7 @@ impl StudentAttempt {
 
 impl LessonState<'_> {
     /// Whether this student has saved work on any version of the exercise.
-    pub(crate) fn has_attempt(self, name: &str, exercise: &ParsedLesson) -> bool {
+    pub(crate) fn has_attempt(self, name: &str, exercise: &Lesson) -> bool {
         let copies = self.storage.copies(RecordKind::Attempt);
         let assignment = self.class.assignment.as_ref().filter(|_| self.class.offered.is_none());
         let variant = assignment.map(|it| it.variant(exercise)).unwrap_or_default();

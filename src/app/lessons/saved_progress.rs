@@ -310,17 +310,6 @@ impl Lessons {
         for (index, names) in chapters.iter().enumerate() {
             progress.0.extend(chapter(&steps, names).map(|it| (chapter_key(index), it)));
         }
-        self.derived_progress.clone_from(&progress);
         self.progress = progress;
-    }
-
-    /// Imports changes that external code has made to the public field `progress`.
-    pub(crate) fn adopt_released_progress(&mut self) {
-        if self.progress != self.derived_progress {
-            let results = std::mem::take(&mut self.saved_progress.results);
-            self.saved_progress =
-                SavedProgress { results, ..SavedProgress::migrate(self.progress.clone()) };
-            self.refresh_progress();
-        }
     }
 }

@@ -9,7 +9,7 @@ use crate::app::controls::nodes::cluster::{self, Blocker};
 use crate::app::effects::Effect;
 use crate::app::simulation::run::operations::sample::open_transfers;
 use crate::script::fingerprint;
-use crate::teach::{HandIn, ParsedPart, Work};
+use crate::teach::{HandIn, Part, Work};
 use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 
@@ -30,7 +30,7 @@ pub(crate) struct SolvedTry {
 }
 
 impl<'a> LessonState<'a> {
-    pub(crate) fn part(self) -> Option<&'a ParsedPart> {
+    pub(crate) fn part(self) -> Option<&'a Part> {
         let (lesson, at) = self.class.open_lesson()?;
         lesson.parts.get(at.part)
     }

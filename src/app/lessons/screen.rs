@@ -3,8 +3,8 @@
 use super::{Lessons, PartPhase};
 use crate::app::labs::store::LabStore;
 use crate::app::simulation::ids::{LabId, RunRef};
-use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::page::StageKind;
+use crate::protocol::view::bar::ControlTab;
 use crate::teach::part_view::{Control, Detail, Pace, PartView};
 use crate::teach::{Task, Why};
 

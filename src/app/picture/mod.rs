@@ -2,4 +2,4 @@
 
 pub(crate) mod diagrams;
 pub(crate) mod navigation;
-pub(crate) mod stage;
+pub mod stage;

@@ -3,7 +3,7 @@
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::compose::Caller;
-use crate::internal::pins::Pins;
+use crate::pins::Pins;
 
 /// Restarts the run with `pins` and repeats its actions so far, such as the article's `script`. A shared run, or one
 /// without containers, is not restarted: the pins are applied as a new action.

@@ -4,8 +4,8 @@ use super::screen;
 use crate::app::controls::playground::Playground;
 use crate::app::effects::BrowserState;
 use crate::app::{Notice, Session};
-use crate::protocol::internal::bar::{BarMessage, ControlTab, PanelPlacement};
 use crate::protocol::page::{Panels, StageKind, Topic};
+use crate::protocol::view::bar::{BarMessage, ControlTab, PanelPlacement};
 use crate::protocol::view::navigation::SideTab;
 
 pub(super) fn restore(session: &mut Session, kept: &BrowserState) {

@@ -1,6 +1,7 @@
 //! Runs the commands of an embedding article's code blocks in the shell or redis-cli that their prompt names, and
 //! writes the article's files.
 
+use crate::action::mount_files;
 use crate::app::Session;
 use crate::app::simulation::console::pasted_lines::{Command, Reader};
 use crate::app::simulation::console::shell::command::{is_docker, is_for_a_shell};
@@ -8,7 +9,6 @@ use crate::app::simulation::console::shell::{address, availability, suggest};
 use crate::app::simulation::console::terminal::Foreground;
 use crate::app::simulation::run::Run;
 use crate::compose::{HOME, stored_path};
-use crate::internal::action::mount_files;
 use crate::model::files::clean;
 use crate::model::spec::ContainerIx;
 use crate::node::commands;

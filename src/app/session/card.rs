@@ -3,12 +3,12 @@
 use crate::app::Session;
 use crate::app::controls::playground::CardState;
 use crate::app::simulation::run::Run;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::card::CardMessage;
-use crate::protocol::internal::diagnosis::DiagnosisMessage;
-use crate::protocol::internal::nodes::NodesMessage;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::page::ConsoleTab;
+use crate::protocol::view::card::CardMessage;
+use crate::protocol::view::diagnosis::DiagnosisMessage;
+use crate::protocol::view::nodes_panel::NodesMessage;
 
 pub(super) fn update(session: &mut Session, message: CardMessage) {
     match message {

@@ -3,8 +3,8 @@
 use crate::app::Session;
 use crate::app::labs::pasted_cluster::PasteMsg;
 use crate::app::labs::sharing::embed_options::{EmbedMsg, Embedding};
-use crate::protocol::internal::figure::EmbedFormMessage;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::figure::EmbedFormMessage;
 use crate::protocol::page::Dialog;
 
 impl Session {

@@ -3,7 +3,7 @@
 use crate::app::Session;
 use crate::app::effects::Effect;
 use crate::export;
-use crate::protocol::internal::links::with_short_query;
+use crate::protocol::links::with_short_query;
 
 impl Session {
     /// Downloads the run up to this moment as a JSON file.

@@ -14,7 +14,7 @@ use crate::app::{Session, address};
 use crate::primitives::from_json;
 use crate::primitives::order::Gather;
 use crate::protocol::article::Article;
-use crate::protocol::internal::EmbedWork;
+use crate::protocol::update::EmbedWork;
 use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 

@@ -4,11 +4,11 @@ use crate::app::Session;
 use crate::app::controls::failures::active;
 use crate::app::effects::Effect;
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::failures::FailuresMessage;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::msg::partition::PartitionMsg;
+use crate::protocol::view::bar::ControlTab;
+use crate::protocol::view::failures_panel::FailuresMessage;
 use crate::sim::{Action, Group};
 
 /// The element that takes the focus when the pressed button disappears.

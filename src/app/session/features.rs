@@ -104,7 +104,7 @@ impl Session {
             slot_selection: &mut self.hand,
             migration: &mut self.moving,
             unfolded: &mut self.unfolded,
-            keys: &mut self.keys,
+            open_key: &mut self.open_key,
             cx: context!(self),
         }
     }

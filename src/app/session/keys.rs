@@ -7,14 +7,14 @@ use crate::app::effects::Effect;
 use crate::app::simulation::client_side;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::branch_switch::RunMark;
-use crate::internal::key_workload::AddProgress;
 use crate::primitives::Millis;
 use crate::protocol::article::Article;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::card::CARD_ID;
-use crate::protocol::internal::keys::{KeysMessage, TrafficMode};
-use crate::protocol::internal::pins::SELECTED_KEY_ID;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::bar::ControlTab;
+use crate::protocol::view::card::CARD_ID;
+use crate::protocol::view::keys_panel::{KeysMessage, TrafficMode};
+use crate::protocol::view::pins::SELECTED_KEY_ID;
+use crate::workload::keys::adding::AddProgress;
 
 /// The number of keys that are written in one frame while an embed waits for them.
 const KEYS_PER_FRAME: u32 = 1_000;

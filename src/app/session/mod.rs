@@ -28,6 +28,6 @@ mod routing;
 mod saving;
 pub(crate) mod screen;
 mod sharing;
-pub mod start;
+pub(crate) mod start;
 mod teacher;
 mod undo;

@@ -3,6 +3,7 @@
 //! A run that is not in memory is replayed over several frames. The previous run stays on the page meanwhile, and
 //! remains if the replay fails. A reopened run is paused.
 
+use crate::action::SimAction;
 use crate::app::effects::{Effect, HistoryUpdate};
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::incoming_files;
@@ -28,7 +29,6 @@ use crate::compose::labs::{LABS, ReadyLab};
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, hosts, labs, print};
 use crate::i18n::Lang;
-use crate::internal::action::SimAction;
 use crate::model::{Config, Spec};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lab::EMPTY_LAB;

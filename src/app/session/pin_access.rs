@@ -6,7 +6,7 @@ use crate::app::controls::pins::cut_off;
 use crate::app::controls::pins::request::{Origin, Request, Verb, mapped_master};
 use crate::app::simulation::client_side;
 use crate::primitives::Slot;
-use crate::protocol::internal::bar::{ControlTab, Section};
+use crate::protocol::view::bar::{ControlTab, Section};
 use crate::teach::part_view::{Control, Pace};
 
 impl Session {

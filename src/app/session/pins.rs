@@ -10,11 +10,11 @@ use crate::app::simulation::requests::text::argument;
 use crate::app::{Notice, Session};
 use crate::i18n::word;
 use crate::primitives::Slot;
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::pins::{PinsMessage, SELECTED_KEY_ID};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::slot_selection::SlotsMsg;
 use crate::protocol::page::StageKind;
+use crate::protocol::view::bar::ControlTab;
+use crate::protocol::view::pins::{PinsMessage, SELECTED_KEY_ID};
 use crate::teach::part_view::parse_pins;
 
 #[inline(never)]

@@ -32,12 +32,12 @@ use crate::app::simulation::run::incident::Incident;
 use crate::client::ClientConfig;
 use crate::model::Profile;
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::bar::{ControlTab, Sections};
-use crate::protocol::internal::screen::ScreenOptions;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{NarrationPace, StageKind, Topic};
+use crate::protocol::view::bar::{ControlTab, Sections};
 use crate::protocol::view::navigation::SideTab;
-use crate::teach::{CheckContext, LessonLine, ParsedLesson, Submission, Task};
+use crate::protocol::view::screen::ScreenOptions;
+use crate::teach::{CheckContext, Lesson, LessonLine, Submission, Task};
 use crate::timeline::link::LONGEST_LINK;
 use crate::what_if::remedy::Remedies;
 
@@ -126,7 +126,7 @@ impl Session {
         self.lesson_state().checks()
     }
     /// Whether this student has saved work on any version of the exercise.
-    pub(crate) fn has_attempt(&self, name: &str, exercise: &ParsedLesson) -> bool {
+    pub(crate) fn has_attempt(&self, name: &str, exercise: &Lesson) -> bool {
         self.lesson_state().has_attempt(name, exercise)
     }
     /// Which exercise of the assignment its student has open.
@@ -134,7 +134,7 @@ impl Session {
         self.lesson_state().assigned_position()
     }
     /// The first unfinished exercise after the open one, wrapping around.
-    pub(crate) fn next_assigned(&self) -> Option<(usize, &ParsedLesson)> {
+    pub(crate) fn next_assigned(&self) -> Option<(usize, &Lesson)> {
         self.lesson_state().next_assigned()
     }
     /// The hand-in for the assignment, if that is what the hand-in dialog is for and any exercise was begun.

@@ -1,6 +1,7 @@
 //! Handles the messages of the application panel and of replays, which repeat an incident with one change, such as
 //! another client or server version. Both involve playback, undo and saving.
 
+use crate::action::SimAction;
 use crate::app::effects::Effect;
 use crate::app::labs::store::ParkedRun;
 use crate::app::labs::undo::history::Transition;
@@ -14,16 +15,15 @@ use crate::app::{Notice, Session};
 use crate::client::ClientConfig;
 use crate::compose::server_choice;
 use crate::i18n::word;
-use crate::internal::action::SimAction;
-use crate::internal::sim::EntryExt;
 use crate::primitives::Time;
-use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::{ApplicationMsg, ReplayMsg};
+use crate::protocol::msg::message::Message;
 use crate::protocol::msg::requests::RequestsMsg;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{StageKind, Topic};
 use crate::sim::Entry;
+use crate::sim::entry::kind::EntryExt;
 use crate::story::Fault;
 
 #[inline(never)]

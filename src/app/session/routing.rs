@@ -15,10 +15,10 @@ use crate::app::simulation::console::input;
 use crate::app::simulation::console::queue::CommandQueue;
 use crate::app::simulation::explanation;
 use crate::app::simulation::run::pending_branches;
-use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::msg::why::Question;
 use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
@@ -27,7 +27,6 @@ use crate::protocol::view::navigation::SideTab;
 impl Session {
     /// Applies a message to the session.
     pub fn update(&mut self, msg: Msg) {
-        self.class.adopt_released_progress();
         self.dispatch(msg.into());
     }
 
@@ -120,7 +119,6 @@ impl Session {
             Message::Navigate(msg) => navigation::update(self, msg),
             Message::UndoAction => history::undo_action(self),
             Message::CopyConf => self.copy_conf(),
-            Message::AllTools(is_on) => self.playground.is_first_screen = !is_on,
             Message::Bar(msg) => bar::update(self, msg),
             Message::Card(msg) => card::update(self, msg),
             Message::ToggleEmbedTab(tab) => {
@@ -192,8 +190,6 @@ impl Session {
             | Msg::Nudge(_)
             | Msg::Tempo(_)
             | Msg::Faster(_) => self.on_playback_message(msg),
-            Msg::CloseCard => self.card.close(),
-            Msg::Card(story) => self.playback_handler().open_card(story),
             Msg::Copy(text) => self.effects.push(Effect::Copy(text)),
             Msg::Lane(branch) => self.switch(branch),
             Msg::Boot => self.boot(),

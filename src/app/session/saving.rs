@@ -376,13 +376,6 @@ impl Session {
         self.storage.has_unsaved() || self.article.is_none() && self.has_unsaved_run()
     }
 
-    /// Makes the session save records with [`Effect::Store`], which the driver applies with `StorageWrite::apply` and
-    /// confirms with `StorageMsg::Saved`. Otherwise it uses [`Effect::Keep`] and [`Effect::Forget`], and records take
-    /// up to twice the space. Call this before taking the first effects.
-    pub fn enable_atomic_writes(&mut self) {
-        self.storage.has_atomic_writes = true;
-    }
-
     /// The effects that [`Msg::Leave`](crate::protocol::msg::Msg::Leave) would produce at this moment.
     pub fn last_effects(&mut self) -> Vec<Effect> {
         let before = self.effects.0.len();
@@ -396,10 +389,6 @@ impl Session {
         self.storage.is_preview = false;
         effects
     }
-    #[doc(hidden)]
-    pub fn last_wishes(&mut self) -> Vec<Effect> {
-        self.last_effects()
-    }
 
     /// Takes the pending effects. The caller must perform them in this order.
     pub fn take_effects(&mut self) -> Vec<Effect> {
@@ -408,10 +397,6 @@ impl Session {
     fn take_effects_from(&mut self, index: usize) -> Vec<Effect> {
         let mut effects = self.effects.0.split_off(index);
         effects.retain(|effect| self.performs(effect));
-        self.storage.for_driver(effects)
-    }
-    #[doc(hidden)]
-    pub fn take_wishes(&mut self) -> Vec<Effect> {
-        self.take_effects()
+        effects
     }
 }

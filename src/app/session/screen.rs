@@ -3,13 +3,13 @@
 use crate::app::Session;
 use crate::app::lessons::PartPhase;
 use crate::i18n::{Lang, text};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::{ControlTab, PanelPlacement, Section, Tabs};
-use crate::protocol::internal::screen::ScreenOptions;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::class::{AssignmentMsg, ClassMsg};
 use crate::protocol::msg::lesson::LessonMsg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::page::{Dialog, StageKind, Topic};
+use crate::protocol::view::bar::{ControlTab, PanelPlacement, Section, Tabs};
+use crate::protocol::view::screen::ScreenOptions;
 use crate::teach::part_view::{Control, PartView, sections_of};
 
 /// In a lower window, nothing is below the column. `www/css/layout.css` has the same number of pixels.

@@ -4,7 +4,6 @@ use crate::app::address::{self, RING_WITH_TEXT};
 use crate::app::classroom::Classroom;
 use crate::app::classroom::draft::ExerciseDraft;
 use crate::app::controls::hashing::Hashing;
-use crate::app::controls::key_form;
 use crate::app::controls::keys::KeysPanel;
 use crate::app::controls::keys::address::KeysRequest;
 use crate::app::controls::pins::Pins;
@@ -41,13 +40,13 @@ use crate::compose::{Files, labs};
 use crate::i18n::text;
 use crate::primitives::{Seed, from_json};
 use crate::protocol::article::Article;
-use crate::protocol::internal::figure::STILL_SIZES;
-use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::msg::lab::EMPTY_LAB;
+use crate::protocol::msg::message::{Message, Navigation};
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{NarrationPace, Page, StageKind, Topic};
+use crate::protocol::view::figure::STILL_SIZES;
 use std::collections::BTreeMap;
 
 impl Session {
@@ -113,7 +112,7 @@ impl Session {
             shelf: lab_store,
             bin: Trash::default(),
             storage: Storage::default(),
-            keys: key_form::KeysForm::default(),
+            open_key: None,
             hand: None,
             moving: None,
             unfolded: None,

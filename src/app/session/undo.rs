@@ -9,9 +9,9 @@ use crate::app::labs::undo::user_action::UserAction;
 use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::simulation::run::branch_switch::RunMark;
 use crate::compose::labs::LABS;
-use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
+use crate::protocol::msg::message::{Message, Navigation};
 use crate::timeline::BranchId;
 
 impl Session {

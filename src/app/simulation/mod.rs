@@ -2,14 +2,14 @@
 
 pub(crate) mod application;
 pub(crate) mod client_side;
-pub(crate) mod console;
+pub mod console;
 pub(crate) mod current_client;
 pub(crate) mod explanation;
 pub mod ids;
-pub(crate) mod narration;
+pub mod narration;
 pub mod partition;
-pub(crate) mod playback;
+pub mod playback;
 pub(crate) mod replay;
 pub(crate) mod requests;
-pub(crate) mod run;
+pub mod run;
 pub(crate) mod server_version;

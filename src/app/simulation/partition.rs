@@ -3,8 +3,6 @@
 //! A partition has no state besides its rule, so any rule of the right shape can be read back as a partition, however
 //! it was created. Partitions that are still being drawn are in `partition_draft`.
 
-#[doc(hidden)]
-pub use slotlab_protocol::msg::partition::Harm;
 pub use slotlab_protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
 
 use crate::model::spec::ContainerIx;

@@ -13,9 +13,9 @@ use crate::app::simulation::narration::view::chapter_text;
 use crate::app::view::summary_card;
 use crate::app::{Session, view};
 use crate::protocol::article::Article;
-use crate::protocol::internal::figure::{ReelDetails, STILL_SIZES, Scene, Still};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::{Page, Theme};
+use crate::protocol::view::figure::{ReelDetails, STILL_SIZES, Scene, Still};
 use crate::teach::part_view::parse_pins;
 
 /// The time between frames, in wall-clock microseconds. The session would treat a longer frame as a stalled page.

@@ -5,6 +5,7 @@
 
 use super::animation::{self, PictureFrames};
 use super::figure::describe_cluster;
+use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::labs::editor::SEED;
 use crate::app::labs::sharing::embed_options::{Embedding, FigureContent};
@@ -13,12 +14,11 @@ use crate::app::session::figure::skip_to_end;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::compose::labs;
-use crate::internal::action::SimAction;
-use crate::internal::fault::FaultKind;
+use crate::model::fault::FaultKind;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Slot, Time};
-use crate::protocol::internal::figure::ReelDetails;
 use crate::protocol::page::StageKind;
+use crate::protocol::view::figure::ReelDetails;
 use crate::script::ScriptRequest;
 use crate::sim::{Action, Place};
 use crate::teach::{LessonLine, loose_line};

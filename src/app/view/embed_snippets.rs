@@ -1,8 +1,6 @@
 //! Generates the code that an author pastes to embed a lab. Publishing platforms allow different kinds of content, so
 //! each gets its own snippet and a sentence of instructions.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::article::First;
 pub use slotlab_protocol::view::article::{PICTURE, Snippet, SnippetPreparation};
 
 use super::embed_figure;
@@ -14,10 +12,10 @@ use crate::app::labs::sharing::view::poster;
 use crate::compose::labs;
 use crate::i18n::word;
 use crate::protocol::article::{Article, Control};
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::figure::STILL_SIZES;
-use crate::protocol::internal::links::with_short_query;
+use crate::protocol::links::with_short_query;
 use crate::protocol::page::{StageKind, Topic};
+use crate::protocol::view::bar::ControlTab;
+use crate::protocol::view::figure::STILL_SIZES;
 use crate::protocol::view::reel::STAGE;
 use crate::protocol::view::stage::Stage;
 

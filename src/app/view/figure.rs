@@ -17,10 +17,10 @@ use crate::app::simulation::run::view::server_state::{Member, Members};
 use crate::app::simulation::run::view::timers::{self, Timer, TimerKind};
 use crate::app::text_width::{Typeface, width};
 use crate::i18n::{Lang, text, word};
-use crate::internal::traffic::traffic;
 use crate::primitives::Millis;
-use crate::protocol::internal::figure::{FigureCaption, FigureView, Player};
 use crate::protocol::page::StageKind;
+use crate::protocol::view::figure::{FigureCaption, FigureView, Player};
+use crate::sim::client::application::traffic::traffic;
 use crate::teach::LessonLine;
 
 /// With more nodes, the alternative text only counts them.

@@ -15,12 +15,10 @@ use crate::app::tools::what_if;
 use crate::compose::Code;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::i18n::{Lang, text, word};
-use crate::internal::limits::{
-    MAX_EVICTION_SAMPLES, exceeds_eviction_samples, has_skipped_data_removal,
-};
 use crate::model::profile::AtomicMigration;
 use crate::model::spec::ContainerIx;
 use crate::model::{Fact, Profile};
+use crate::node::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
 use crate::primitives::Slot;
 use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
@@ -30,6 +28,7 @@ use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
 use crate::sim::Place;
 use crate::sim::What;
+use crate::sim::access::has_skipped_data_removal;
 
 /// The maximum number of nodes that are listed by name.
 const MAX_NAMED: usize = 6;

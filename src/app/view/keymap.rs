@@ -12,10 +12,10 @@ use crate::app::labs::store::LabStoreMsg;
 use crate::app::lessons::view::lesson_panel::{presentation, screen};
 use crate::app::simulation::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
-use crate::protocol::internal::Navigation;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::msg::message::Navigation;
 use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
 

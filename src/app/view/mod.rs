@@ -44,8 +44,8 @@ use crate::app::simulation::{application, replay};
 use crate::app::tools::what_if;
 use crate::app::{Notice, Session};
 use crate::i18n::word;
-use crate::protocol::internal::ViewChanges;
-use crate::protocol::internal::card::{Block, CardKind};
+use crate::protocol::update::ViewChanges;
+use crate::protocol::view::card::{Block, CardKind};
 use crate::protocol::{Packed, view};
 
 macro_rules! define_view {

@@ -3,10 +3,10 @@
 use crate::app::Session;
 use crate::app::session::screen::{controls_give_way, panel_placement};
 use crate::app::simulation::run::Run;
-use crate::protocol::internal::bar::BarView;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::Page;
+use crate::protocol::view::bar::BarView;
 
 /// The message that Next sends. At a fixed speed chapters do not wait, so it skips to the following one. After the last
 /// chapter it resumes playback.

@@ -2,8 +2,6 @@
 //! and losses. Clicking a number seeks to its moment and keeps the card open. The headline always describes the moment
 //! on the screen.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::story_card::Besides;
 pub use slotlab_protocol::view::story_card::{FigureRow, RelatedFailure, StoryCard};
 
 use crate::app::Session;

@@ -7,8 +7,8 @@ use crate::app::picture::stage::view::data::wording::counted;
 use crate::app::simulation::run::view::cluster_status;
 use crate::app::simulation::run::view::cluster_status::PillState;
 use crate::i18n::{Lang, word};
-use crate::protocol::internal::data::{DataView, KeyTotals};
 use crate::protocol::page::{ConsoleTab, Page, Topic};
+use crate::protocol::view::data::{DataView, KeyTotals};
 
 /// In a narrower or lower window the status has room for two or three words of detail. In pixels.
 const WIDE_HEADER: (f64, f64) = (900.0, 600.0);

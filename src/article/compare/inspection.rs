@@ -2,7 +2,7 @@
 //! simulation's without being an error.
 
 use super::{CommandInfo, Comparison, Edit};
-use crate::internal::shell::Pattern;
+use crate::shell::prompt::Pattern;
 
 static MACHINE: Pattern = Pattern::new(
     r"^(?:sudo +)?(?:(?:ll|ls|tree|ps|netstat|lsof|uname|whereis|docker (?:images|info|search|(?:image|volume|network) ls))(?: |$)|(?:ss -[alnptu46]+|ifconfig(?: \w+)?|ip a(?:ddr)?(?: show.*)?|which \S+|(?:free|df) -\w+|cat /etc/\S+-release|tail -\d*f \S+\.log)$|(?:\S*/)?(?:(?:redis|valkey)-(?:cli|server)|docker(?:[ -]compose)?|ruby|gem|gcc|make|git|java|node|go|python3?) +(?:-[vV]|-*version)$)",

@@ -3,8 +3,8 @@
 
 use super::listing::ListedNode;
 use super::step::{Step, address};
-use crate::internal::pins::{AddressPins, ServerName, default_pool};
 use crate::model::Spec;
+use crate::pins::{AddressPins, ServerName, default_pool};
 use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;

@@ -6,7 +6,7 @@ use crate::teach::assignment::MAX_EXERCISES;
 use crate::teach::drill::{PracticeFile, Topic};
 use crate::teach::suggestion::nearest;
 use crate::teach::whitespace::with_plain_spaces;
-use crate::teach::{Handout, LessonError, OWN, ParsedLesson};
+use crate::teach::{Handout, Lesson, LessonError, OWN};
 
 const FIELDS: [&str; 11] = [
     "goal",
@@ -54,19 +54,13 @@ pub(crate) fn are_classes(uploads: &[Upload]) -> bool {
 
 impl Course {
     /// Reads a course file, whose steps must be parts of `lessons`.
-    pub(in crate::teach) fn parse(
-        text: &str,
-        lessons: &[ParsedLesson],
-    ) -> Result<Course, LessonError> {
+    pub fn parse(text: &str, lessons: &[Lesson]) -> Result<Course, LessonError> {
         Parser::read(text, &lessons.iter().collect::<Vec<_>>(), false)
     }
 
     /// Parses a class file. Unlike the built-in course, it has size limits, and needs a title and the minutes of each
     /// chapter.
-    pub(crate) fn parse_class(
-        text: &str,
-        lessons: &[&ParsedLesson],
-    ) -> Result<Course, LessonError> {
+    pub(crate) fn parse_class(text: &str, lessons: &[&Lesson]) -> Result<Course, LessonError> {
         if MAX_CLASS_BYTES < text.len() {
             return Err(
                 LessonError::new(1, "wrong-class-size").with("most", MAX_CLASS_BYTES / 1000)
@@ -87,7 +81,7 @@ fn title(line: &str) -> Option<&str> {
 
 struct Parser<'a> {
     course: Course,
-    lessons: &'a [&'a ParsedLesson],
+    lessons: &'a [&'a Lesson],
     is_class: bool,
     line: usize,
     /// The line at which the last chapter starts.
@@ -95,11 +89,7 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    fn read(
-        text: &str,
-        lessons: &'a [&'a ParsedLesson],
-        is_class: bool,
-    ) -> Result<Course, LessonError> {
+    fn read(text: &str, lessons: &'a [&'a Lesson], is_class: bool) -> Result<Course, LessonError> {
         let mut parser =
             Parser { course: Course::default(), lessons, is_class, line: 1, heading: 1 };
         for (line, text) in (1..).zip(text.lines().map(str::trim)).filter(|it| !it.1.is_empty()) {
@@ -201,14 +191,14 @@ impl<'a> Parser<'a> {
 
     fn add_excerpt(
         &mut self,
-        lesson: &ParsedLesson,
+        lesson: &Lesson,
         parts: std::ops::Range<usize>,
     ) -> Result<(), LessonError> {
         // A teacher's own exercises all have the same id.
         let renamed =
-            (lesson.id == OWN).then(|| ParsedLesson { id: lesson.file_stem(), ..lesson.clone() });
+            (lesson.id == OWN).then(|| Lesson { id: lesson.file_stem(), ..lesson.clone() });
         let excerpt = renamed.as_ref().unwrap_or(lesson).excerpt(&parts);
-        let is_new = |new: &ParsedLesson| self.course.excerpts.iter().all(|it| it.id != new.id);
+        let is_new = |new: &Lesson| self.course.excerpts.iter().all(|it| it.id != new.id);
         let Some(mut excerpt) = excerpt.filter(is_new) else {
             return Err(self.error("wrong-course-twice", &lesson.step_names()[parts.start]));
         };
@@ -271,7 +261,7 @@ impl<'a> Parser<'a> {
             .ok_or_else(|| self.error("wrong-course-minutes", text).with("most", MAX_MINUTES))
     }
 
-    fn lesson(&self, name: &str) -> Result<&'a ParsedLesson, LessonError> {
+    fn lesson(&self, name: &str) -> Result<&'a Lesson, LessonError> {
         self.lessons.iter().copied().find(|it| it.is_named(name)).ok_or_else(|| {
             let known: Vec<_> = self.lessons.iter().map(|it| it.file_stem()).collect();
             self.unknown("wrong-course-lesson", name, &known)
@@ -285,7 +275,7 @@ impl<'a> Parser<'a> {
         found.ok_or_else(|| self.unknown("wrong-course-topic", name, &known))
     }
 
-    fn step(&self, item: &str) -> Result<(&'a ParsedLesson, usize), LessonError> {
+    fn step(&self, item: &str) -> Result<(&'a Lesson, usize), LessonError> {
         let (name, part) = item.split_once(['.', ' ']).unwrap_or((item, ""));
         let lesson = self.lesson(name)?;
         match lesson.part_named(part).or_else(|| index_of(part)) {

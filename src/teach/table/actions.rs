@@ -1,15 +1,15 @@
 //! Check functions that count the faults and admin commands applied to the cluster. They look at effects, so an action
 //! counts the same from a menu, the prompt or a script.
 
-use crate::internal::action::SimAction;
-use crate::internal::event::LogEvent;
-use crate::internal::sim::{EntryExt, EntryKind};
+use crate::action::SimAction;
 use crate::model::Fact;
+use crate::model::event::LogEvent;
 use crate::model::fact::ReplicaWhy;
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::primitives::Time;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{ClockChange, Entry, Life, Who};
 use crate::teach::ask::predicate::ExpressionType::Number;
@@ -139,7 +139,7 @@ fn unrepaired_faults(seen: &CheckContext<'_>) -> usize {
 
 /// The nodes that a fault still keeps out of the cluster. A node without its disk never returns as itself.
 fn nodes_out(seen: &CheckContext<'_>, fault: &SimAction, later: &[&SimAction]) -> Vec<ContainerIx> {
-    use SimAction::*;
+    use crate::action::SimAction::*;
     let is_ended = |ix: ContainerIx| {
         later.contains(&&Start(ix))
             || later.contains(&&Restart(ix))

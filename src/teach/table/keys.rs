@@ -1,9 +1,10 @@
 //! Check functions about the whole keyspace: the states of the keys, and how evenly keys and slots are distributed.
 
-use crate::internal::key_census::{KeyState, find_key};
-use crate::internal::sim::key_moves;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Gather;
+use crate::sim::access::key_moves;
+use crate::sim::key_census::find_key;
+use crate::sim::key_census::status::KeyState;
 use crate::sim::service::Service;
 use crate::teach::ask::NO_VALUE;
 use crate::teach::ask::predicate::ExpressionType::{Number, Text};

@@ -1,7 +1,7 @@
 //! Check functions about the servers: their number, their settings, replication lag, and whether the cluster will
 //! recover.
 
-use crate::internal::diagnosis::{Diagnosis, Waiting};
+use crate::diagnosis::{Diagnosis, Waiting};
 use crate::model::Fact;
 use crate::sim::Who;
 use crate::teach::ask::NO_VALUE;

@@ -13,7 +13,7 @@ pub use spec::{FailureCase, FailureKind, FailureSpec, Target};
 use super::service::unserved;
 use super::{Cluster, Host};
 use crate::design::application_wait;
-use crate::internal::diagnosis::Diagnosis;
+use crate::diagnosis::Diagnosis;
 use crate::sim::World;
 use run::{Run, Setup};
 

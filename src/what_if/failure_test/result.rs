@@ -1,7 +1,7 @@
 //! The result of testing one failure, with the actions that reproduce its run.
 
+use crate::diagnosis::Diagnosis;
 use crate::i18n::{Arg, Lang, text};
-use crate::internal::diagnosis::Diagnosis;
 use crate::primitives::{Millis, Time};
 use crate::sim::Action;
 

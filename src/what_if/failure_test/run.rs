@@ -2,11 +2,11 @@
 
 use super::result::{FailureResult, Reason};
 use super::spec::{FailureCase, FailureKind, FailureSpec};
-use crate::internal::diagnosis::Diagnosis;
-use crate::internal::key_census::KeyCensus;
+use crate::diagnosis::Diagnosis;
 use crate::model::spec::ContainerIx;
 use crate::model::writer::Writer;
 use crate::primitives::{Millis, Rng, Seed, Slot, Time};
+use crate::sim::key_census::KeyCensus;
 use crate::sim::{ClientId, Place, World};
 use crate::what_if::cause::Cause;
 use crate::what_if::simulation::{Simulation, TICK};

@@ -2,8 +2,8 @@
 
 use super::new_node::uses_docker;
 use crate::hosts::{Host, group, network_owner};
-use crate::internal::variables::Variables;
 use crate::model::spec::ContainerIx;
+use crate::model::variables::Variables;
 use crate::sim::World;
 use crate::what_if::{Cluster, Error, listing};
 

@@ -2,10 +2,11 @@
 //! their consequences.
 
 use super::listed::{View, initial_view, listed};
-use crate::internal::diagnosis::{Cause, Diagnosis, Evidence, Finding, Statement, Waiting};
-use crate::internal::variables::{ListedFault, ListingGap as Gap};
+use crate::diagnosis::{Cause, Diagnosis, Evidence, Finding, Statement, Waiting};
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
+use crate::model::variables::gaps::ListingGap as Gap;
+use crate::model::variables::listed::ListedFault;
 use crate::sim::World;
 
 /// The gaps (reasons to withhold a verdict) that are a normal consequence of any outage.

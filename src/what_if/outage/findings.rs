@@ -2,9 +2,9 @@
 
 use super::Outage;
 use crate::compose::Severity;
+use crate::compose::diagnostic::Diagnostic;
+use crate::diagnosis::Waiting;
 use crate::i18n::{Lang, text};
-use crate::internal::diagnosis::Waiting;
-use crate::internal::diagnostic::Diagnostic;
 use crate::what_if::Error;
 use crate::what_if::remedy::Remedies;
 use serde::Serialize;

@@ -1,12 +1,12 @@
 //! Collects the evidence for the findings about a pasted cluster. It comes from the pasted text, since the nodes of a
 //! copy have only just started.
 
-use crate::internal::diagnosis::{Cause, Evidence, Finding, Statement};
-use crate::internal::variables::{ListedLink, ListedServer};
+use crate::diagnosis::{Cause, Evidence, Finding, Statement};
 use crate::model::Spec;
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
 use crate::model::topology::Topology;
+use crate::model::variables::listed::{ListedLink, ListedServer};
 use crate::sim::World;
 use crate::what_if::listing;
 

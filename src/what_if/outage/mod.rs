@@ -18,7 +18,7 @@ use super::service::DowntimeMeter;
 use super::settings::client::is_client_setting;
 use super::settings::{LATENCY, SERVER, WAIT, WRITE_RATE, configure};
 use super::simulation::wait_for;
-use crate::internal::diagnosis::{Cause, Diagnosis, Waiting};
+use crate::diagnosis::{Cause, Diagnosis, Waiting};
 use crate::model::Spec;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Slot};

@@ -3,14 +3,15 @@
 
 use super::faults::is_only_in_text;
 use super::listed::{initial_view, listed};
+use crate::diagnosis::{Cause, Diagnosis, Wording};
 use crate::i18n::{text, word};
-use crate::internal::diagnosis::{Cause, Diagnosis, Wording};
-use crate::internal::variables::{ListedFault, ListingGap as Gap};
 use crate::model::Spec;
 use crate::model::message::Flags;
 use crate::model::spec::{ContainerIx, Server};
 use crate::model::topology::NodeLine;
-use crate::paste::internal::{blocking_gaps, has_whole_layout};
+use crate::model::variables::gaps::ListingGap as Gap;
+use crate::model::variables::listed::ListedFault;
+use crate::paste::stored_gaps::{blocking_gaps, has_whole_layout};
 use crate::primitives::quote::for_shell;
 use crate::what_if::listing;
 

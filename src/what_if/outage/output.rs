@@ -3,10 +3,10 @@
 use super::faults::is_only_in_text;
 use super::findings::{Entry, Quote};
 use super::{Outage, listed};
+use crate::diagnosis::{Cause, Evidence, Finding, Wording};
 use crate::i18n::{Lang, text, word};
-use crate::internal::diagnosis::{Cause, Evidence, Finding, Wording};
 use crate::model::spec::ContainerIx;
-use crate::paste::internal::outage_assumptions;
+use crate::paste::stored_gaps::outage_assumptions;
 use crate::primitives::Slot;
 use crate::server_names;
 use crate::what_if::listing;

@@ -2,8 +2,8 @@
 
 use super::listed::{View, evidence, initial_view, listed};
 use super::{faults, next_step};
-use crate::internal::diagnosis::{Cause, Diagnosis, Waiting};
-use crate::paste::internal::{blocking_gaps, has_whole_layout};
+use crate::diagnosis::{Cause, Diagnosis, Waiting};
+use crate::paste::stored_gaps::{blocking_gaps, has_whole_layout};
 use crate::sim::World;
 
 /// The findings for a pasted cluster: those of its copy and of its text, with only the evidence that the text shows.

@@ -3,8 +3,8 @@
 use super::findings::Entry;
 use super::{Findings, Outage};
 use crate::i18n::{Lang, text, word};
-use crate::internal::variables::ListingGap;
-use crate::paste::internal::{gap_note, provider};
+use crate::model::variables::gaps::ListingGap;
+use crate::paste::stored_gaps::{gap_note, provider};
 use crate::what_if::output::columns::Layout;
 use crate::what_if::output::wrap::{COMMAND_INDENT, wrap};
 use crate::what_if::remedy::{Remedies, Source};

@@ -2,11 +2,11 @@
 //! library is chosen.
 
 use super::{Spread, count_range, exact_seconds, optional, seconds, time_range};
+use crate::client::config::{changed_options, requested_name};
+use crate::client::presets::measured::Measurement;
+use crate::client::snippet::notes::{notes, unmeasured_note};
 use crate::client::{ClientConfig, OptionKind, OptionValue};
 use crate::i18n::{Lang, text, word};
-use crate::internal::client::{
-    Measurement, changed_options, notes, requested_name, unmeasured_note,
-};
 use crate::primitives::Millis;
 use crate::what_if::advice::Advice;
 use crate::what_if::application::{ClientCause, MAP_AGE, RECOVERY_LIMIT, interval};

@@ -2,8 +2,8 @@
 
 use super::{exact_seconds, list, seconds};
 use crate::i18n::{Lang, text, word};
-use crate::paste::internal::{has_settings, provider, verdict_assumptions};
 use crate::paste::skipped_lines;
+use crate::paste::stored_gaps::{has_settings, provider, verdict_assumptions};
 use crate::primitives::Millis;
 use crate::primitives::order::Arrange;
 use crate::what_if::{Cluster, Placement, Tally, Thresholds};

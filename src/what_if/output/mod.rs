@@ -3,17 +3,23 @@
 
 pub(crate) mod case;
 pub(crate) mod client;
-pub(crate) mod columns;
+#[doc(hidden)]
+pub mod columns;
 pub(crate) mod compare;
 pub(crate) mod fix;
-pub(crate) mod headline;
+#[doc(hidden)]
+pub mod headline;
 pub(crate) mod plot;
-pub(crate) mod rehearsal;
-pub(crate) mod report;
+#[doc(hidden)]
+pub mod rehearsal;
+#[doc(hidden)]
+pub mod report;
 pub(crate) mod search;
 pub(crate) mod table;
-pub(crate) mod terminal;
-pub(crate) mod wrap;
+#[doc(hidden)]
+pub mod terminal;
+#[doc(hidden)]
+pub mod wrap;
 
 use super::cause::Cause;
 use super::settings::millis;

@@ -1,8 +1,8 @@
 //! Formats the result of a fault search as a list of timed steps, as plain text and as JSON.
 
 use super::{AssumptionsJson, assumptions_json, client, exact_seconds, json, seconds, settings};
+use crate::client::presets::measured::Measurement;
 use crate::i18n::{Arg, Lang, text, word};
-use crate::internal::client::Measurement;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Millis;
 use crate::what_if::search::run::{Finding, Hit};

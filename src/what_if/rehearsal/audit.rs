@@ -9,12 +9,13 @@ use super::coverage::{
 use super::rewrite;
 use super::snapshot::{NodeSnapshot, Settings, changed_directives};
 use crate::i18n::{Lang, text, word};
-use crate::internal::procedure::{ScriptView, Unmodelled};
-use crate::internal::variables::ListedServer;
 use crate::model::Config;
 use crate::model::spec::{ContainerIx, Server};
+use crate::model::variables::listed::ListedServer;
 use crate::primitives::Time;
 use crate::sim::World;
+use crate::sim::terminal::observed::ScriptView;
+use crate::sim::terminal::unmodelled::Unmodelled;
 use crate::what_if::preconditions::check_endpoints;
 use crate::what_if::settings::is_per_node;
 use crate::what_if::{Cluster, Error, Script};

@@ -5,11 +5,11 @@
 //! something.
 
 use super::snapshot::NodeSnapshot;
-use crate::internal::procedure::ScriptView;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
 use crate::sim::World;
 use crate::sim::history::{ClientKind, Operation};
+use crate::sim::terminal::observed::ScriptView;
 use crate::what_if::Script;
 use crate::what_if::node_state::NodeState;
 use crate::what_if::simulation::TICK;

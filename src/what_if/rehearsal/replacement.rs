@@ -2,8 +2,8 @@
 //! are not simulated.
 
 use crate::i18n::{Lang, text, word};
-use crate::internal::variables::ListedServer;
 use crate::model::spec::{Container, ContainerIx};
+use crate::model::variables::listed::ListedServer;
 use crate::primitives::order::Arrange;
 use crate::primitives::quote::for_shell;
 use crate::shell::{literal_command, program};

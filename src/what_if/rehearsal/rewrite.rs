@@ -3,7 +3,7 @@
 
 use super::snapshot::{Settings, changed_directives};
 use crate::compose::Files;
-use crate::internal::shell::writable_configs;
+use crate::compose::writable::writable_configs;
 use crate::model::config::ConfigFile;
 use crate::model::spec::{ContainerIx, Program};
 use crate::sim::World;

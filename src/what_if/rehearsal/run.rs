@@ -8,10 +8,10 @@ use super::final_state::{has_split_passwords, replica_that_cannot_reconnect, sta
 use super::replacement;
 use super::restart::Restarts;
 use crate::i18n::{Lang, text};
-use crate::internal::procedure::ScriptView;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Slot, SlotSet, Time};
 use crate::sim::World;
+use crate::sim::terminal::observed::ScriptView;
 use crate::timeline::Recording;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::trial::{Limits, Outcome, Trial, WATCHED_AFTER};

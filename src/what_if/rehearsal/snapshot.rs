@@ -1,7 +1,6 @@
 //! A snapshot of everything that a script's command can change in a running node. The simulated clients' own writes
 //! change none of it.
 
-use crate::internal::procedure::acl_users;
 use crate::model::config::AclUser;
 use crate::model::spec::ContainerIx;
 use crate::model::{Config, Epoch};
@@ -9,6 +8,7 @@ use crate::node::Node;
 use crate::node::clients::PauseKind;
 use crate::node::persistence::InMemory;
 use crate::primitives::Time;
+use crate::sim::terminal::observed::acl_users;
 use crate::sim::{ContainerState, World};
 use crate::what_if::node_state::NodeState;
 use crate::what_if::simulation::TICK;

@@ -3,9 +3,9 @@
 //! This module does not judge whether a candidate works. The number of candidates does not grow with the cluster.
 
 use super::step::{Setting, Step};
-use crate::internal::diagnosis::{Cause, Diagnosis, master_of, replicas_of, running_node};
-use crate::internal::variables::ListedServer;
+use crate::diagnosis::{Cause, Diagnosis, master_of, replicas_of, running_node};
 use crate::model::spec::ContainerIx;
+use crate::model::variables::listed::ListedServer;
 use crate::primitives::order::Arrange;
 use crate::sim::{ContainerState, World};
 use std::cmp::Reverse;

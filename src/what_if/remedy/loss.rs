@@ -3,13 +3,14 @@
 //! A key also counts as lost if its slot is served without it: the copy on a replaced master is deleted when that returns.
 
 use super::Source;
-use crate::internal::diagnosis::{is_served, replicas_of};
-use crate::internal::key_census::{KeyCensus, KeyCounts};
-use crate::internal::sim::insert_probe;
-use crate::internal::variables::{ListedLink, ListedServer};
+use crate::diagnosis::{is_served, replicas_of};
 use crate::model::spec::ContainerIx;
+use crate::model::variables::listed::{ListedLink, ListedServer};
 use crate::primitives::order::Arrange;
 use crate::primitives::{Slot, SlotSet};
+use crate::sim::access::insert_probe;
+use crate::sim::key_census::KeyCensus;
+use crate::sim::key_census::status::KeyCounts;
 use crate::sim::service::SlotSpan;
 use crate::sim::{Service, World};
 use crate::what_if::data::{has_key, keys_in};

@@ -21,12 +21,12 @@ pub use commands::Shell;
 pub use outcome::{Outcome, Recovery};
 pub use step::{Setting, Step};
 
-use crate::internal::diagnosis::{Cause, Diagnosis, master_of, replicas_of};
-use crate::internal::key_census::KeyCensus;
-use crate::internal::variables::ListedServer;
+use crate::diagnosis::{Cause, Diagnosis, master_of, replicas_of};
 use crate::model::spec::ContainerIx;
+use crate::model::variables::listed::ListedServer;
 use crate::primitives::Millis;
 use crate::primitives::order::Arrange;
+use crate::sim::key_census::KeyCensus;
 use crate::sim::{Action, World};
 use loss::{Baseline, LossCause};
 use plan::Plan;

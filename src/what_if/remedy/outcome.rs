@@ -3,10 +3,10 @@
 use super::loss::{Baseline, LossCause};
 use super::run::Run;
 use super::step::{Setting, Step};
-use crate::internal::diagnosis::{Cause, Diagnosis, Waiting, master_of};
-use crate::internal::key_census::KeyCounts;
+use crate::diagnosis::{Cause, Diagnosis, Waiting, master_of};
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Slot};
+use crate::sim::key_census::status::KeyCounts;
 use crate::sim::{Service, World};
 
 /// Whether service returns.

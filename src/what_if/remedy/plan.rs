@@ -5,8 +5,8 @@
 
 use super::candidates::{has_no_address, running, select};
 use super::step::Step;
+use crate::diagnosis::{flagged_peers, master_of};
 use crate::hosts::network_owner;
-use crate::internal::diagnosis::{flagged_peers, master_of};
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, NodeId, Slot, SlotSet};

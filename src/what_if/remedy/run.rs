@@ -1,10 +1,10 @@
 //! Runs one remedy on one copy of the cluster. The run advances by a limited number of events at a time.
 
 use super::plan::Plan;
-use crate::internal::diagnosis::{Diagnosis, Waiting};
-use crate::internal::sim::reseed;
+use crate::diagnosis::{Diagnosis, Waiting};
 use crate::primitives::{Millis, Seed, Time};
 use crate::sim::World;
+use crate::sim::access::reseed;
 use crate::what_if::simulation::TICK;
 use crate::what_if::trial::{Limits, Trial};
 

@@ -1,7 +1,7 @@
 //! Generates random schedules of faults, and turns them into actions. The generator knows which nodes form a shard, but
 //! nothing about the goal.
 
-use crate::internal::fault::FaultKind;
+use crate::model::fault::FaultKind;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;
 use crate::primitives::{Millis, Rng};

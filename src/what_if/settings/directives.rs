@@ -4,8 +4,9 @@
 
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{self, Files};
-use crate::internal::variables::{Json, ListedServer, Variables};
 use crate::model::spec::Program;
+use crate::model::variables::listed::ListedServer;
+use crate::model::variables::{Json, Variables};
 use crate::model::{Config, Profile, Spec};
 use crate::primitives::glob::matches;
 use crate::redact::conf_text::{USER, mask_name, mask_value, user_lines, words};

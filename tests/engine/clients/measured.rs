@@ -3,7 +3,7 @@
 use super::{Lab, MASTER};
 use crate::support::recordings;
 use slotlab::client::ClientConfig;
-use slotlab::internal::client::Measurement;
+use slotlab::client::presets::measured::Measurement;
 use slotlab::model::Profile;
 use slotlab::primitives::{Reply, Time};
 use slotlab::sim::history::Operation;

@@ -3,10 +3,10 @@
 use super::{Lab, MASTER, OTHER};
 use slotlab::client::{ApplicationSpec, ClientConfig};
 use slotlab::i18n::Lang;
-use slotlab::internal::sim::{EntryExt, EntryKind};
 use slotlab::model::writer::Writer;
 use slotlab::primitives::Millis;
 use slotlab::script::sentence;
+use slotlab::sim::entry::kind::{EntryExt, EntryKind};
 use slotlab::sim::{Action, Life, Place, What};
 
 #[test]

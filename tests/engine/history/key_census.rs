@@ -1,9 +1,10 @@
 //! Tests `KeyCensus`, which counts the keys that are served, unavailable and lost.
 
 use super::{Lab, MASTER, OTHER, REPLICA};
-use slotlab::internal::key_census::{KeyCensus, KeyState, NodeKeys, find_key};
 use slotlab::model::{Config, ContainerIx, Profile};
 use slotlab::primitives::{Millis, Reply, Rng, Seed, Slot, Time};
+use slotlab::sim::key_census::status::{KeyState, NodeKeys};
+use slotlab::sim::key_census::{KeyCensus, find_key};
 use slotlab::sim::{Action, World};
 
 const FIRST: Slot = Slot::new(0).unwrap();

@@ -1,7 +1,7 @@
 //! Ranges of slots fit the shell's limits, and whatever exceeds a limit says which.
 
+use slotlab::compose::diagnostic::LoadedProject;
 use slotlab::compose::{self, Files};
-use slotlab::internal::diagnostic::LoadedProject;
 use slotlab::model::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab::what_if::start_cluster;

@@ -2,23 +2,23 @@
 
 use crate::browser::{Browser, lessons};
 use crate::tab::{Tab, assert_has};
+use slotlab::app::lessons::PartPhase;
 use slotlab::i18n::Lang;
 use slotlab::model::files::Upload;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::button::Button;
-use slotlab::protocol::internal::classes::{
-    ClassEditor, ClassList, ClassPlan, ClassesMsg, ClassesView,
-};
-use slotlab::protocol::internal::presentation::{PresentationMessage, SlideContent};
-use slotlab::protocol::internal::teacher::TeacherTab;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg};
 use slotlab::protocol::msg::course::CourseMsg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::Msg;
-use slotlab::session::class::PartPhase;
-use slotlab::session::page::Dialog;
-use slotlab::teach::{Handout, Homework, Piece, exercise};
+use slotlab::protocol::page::Dialog;
+use slotlab::protocol::view::button::Button;
+use slotlab::protocol::view::classes::{
+    ClassEditor, ClassList, ClassPlan, ClassesMsg, ClassesView,
+};
+use slotlab::protocol::view::presentation::{PresentationMessage, SlideContent};
+use slotlab::protocol::view::teacher::TeacherTab;
+use slotlab::teach::{Handout, Homework, Piece, parse_exercise};
 
 const CLASSES: [&str; 2] = ["class-slots", "class-failover"];
 const SHORT: &str = "# Week 3\n## One\nminutes: 5\nsteps: hashing.braces\n";
@@ -167,7 +167,7 @@ fn the_notes_name_the_choices_that_come_true() {
             if let PartPhase::Seen(seen) = tab.phase() {
                 right.extend(seen.happened);
             }
-            let (lesson, at) = tab.session.class.lesson().expect("a step");
+            let (lesson, at) = tab.session.class.open_lesson().expect("a step");
             for piece in &lesson.parts[at.part].after {
                 if let Piece::Why(why) = piece {
                     right.push(why.right);
@@ -277,7 +277,7 @@ fn a_backup_restores_a_class_beside_a_later_version() {
 
 #[test]
 fn a_class_uses_an_own_exercise_also_after_a_correction() {
-    let name = format!("exercise-{}", exercise(EXERCISE).expect("an exercise").digest);
+    let name = format!("exercise-{}", parse_exercise(EXERCISE).expect("an exercise").digest);
     let class = format!("{SHORT}steps: {name}.1\nyour-turn: {name}, 2\nhomework: {name}\n");
     let mut teacher = Teacher::with(&[&class, EXERCISE]);
     let id = teacher.homework().id;

@@ -5,13 +5,14 @@ use crate::browser::{self, Browser};
 use crate::classroom::hand_ins::{does, grade_for, stage, student};
 use crate::lessons::skipped::THREE_KEYS;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::classroom::grading::{Grade, TaskResult};
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::session::class::grade::{Grade, TaskResult};
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
 use slotlab::sim::{Action, Place};
 use slotlab::teach::hand_in::MAX_PART_US;
-use slotlab::teach::{HandIn, Lesson, LessonLine, PartError, bundle, exercise, read};
+use slotlab::teach::{HandIn, Lesson, LessonLine, PartError, bundle, parse_exercise};
 
 /// The first check holds before its part begins, and has to be made true again.
 const RESTORE: &str = "---
@@ -55,7 +56,7 @@ impl Random {
 pub(crate) fn built_in(id: &str) -> Lesson {
     let all = browser::lessons("en");
     let (_, text) = bundle(&all).find(|(name, _)| *name == id).expect("a lesson");
-    read(id, text).expect("it is valid")
+    Lesson::parse(id, text).expect("it is valid")
 }
 
 fn warning(session: &Session) -> String {
@@ -67,7 +68,8 @@ fn hand_in(browser: &mut Browser, session: &mut Session, file: &str) -> (Vec<boo
     browser.send(session, Msg::Class(ClassMsg::HandIn));
     let shown = view::of(session).hand_in.expect("it is shown");
     let hand = HandIn::read(&shown.code).expect("it can be read");
-    let grade = grade_for(&exercise(file).expect("it is one"), hand).expect("it can be played");
+    let grade =
+        grade_for(&parse_exercise(file).expect("it is one"), hand).expect("it can be played");
     (shown.tasks.iter().map(|task| task.back.is_none()).collect(), grade)
 }
 
@@ -109,7 +111,8 @@ fn a_refused_part_names_its_reason_and_the_others_are_graded() {
         let mut hand = honest.hand.clone();
         (hand.works[1].acts, hand.works[1].at) = (acts, at);
         let hand = HandIn::read(&hand.to_text()).expect("it can be read");
-        let grade = grade_for(&exercise(THREE_KEYS).expect("it is one"), hand).expect("graded");
+        let grade =
+            grade_for(&parse_exercise(THREE_KEYS).expect("it is one"), hand).expect("graded");
         let refusals: Vec<_> = grade.tasks.iter().map(TaskResult::refusal).collect();
         assert_eq!(refusals, [None, Some(error), None]);
         assert_eq!(solved(&grade), [true, false, true], "{error:?}");
@@ -212,7 +215,7 @@ fn the_event_budget_ends_one_part_and_the_next_is_graded() {
     let mut hand = hand_in(&mut browser, &mut session, RESTORE).1.hand;
     let work = hand.work_mut(0);
     (work.acts, work.at) = (vec![(0, Action::AddServer { like }); 40], MAX_PART_US);
-    let grade = grade_for(&exercise(RESTORE).expect("it is one"), hand).expect("graded");
+    let grade = grade_for(&parse_exercise(RESTORE).expect("it is one"), hand).expect("graded");
     assert_eq!(grade.tasks[0].refusal(), Some(PartError::TooManyEvents));
     assert_eq!(solved(&grade), [false, true]);
 }

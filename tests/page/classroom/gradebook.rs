@@ -11,22 +11,24 @@ mod submitters;
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::classroom::view::teacher_dialog::ClassroomView;
+use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
+use slotlab::app::lessons::ClassMsg;
+use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
-use slotlab::internal::page;
 use slotlab::model::files::{Upload, UploadError};
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::submitters_message::SubmittersMessage;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::submitters::SubmittersMessage;
+use slotlab::protocol::page::Dialog;
 use slotlab::sim::Action;
 use slotlab::teach::{
-    AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Submission, Work, exercise, seed_of,
+    AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Submission, Work, parse_exercise,
+    seed_of,
 };
-use slotlab::view::classroom::ClassroomView;
 
 /// An exercise in which server 700`n` is down and has to be started.
 fn file(n: u16) -> String {
@@ -37,7 +39,7 @@ fn file(n: u16) -> String {
 }
 
 fn digest(text: &str) -> String {
-    exercise(text).expect("it is one").digest
+    parse_exercise(text).expect("it is one").digest
 }
 
 fn hand(name: &str, n: u16, solves: bool) -> HandIn {
@@ -110,16 +112,16 @@ impl Teacher {
         self.view().gradebook.csv.replace('"', "").lines().skip(1).map(str::to_owned).collect()
     }
     fn deliver(&mut self, message: Message) {
-        page::dispatch(&mut self.1, message);
+        session_access::dispatch(&mut self.1, message);
         self.0.serve(&mut self.1);
         self.settle();
     }
     fn open_prompts(&self) -> Vec<String> {
-        let prompts = page::view(&self.1).teacher.expect("it is open").prompts;
+        let prompts = slotlab::app::view::of(&self.1).teacher.expect("it is open").prompts;
         prompts.into_iter().filter(|it| !it.is_settled).map(|it| it.text).collect()
     }
     fn answer_prompt(&mut self, about: &str, choice: &str) {
-        let prompts = page::view(&self.1).teacher.expect("it is open").prompts;
+        let prompts = slotlab::app::view::of(&self.1).teacher.expect("it is open").prompts;
         let choices = prompts.into_iter().find(|it| it.text.contains(about)).expect(about).choices;
         let button = choices.into_iter().find(|it| it.label.contains(choice)).expect(choice);
         self.deliver(button.message.expect("it is enabled"));
@@ -242,7 +244,7 @@ fn two_tabs_that_collect_without_hearing_each_other_lose_nothing() {
 fn gradebooks_are_separate_and_what_is_removed_can_be_restored() {
     let mut teacher = Teacher::new();
     teacher.paste(&[set("Ada", &[true, true]), set("Test", &[true])].join("\n"));
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::RemoveStudent(vec!["Ada".into()])));
+    session_access::dispatch(&mut teacher.1, Message::Submitters(SubmittersMessage::RemoveRow(0)));
     assert_eq!(teacher.rows(), ["Test,100,100,"]);
     teacher.classroom(ClassroomMsg::Restore);
     let both = teacher.rows();

@@ -3,22 +3,23 @@
 
 use crate::browser::{self, Browser};
 use crate::view;
+use slotlab::app::classroom::draft::{AuthorMsg, DraftCheck};
+use slotlab::app::classroom::grading::{Grade, Grading, TaskMistake};
+use slotlab::app::classroom::grading_job::GradingJob;
+use slotlab::app::classroom::results::ClassMarks;
+use slotlab::app::classroom::view::results::{csv, rows};
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::app::{Session, classroom};
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
 use slotlab::protocol;
-use slotlab::session::class::author::{AuthorMsg, DraftCheck};
-use slotlab::session::class::grade::{Grade, Grading, TaskMistake};
-use slotlab::session::class::marks::ClassMarks;
-use slotlab::session::class::pile::GradingJob;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::lab::FileChange;
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session, classroom};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
 use slotlab::sim::Action;
 use slotlab::teach::hand_in::HandInError;
-use slotlab::teach::{HandIn, Handout, Lesson, LessonLine, PartError, Task, exercise};
+use slotlab::teach::{HandIn, Handout, Lesson, LessonLine, PartError, Task, parse_exercise};
 use slotlab::timeline::link::{pack, unpack};
-use slotlab::view::grades::{csv, rows};
 
 /// An exercise in which two masters are down, and one of them can be started again.
 pub(crate) const BACK: &str = "---
@@ -55,7 +56,7 @@ Who may vote?
 ";
 
 fn back() -> Lesson {
-    exercise(BACK).expect("it is one")
+    parse_exercise(BACK).expect("it is one")
 }
 
 pub(crate) fn student(text: &str, name: &str, lang: Lang) -> (Browser, Session) {
@@ -105,7 +106,7 @@ pub(crate) fn grade(hand: HandIn) -> Result<Grade, HandInError> {
 }
 
 pub(crate) fn grade_for(exercise: &Lesson, hand: HandIn) -> Result<Grade, HandInError> {
-    Grading::new(exercise, hand).finish(5_000)
+    Grading::of(exercise, hand).finish(5_000)
 }
 
 #[test]
@@ -171,12 +172,12 @@ fn the_same_run_under_two_names_is_flagged() {
         marks.add(hand.name.clone(), grade(hand));
     }
     assert_eq!((marks.like(0), marks.like(1), marks.like(2)), (vec![2], vec![], vec![0]));
-    let rows = rows(Lang::En, &back(), &marks);
+    let rows = rows(Lang::En, &back(), &marks, &[]);
     assert_eq!(rows[2].notes, ["Same run as Ada.", "This run was not started under this name."]);
     assert!(rows.iter().all(|row| row.link.is_some()), "each can be watched");
-    assert!(csv(Lang::Ko, &back(), &marks).contains("\"Ada\",\"해결\",\"start 7001\""));
+    assert!(csv(Lang::Ko, &back(), &marks, &[], &[]).contains("\"Ada\",\"해결\",\"start 7001\""));
     marks.add("Grace".into(), marks.0[1].came.clone());
-    assert!(csv(Lang::En, &back(), &marks).contains("Hand-in 2 of 2 under this name."));
+    assert!(csv(Lang::En, &back(), &marks, &[], &[]).contains("Hand-in 2 of 2 under this name."));
 }
 
 #[test]
@@ -224,7 +225,7 @@ fn a_lesson_in_either_language_is_the_same_exercise() {
         let text = browser::lessons(lang.tag());
         let lessons = slotlab::teach::bundle(&text);
         lessons
-            .map(|(id, text)| slotlab::teach::read(id, text).expect("it is right"))
+            .map(|(id, text)| slotlab::teach::Lesson::parse(id, text).expect("it is right"))
             .map(|own| (own.id, own.digest))
             .collect()
     };
@@ -363,7 +364,7 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     assert_eq!(stage(&session), PartPhase::Solved);
     let assignment = slotlab::teach::Homework::read(&link).expect("a link").expect("it is valid");
     let [Handout::File(text)] = &assignment.exercises[..] else { panic!("it carries the file") };
-    let lesson = exercise(text).expect("it is one");
+    let lesson = parse_exercise(text).expect("it is one");
     let hand = session.open_attempt().expect("it was handed out").hand.clone();
     let grade = grade_for(&lesson, hand).expect("it can be played");
     assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{:?}", grade.tasks);
@@ -379,7 +380,7 @@ fn lessons_can_be_solved_under_any_name() {
     for (id, _) in lessons {
         for name in names.split(' ') {
             let (mut browser, mut session) = student(&format!("#exercise={id}"), name, Lang::En);
-            let lesson = session.class.find(id).expect("it is known").clone();
+            let lesson = session.class.named(id).expect("it is known").clone();
             for part in &lesson.parts {
                 if let Task::Exercise(own) = &part.task {
                     for line in &own.solution {
@@ -408,13 +409,14 @@ fn lessons_can_be_solved_under_any_name() {
 #[test]
 fn a_goal_that_was_missed_says_by_how_much() {
     let (mut browser, mut session) = student("#exercise=how-long", "Ada", Lang::En);
-    let misses =
-        |session: &Session| match slotlab::view::class::draw(session).map(|class| class.body) {
-            Some(slotlab::view::class::TaskView::Work { goals, .. }) => {
-                goals.into_iter().map(|goal| goal.miss).collect::<String>()
-            }
-            other => panic!("{other:?}"),
-        };
+    let misses = |session: &Session| match slotlab::app::lessons::view::lesson_panel::draw(session)
+        .map(|class| class.body)
+    {
+        Some(slotlab::app::lessons::view::lesson_panel::TaskView::Work { goals, .. }) => {
+            goals.into_iter().map(|goal| goal.miss).collect::<String>()
+        }
+        other => panic!("{other:?}"),
+    };
     for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
         browser.send(&mut session, Msg::Class(step));
     }

@@ -3,17 +3,18 @@
 use crate::browser::Browser;
 use crate::classroom::hand_ins::{does, stage, student};
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::classroom::draft::{AuthorMsg, DraftCheck};
+use slotlab::app::classroom::view::teacher_dialog::ClassroomView;
+use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::class::PieceView;
-use slotlab::session::class::author::{AuthorMsg, DraftCheck};
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
-use slotlab::teach::{HandIn, Handout, Homework, Lesson, exercise};
-use slotlab::view::classroom::ClassroomView;
+use slotlab::teach::{HandIn, Handout, Homework, Lesson, parse_exercise};
 
 const FILE: &str = "---\ntitle: One key\n---\n## Write it\n```check\n- It is there => total_keys == 1\n```\n\
     ```hint\nUse SET.\n```\nWell done.\n``` solution\n$ set secret 1\n```\nThat is all.\n```wrong\n$ get secret\n```\n";
@@ -60,7 +61,7 @@ impl Tab {
         self.change(HandOutMsg::Toggle(key.into()))
     }
     fn chosen(&self) -> Lesson {
-        self.1.desk.exercise.clone().expect("one is chosen")
+        self.1.desk.chosen.clone().expect("one is chosen")
     }
     fn run(&mut self, line: &str) {
         does(&mut self.0, &mut self.1, &[line]);
@@ -92,7 +93,8 @@ fn read(link: &str) -> Homework {
 
 #[test]
 fn a_link_that_withholds_solutions_has_none_and_the_teacher_keeps_them() {
-    let (mut teacher, original) = (Tab::teacher(Browser::new()), exercise(FILE).expect("valid"));
+    let (mut teacher, original) =
+        (Tab::teacher(Browser::new()), parse_exercise(FILE).expect("valid"));
     teacher.classroom(ClassroomMsg::Take(FILE.into()));
     teacher.assign(&original.digest);
     let open = teacher.change(HandOutMsg::WithholdSolutions(false));
@@ -101,7 +103,7 @@ fn a_link_that_withholds_solutions_has_none_and_the_teacher_keeps_them() {
     assert!(link.starts_with("#assignment=3.") && read(&link).withholds_solutions);
     let [Handout::File(file)] = &read(&link).exercises[..] else { panic!("it has the file") };
     assert!(!file.contains("secret") && file.contains("Use SET."), "{file}");
-    assert_eq!(exercise(file).expect("valid").parts[0].after, original.parts[0].after);
+    assert_eq!(parse_exercise(file).expect("valid").parts[0].after, original.parts[0].after);
 
     let mut ada = Tab::student(&link, "Ada", Lang::En);
     ada.run("$ set a 1");
@@ -131,7 +133,7 @@ fn the_solution_of_a_built_in_lesson_is_withheld_too() {
 fn each_assignment_draws_its_own_values_and_keeps_them_when_it_is_edited() {
     let question = |link: &str| {
         let ada = Tab::student(link, "Ada", Lang::En);
-        ada.1.class.lesson().expect("it is open").0.goal_texts(0)
+        ada.1.class.open_lesson().expect("it is open").0.goal_texts(0)
     };
     let mut teacher = Tab::teacher(Browser::new());
     let (first, second) = (teacher.assign("practice-tags"), teacher.assign("practice-tags"));
@@ -163,7 +165,7 @@ fn an_assigned_practice_question_is_graded_in_any_language_and_a_copied_answer_f
 fn every_lesson_can_be_copied() {
     let mut teacher = Tab::teacher(Browser::new());
     let listed = teacher.classroom(ClassroomMsg::Choose(String::new())).exercises;
-    let exercises = teacher.1.class.lessons().iter().filter(|it| it.is_exercise());
+    let exercises = teacher.1.class.library().iter().filter(|it| it.is_exercise());
     let unlisted =
         exercises.filter(|it| listed.iter().all(|row| row.0.trim_end_matches("-v2") != it.id));
     let replaced = ["challenge-checkout", "challenge-hot-counter", "challenge-worth-the-wait"];

@@ -9,18 +9,19 @@ use crate::classroom::hand_ins::{BACK, does, stage, student};
 use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
+use slotlab::app::Session;
+use slotlab::app::classroom::grading::{Grade, GradeDetails, Grading};
+use slotlab::app::effects::BrowserState;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
 use slotlab::primitives::Slot;
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
-use slotlab::session::article::Article;
-use slotlab::session::class::grade::{Grade, GradeDetails, Grading};
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::page::Page;
 use slotlab::teach::AnswerValue::{Prediction, Typed, Why};
-use slotlab::teach::{ExerciseAttempt, Handout, Homework, RecordedAnswer, exercise};
+use slotlab::teach::{ExerciseAttempt, Handout, Homework, RecordedAnswer, parse_exercise};
 
 const FILE: &str = include_str!("../samples/individual.md");
 
@@ -63,7 +64,7 @@ impl Student {
     }
     /// The drawn key and its value.
     fn values(&self) -> (String, String) {
-        let text = &self.session.class.lesson().expect("it is open").0.text;
+        let text = &self.session.class.open_lesson().expect("it is open").0.text;
         let words = text.lines().find_map(|line| line.strip_prefix("$ set ")?.split_once(' '));
         words.map(|(key, value)| (key.into(), value.into())).expect("it has a setup")
     }
@@ -99,7 +100,7 @@ fn status(session: &Session, question: usize) -> String {
 }
 
 fn graded(attempt: ExerciseAttempt) -> (Grade, GradeDetails) {
-    let grading = Grading::of_attempt(&exercise(FILE).expect("it parses"), attempt);
+    let grading = Grading::of(&parse_exercise(FILE).expect("it parses"), attempt);
     grading.finish_with_details(5_000).expect("it can be played")
 }
 
@@ -185,7 +186,7 @@ fn the_solution_has_the_answers_unless_it_is_withheld() {
         let mut ada = Student::new(&assignment(1, is_withheld), "Ada");
         ada.press([BEGIN]);
         ada.reload();
-        ada.press([ClassMsg::Hint, ClassMsg::Hint, ClassMsg::Answer]);
+        ada.press([ClassMsg::Hint, ClassMsg::Hint]);
         let task = format!("{:?}", view::of(&ada.session).class.expect("it is open").body);
         assert!(task.contains(&ada.values().0), "the hint names the key: {task}");
         assert_eq!(task.contains(&format!("\"{}\"", ada.slot())), !is_withheld);
@@ -200,8 +201,8 @@ fn a_second_prediction_is_recorded_and_the_first_one_counts() {
     for choice in [1, 0, 1] {
         ada.press([ClassMsg::Guess(choice), ClassMsg::Lock, ClassMsg::End, ClassMsg::Part(0)]);
     }
-    let lesson = ada.session.class.lesson().expect("it is open").0.clone();
-    let grading = Grading::of_attempt(&lesson, ada.hand_in());
+    let lesson = ada.session.class.open_lesson().expect("it is open").0.clone();
+    let grading = Grading::of(&lesson, ada.hand_in());
     let (grade, details) = grading.finish_with_details(5_000).expect("it can be played");
     let answers: Vec<_> = details.answers.into_iter().map(|it| it.response).collect();
     assert_eq!((grade.guesses[0].guess, answers), (Some(1), vec![Prediction(1), Prediction(0)]));
@@ -275,7 +276,8 @@ fn a_learning_system_saves_each_answer_and_resumes_with_it() {
 fn a_student_whose_values_break_the_file_is_told_so() {
     let mut files =
         (0..20).map(|it| FILE.replace("random(10, 99)", &format!("{it} / random(0, 1)")));
-    let breaks = |file: &String| exercise(file).is_ok_and(|it| it.for_student("Ada", "").is_err());
+    let breaks =
+        |file: &String| parse_exercise(file).is_ok_and(|it| it.for_student("Ada", "").is_err());
     let file = Handout::File(files.find(breaks).expect("one in four does"));
     for link in [file.to_link(), Homework::new("Week", vec![file]).to_link()] {
         let mut ada = Student::new(&link, "Ada");

@@ -10,7 +10,8 @@ pub(crate) mod reloaded;
 pub(crate) mod teacher_dialog;
 
 use crate::browser::Browser;
-use slotlab::session::{Msg, Session};
+use slotlab::app::Session;
+use slotlab::protocol::msg::Msg;
 
 /// Waits for the replays, and confirms any lower grades.
 pub(crate) fn confirm_grades(browser: &mut Browser, session: &mut Session) {

@@ -3,12 +3,13 @@
 use crate::browser::Browser;
 use crate::classroom::hand_ins::{BACK, does, grade, hand_in, stage, student};
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::classroom::ClassroomMsg;
+use slotlab::app::classroom::draft::{AuthorMsg, DraftCheck};
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::session::class::author::{AuthorMsg, DraftCheck};
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::classroom::ClassroomMsg;
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
 use slotlab::sim::Action;
 
 fn reload(browser: &mut Browser, session: Session) -> Session {

@@ -1,33 +1,33 @@
 //! The teacher's dialog: its address, which tab is open, and what Hand out lists.
 
 use crate::learning::course::Tab;
-use slotlab::internal::page;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::teacher::TeacherTab;
-use slotlab::session::Msg;
-use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab::session::page::Dialog;
-use slotlab::view::classroom::ClassroomView;
+use slotlab::app::classroom::view::teacher_dialog::ClassroomView;
+use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab::backend::session_access;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::page::Dialog;
+use slotlab::protocol::view::teacher::TeacherTab;
 
 const ASSIGNMENT: &str = include_str!("../../cases/moodle/assignment.txt");
 const EXPORT: &str = include_str!("../../cases/moodle/grade-export.csv");
 const HAND_IN: &str = include_str!("../../released/741d0831/handin-crossslot-long.txt");
 
 fn open_tab(window: &Tab) -> Option<TeacherTab> {
-    page::view(&window.session).teacher.map(|it| it.tab)
+    slotlab::app::view::of(&window.session).teacher.map(|it| it.tab)
 }
 
 fn select(window: &mut Tab, tab: TeacherTab) {
-    page::dispatch(&mut window.session, Message::TeacherTab(tab));
+    session_access::dispatch(&mut window.session, Message::TeacherTab(tab));
     window.browser.serve(&mut window.session);
 }
 
 fn view(window: &Tab) -> ClassroomView {
-    page::view(&window.session).desk.expect("it is open")
+    slotlab::app::view::of(&window.session).desk.expect("it is open")
 }
 
 fn reloaded(mut window: Tab) -> Tab {
-    let query = page::view(&window.session).navigation.query;
+    let query = slotlab::app::view::of(&window.session).navigation.query;
     window.send(Msg::Leave);
     Tab::open(window.browser, query.trim_start_matches('?'))
 }

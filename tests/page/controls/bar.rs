@@ -1,13 +1,13 @@
 //! The bar Nodes | Keys | Failures, and the first screen.
 
 use crate::tab::Tab;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::ControlTab::{Failures, Keys, Nodes};
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::partition::PartitionMsg;
 use slotlab::protocol::page::Panel;
+use slotlab::protocol::view::bar::ControlTab::{Failures, Keys, Nodes};
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 
 fn open(tab: &mut Tab, control: ControlTab) {
     tab.dispatch(Message::Bar(BarMessage::Open(control)));
@@ -77,8 +77,7 @@ fn the_bar_closes_node_details_that_cover_its_panel() {
 
 #[test]
 fn the_first_screen_lasts_until_something_is_done() {
-    let all_tools = Msg::Navigate(NavigationMsg::AllTools(true));
-    for msg in [Msg::TogglePlay, Msg::Say("set a 1".into()), Msg::Panel(Panel::Files), all_tools] {
+    for msg in [Msg::TogglePlay, Msg::Say("set a 1".into()), Msg::Panel(Panel::Files)] {
         let mut tab = Tab::new();
         tab.send(Msg::Frame { elapsed: 50_000 });
         assert!(is_first_screen(&tab));

@@ -1,21 +1,21 @@
 //! The card "Why is it down?": its causes, and remedies that do what it says.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::app::labs::pasted_cluster::PasteMsg;
+use slotlab::backend::{Backend, Gauges, session_access};
 use slotlab::i18n::Lang;
-use slotlab::internal::page::{self, Backend, Gauges};
 use slotlab::protocol::FrameCadence;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
-use slotlab::protocol::internal::diagnosis::{
-    CardView, DiagnosisMessage, RemediesView, RemedyResult, RemedyRow,
-};
-use slotlab::protocol::internal::keys::KeysMessage;
-use slotlab::protocol::internal::{Message, Request};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab::protocol::msg::lesson::LessonMsg;
+use slotlab::protocol::msg::message::{Message, Request};
+use slotlab::protocol::msg::speed::PlaybackSpeed;
 use slotlab::protocol::page::Dialog;
-use slotlab::session::Msg;
-use slotlab::session::paste::PasteMsg;
-use slotlab::session::speed::PlaybackSpeed;
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
+use slotlab::protocol::view::diagnosis::{
+    CardView, DiagnosisMessage, RemediesView, RemedyResult, RemedyRow,
+};
+use slotlab::protocol::view::keys_panel::KeysMessage;
 use slotlab::sim::Action;
 use slotlab::teach::{Handout, Homework};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -51,7 +51,7 @@ fn remedies(tab: &Tab) -> RemediesView {
 }
 
 fn tried(tab: &mut Tab) -> Vec<RemedyRow> {
-    page::try_remedies(&mut tab.session);
+    session_access::try_remedies(&mut tab.session);
     remedies(tab).rows
 }
 
@@ -173,7 +173,7 @@ fn a_press_while_time_runs_takes_effect_once_this_moment_was_tried() {
     tab.play(1);
     send(&mut tab, DiagnosisMessage::Apply(best));
     assert_has(&remedies(&tab).notice, "Trying");
-    page::try_remedies(&mut tab.session);
+    session_access::try_remedies(&mut tab.session);
     assert_eq!(keys_later(&mut tab), (300, 0));
 }
 
@@ -217,7 +217,7 @@ fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
 #[test]
 fn remedies_wait_for_the_rest_of_the_program_and_start_without_a_press() {
     let mut session = without_majority(10).session;
-    page::set_partial(&mut session, true);
+    session_access::set_partial(&mut session, true);
     let (mut backend, mut update) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
     let card = update.changes.diagnosis.open().flatten().and_then(|it| it.card).expect("a card");
     assert!(card.remedies.is_none() && backend.set_partial(true));

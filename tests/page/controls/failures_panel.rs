@@ -3,16 +3,16 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::primitives::Slot;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
-use slotlab::protocol::internal::button::Button;
-use slotlab::protocol::internal::failures::FailuresPanelView;
-use slotlab::protocol::internal::keys::KeysMessage;
-use slotlab::protocol::internal::node_menu::MenuItem;
-use slotlab::protocol::internal::pins::PinsMessage;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::partition::{PartitionEffect, PartitionMsg};
-use slotlab::session::Msg;
-use slotlab::session::speed::PlaybackSpeed;
+use slotlab::protocol::msg::speed::PlaybackSpeed;
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
+use slotlab::protocol::view::button::Button;
+use slotlab::protocol::view::failures_panel::FailuresPanelView;
+use slotlab::protocol::view::keys_panel::KeysMessage;
+use slotlab::protocol::view::node_menu::MenuItem;
+use slotlab::protocol::view::pins::PinsMessage;
 
 /// The default lab, after one press on Failures.
 fn lab() -> Tab {

@@ -2,16 +2,16 @@
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
 use slotlab::model::files::{Upload, UploadError};
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Slot;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::hashing::HashMsg;
-use slotlab::protocol::page::Topic;
+use slotlab::protocol::page::{Dialog, Topic};
 use slotlab::protocol::view::hashing::{HashView, KeyListView};
-use slotlab::session::class::ClassMsg;
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 
 struct Tab(Browser, Session);

@@ -4,15 +4,16 @@ use crate::browser::Browser;
 use crate::controls::pins;
 use crate::session::card::card;
 use crate::tab::{Tab, assert_has};
+use slotlab::app::Session;
 use slotlab::compose::Files;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
-use slotlab::protocol::internal::keys::{KeysMessage, KeysPanelView, TrafficMode};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::lab::FileChange;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, Page};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
+use slotlab::protocol::view::keys_panel::{KeysMessage, KeysPanelView, TrafficMode};
 
 fn send(tab: &mut Tab, message: KeysMessage) {
     tab.dispatch(Message::Keys(message));
@@ -176,7 +177,8 @@ fn the_selected_key_becomes_hot_and_the_traffic_survives_a_reload() {
     send(&mut tab, KeysMessage::Type("draft:1..5".into()));
     tab.skip(1_000);
     let mut tab = tab.reopened();
-    let traffic = slotlab::internal::traffic::traffic(tab.world()).expect("it is on");
+    let traffic =
+        slotlab::sim::client::application::traffic::traffic(tab.world()).expect("it is on");
     assert_eq!(
         (traffic.hot_key.as_deref(), traffic.reads_from_replicas),
         (Some(&b"user:46"[..]), true)
@@ -233,7 +235,8 @@ fn use_every_control(mut tab: Tab) -> String {
     send(&mut tab, KeysMessage::ReplicaReads(true));
     send(&mut tab, KeysMessage::Traffic(TrafficMode::Even));
     tab.skip(2_000);
-    let counts = slotlab::internal::traffic::request_counts(tab.world()).expect("it is on");
+    let counts =
+        slotlab::sim::client::application::traffic::request_counts(tab.world()).expect("it is on");
     assert_eq!((0 < counts.total(), counts.failed()), (true, 0));
     send(&mut tab, KeysMessage::Traffic(TrafficMode::Off));
     enter(&mut tab, "user:46", "Pin");

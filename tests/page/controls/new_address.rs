@@ -5,8 +5,8 @@ use crate::view;
 use slotlab::compose::Files;
 use slotlab::export;
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::script::fingerprint;
-use slotlab::session::Msg;
 
 #[test]
 fn each_menu_item_does_what_its_command_does_and_survives_a_reload() {
@@ -29,7 +29,9 @@ fn each_menu_item_does_what_its_command_does_and_survives_a_reload() {
             assert!(!shown.contains("redis-cli slotlab-new-address"));
         }
         let run = clicked.session.run.as_ref().expect("it runs");
-        let log = run.log().iter().filter_map(|it| slotlab::view::sentence::of(Lang::En, run, it));
+        let log = run.log().iter().filter_map(|it| {
+            slotlab::app::simulation::narration::view::log_sentence::of(Lang::En, run, it)
+        });
         assert_has(&log.collect::<String>(), "7001 will start at 127.0.0.");
         let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);
         let (_, script) = files.iter().find(|(name, _)| *name == "lab.sh").expect("a script");

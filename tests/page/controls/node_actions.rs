@@ -1,18 +1,20 @@
 //! Tests the page's controls for nodes, keys and the lab.
 
 use crate::view::{self, View};
+use slotlab::app::Session;
+use slotlab::app::controls::view::inspector::TabView;
+use slotlab::app::controls::view::node_actions;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::lessons::first_steps::StepsProgress;
+use slotlab::app::simulation::run::view::server_state::Members;
+use slotlab::backend::session_access::dispatch;
 use slotlab::compose::labs;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::internal::button::Button;
-use slotlab::session::keys::{KeySpread, KeysMsg};
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::{InspectorTab, Page};
-use slotlab::session::steps::StepsProgress;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::keys::KeysMsg;
+use slotlab::protocol::page::{InspectorTab, Page};
+use slotlab::protocol::view::button::Button;
 use slotlab::sim::{Action, ContainerState, What, WriteOutcome};
-use slotlab::view::actions::{self, NodeActions, NodeButton};
-use slotlab::view::inspector::TabView;
-use slotlab::view::member::Members;
 
 use slotlab::primitives::Slot;
 
@@ -34,18 +36,8 @@ fn server(session: &Session, nth: usize) -> ContainerIx {
     session.run.as_ref().expect("it runs").servers()[nth]
 }
 
-fn of(session: &Session, ix: ContainerIx) -> NodeActions {
-    let run = session.run.as_ref().expect("it runs");
-    let members = Members::of(run);
-    let member = members.get(ix).expect("it is a server");
-    actions::of(session.page.lang, run, &members, member)
-}
-
-fn named<'a>(actions: &'a [NodeButton], label: &str) -> &'a NodeButton {
-    actions
-        .iter()
-        .find(|action| action.label == label)
-        .unwrap_or_else(|| panic!("{label}: {actions:?}"))
+fn named(session: &Session, label: &str) -> Option<Button> {
+    view::card_buttons(session).into_iter().find(|it| it.label == label)
 }
 
 fn state(session: &Session, ix: ContainerIx) -> ContainerState {
@@ -68,12 +60,12 @@ fn a_key_acts_on_the_node_with_the_focus_and_on_no_other() {
     let mut session = lab("tutorial-6");
     let [first, second] = [0, 1].map(|nth| server(&session, nth));
     session.update(Msg::Select(first));
-    let msg = actions::for_key(&session, "7002", "k").expect("K kills");
-    session.update(msg);
+    let msg = node_actions::for_key(&session, "7002", "k").expect("K kills");
+    dispatch(&mut session, msg);
     assert_eq!(state(&session, first), ContainerState::Running);
     assert_eq!(state(&session, second), ContainerState::Exited(137));
-    assert_eq!(actions::for_key(&session, "7002", "k"), None, "what is dead cannot be killed");
-    assert_eq!(actions::for_key(&session, "7001", "x"), None);
+    assert_eq!(node_actions::for_key(&session, "7002", "k"), None, "what is dead cannot be killed");
+    assert_eq!(node_actions::for_key(&session, "7001", "x"), None);
 }
 
 /// A button of a node's menu.
@@ -110,27 +102,23 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     assert_ne!(session.asked(), Some(added), "the prompt stays with who can answer");
     pass(&mut session, 2);
     assert!(view::of(&session).stage.discs.iter().any(|disc| disc.name == "7007"));
-    let join = of(&session, added).join;
-    assert!(view::card_buttons(&session).into_iter().eq(join.iter().cloned().map(Button::from)));
-    let master = named(&join, "Add to the cluster as a master");
-    assert_eq!(master.command, "redis-cli --cluster add-node 127.0.0.1:7007 127.0.0.1:7001");
-    session.update(master.msg.clone().expect("it works"));
+    let master = named(&session, "Add to the cluster as a master").expect("a button");
+    assert_eq!(master.commands, ["redis-cli --cluster add-node 127.0.0.1:7007 127.0.0.1:7001"]);
+    dispatch(&mut session, master.message.expect("it works"));
 
     // Even when pressed as soon as it is enabled, the button gives the node its full share of the slots.
-    let first =
-        |session: &Session| of(session, added).join.first().and_then(|action| action.msg.clone());
-    while first(&session).is_none() {
+    let slots = (0..1000).find_map(|_| {
         session.update(Msg::Frame { elapsed: 50_000 });
-    }
-    let slots = of(&session, added).join;
-    let slots = named(&slots, "Rebalance slots");
-    assert!(slots.command.ends_with("--cluster-use-empty-masters"), "{}", slots.command);
-    session.update(slots.msg.clone().expect("it works"));
+        named(&session, "Rebalance slots").filter(|it| it.message.is_some())
+    });
+    let slots = slots.expect("it is enabled");
+    assert!(slots.commands[0].ends_with("--cluster-use-empty-masters"), "{slots:?}");
+    dispatch(&mut session, slots.message.expect("it works"));
     pass(&mut session, 60);
     let run = session.run.as_ref().expect("it runs");
     let node = run.world().node(added).expect("it runs");
     assert_eq!(node.cluster().me().slots().len(), 4096);
-    assert_eq!(of(&session, added).join, []);
+    assert_eq!(named(&session, "Rebalance slots"), None);
     for _ in 0..3 {
         session.update(Msg::Undo);
     }
@@ -143,8 +131,7 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
     session.update(Msg::AddServer);
     pass(&mut session, 2);
     let press = |session: &mut Session, label: &str| {
-        let actions = of(session, server(session, 6)).join;
-        session.update(named(&actions, label).msg.clone().expect("it works"));
+        dispatch(session, named(session, label).and_then(|it| it.message).expect(label));
     };
     press(&mut session, "Add to the cluster as a master");
     pass(&mut session, 10);
@@ -162,7 +149,7 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
     pass(&mut session, 10);
     press(&mut session, "Rebalance slots");
     pass(&mut session, 60);
-    assert_eq!(of(&session, server(&session, 6)).join, vec![]);
+    assert_eq!(named(&session, "Rebalance slots"), None);
 }
 
 #[test]
@@ -195,7 +182,7 @@ fn the_log_of_a_node_is_read_from_top_to_bottom() {
     assert!(lines.windows(2).all(|pair| at(&pair[0]) <= at(&pair[1])), "{lines:?}");
 }
 
-fn keys(view: View) -> slotlab::view::keys::KeysListing {
+fn keys(view: View) -> slotlab::protocol::view::keys::KeysListing {
     match view.inspector.expect("one is selected").body {
         TabView::Keys(keys) => *keys,
         other => panic!("the keys are open, not {other:?}"),
@@ -207,7 +194,7 @@ fn an_open_key_shows_its_value_and_where_it_can_move() {
     let mut session = lab("tutorial-6");
     session.update(Msg::Select(server(&session, 0)));
     session.update(Msg::Inspector(InspectorTab::Keys));
-    session.update(Msg::Keys(KeysMsg::Send));
+    session.update(Msg::Say("set score 42".into()));
     pass(&mut session, 1);
     session.update(Msg::Keys(KeysMsg::Open(Some("score".into()))));
     let open = keys(view::of(&session)).open.expect("it is there");
@@ -217,15 +204,6 @@ fn an_open_key_shows_its_value_and_where_it_can_move() {
         open.moves.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>(),
         ["7002", "7003"]
     );
-
-    session.update(Msg::Keys(KeysMsg::Name("user".into())));
-    session.update(Msg::Keys(KeysMsg::Spread(KeySpread::Even)));
-    session.update(Msg::Keys(KeysMsg::Send));
-    pass(&mut session, 2);
-    let world = session.run.as_ref().expect("it runs").world();
-    let masters = [0, 1, 2].map(|nth| server(&session, nth));
-    let held: usize = masters.iter().filter_map(|&ix| Some(world.node(ix)?.keyspace().len())).sum();
-    assert_eq!(held, 101);
 }
 
 #[test]

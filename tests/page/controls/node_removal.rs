@@ -5,9 +5,9 @@ use crate::controls::nodes_panel::{assert_whole, follows, lab, names, press, rel
 use crate::lessons::controls::{UNSOLVED, enter};
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::app::simulation::run::Run;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::page::{StageKind, Topic};
-use slotlab::session::Msg;
-use slotlab::session::run::Run;
 use slotlab::sim::Action;
 
 fn run(tab: &Tab) -> &Run {

@@ -5,13 +5,13 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::primitives::Slot;
 use slotlab::primitives::slot::checksum;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
-use slotlab::protocol::internal::button::Button;
-use slotlab::protocol::internal::nodes::{Column, NodesMessage, NodesPanelView, Role};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::speed::PlaybackSpeed;
 use slotlab::protocol::page::NarrationPace;
-use slotlab::session::Msg;
-use slotlab::session::speed::PlaybackSpeed;
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
+use slotlab::protocol::view::button::Button;
+use slotlab::protocol::view::nodes_panel::{Column, NodesMessage, NodesPanelView, Role};
 use slotlab::sim::{Action, Place};
 
 pub(crate) fn names() -> impl Iterator<Item = String> {

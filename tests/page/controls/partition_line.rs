@@ -1,18 +1,19 @@
 //! Tests drawing a network partition line with the keyboard: the focus, the keys, and the notes shown meanwhile.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::controls::partition_draft::PartitionMsg;
+use slotlab::app::controls::slot_selection;
+use slotlab::app::controls::view::partition_card::PartitionNote;
+use slotlab::app::effects::Effect;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::picture::stage::view::packet_routes::PacketRouter;
+use slotlab::app::simulation::partition::{PartitionEffect, Scope};
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
-use slotlab::session::cut::{PartitionEffect, Scope};
-use slotlab::session::effect::Effect;
-use slotlab::session::handful;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::Page;
-use slotlab::session::partition::PartitionMsg;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Place};
-use slotlab::view::ground::PacketRouter;
-use slotlab::view::partition::PartitionNote;
 
 /// The tutorial's cluster, formed and synchronized, and its servers 7001 to 7006.
 fn tutorial() -> (Session, Vec<ContainerIx>) {
@@ -48,7 +49,7 @@ fn the_partition_shortcut_focuses_a_node() {
 fn slots_cannot_be_selected_while_a_partition_is_drawn() {
     let (mut session, servers) = tutorial();
     session.update(Msg::Partition(PartitionMsg::Key));
-    let press = Msg::Slots(handful::SlotsMsg::Take { at: 100, key: None, carried: false });
+    let press = Msg::Slots(slot_selection::SlotsMsg::Take { at: 100, key: None, carried: false });
     session.update(press.clone());
     assert!(session.hand.is_none(), "the card of the slots opened");
     assert_eq!(behind(&session), [servers[0]], "7001 has slot 100");

@@ -2,13 +2,13 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::failures::FailuresMessage;
-use slotlab::protocol::internal::keys::KeysMessage;
-use slotlab::protocol::internal::pins::{CopyRow, PinsMessage, PinsView};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{Dialog, NarrationPace};
-use slotlab::session::Msg;
+use slotlab::protocol::view::failures_panel::FailuresMessage;
+use slotlab::protocol::view::keys_panel::KeysMessage;
+use slotlab::protocol::view::pins::{CopyRow, PinsMessage, PinsView};
 use slotlab::sim::{Action, Group};
 
 pub(crate) fn strip(tab: &Tab) -> PinsView {

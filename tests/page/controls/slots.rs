@@ -1,20 +1,22 @@
 //! Tests dragging slots from the ring to another master.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::controls::slot_selection::SlotsMsg;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::picture::stage::view::drawing::Stage;
+use slotlab::app::picture::stage::view::geometry::Point;
+use slotlab::app::picture::stage::view::node_angles::angle_of;
+use slotlab::app::simulation::console::view::ConsoleLine;
+use slotlab::backend::session_access;
 use slotlab::compose::labs;
-use slotlab::internal::page;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Slot;
-use slotlab::protocol::internal::{Message, nodes::NodesMessage};
-use slotlab::session::handful::SlotsMsg;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::page::Page;
+use slotlab::protocol::view::nodes_panel::NodesMessage;
 use slotlab::sim::{Action, Entry, What};
-use slotlab::view::console::ConsoleLine;
-use slotlab::view::curve::Point;
-use slotlab::view::home::angle_of;
-use slotlab::view::stage::Stage;
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
@@ -199,12 +201,12 @@ fn slots_of_a_silent_master_cannot_be_moved_and_the_reason_is_shown() {
 #[test]
 fn a_moved_boundary_gives_the_slots_that_it_passes_to_the_neighbour() {
     let mut session = lab();
-    let boundaries = page::view(&session).data.ring.expect("a ring").boundaries;
+    let boundaries = slotlab::app::view::of(&session).data.ring.expect("a ring").boundaries;
     assert_eq!(boundaries.iter().map(|it| it.slot).collect::<Vec<_>>(), [0, 5461, 10923]);
     let shift = |session: &mut Session, at, offset| {
         session.update(Msg::Slots(SlotsMsg::Take { at, key: None, carried: true }));
         for offset in [-7, offset] {
-            page::dispatch(session, Message::Nodes(NodesMessage::ShiftBoundary(offset)));
+            session_access::dispatch(session, Message::Nodes(NodesMessage::ShiftBoundary(offset)));
         }
         view::of(session).stage.hand.expect("slots are selected").says
     };

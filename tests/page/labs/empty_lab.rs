@@ -2,8 +2,8 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::lab::EMPTY_LAB;
-use slotlab::session::Msg;
 
 const COMPOSE: &str = include_str!("../../../www/labs/tutorial-6/docker-compose.yml");
 const CONF: &str =
@@ -29,7 +29,7 @@ fn with_one_conf(compose: &str) -> Tab {
 #[test]
 fn five_missing_files_are_one_error_that_copies_fix() {
     let mut tab = with_one_conf(COMPOSE);
-    let diagnostics = slotlab::view::rail::draw(&tab.session).remarks;
+    let diagnostics = slotlab::app::labs::view::sidebar::draw(&tab.session).remarks;
     assert_has(&diagnostics[0].says, "5 configuration files");
     assert_eq!(
         diagnostics.iter().filter(|it| it.severity == "error").count(),

@@ -1,10 +1,11 @@
 //! Tests the files panel: creating, renaming, deleting and dropping files, all of which can be undone.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::{FileChange, Workbench};
 use slotlab::compose::Files;
-use slotlab::session::lab::{FileChange, Workbench};
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 
 fn session() -> Session {
     Session::new(Workbench::tutorial(), Page::default())
@@ -81,7 +82,7 @@ fn a_diagnostic_that_misses_a_file_offers_to_make_it() {
     let files = Files::new().with("docker-compose.yml", OWN);
     let mut session = Session::new(Workbench::new(files), Page::default());
     let make = |session: &Session| {
-        slotlab::view::rail::draw(session)
+        slotlab::app::labs::view::sidebar::draw(session)
             .remarks
             .into_iter()
             .find_map(|diagnostic| diagnostic.make)
@@ -139,7 +140,7 @@ fn what_is_written_in_one_go_is_one_step() {
 
 fn readers(session: &mut Session, file: &str) -> String {
     session.update(Msg::OpenFile(file.into()));
-    slotlab::view::rail::draw(session).readers
+    slotlab::app::labs::view::sidebar::draw(session).readers
 }
 
 #[test]
@@ -165,7 +166,7 @@ fn the_open_file_says_which_servers_read_it() {
 
 /// The boot button's label and its description.
 fn boots(session: &Session) -> (String, String) {
-    let rail = slotlab::view::rail::draw(session);
+    let rail = slotlab::app::labs::view::sidebar::draw(session);
     (rail.boot, rail.boot_says)
 }
 
@@ -192,7 +193,7 @@ fn the_button_that_boots_says_what_starts_anew_and_knows_what_runs() {
 #[test]
 fn one_change_can_be_made_in_all_six_files() {
     let mut session = session();
-    let spread = |session: &Session| slotlab::view::rail::draw(session).spread;
+    let spread = |session: &Session| slotlab::app::labs::view::sidebar::draw(session).spread;
     let text = |session: &Session, file: &str| {
         session.bench.files().get(file).expect("it is there").to_owned()
     };

@@ -2,18 +2,19 @@
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::labs::store::LabStoreMsg;
+use slotlab::app::labs::view::lab_list::LabListing;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
 use slotlab::primitives::{Rng, Seed};
-use slotlab::session::lab::FileChange;
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
 use slotlab::sim::Action;
-use slotlab::teach::{Handout, exercise};
+use slotlab::teach::{Handout, parse_exercise};
 use slotlab::timeline::link::{pack, pack_version};
 use slotlab::timeline::{Recording, RecordingError};
-use slotlab::view::lab_store::LabListing;
 use std::path::Path;
 
 const RECORDING: &str = include_str!("../../released/741d0831/recording-page.json");
@@ -28,7 +29,7 @@ fn list(session: &mut Session) -> LabListing {
 /// Why the exercise in a link or a file cannot be opened.
 fn exercise_error(text: &str) -> String {
     let Some(Handout::File(file)) = Handout::read(text) else { panic!("no file: {text}") };
-    let error = exercise(&file).expect_err("it is refused");
+    let error = parse_exercise(&file).expect_err("it is refused");
     assert!(error.says(Lang::Ko).contains(' '), "it has a Korean text");
     error.to_string()
 }
@@ -70,14 +71,14 @@ fn a_newer_exercise_is_reported_as_newer() {
 
 #[test]
 fn a_version_line_does_not_change_the_digest() {
-    let digest = |text: &str| exercise(text).map(|lesson| lesson.digest);
+    let digest = |text: &str| parse_exercise(text).map(|lesson| lesson.digest);
     assert_eq!(digest(&SMALL.replace("seed:", "version: 1\nseed:")), digest(SMALL));
 }
 
 #[test]
 fn invisible_differences_give_the_same_exercise() {
     for clean in [SMALL, OWN] {
-        let expected = exercise(clean).expect("it is right");
+        let expected = parse_exercise(clean).expect("it is right");
         for text in [
             clean.replace('\n', "  \n"),
             clean.replace('\n', "\t\u{a0}\r\n"),
@@ -85,9 +86,9 @@ fn invisible_differences_give_the_same_exercise() {
             clean.replace("\n- ", "\n-\u{202f}"),
             format!("\u{feff}{}", clean.replace(' ', "\u{a0}").replace('\n', " \r\n")),
         ] {
-            assert_eq!(exercise(&text).as_ref(), Ok(&expected), "{text:?}");
+            assert_eq!(parse_exercise(&text).as_ref(), Ok(&expected), "{text:?}");
             let Some(Handout::File(file)) = Handout::read(&text) else { panic!("{text:?}") };
-            assert_eq!(exercise(&file).as_ref(), Ok(&expected), "{text:?}");
+            assert_eq!(parse_exercise(&file).as_ref(), Ok(&expected), "{text:?}");
         }
     }
 }
@@ -95,7 +96,7 @@ fn invisible_differences_give_the_same_exercise() {
 #[test]
 fn files_that_opened_before_keep_their_digests() {
     let odd = [SMALL.replace(" == ", "\u{a0}== "), SMALL.replace("## Part", "## ")];
-    let digest = |text: &str| exercise(text).expect("it opens").digest;
+    let digest = |text: &str| parse_exercise(text).expect("it opens").digest;
     assert_eq!(
         [SMALL, OWN, &odd[0], &odd[1]].map(digest),
         ["6b35d4fd", "0f13d5ed", "1e5d85aa", "6b35d4fd"]

@@ -2,11 +2,12 @@
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::labs::store::LabStoreMsg;
+use slotlab::app::simulation::ids::{LabId, RunRef};
+use slotlab::app::{Notice, Session};
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::spot::{LabId, RunRef};
-use slotlab::session::{Msg, Notice, Session};
+use slotlab::protocol::msg::Msg;
 use slotlab::sim::Action;
 
 /// Virtual microseconds since the clock's zero.

@@ -1,16 +1,17 @@
 //! Tests sharing a run as a link: it reproduces the same state, and any link is either read or refused cleanly.
 
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::labs::opening::Opening;
+use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
 use slotlab::model::spec::{ContainerIx, Latency};
 use slotlab::model::{Config, Spec};
 use slotlab::primitives::{Millis, Rng, Seed, Time};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 use slotlab::script::{self, fingerprint};
-use slotlab::session::lab::Workbench;
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::open::Opening;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, ClientId, Group, PacketId, Place, Refusal, Rule, Verdict, World};
 use slotlab::timeline::check::{MAX_ACTIONS, MAX_DAYS, MAX_SERVERS};
 use slotlab::timeline::link::{MARK, MAX_JSON};

@@ -1,13 +1,14 @@
 //! Which links make the page look for an update.
 
 use crate::browser::lessons;
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::backend::{Backend, Gauges};
 use slotlab::i18n::Lang;
-use slotlab::internal::page::{Backend, Gauges};
-use slotlab::protocol::internal::{Message, Navigation, Request};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::{Message, Navigation, Request};
 use slotlab::protocol::page::{NarrationPace, Page};
-use slotlab::session::class::ClassMsg;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::{Msg, Session};
 use slotlab::teach::{Handout, Homework};
 use slotlab::timeline::Recording;
 

@@ -1,15 +1,16 @@
 //! Tests pasting cluster output into the page: the immediate feedback, and the lab that it becomes.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::labs::pasted_cluster::PasteMsg;
 use slotlab::compose::Files;
 use slotlab::compose::hosts::{self, Placement};
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::HostMsg;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::lab::FileChange;
-use slotlab::session::page::{Dialog, Page};
-use slotlab::session::paste::PasteMsg;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::page::{Dialog, Page};
 use slotlab::sim::Action;
 use slotlab::story::StoryOutcome;
 use std::fs;

@@ -1,10 +1,11 @@
 //! A driver written for Slotlab 0.1.0, which knows only `Effect::Keep` and `Effect::Forget`, keeps saving labs.
 
 use crate::view;
-use slotlab::session::effect::{BrowserState, Effect};
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::app::Session;
+use slotlab::app::effects::{BrowserState, Effect};
+use slotlab::app::labs::store::LabStoreMsg;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 
 #[derive(Default)]
 struct Driver {

@@ -4,18 +4,17 @@
 use crate::browser::Browser;
 use crate::classroom::hand_ins::{does, stage};
 use crate::tab::{Tab, assert_has};
+use slotlab::app::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::labs::store::LabStoreMsg;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::compose::Files;
 use slotlab::primitives::{Reply, Slot};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
-use slotlab::protocol::page::NarrationPace;
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab::session::lab::FileChange;
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::page::Dialog;
-use slotlab::teach::{Handout, Homework, exercise};
+use slotlab::protocol::page::{Dialog, NarrationPace};
+use slotlab::teach::{Handout, Homework, parse_exercise};
 use std::collections::BTreeMap;
 
 pub(crate) const FOLDER: &str = "tests/released/b53bc98d";
@@ -111,7 +110,7 @@ fn the_assignment_has_its_three_exercises() {
     let set = Homework::read(&read("assignment.txt")).expect("a link").expect("it opens");
     let name = |handout: &Handout| match handout {
         Handout::Known(name) => name.clone(),
-        Handout::File(text) => exercise(text).expect("it opens").digest,
+        Handout::File(text) => parse_exercise(text).expect("it opens").digest,
     };
     let names: Vec<String> = set.exercises.iter().map(name).collect();
     assert_eq!(set.title, "Week 1");

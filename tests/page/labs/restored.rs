@@ -4,17 +4,18 @@ use crate::browser::Browser;
 use crate::labs::storage::released;
 use crate::view;
 use serde_json::Value;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::labs::store::LabStoreMsg;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::app::simulation::ids::LabId;
+use slotlab::app::simulation::playback::view::timeline::TimelineView;
 use slotlab::compose::Files;
-use slotlab::protocol::internal::learn::LinkState;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::lab::FileChange;
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::page::Dialog;
-use slotlab::session::spot::LabId;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
+use slotlab::protocol::view::learn::LinkState;
 use slotlab::sim::Action;
 use slotlab::timeline::BranchId;
-use slotlab::view::timeline::TimelineView;
 
 fn now(session: &Session) -> u64 {
     let run = session.run.as_ref().expect("it runs");

@@ -4,18 +4,19 @@ use crate::browser::Browser;
 use crate::planted::Planted;
 use crate::seeds;
 use crate::tab::{Tab, assert_has};
+use slotlab::app::labs::sharing::view::share_dialog;
+use slotlab::app::view;
+use slotlab::backend::session_access;
 use slotlab::compose::{self, Files, labs};
-use slotlab::internal::page;
 use slotlab::model::files::Upload;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::figure::EmbedFormMessage;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::author::AuthorMsg;
+use slotlab::protocol::msg::figure::EmbedFormMessage;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::article::SnippetPreparation;
-use slotlab::session::Msg;
-use slotlab::session::page::Dialog;
 use slotlab::sim::World;
 use slotlab::timeline::Recording;
-use slotlab::view::share;
 use std::fs;
 use std::path::Path;
 
@@ -56,7 +57,7 @@ fn decoded(text: &str) -> String {
 
 fn link(tab: &mut Tab) -> String {
     tab.send(Msg::Dialog(Some(Dialog::Share)));
-    share::share(&tab.session).and_then(|it| it.link).expect("a link")
+    share_dialog::share(&tab.session).and_then(|it| it.link).expect("a link")
 }
 
 fn receiver(link: &str) -> Tab {
@@ -74,7 +75,7 @@ fn outputs(tab: &mut Tab) -> Vec<(String, String)> {
     tab.send(Msg::Save);
     all.push(("file".into(), tab.browser.files["slotlab-run.json"].clone()));
     tab.send(Msg::Dialog(Some(Dialog::Embed)));
-    for way in page::view(&tab.session).embed.expect("the dialog").ways {
+    for way in view::of(&tab.session).embed.expect("the dialog").ways {
         let pen = if let SnippetPreparation::Pen(pen) = way.first { pen } else { String::new() };
         all.push((way.place.into(), way.code + &pen));
     }

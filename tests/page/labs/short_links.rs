@@ -2,20 +2,21 @@
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::classroom::draft::{AuthorMsg, DraftCheck};
+use slotlab::app::labs::sharing::view::qr;
 use slotlab::compose::{self, labs::LABS};
 use slotlab::i18n::Lang;
 use slotlab::model::{Profile, Spec};
 use slotlab::primitives::Seed;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
 use slotlab::protocol::storage::checksum;
 use slotlab::script::recording_error;
-use slotlab::session::class::author::{AuthorMsg, DraftCheck};
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
-use slotlab::teach::{Handout, Homework, exercise};
+use slotlab::teach::{Handout, Homework, parse_exercise};
 use slotlab::timeline::link::{MARK, pack_version};
 use slotlab::timeline::{Recording, RecordingError, Setting};
-use slotlab::view::qr;
 use std::fs;
 
 const FOLDER: &str = "crates/client-tools/src/recording/revisions";
@@ -124,7 +125,7 @@ fn a_small_own_exercise_has_a_short_link_and_a_qr_code() {
         browser.send(&mut session, Msg::Author(step));
     }
     let text = session.draft.as_ref().expect("a draft").text();
-    let digest = exercise(&text).expect("it is right").digest;
+    let digest = parse_exercise(&text).expect("it is right").digest;
     let handout = Handout::File(text);
     let alone = format!("{PAGE}{}", handout.to_link());
     let in_set = format!("{PAGE}{}", Homework::new("Week 1", vec![handout]).to_link());
@@ -133,7 +134,7 @@ fn a_small_own_exercise_has_a_short_link_and_a_qr_code() {
     {
         assert!(link.len() - PAGE.len() < MAX_LENGTH && qr::of(link).is_some(), "{}", link.len());
         let Some(Handout::File(text)) = read else { panic!("it carries the file") };
-        assert_eq!(exercise(&text).expect("it is right").digest, digest);
+        assert_eq!(parse_exercise(&text).expect("it is right").digest, digest);
     }
 }
 

@@ -2,12 +2,13 @@
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::labs::store::LabStoreMsg;
+use slotlab::app::labs::view::lab_list::LabListing;
 use slotlab::compose::Files;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::lab::FileChange;
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::{Msg, Session};
-use slotlab::view::lab_store::LabListing;
 use std::collections::BTreeMap;
 
 /// A browser with the `localStorage` that Slotlab 0.1.0 wrote.
@@ -61,7 +62,7 @@ fn notes(session: &Session) -> String {
 }
 
 #[test]
-fn released_storage_opens_whole_and_is_never_written() {
+fn released_storage_opens_whole_and_each_key_goes_with_its_replacement() {
     let mut browser = released();
     let before = browser.always.clone();
     let mut session = browser.load();
@@ -70,7 +71,10 @@ fn released_storage_opens_whole_and_is_never_written() {
     let mut session = browser.reload(session);
     assert_released_data(&mut session);
     assert_eq!(notes(&session), "new\n");
-    assert!(before.iter().all(|(key, value)| browser.always.get(key) == Some(value)));
+    assert!(before.iter().all(|(key, value)| browser.always.get(key).is_none_or(|it| it == value)));
+    let labs =
+        |all: &BTreeMap<String, String>| all.keys().filter(|it| it.starts_with("lab.")).count();
+    assert_eq!(labs(&browser.always), labs(&before) - 1);
 }
 
 #[test]

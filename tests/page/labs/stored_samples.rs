@@ -5,16 +5,16 @@ use crate::classroom::hand_ins::student;
 use crate::labs::released;
 use crate::tab::Tab;
 use crate::view;
+use slotlab::action::{ScriptMode, SimAction};
+use slotlab::app::classroom::ClassroomMsg;
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
-use slotlab::internal::action::{ScriptMode, SimAction};
-use slotlab::session::Msg;
-use slotlab::session::classroom::ClassroomMsg;
-use slotlab::session::lab::FileChange;
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::page::Dialog;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
 use slotlab::sim::{Action, Place};
-use slotlab::teach::{HandIn, Handout, Homework, exercise};
+use slotlab::teach::{HandIn, Handout, Homework, parse_exercise};
 use slotlab::timeline::Recording;
 use slotlab::timeline::link::unpack;
 use std::fs;
@@ -37,7 +37,7 @@ fn files_in(folder: impl Into<PathBuf>) -> Vec<PathBuf> {
 
 fn digest(handout: Option<Handout>) -> String {
     let Some(Handout::File(text)) = handout else { panic!("it carries no file") };
-    exercise(&text).expect("it opens").digest
+    parse_exercise(&text).expect("it opens").digest
 }
 
 fn check_run(name: &str, text: &str) {

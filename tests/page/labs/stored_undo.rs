@@ -5,11 +5,11 @@ use super::released::{assert_value, scores, with_storage};
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
-use slotlab::session::Msg;
-use slotlab::session::classroom::ClassroomMsg;
-use slotlab::session::lab::FileChange;
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::page::Dialog;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::classroom::ClassroomMsg;
+use slotlab::protocol::msg::lab::FileChange;
+use slotlab::protocol::msg::lab_store::LabStoreMsg;
+use slotlab::protocol::page::Dialog;
 
 fn read(name: &str) -> String {
     std::fs::read_to_string(format!("tests/released/e68c1992/{name}")).expect(name)

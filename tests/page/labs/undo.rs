@@ -1,12 +1,13 @@
 //! Tests that every action can be undone and redone.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Time;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::{ConsoleTab, Page};
-use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::{Action, ContainerState};
 
 fn pass(session: &mut Session, seconds: u64) {
@@ -61,7 +62,8 @@ fn the_run_without_the_kill_is_the_run_in_which_it_never_was() {
     assert!(!told.actions.iter().any(|(_, action)| matches!(action, Action::KillProcess(_))));
     session.update(Msg::Console(ConsoleTab::Cli));
     let console = view::of(&session).console;
-    let mut lines = console.lines.iter().map(slotlab::view::console::ConsoleLine::text);
+    let mut lines =
+        console.lines.iter().map(slotlab::app::simulation::console::view::ConsoleLine::text);
     assert!(lines.any(|line| line == "set score 42"), "the command before it stays");
 }
 

@@ -1,11 +1,12 @@
 //! Files that users bring: every encoding is decoded, and every file is either read or named with a reason.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
 use slotlab::i18n::Lang;
 use slotlab::model::files::{Upload, UploadBatch, UploadError, decode_text, zip};
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::{Dialog, Page};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{Dialog, Page};
 
 const COMPOSE: &str = "services:\n  mine:\n    image: redis:7.0\n";
 const CRC32: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);

@@ -5,19 +5,20 @@ use crate::classroom::hand_ins::{stage, student};
 use crate::view;
 use serde_json::Value;
 use slotlab::api::ArticleConnection;
+use slotlab::app::Session;
+use slotlab::app::classroom::grading::Grading;
+use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg};
+use slotlab::app::effects::BrowserState;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
-use slotlab::internal::page;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::lesson_controls::LessonControlsMessage;
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::session::article::Article;
-use slotlab::session::class::grade::Grading;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg};
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::{Dialog, Page};
-use slotlab::session::{Msg, Session};
-use slotlab::teach::{HandIn, LessonLine, exercise, loose_line};
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::page::{Dialog, Page};
+use slotlab::protocol::view::lesson_controls::LessonControlsMessage;
+use slotlab::teach::{HandIn, LessonLine, loose_line, parse_exercise};
 use slotlab::verify::verify_exercise;
 
 const FILE: &str = r#"---
@@ -117,7 +118,7 @@ impl Tab {
 
 /// The score that a replay gives.
 fn graded(file: &str, hand: HandIn) -> Option<u64> {
-    let grading = Grading::new(&exercise(file).expect("it parses"), hand);
+    let grading = Grading::of(&parse_exercise(file).expect("it parses"), hand);
     let (grade, details) = grading.finish_with_details(1_500).expect("it replays");
     assert_eq!(grade.tasks[0].same, Some(true));
     assert_eq!(grade.is_solved(), !details.scores.is_empty());
@@ -125,7 +126,7 @@ fn graded(file: &str, hand: HandIn) -> Option<u64> {
 }
 
 fn findings(file: &str) -> String {
-    let report = verify_exercise(&exercise(file).expect("it parses"), 0..1);
+    let report = verify_exercise(&parse_exercise(file).expect("it parses"), 0..1);
     let lines = report.findings.iter().map(|it| format!("{}: {}", it.line, it.message(Lang::En)));
     lines.collect::<Vec<_>>().join("\n")
 }
@@ -147,7 +148,7 @@ fn an_error_in_the_file_has_its_line_and_cause() {
         ("{n} keys", "keys", "15: write a unit as \"{n} nodes\""),
         ("- 7002 got", "7002 got", "20: write a mistake as"),
     ] {
-        let error = exercise(&FILE.replacen(old, new, 1)).expect_err(new);
+        let error = parse_exercise(&FILE.replacen(old, new, 1)).expect_err(new);
         assert!(error.to_string().starts_with(&format!("line {expected}")), "{new}: {error}");
         assert!(!error.why(Lang::Ko).is_ascii());
     }
@@ -165,7 +166,7 @@ fn only_what_decides_a_grade_changes_the_digest() {
         (DESIGN, "each host", "each zone", false),
         (DESIGN, "nodes: 6", "nodes: 7", false),
     ] {
-        let digest = |file: &str| exercise(file).expect(new).digest;
+        let digest = |file: &str| parse_exercise(file).expect(new).digest;
         assert_eq!(digest(file) == digest(&file.replace(old, new)), is_same, "{new}");
     }
 }
@@ -232,12 +233,13 @@ fn a_read_that_broke_a_rule_is_undone_and_earlier_work_stays() {
     assert_eq!(ada.run(&["set b 1", "mget a b", "set a 1"]), PartPhase::Work);
     assert_eq!(graded(FILE, ada.hand_in()), None);
     let undo = Message::LessonControls(LessonControlsMessage::UndoMistake);
-    page::dispatch(&mut ada.1, undo.clone());
+    session_access::dispatch(&mut ada.1, undo.clone());
     ada.run(&["set user:1 1", "get b"]);
-    let shown = |tab: &Tab| page::view(&tab.1).lesson_controls?.mistake.map(|it| it.to_text());
+    let shown =
+        |tab: &Tab| slotlab::app::view::of(&tab.1).lesson_controls?.mistake.map(|it| it.to_text());
     assert_eq!(shown(&ada).as_deref(), Some("7002 got 1 instead."));
     ada = ada.reload();
-    page::dispatch(&mut ada.1, undo);
+    session_access::dispatch(&mut ada.1, undo);
     assert_eq!(shown(&ada), None);
     assert_eq!(ada.run(&["set a 1"]), PartPhase::Solved);
     assert_eq!(graded(FILE, ada.hand_in()), Some(2));
@@ -257,7 +259,7 @@ fn a_design_is_solved_by_its_test_and_grading_agrees() {
     assert_eq!(graded(DESIGN, hand.clone()), Some(6));
 
     let smaller = DESIGN.replace("nodes: 6", "nodes: 5");
-    let digest = exercise(&smaller).expect("it parses").digest;
+    let digest = parse_exercise(&smaller).expect("it parses").digest;
     assert_eq!(graded(&smaller, HandIn { exercise: digest, ..hand }), None);
     let found = findings(&DESIGN.replace(good, bad));
     assert!(found.starts_with("17: the solution ends") && found.contains("loses power"), "{found}");
@@ -273,7 +275,7 @@ fn a_teacher_copies_edits_assigns_and_grades_a_challenge() {
         while session.desk.is_busy() {
             browser.send(&mut session, Msg::Frame { elapsed: 0 });
         }
-        let file = session.desk.exercise.as_ref().expect("one is chosen").text.clone();
+        let file = session.desk.chosen.as_ref().expect("one is chosen").text.clone();
         (view::of(&session).desk.expect("it is open"), file)
     };
     send(ClassroomMsg::Take(FILE.into()));
@@ -282,8 +284,7 @@ fn a_teacher_copies_edits_assigns_and_grades_a_challenge() {
     send(ClassroomMsg::Editor(ExerciseEditorMsg::Text(copy.replace("budget: 2", "budget: 3"))));
     let (desk, _) = send(ClassroomMsg::Editor(ExerciseEditorMsg::Save));
     let (key, ..) = desk.exercises.into_iter().find(|it| it.2).expect("the copy is chosen");
-    let (desk, _) =
-        send(ClassroomMsg::HandOut(slotlab::session::classroom::HandOutMsg::Toggle(key)));
+    let (desk, _) = send(ClassroomMsg::HandOut(slotlab::app::classroom::HandOutMsg::Toggle(key)));
 
     let mut ada = Tab::student(&desk.handout);
     assert_eq!(ada.run(&["mset {a}1 1 {a}2 2 {a}3 3"]), PartPhase::Solved);

@@ -4,17 +4,17 @@ use crate::learning::course::Tab;
 use crate::tab::assert_has;
 use crate::view;
 use serde_json::{Value, json};
-use slotlab::internal::page;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::challenges::{
-    ChallengesDialog, ChallengesMessage, ChallengesView, ReceivedChallenge,
-};
-use slotlab::protocol::internal::learn::{LearnLink, LinkState};
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::backend::session_access;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::page::Dialog;
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::protocol::view::challenges::{
+    ChallengesDialog, ChallengesMessage, ChallengesView, ReceivedChallenge,
+};
+use slotlab::protocol::view::learn::{LearnLink, LinkState};
 use slotlab::teach::LessonLine;
 use slotlab::timeline::link::{pack_version, unpack_version};
 
@@ -22,14 +22,14 @@ const PILE_UP: &str = "lesson=challenge-pile-up";
 
 impl Tab {
     pub(crate) fn dispatch(&mut self, message: Message) {
-        page::dispatch(&mut self.session, message);
+        session_access::dispatch(&mut self.session, message);
         self.send(Msg::Frame { elapsed: 0 });
     }
     fn press(&mut self, message: ChallengesMessage) {
         self.dispatch(Message::Challenges(message));
     }
     fn challenges(&self) -> ChallengesView {
-        page::view(&self.session).challenges.expect("the lessons are loaded")
+        slotlab::app::view::of(&self.session).challenges.expect("the lessons are loaded")
     }
     /// A hashing challenge, as a new tab lists it.
     pub(crate) fn card(&self, index: usize) -> LearnLink {
@@ -218,7 +218,7 @@ fn a_watched_solution_changes_neither_the_recipients_score_nor_their_work() {
     let work = |tab: &Tab| tab.session.run.as_ref().map(|it| it.timeline().actions().to_vec());
     let (before, mut sender) = (work(&tab), solved("{user}:1..300"));
     assert_eq!(tab.receive(&sender.link(true)).score, "Score to beat: 2 characters");
-    page::dispatch(&mut tab.session, Message::Challenges(ChallengesMessage::Watch));
+    session_access::dispatch(&mut tab.session, Message::Challenges(ChallengesMessage::Watch));
     assert_eq!(tab.entry().1, "challenges=shared", "Back returns to the link");
     tab.send(Msg::Frame { elapsed: 0 });
     assert_eq!(work(&tab), work(&sender));
@@ -276,5 +276,8 @@ fn exploring_after_a_solution_keeps_its_explanation() {
     tab.class(ClassMsg::Do(LessonLine::Do("finish-move".into())));
     assert_eq!(tab.phase(), PartPhase::Work);
     assert_eq!(explanation(&tab), before);
-    assert_eq!(page::view(&tab.session).lesson_controls.expect("it is open").mistake, None);
+    assert_eq!(
+        slotlab::app::view::of(&tab.session).lesson_controls.expect("it is open").mistake,
+        None
+    );
 }

@@ -49,7 +49,7 @@ fn play_part(run: &mut ExerciseRun, lesson: &Lesson, part: usize, task: &Exercis
 }
 
 fn play(lesson: &Lesson, seed: usize) -> Vec<String> {
-    let mut run = ExerciseRun::open(lesson, &format!("Student {seed}")).expect("it starts");
+    let mut run = ExerciseRun::start(lesson, &format!("Student {seed}")).expect("it starts");
     let mut errors = Vec::new();
     for (part, task) in exercises(lesson) {
         run.go_to(part);
@@ -82,7 +82,7 @@ fn solutions_get_their_scores_and_mistakes_are_refused() {
 #[test]
 fn a_reconnected_replica_is_not_blamed_for_a_later_outage() {
     let lesson = challenges().into_iter().find(|it| it.id == "challenge-broken-promise");
-    let mut run = ExerciseRun::open(&lesson.expect("it exists"), "Ada").expect("it starts");
+    let mut run = ExerciseRun::start(&lesson.expect("it exists"), "Ada").expect("it starts");
     let lines = [
         "partition 7004 | rest",
         "wait 12 s",

@@ -12,20 +12,21 @@ mod steps;
 
 use crate::browser::{Browser, lessons};
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::learn::LearnView;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::lab::FileChange;
 use slotlab::protocol::msg::lesson::LessonMsg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::protocol::view::course::CourseView;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::{Msg, Session};
-use slotlab::teach::{Course, Lesson, LessonLine, Piece, Task, bundle, read};
+use slotlab::protocol::view::learn::LearnView;
+use slotlab::teach::{Course, Lesson, LessonLine, Piece, Task, bundle};
 
 /// Starts in the middle of a lesson, and leaves out the end of another.
 const SHORT: &str = "# Short\n## One\nminutes: 2\nsteps: two-masters 2, moved 1\n## Two\nminutes: 2\nsteps: ask 1, ask 2\n";
@@ -34,12 +35,13 @@ const SLOT_MAP: &str = "course=shop-redirects.slot-map";
 const GROW: &str = "course=shop-slots.grow";
 
 fn library(lang: Lang) -> Vec<Lesson> {
-    bundle(&lessons(lang.tag())).map(|(id, text)| read(id, text).expect(id)).collect()
+    bundle(&lessons(lang.tag())).map(|(id, text)| Lesson::parse(id, text).expect(id)).collect()
 }
 
 fn course(lang: Lang) -> Course {
     let text = std::fs::read_to_string(format!("www/lessons/{}/course.md", lang.tag()));
-    Course::read(&text.expect("the file"), &library(lang)).unwrap_or_else(|error| panic!("{error}"))
+    Course::parse(&text.expect("the file"), &library(lang))
+        .unwrap_or_else(|error| panic!("{error}"))
 }
 
 fn pairs(query: &str) -> Vec<(String, String)> {
@@ -111,7 +113,7 @@ impl Tab {
     }
     /// Does all that the open step asks for.
     pub(crate) fn answer(&mut self) {
-        let (lesson, at) = self.session.class.lesson().expect("a step is open");
+        let (lesson, at) = self.session.class.open_lesson().expect("a step is open");
         let part = lesson.parts[at.part].clone();
         match &part.task {
             Task::Read => {}
@@ -153,10 +155,10 @@ fn steps() -> Vec<String> {
 #[test]
 fn both_languages_and_the_card_have_the_same_steps() {
     let digests =
-        |lang| course(lang).excerpts().iter().map(|it| it.digest.clone()).collect::<Vec<_>>();
+        |lang| course(lang).excerpts.iter().map(|it| it.digest.clone()).collect::<Vec<_>>();
     assert_eq!(digests(Lang::En), digests(Lang::Ko));
     let first_visit = Tab::at("");
-    assert!(first_visit.session.class.lessons().is_empty(), "the card fetches nothing");
+    assert!(first_visit.session.class.library().is_empty(), "the card fetches nothing");
     let outline = Tab::at("course").learn();
     assert_eq!(first_visit.course().progress.len(), outline.chapters.len());
     assert!(outline.chapters.iter().all(|chapter| !chapter.lessons.is_empty()));
@@ -175,7 +177,7 @@ fn a_mistake_in_the_file_is_reported_with_its_line() {
         "x: 1",
         "## Empty",
     ] {
-        let error = Course::read(&format!("{SHORT}{wrong}"), &library).expect_err(wrong);
+        let error = Course::parse(&format!("{SHORT}{wrong}"), &library).expect_err(wrong);
         assert_eq!(error.line, 8, "{wrong}");
     }
 }
@@ -211,7 +213,8 @@ fn every_step_works_from_its_address_and_completes_only_itself() {
         assert_eq!((tab.address(), tab.browser.steps.len()), (format!("?{step}"), 1));
         tab.answer();
         assert_eq!(tab.course().progress.iter().map(|it| it.0).sum::<usize>(), 1, "{step}");
-        let completed = tab.session.class.progress.last().and_then(|id| tab.session.class.find(id));
+        let completed =
+            tab.session.class.progress.last().and_then(|id| tab.session.class.named(id));
         assert!(completed.is_none_or(|it| it.parts.len() == 1 && step.contains(&it.id)), "{step}");
     }
 }
@@ -222,7 +225,7 @@ fn an_unknown_address_opens_the_outline() {
         let tab = Tab::at(query);
         assert!(tab.learn().chapters[0].is_current);
         assert!(
-            slotlab::view::notice(&tab.session).is_some_and(|it| it.contains("no such step")),
+            slotlab::app::view::notice(&tab.session).is_some_and(|it| it.contains("no such step")),
             "{query}"
         );
     }
@@ -295,7 +298,7 @@ fn steps_from_two_tabs_add_up_and_survive_an_export() {
 #[test]
 fn a_library_lesson_continues_counts_with_its_last_answer_and_leads_on() {
     let mut tab = Tab::at("lesson=moved");
-    let parts = tab.session.class.find("moved").expect("the lesson").parts.len();
+    let parts = tab.session.class.named("moved").expect("the lesson").parts.len();
     tab.answer();
     tab.class(ClassMsg::Next);
     let mut tab = tab.reopen();
@@ -345,7 +348,7 @@ fn back_to_an_unfinished_step_needs_no_further_message() {
 fn a_solution_works_when_its_buttons_are_pressed_without_a_pause() {
     for step in steps() {
         let mut tab = Tab::at(&step);
-        let (lesson, at) = tab.session.class.lesson().expect("a step is open");
+        let (lesson, at) = tab.session.class.open_lesson().expect("a step is open");
         let Task::Exercise(exercise) = lesson.parts[at.part].task.clone() else { continue };
         (0..3).for_each(|_| tab.class(ClassMsg::Hint));
         let buttons = exercise.solution.into_iter().filter(|it| !matches!(it, LessonLine::Wait(_)));

@@ -53,7 +53,7 @@ pub(crate) fn exercises(lesson: &Lesson) -> impl Iterator<Item = (usize, &Exerci
 }
 
 fn open(lesson: &Lesson, part: usize) -> ExerciseRun {
-    let mut run = ExerciseRun::open(lesson, "Ada").expect("it starts");
+    let mut run = ExerciseRun::start(lesson, "Ada").expect("it starts");
     run.go_to(part);
     run
 }

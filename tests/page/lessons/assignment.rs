@@ -5,16 +5,17 @@ use crate::classroom::gradable::built_in;
 use crate::classroom::hand_ins::{does, grade_for, stage, student};
 use crate::lessons::skipped::THREE_KEYS;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::lessons::view::hand_in::ExerciseOffer;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::effect::BrowserState;
-use slotlab::session::lab::FileChange;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
-use slotlab::teach::{Handout, Homework, Submission, exercise};
-use slotlab::view::exercise::ExerciseOffer;
+use slotlab::protocol::page::Page;
+use slotlab::teach::{Handout, Homework, Submission, parse_exercise};
 
 const ONE_KEY: &str = "---
 title: One key
@@ -94,10 +95,10 @@ impl Student {
         })
         .collect()
     }
-    fn panel(&self) -> slotlab::view::class::ClassView {
+    fn panel(&self) -> slotlab::app::lessons::view::lesson_panel::ClassView {
         view::of(&self.session).class.expect("an exercise is open")
     }
-    fn hand_in(&mut self) -> slotlab::view::exercise::HandInView {
+    fn hand_in(&mut self) -> slotlab::app::lessons::view::hand_in::HandInView {
         self.press(AssignmentMsg::HandIn);
         view::of(&self.session).hand_in.expect("it is shown")
     }
@@ -105,7 +106,7 @@ impl Student {
 
 /// For each hand-in of a set, its exercise and which tasks the grader finds solved.
 fn graded(code: &str) -> Vec<(String, Vec<bool>)> {
-    let files = [THREE_KEYS, ONE_KEY].map(|text| exercise(text).expect("it is one"));
+    let files = [THREE_KEYS, ONE_KEY].map(|text| parse_exercise(text).expect("it is one"));
     let lessons: Vec<_> = files.into_iter().chain([built_in("crossslot")]).collect();
     let hand_ins = Submission::read(code).expect("it can be read").hand_ins.into_iter();
     let grades = hand_ins.map(|hand| {
@@ -195,7 +196,7 @@ fn continue_leads_to_a_skipped_task_with_what_was_done_there() {
     assert_eq!(ada.panel().title, "One");
     ada.say("set a 1");
     let hand = Submission::read(&ada.hand_in().code).expect("it can be read").hand_ins.remove(0);
-    let grade = grade_for(&exercise(THREE_KEYS).expect("it is one"), hand).expect("graded");
+    let grade = grade_for(&parse_exercise(THREE_KEYS).expect("it is one"), hand).expect("graded");
     assert!(grade.is_solved());
     assert_eq!(grade.tasks[0].way, ["set other 1", "set a 1"]);
 }
@@ -391,7 +392,8 @@ fn the_samples_of_both_formats_keep_opening() {
 #[test]
 fn work_follows_a_corrected_exercise_and_is_checked_again() {
     let correct = |value: &str| {
-        let replaces = format!("replaces: {}\nlab:", exercise(ONE_KEY).expect("it is one").digest);
+        let replaces =
+            format!("replaces: {}\nlab:", parse_exercise(ONE_KEY).expect("it is one").digest);
         let check = format!("== \"{value}\" and masters == 3");
         ONE_KEY.replace("lab:", &replaces).replace("== \"1\"", &check)
     };
@@ -408,7 +410,7 @@ fn work_follows_a_corrected_exercise_and_is_checked_again() {
         assert_eq!(view.exercises[0].is_solved, is_solved);
         let hand = Submission::read(&view.code).expect("it can be read").hand_ins.remove(0);
         assert!(!hand.works[0].acts.is_empty());
-        let grade = grade_for(&exercise(&file).expect("it is one"), hand).expect("it plays");
+        let grade = grade_for(&parse_exercise(&file).expect("it is one"), hand).expect("it plays");
         assert_eq!((grade.is_solved(), grade.is_borrowed), (is_solved, false));
     }
 }

@@ -6,9 +6,10 @@ use crate::classroom::hand_ins::{BACK, does, grade, grade_for, stage, student};
 use crate::labs::storage::{Tab, events};
 use crate::lessons::skipped::THREE_KEYS;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
 use std::collections::BTreeSet;
 
 fn begin(browser: &mut Browser, exercise: &str, name: &str) -> Session {
@@ -145,7 +146,7 @@ fn reopen(browser: &mut Browser, session: &mut Session, reloads: bool) -> Sessio
 
 #[test]
 fn two_tabs_reloads_closes_and_a_full_quota_lose_no_solved_part_that_was_shown_as_saved() {
-    let exercise = slotlab::teach::exercise(THREE_KEYS).expect("it is one");
+    let exercise = slotlab::teach::parse_exercise(THREE_KEYS).expect("it is one");
     let (mut confirmed, mut refused) = (0, 0);
     for seed in 1..=24 {
         let mut random = Random(seed);

@@ -5,13 +5,14 @@ use crate::browser::Browser;
 use crate::classroom::hand_ins::student;
 use crate::parallel;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::classroom::grading::Grading;
+use slotlab::app::lessons::view::lesson_panel::PieceView;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::session::class::grade::Grading;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
-use slotlab::teach::{HandIn, Lesson, Task, read};
-use slotlab::view::class::PieceView;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
+use slotlab::teach::{HandIn, Lesson, Task};
 
 pub(super) const LESSONS: [&str; 3] = ["errors-after-failover", "frozen-master", "incr-twice"];
 
@@ -27,7 +28,7 @@ fn seeds(default: u64) -> std::ops::Range<u64> {
 /// The choice that comes true in each prediction.
 fn outcomes(lesson: &Lesson, seed: u64) -> Vec<Option<usize>> {
     let hand = HandIn { exercise: lesson.digest.clone(), seed, ..HandIn::default() };
-    let grade = Grading::new(lesson, hand).finish(50_000).expect("a grade");
+    let grade = Grading::of(lesson, hand).finish(50_000).expect("a grade");
     grade.guesses.iter().map(|guess| guess.happened).collect()
 }
 
@@ -72,7 +73,7 @@ fn claims_about_other_clients_hold() {
                  wait 4 s\napplication client {client} incr user:1\nwait 1 s\n```\n\
                  ## Part\n```predict\nTrue?\n- Yes => {check}\n- No => not ({check})\n> {run}\n```\n"
             );
-            let lesson = read("claim", &text).expect("it parses");
+            let lesson = Lesson::parse("claim", &text).expect("it parses");
             let seed = seeds(3).find(|seed| outcomes(&lesson, *seed) != [Some(0)])?;
             Some(format!("{client}, seed {seed}: {claim}"))
         };
@@ -94,7 +95,7 @@ fn every_students_solution_is_graded_as_solved_and_summarized() {
             assert_eq!(stage(&session), PartPhase::Solved, "{id}, {name}");
             let text = session.open_attempt().expect("it was handed out").hand.to_text();
             let hand = HandIn::read(&text).expect("a hand-in");
-            let grade = Grading::new(&lesson, hand).finish(5_000).expect("a grade");
+            let grade = Grading::of(&lesson, hand).finish(5_000).expect("a grade");
             let task = &grade.tasks[0];
             assert!(grade.is_solved() && task.same == Some(true), "{id}, {name}: {task:?}");
             assert_eq!(task.wrong, None, "{id}");
@@ -167,7 +168,7 @@ fn a_wrong_client_line_is_reported_with_its_number_and_the_known_names() {
         ("begin", "playground jedis:7.5", "only in a do block"),
     ] {
         let text = format!("---\ntitle: One\n---\n## Part\n```{block}\n{line}\n```\n");
-        let error = read("one", &text).expect_err("it is wrong").to_string();
+        let error = Lesson::parse("one", &text).expect_err("it is wrong").to_string();
         assert!(error.starts_with("line 6: ") && error.contains(expected), "{error}");
     }
 }

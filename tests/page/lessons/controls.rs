@@ -5,15 +5,15 @@ use crate::session::card::{card, press};
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::i18n::Lang;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab, Section};
-use slotlab::protocol::internal::failures::FailuresMessage;
-use slotlab::protocol::internal::keys::KeysMessage;
-use slotlab::protocol::internal::lesson_controls::{LessonControlsMessage, LessonControlsView};
-use slotlab::protocol::internal::node_menu::MenuItem;
-use slotlab::protocol::internal::nodes::{NodesMessage, Role};
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::view::bar::{BarMessage, ControlTab, Section};
+use slotlab::protocol::view::failures_panel::FailuresMessage;
+use slotlab::protocol::view::keys_panel::KeysMessage;
+use slotlab::protocol::view::lesson_controls::{LessonControlsMessage, LessonControlsView};
+use slotlab::protocol::view::node_menu::MenuItem;
+use slotlab::protocol::view::nodes_panel::{NodesMessage, Role};
 
 pub(crate) const UNSOLVED: &str = "```check\n- Done => value(\"done\") == \"1\"\n```";
 

@@ -7,14 +7,15 @@ use crate::parallel;
 use crate::view;
 use serde_json::json;
 use slotlab::api::ArticleConnection;
+use slotlab::app::Session;
+use slotlab::app::classroom::ClassroomMsg;
+use slotlab::app::classroom::grading::Grading;
+use slotlab::app::effects::BrowserState;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::session::article::Article;
-use slotlab::session::class::grade::Grading;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::classroom::ClassroomMsg;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::{Dialog, Page};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{Dialog, Page};
 use slotlab::teach::{HandIn, Lesson, bundle, hand_in};
 
 const LINK: &str = "#exercise=hashing";
@@ -48,7 +49,7 @@ fn earlier_page(start: ClassMsg, lines: &[&str]) -> (Browser, Session) {
     for msg in [book, start, ClassMsg::Next, ClassMsg::Next] {
         browser.send(&mut session, Msg::Class(msg));
     }
-    assert_eq!(session.class.lesson().expect("it is open").0.digest, "27e1a07a");
+    assert_eq!(session.class.open_lesson().expect("it is open").0.digest, "27e1a07a");
     does(&mut browser, &mut session, lines);
     browser.send(&mut session, Msg::Leave);
     (browser, session)
@@ -71,7 +72,7 @@ fn finish(browser: &mut Browser, session: &mut Session) {
     assert_eq!(stage(session), PartPhase::Solved);
     if let Some(given) = session.open_attempt() {
         assert_eq!(given.hand.exercise, hashing().digest);
-        let grade = Grading::new(&hashing(), given.hand.clone()).finish(5_000).expect("a grade");
+        let grade = Grading::of(&hashing(), given.hand.clone()).finish(5_000).expect("a grade");
         assert!(grade.is_solved() && !grade.is_borrowed, "{grade:?}");
     }
 }
@@ -88,7 +89,8 @@ fn first_edition(lesson: Lesson) -> Lesson {
         |name| *parts.iter().find(|it| it.contains(&format!("{{#{name}}}"))).expect("a part");
     let own: Vec<&str> =
         [parts[0]].into_iter().chain(names.expect("an edition").split(' ').map(part)).collect();
-    slotlab::teach::read(&lesson.id, &own.join("\n## ").replace("v1:", "")).expect("it parses")
+    slotlab::teach::Lesson::parse(&lesson.id, &own.join("\n## ").replace("v1:", ""))
+        .expect("it parses")
 }
 
 /// A hand-in ends as soon as the checks of its lesson version hold, so a corrected check must also hold by then.
@@ -106,7 +108,7 @@ fn correct_hand_ins_for_earlier_versions_stay_solved() {
         }
         digests.push(&lesson.digest);
         let fails = |hand: &&HandIn| {
-            let grade = Grading::new(lesson, (*hand).clone()).finish(5_000);
+            let grade = Grading::of(lesson, (*hand).clone()).finish(5_000);
             !grade.is_ok_and(|grade| grade.is_solved() && !grade.is_borrowed)
         };
         let own = hands.iter().filter(|hand| digests.contains(&hand.exercise.as_str()));
@@ -189,7 +191,7 @@ fn an_earlier_solution_counts_only_for_its_own_version() {
         does(&mut browser, &mut session, &lines);
         browser.send(&mut session, Msg::Class(ClassMsg::Next));
         let hand = session.open_attempt().expect("it is open").hand.clone();
-        let grade = |hand| Grading::new(&lesson, hand).finish(5_000).expect("a grade");
+        let grade = |hand| Grading::of(&lesson, hand).finish(5_000).expect("a grade");
         assert!(!grade(hand.clone()).is_solved());
         let earlier = grade(HandIn { exercise: "ecef1af4".into(), ..hand });
         assert_eq!(earlier.is_solved(), was_honest, "{lines:?}");
@@ -199,7 +201,7 @@ fn an_earlier_solution_counts_only_for_its_own_version() {
 
 /// The checks that hold in each exercise, and whether each guess was right.
 fn summary(lesson: &Lesson, hand: HandIn) -> String {
-    let grade = Grading::new(lesson, hand).finish(5_000).expect("a grade");
+    let grade = Grading::of(lesson, hand).finish(5_000).expect("a grade");
     assert!(!grade.is_borrowed);
     let checks: Vec<_> = grade.tasks.iter().map(|it| (it.part, &it.goals, &it.rules)).collect();
     let guessed = grade.guesses.iter().filter(|it| it.guess.is_some());
@@ -219,7 +221,7 @@ fn a_hand_in_keeps_its_grade_when_its_lesson_runs_other_lines() {
         let lesson = lessons.iter().find(|it| it.text.contains(&hand.exercise)).expect("a lesson");
         assert_eq!(summary(lesson, hand.clone()), *expected, "{}", hand.name);
         let carried_over = HandIn { exercise: lesson.digest.clone(), ..hand.clone() };
-        let is_solved = |hand| Grading::new(lesson, hand).finish(5_000).map(|it| it.is_solved());
+        let is_solved = |hand| Grading::of(lesson, hand).finish(5_000).map(|it| it.is_solved());
         assert_eq!(is_solved(carried_over), is_solved(hand), "{}", lesson.id);
     });
 }
@@ -244,8 +246,8 @@ fn an_open_exercise_with_another_setup_stays_solved_or_begins_anew() {
         browser.wait(&mut session, 20);
         assert_eq!(stage(&session), PartPhase::Solved);
         let hand = session.open_attempt().expect("it is open").hand.clone();
-        let lesson = session.class.find("ask").expect("it is built in");
-        let grade = Grading::new(lesson, hand).finish(5_000).expect("a grade");
+        let lesson = session.class.named("ask").expect("it is built in");
+        let grade = Grading::of(lesson, hand).finish(5_000).expect("a grade");
         assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{grade:?}");
     }
 }

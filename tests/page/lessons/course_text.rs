@@ -2,14 +2,14 @@
 
 use super::{all, begin, does, screen, stage};
 use crate::parallel;
+use slotlab::app::classroom::grading::Grading;
+use slotlab::app::effects::Effect;
+use slotlab::app::lessons::view::lesson_panel::PieceView;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::view::terms::{TERMS, Term};
-use slotlab::session::Msg;
-use slotlab::session::class::grade::Grading;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::effect::Effect;
 use slotlab::teach::{HandIn, Lesson, Part, Piece, Task, fill};
-use slotlab::view::class::PieceView;
 
 fn lesson(id: &str) -> Lesson {
     all(Lang::En).into_iter().find(|lesson| lesson.id == id).expect("it is built in")
@@ -122,7 +122,7 @@ fn every_seed_has_the_outcome_that_the_text_explains() {
         let lesson = lesson(id);
         for seed in 0..12 {
             let hand = HandIn { exercise: lesson.digest.clone(), seed, ..HandIn::default() };
-            let grade = Grading::new(&lesson, hand).finish(50_000).expect("a grade");
+            let grade = Grading::of(&lesson, hand).finish(50_000).expect("a grade");
             let found: Vec<usize> = grade.guesses.iter().filter_map(|it| it.happened).collect();
             assert_eq!(found, *expected, "{id}, seed {seed}");
         }

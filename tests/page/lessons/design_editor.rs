@@ -1,15 +1,13 @@
 //! The design editor in challenges and in the builder, and "Test my design".
 
 use crate::tab::{Tab, assert_has};
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::design::{
-    Board, DesignMessage, DesignView, Item, Target, TestView,
-};
+use slotlab::app::lessons::PartPhase;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::BuildMsg;
 use slotlab::protocol::msg::class::ClassMsg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::view::builder::BuildView;
-use slotlab::session::Msg;
-use slotlab::session::class::PartPhase;
+use slotlab::protocol::view::design::{Board, DesignMessage, DesignView, Item, Target, TestView};
 
 /// The hosts of three masters and of their replicas.
 const AT_PAR: [usize; 7] = [0, 1, 2, 1, 2, 0, 2];
@@ -181,7 +179,7 @@ fn the_builder_adds_removes_and_pairs_nodes_and_its_address_creates_them() {
     assert_eq!(board(&tab), edited);
     tab.send(Msg::Build(BuildMsg::Create));
     tab.skip(10_000);
-    let created = slotlab::internal::design::Design::of(tab.world()).expect("a cluster");
+    let created = slotlab::design::Design::of(tab.world()).expect("a cluster");
     assert_eq!(created.to_string(), "7001 7004>7003 | 7005>7003 | 7003 7006>7007 7007");
 }
 
@@ -231,8 +229,8 @@ fn an_assigned_design_without_failures_is_solved_by_its_checks_and_replays() {
         wait(&mut tab, 1);
     }
     let given = tab.session.open_attempt().expect("an attempt");
-    let lesson = slotlab::teach::exercise(&file("lab: empty\n", task)).expect("an exercise");
-    let grading = slotlab::session::class::grade::Grading::new(&lesson, given.hand.clone());
+    let lesson = slotlab::teach::parse_exercise(&file("lab: empty\n", task)).expect("an exercise");
+    let grading = slotlab::app::classroom::grading::Grading::of(&lesson, given.hand.clone());
     let (grade, _) = grading.finish_with_details(1_500).expect("it replays");
     assert!(grade.is_solved());
 }

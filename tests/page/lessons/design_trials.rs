@@ -1,19 +1,19 @@
 //! Designs are built by actions and judged by failures on copies.
 
 use slotlab::compose::{self, Files};
+use slotlab::design::{Design, DesignError, DesignSpec, Role, Setting};
+use slotlab::diagnosis::{Cause, Diagnosis};
 use slotlab::i18n::Lang;
-use slotlab::internal::design::{
-    Design, DesignError, DesignSpec, FailureKind, FailureResult, FailureSpec, FailureTest, Reason,
-    Role, Setting, Target,
-};
-use slotlab::internal::diagnosis::{Cause, Diagnosis};
-use slotlab::internal::key_census::KeyCensus;
-use slotlab::internal::key_set::KeySet;
+use slotlab::key_set::KeySet;
 use slotlab::model::action::Group;
 use slotlab::model::{Config, Spec};
 use slotlab::primitives::{Millis, Seed, Time};
 use slotlab::sim::history::Outcome;
+use slotlab::sim::key_census::KeyCensus;
 use slotlab::sim::{Action, World};
+use slotlab::what_if::failure_test::{
+    FailureKind, FailureResult, FailureSpec, FailureTest, Reason, Target,
+};
 use slotlab::what_if::{Host, start_cluster};
 
 const SIX: &str = "7001 7006>7003 | 7002 7004>7001 | 7003 7005>7002";
@@ -222,7 +222,7 @@ fn a_wrong_block_is_reported_with_its_line_and_cause() {
         ("failures", "! keys are served", "line 6: this block needs a failure"),
     ] {
         let file = format!("---\ntitle: T\nlab: empty\n---\n## P\n```{block}\n{text}\n```\n");
-        let error = slotlab::internal::lesson::parse_exercise(&file).expect_err(text).to_string();
+        let error = slotlab::teach::handout::parse_exercise(&file).expect_err(text).to_string();
         assert!(error.contains(expected), "{error}");
     }
 }

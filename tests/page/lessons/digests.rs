@@ -2,7 +2,7 @@
 
 use crate::browser::lessons;
 use slotlab::i18n::Lang;
-use slotlab::teach::{bundle, read};
+use slotlab::teach::{Lesson, bundle};
 use std::collections::BTreeMap;
 
 /// Every digest that each built-in lesson has had, the current one last. If it has to change, append the new one, and
@@ -90,7 +90,7 @@ const DIGESTS: &[(&str, &str)] = &[
 ];
 
 fn versions(id: &str, file: &str) -> String {
-    let current = read(id, file).expect("it parses").digest;
+    let current = Lesson::parse(id, file).expect("it parses").digest;
     let earlier = file.lines().filter_map(|line| line.strip_prefix("replaces: "));
     earlier.chain([current.as_str()]).collect::<Vec<_>>().join(" ")
 }

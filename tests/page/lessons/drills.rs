@@ -2,13 +2,14 @@
 //! and explain it.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::lessons::drill::DrillMsg;
 use slotlab::i18n::Lang;
 use slotlab::primitives::{Seed, Slot};
-use slotlab::session::drill::DrillMsg;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
-use slotlab::teach::drill::{Drill, Topic, exercises};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
+use slotlab::teach::drill::{Drill, Topic, templates};
 use std::collections::BTreeSet;
 
 fn arg(drill: &Drill, name: &str) -> String {
@@ -145,14 +146,14 @@ fn the_node_table_that_is_shown_has_the_answer() {
 #[test]
 fn the_digests_are_the_published_ones_in_both_languages() {
     for lang in Lang::ALL {
-        let digests: Vec<&str> = exercises(lang).iter().map(|it| it.digest.as_str()).collect();
+        let digests: Vec<&str> = templates(lang).iter().map(|it| it.digest.as_str()).collect();
         assert_eq!(digests, ["ac1be027", "da202033", "6ff95afc", "6f753339", "5ed8d08e"]);
     }
 }
 
 #[test]
 fn each_topic_is_a_valid_exercise() {
-    for exercise in exercises(Lang::En) {
+    for exercise in templates(Lang::En) {
         let report = slotlab::verify::verify_exercise(exercise, 0..10);
         assert!(report.passes(), "{}: {:?}", exercise.id, report.findings);
     }

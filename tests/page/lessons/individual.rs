@@ -30,9 +30,9 @@ fn each_student_has_a_solvable_task_that_copied_answers_rarely_solve() {
 /// Whether a part's checks are met by Ada's solution after `change` has rewritten each typed line.
 fn accepts(id: &str, part: usize, change: impl Fn(&str) -> String) -> bool {
     let lesson = exercises().into_iter().find(|it| it.id == id).expect(id);
-    let mut run = ExerciseRun::open(&lesson, "Ada").expect("it starts");
+    let mut run = ExerciseRun::start(&lesson, "Ada").expect("it starts");
     run.go_to(part);
-    let Task::Exercise(exercise) = run.lesson().parts[part].task.clone() else { panic!("{id}") };
+    let Task::Exercise(exercise) = run.lesson.parts[part].task.clone() else { panic!("{id}") };
     let changed = |line: &LessonLine| match line {
         LessonLine::Type(text) => change(text).lines().map(loose_line).collect(),
         other => vec![other.clone()],

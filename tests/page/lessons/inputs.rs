@@ -2,12 +2,12 @@
 
 use crate::browser::lessons;
 use crate::tab::{Tab, assert_has};
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::lesson_input::{FieldView, LessonInputMessage, LessonInputView};
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::teach::{Expression, loose_line, read};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::view::lesson_input::{FieldView, LessonInputMessage, LessonInputView};
+use slotlab::teach::{Expression, Lesson, loose_line};
 
 const FORM: &str = "key name: Key = user:1
 text value: Value = new
@@ -178,7 +178,8 @@ fn the_calculated_shares_are_those_of_the_traffic() {
         run(&mut tab, line);
         tab.skip(4_000);
         assert_holds(&tab, &format!("request_share(\"7002\") == {share}"));
-        let counts = slotlab::internal::traffic::request_counts(tab.world()).expect("it runs");
+        let counts = slotlab::sim::client::application::traffic::request_counts(tab.world())
+            .expect("it runs");
         assert!(
             (100 * counts.of(tab.node("7002")) / counts.total()).abs_diff(share) <= 1,
             "{line}"
@@ -241,6 +242,6 @@ fn an_error_in_a_form_names_its_line_and_cause() {
         ("text a: A\nbutton b: B\n> send <a> x", "line 8: a text, key or pattern field"),
         ("choice a: A\n* heal\n* hael\nbutton b: B\n> <a>", "line 10: there is no directive"),
     ] {
-        assert_has(&read("form", &file(form)).expect_err(form).to_string(), expected);
+        assert_has(&Lesson::parse("form", &file(form)).expect_err(form).to_string(), expected);
     }
 }

@@ -3,15 +3,16 @@
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::lessons::view::first_steps::{StepStatus, StepsView};
+use slotlab::app::simulation::run::view::server_state::Members;
+use slotlab::backend::session_access::dispatch;
 use slotlab::compose::labs::LABS;
 use slotlab::i18n::Lang;
-use slotlab::internal::page::dispatch;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::internal::card::CardAction;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::view::card::CardAction;
 use slotlab::sim::{Action, Group};
-use slotlab::view::member::Members;
-use slotlab::view::steps::{StepStatus, StepsView};
 
 fn open(lab: &str) -> Session {
     let mut session = Browser::new().load();
@@ -22,7 +23,7 @@ fn open(lab: &str) -> Session {
 /// The progress that the card and an embed's `step` events follow.
 fn steps(session: &Session) -> StepsView {
     let members = Members::of(session.run.as_ref().expect("it runs"));
-    slotlab::view::steps::draw(session, &members).expect("the lab has steps")
+    slotlab::app::lessons::view::first_steps::draw(session, &members).expect("the lab has steps")
 }
 
 fn says(session: &Session) -> String {

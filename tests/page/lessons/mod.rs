@@ -32,11 +32,12 @@ mod verifier;
 use crate::browser::{Browser, lessons};
 use crate::parallel;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::lessons::view::lesson_panel::{ClassView, PieceView, TaskView};
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::{Msg, Session};
-use slotlab::teach::{Exercise, Lesson, LessonLine, Piece, Task, bundle, read};
-use slotlab::view::class::{ClassView, PieceView, TaskView};
+use slotlab::protocol::msg::Msg;
+use slotlab::teach::{Exercise, Lesson, LessonLine, Piece, Task, bundle};
 
 /// The lessons that are the same for everybody. `individual` tests the others.
 fn all(lang: Lang) -> Vec<Lesson> {
@@ -65,7 +66,8 @@ fn only_the_introductory_lessons_lack_symptoms() {
 pub(crate) fn built_in(lang: Lang) -> Vec<Lesson> {
     let text = lessons(lang.tag());
     let read = |(id, text): (&str, &str)| {
-        read(id, text).unwrap_or_else(|error| panic!("www/lessons/{}/{id}.md: {error}", lang.tag()))
+        Lesson::parse(id, text)
+            .unwrap_or_else(|error| panic!("www/lessons/{}/{id}.md: {error}", lang.tag()))
     };
     bundle(&text).map(read).collect()
 }
@@ -76,7 +78,7 @@ pub(crate) fn begin(lang: Lang, id: &str) -> (Browser, Session) {
     browser.always.insert("lang".into(), lang.tag().into());
     let mut session = browser.load();
     browser.send(&mut session, Msg::Lang(lang));
-    browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    browser.send(&mut session, Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
     browser.send(&mut session, Msg::Class(ClassMsg::Enter(id.into())));
     (browser, session)
 }
@@ -295,7 +297,7 @@ fn ones_own_lab_stays_as_it_was() {
     browser.wait(&mut session, 3);
     let before =
         (view::of(&session).shelf.name, session.run.as_ref().expect("it runs").world().now());
-    browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    browser.send(&mut session, Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
     let id = all(Lang::En)[0].id.clone();
     browser.send(&mut session, Msg::Class(ClassMsg::Enter(id.clone())));
     assert!(view::of(&session).class.is_some());
@@ -319,7 +321,7 @@ fn ones_own_lab_stays_as_it_was() {
 fn searching_for_an_error_finds_its_lesson() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    browser.send(&mut session, Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
     for lesson in library() {
         let symptom = lesson.symptoms[0].clone();
         browser.send(&mut session, Msg::Class(ClassMsg::Search(format!("(error) {symptom}"))));

@@ -6,11 +6,12 @@ mod positions;
 use super::begin;
 use crate::classroom::hand_ins::student;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::page::StageKind;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::{Msg, Session};
-use slotlab::teach::read;
+use slotlab::teach::Lesson;
 
 /// An exercise whose second part has this `view` block.
 fn exercise(block: &str) -> String {
@@ -55,7 +56,8 @@ fn the_followed_key_is_drawn_after_a_reload_too() {
 
 #[test]
 fn a_wrong_view_block_names_its_line_and_the_nearest_word() {
-    let error = |block| read("one", &exercise(block)).expect_err("it is wrong").to_string();
+    let error =
+        |block| Lesson::parse("one", &exercise(block)).expect_err("it is wrong").to_string();
     assert_eq!(
         error("view: request"),
         "line 9: there is no view \"request\"; did you mean requests?"

@@ -4,20 +4,21 @@
 use crate::browser::lessons;
 use crate::learning::course::Tab;
 use crate::view;
+use slotlab::app::classroom::gradebook::Grader;
+use slotlab::app::classroom::view::command_line::results::accept_outside;
+use slotlab::app::classroom::view::outside_work::outside_report;
+use slotlab::app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
+use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::internal::lesson::{accept_outside, outside_report};
 use slotlab::model::files::Upload;
-use slotlab::protocol::internal::teacher::Prompt;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::Dialog;
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
-use slotlab::session::gradebook::Grader;
+use slotlab::protocol::view::teacher::Prompt;
 use slotlab::teach::{
-    Handout, Homework, Lesson, LessonLine, Task, bundle, exercise, loose_line, read,
+    Handout, Homework, Lesson, LessonLine, Task, bundle, loose_line, parse_exercise,
 };
 
 /// Five points. The third goal holds at the start, and the fourth after waiting.
@@ -89,14 +90,17 @@ impl Tab {
     }
     fn decide(&mut self, choice: usize) {
         let message = self.teacher_prompts()[0].choices[choice].message.clone();
-        slotlab::internal::page::dispatch(&mut self.session, message.expect("it is enabled"));
+        slotlab::backend::session_access::dispatch(
+            &mut self.session,
+            message.expect("it is enabled"),
+        );
         self.browser.serve(&mut self.session);
         crate::classroom::confirm_grades(&mut self.browser, &mut self.session);
     }
 }
 
 fn graded(lessons: Vec<Lesson>, texts: &[&str]) -> Grader {
-    let mut grader = Grader::new(lessons);
+    let mut grader = Grader::of(lessons);
     grader.add(&[Upload { path: String::new(), text: Ok(texts.join("\n\n")), modified: None }]);
     while let Some(job) = grader.next_job() {
         grader.finish_job(job.grade());
@@ -106,8 +110,13 @@ fn graded(lessons: Vec<Lesson>, texts: &[&str]) -> Grader {
 
 /// The first student's score in an assignment.
 fn score(grader: &Grader, assignment: usize) -> Option<usize> {
-    let csv =
-        slotlab::view::gradebook::feedback_csv(Lang::En, grader, Some(assignment), "").ok()?;
+    let csv = slotlab::app::classroom::view::gradebook::feedback_csv(
+        Lang::En,
+        grader,
+        Some(assignment),
+        "",
+    )
+    .ok()?;
     csv.lines().nth(1)?.split(',').nth(3)?.trim_matches('"').parse().ok()
 }
 
@@ -160,7 +169,7 @@ fn a_hand_in_right_after_closing_the_gap_has_the_settled_score() {
     let file = include_str!("../../../www/lessons/en/exercise-missing-slots.md");
     let week = link(Handout::File(file.into()), 1, true);
     let mut ada = Tab::student_of(&week, &[]);
-    let task = ada.session.class.lesson().expect("a lesson").0.parts[0].task.clone();
+    let task = ada.session.class.open_lesson().expect("a lesson").0.parts[0].task.clone();
     let Task::Exercise(task) = task else { panic!("it is an exercise") };
     ada.class(ClassMsg::Do(task.solution[0].clone()));
     assert_eq!(view::of(&ada.session).class.expect("a task").place, "Student: Ada");
@@ -250,7 +259,7 @@ fn a_new_assignment_lowers_no_earlier_score() {
     let code = Tab::student_of(&alone, &lines).scored_hand_in().0;
     let mut teacher = Tab::at("");
     assert_eq!(teacher.average_with(&format!("{alone} {code}")), Some(100));
-    for key in [exercise(FILE).expect("it parses").digest, "moved".into()] {
+    for key in [parse_exercise(FILE).expect("it parses").digest, "moved".into()] {
         teacher.as_teacher(ClassroomMsg::HandOut(HandOutMsg::Toggle(key)));
     }
     assert_eq!((teacher.average_with(&code), teacher.teacher_prompts()), (Some(100), Vec::new()));
@@ -340,7 +349,7 @@ fn the_teacher_is_told_of_zeros_kept_grades_and_local_links() {
 fn played(lesson: &Lesson, lines: impl Fn(&[LessonLine]) -> Vec<LessonLine>) -> Option<usize> {
     let link = link(Handout::Known(lesson.id.clone()), 1, true);
     let mut ada = Tab::student_of(&link, &[]);
-    for part in ada.session.class.lesson().expect(&lesson.id).0.parts.clone() {
+    for part in ada.session.class.open_lesson().expect(&lesson.id).0.parts.clone() {
         if let Task::Exercise(task) = part.task {
             lines(&task.solution).into_iter().for_each(|line| ada.play_line(line));
             // The grader tests every design, but the page knows the verdict only once the student has.
@@ -363,7 +372,7 @@ fn irrelevant_work_earns_nothing_in_built_in_exercises() {
     let irrelevant = ["$ redis-cli -p 7001 ping", "$ ping", "wait 90 s"].map(loose_line);
     let mut wrong = Vec::new();
     for (id, text) in bundle(&lessons("en")).filter(|it| is_sampled(it.0)) {
-        let lesson = read(id, text).expect(id);
+        let lesson = Lesson::parse(id, text).expect(id);
         if lesson.is_exercise() {
             let score = played(&lesson, |_| irrelevant.to_vec());
             wrong.extend((score != Some(0)).then(|| format!("{id}: {score:?}")));

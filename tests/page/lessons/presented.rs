@@ -5,16 +5,17 @@ mod classes;
 use crate::browser::{Browser, lessons};
 use crate::parallel;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::classroom::ClassroomMsg;
+use slotlab::app::lessons::view::lesson_panel::{ClassView, CountedChoice, TaskView, presentation};
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::classroom::ClassroomMsg;
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
-use slotlab::teach::{Lesson, OWN, bundle, read};
-use slotlab::view::class::{ClassView, CountedChoice, TaskView, present};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
+use slotlab::teach::{Lesson, OWN, bundle};
 
 fn all() -> Vec<Lesson> {
-    bundle(&lessons("en")).map(|(id, text)| read(id, text).expect("a lesson")).collect()
+    bundle(&lessons("en")).map(|(id, text)| Lesson::parse(id, text).expect("a lesson")).collect()
 }
 
 /// A page on which the teacher is presenting this lesson.
@@ -42,7 +43,7 @@ fn stage(session: &Session) -> PartPhase {
 
 /// Presses the presentation remote's forward or back button, and waits a second.
 fn turn(browser: &mut Browser, session: &mut Session, forward: bool) {
-    let msg = present::turn(session, forward).expect("it does something");
+    let msg = presentation::turn(session, forward).expect("it does something");
     browser.send(session, msg);
     assert_eq!(session.class.trouble, None);
     browser.wait(session, 1);
@@ -145,8 +146,8 @@ fn a_reload_keeps_the_presented_part() {
     browser.send(&mut session, Msg::Class(ClassMsg::Leave));
     browser.settle(&mut session);
     assert!(session.class.presented().is_none(), "one's own lab is no wall");
-    assert!(present::turn(&session, true).is_none());
-    assert!(session.class.find(OWN).is_none());
+    assert!(presentation::turn(&session, true).is_none());
+    assert!(session.class.named(OWN).is_none());
 }
 
 #[test]

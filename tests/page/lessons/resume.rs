@@ -8,13 +8,13 @@ mod unhosted;
 use crate::browser::lessons;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
+use slotlab::app::Session;
+use slotlab::app::effects::{BrowserState, Effect};
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::page::Dialog;
-use slotlab::session::article::Article;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::effect::{BrowserState, Effect};
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{Dialog, Page};
 use slotlab::teach::{HandIn, Task};
 
 /// A frame in a browser that has stored nothing.
@@ -61,7 +61,7 @@ impl Frame {
     }
     /// Does the open part by the lesson's own solution.
     fn finish_part(&mut self) {
-        let (lesson, at) = self.session.class.lesson().expect("it has begun");
+        let (lesson, at) = self.session.class.open_lesson().expect("it has begun");
         match lesson.parts[at.part].task.clone() {
             Task::Read => {}
             Task::Predict(_) => self.class([ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End]),
@@ -101,7 +101,7 @@ fn a_prediction_a_hint_and_an_action_are_each_saved_and_resumed() {
 fn an_exercise_can_be_finished_in_a_new_browser_for_each_part() {
     for exercise in ["two-masters", "crossslot", "moved"] {
         let mut frame = Frame::resume(exercise, "");
-        let parts = frame.session.class.lesson().expect("it has begun").0.parts.len();
+        let parts = frame.session.class.open_lesson().expect("it has begun").0.parts.len();
         for part in 0..parts {
             while frame.place().0 < part {
                 frame.class([ClassMsg::Next]);
@@ -128,7 +128,7 @@ fn a_hand_in_that_cannot_be_resumed_is_refused_and_nothing_is_saved_over_it() {
         let frame = Frame::resume("two-masters", text);
         let answer = frame.told.iter().find(|told| told["id"] == 1).expect("an answer");
         assert!(answer["error"].as_str().is_some_and(|it| it.contains(cause)), "{answer}");
-        assert!(frame.events("save").is_empty() && frame.session.class.offer().is_some());
+        assert!(frame.events("save").is_empty() && frame.session.class.offered_lesson().is_some());
     }
 }
 

@@ -4,12 +4,13 @@ use super::{begin, screen, stage};
 use crate::browser::Browser;
 use crate::classroom::hand_ins::{does, student};
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::lessons::view::lesson_panel::TaskView;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::lesson::LessonMsg;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::{Msg, Session};
 use slotlab::teach::{ExpressionType, Predicate, TABLE};
-use slotlab::view::class::TaskView;
 
 pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
     let file = format!(

@@ -2,10 +2,10 @@
 
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::page::Dialog;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
 
 /// A function from a query to the lessons that it finds.
 fn search(lang: Lang) -> impl FnMut(&str) -> Vec<String> {

@@ -3,10 +3,11 @@
 use crate::browser::Browser;
 use crate::classroom::hand_ins::{does, stage, student};
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
 
 pub(crate) const THREE_KEYS: &str = "---
 title: Three keys
@@ -59,7 +60,7 @@ fn a_student_goes_from_the_hand_in_to_each_unsolved_task_and_straight_back() {
         browser.send(&mut session, on.msg);
     }
     assert_eq!(ways_back(&session), [None, None, None]);
-    let exercise = slotlab::teach::exercise(THREE_KEYS).expect("it is one");
+    let exercise = slotlab::teach::parse_exercise(THREE_KEYS).expect("it is one");
     let hand = session.open_attempt().expect("it is open").hand.clone();
     let grade = crate::classroom::hand_ins::grade_for(&exercise, hand).expect("it can be played");
     assert!(grade.is_solved(), "{grade:?}");

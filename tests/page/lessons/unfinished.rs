@@ -3,10 +3,11 @@
 use super::stage;
 use crate::browser::Browser;
 use crate::classroom::hand_ins::does;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
+use slotlab::app::Session;
+use slotlab::app::labs::store::LabStoreMsg;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
 
 fn enter(browser: &mut Browser, session: &mut Session, lesson: &str) {
     browser.send(session, Msg::Dialog(Some(Dialog::Lessons)));

@@ -3,7 +3,7 @@
 use super::built_in;
 use crate::parallel;
 use slotlab::i18n::Lang;
-use slotlab::teach::{Lesson, read};
+use slotlab::teach::Lesson;
 use slotlab::verify::{ExerciseReport, verify_exercise};
 
 const FILE: &str = r#"---
@@ -43,7 +43,7 @@ pub(super) fn messages(lesson: &Lesson, report: &ExerciseReport) -> Vec<String> 
 }
 
 fn changed(old: &str, new: &str) -> Lesson {
-    read("file", &FILE.replacen(old, new, 1)).expect(new)
+    Lesson::parse("file", &FILE.replacen(old, new, 1)).expect(new)
 }
 
 #[test]
@@ -114,13 +114,17 @@ fn each_error_is_reported_with_its_line() {
 #[test]
 fn a_node_that_the_solution_adds_may_be_named() {
     let file = "---\ntitle: T\n---\n## P\n```check\n- Added => role(\"7007\") == master\n```\n```solution\nadd\nwait 3 s\n```\n";
-    assert_eq!(verify_exercise(&read("file", file).expect("it parses"), 0..1).findings, []);
+    assert_eq!(
+        verify_exercise(&Lesson::parse("file", file).expect("it parses"), 0..1).findings,
+        []
+    );
 }
 
 #[test]
 fn an_error_in_some_draws_is_counted_however_the_students_are_split() {
     let file = FILE.replace("## Part", "```values\nnode = pick(7001, 7002)\n```\n## Part");
-    let lesson = read("file", &file.replace("kill 7001", "kill ${node}")).expect("it parses");
+    let lesson =
+        Lesson::parse("file", &file.replace("kill 7001", "kill ${node}")).expect("it parses");
     let whole = verify_exercise(&lesson, 0..10);
     assert!(matches!(&whole.findings[..], [it] if (1..10).contains(&it.students)), "{whole:?}");
     assert_eq!(verify_exercise(&lesson, 0..4).merge(verify_exercise(&lesson, 4..10)), whole);
@@ -157,16 +161,19 @@ fn awkward_but_sound_files_pass() {
 #[test]
 fn a_lesson_has_at_most_200_parts() {
     let lesson = |parts| format!("---\ntitle: Long\n---\n{}", "## Part\nText.\n".repeat(parts));
-    assert_eq!(read("long", &lesson(200)).expect("it is within the limit").parts.len(), 200);
-    let error = read("long", &lesson(5000)).expect_err("it is too long").to_string();
+    assert_eq!(
+        Lesson::parse("long", &lesson(200)).expect("it is within the limit").parts.len(),
+        200
+    );
+    let error = Lesson::parse("long", &lesson(5000)).expect_err("it is too long").to_string();
     assert!(error.contains("404") && error.contains("at most 200 parts"), "{error}");
 }
 
 #[test]
 fn a_formula_in_place_of_a_name_is_explained() {
     let text = FILE.replace("## Part", "```values\nn = random(1, 2)\n```\n## Part");
-    let error =
-        read("file", &text.replace("wait 20 s", "wait ${n * 20} s")).expect_err("a formula");
+    let error = Lesson::parse("file", &text.replace("wait 20 s", "wait ${n * 20} s"))
+        .expect_err("a formula");
     assert!(error.to_string().contains("${n * 20} is not the name of a value"), "{error}");
 }
 
@@ -177,7 +184,7 @@ fn a_solution_without_a_button_gets_a_warning() {
             "---\ntitle: Move\n---\n## Part\n{view}```check\n- Moved => slots(\"7001\") == 5460\n```\n\
              ```solution\nmove-slots 0-0 to 7002\n```\n"
         );
-        let report = verify_exercise(&read("file", &text).expect("a lesson"), 0..1);
+        let report = verify_exercise(&Lesson::parse("file", &text).expect("a lesson"), 0..1);
         assert!(report.passes(), "{:?}", report.findings);
         report.warnings.iter().map(|it| it.message(Lang::En)).collect::<String>()
     };

@@ -6,27 +6,29 @@
 pub(crate) mod labels;
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::picture::stage::view::client_sign;
+use slotlab::app::picture::stage::view::drawing::Stage;
+use slotlab::app::picture::stage::view::geometry::Point;
+use slotlab::app::picture::stage::view::label_layout::Area;
+use slotlab::app::picture::stage::view::layout::Layout;
+use slotlab::app::picture::stage::view::scene::Scene;
+use slotlab::app::simulation::run::forecast::FutureRole;
+use slotlab::app::simulation::run::view::blocked_links::BlockedLinks;
+use slotlab::app::simulation::run::view::server_state::{
+    Belief, Candidate, Member, Members, PeerBelief, ProcessState,
+};
+use slotlab::app::text_width::{Typeface, width};
 use slotlab::i18n::Lang;
 use slotlab::model::Epoch;
 use slotlab::model::message::Flags;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::{NodeId, Slot, SlotSet};
-use slotlab::session::forecast::FutureRole;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 use slotlab::sim::service::{Service, Silence, SlotAnswer, SlotSpan};
 use slotlab::sim::{Action, Group, Rule, Verdict};
-use slotlab::view::client;
-use slotlab::view::curve::Point;
-use slotlab::view::cuts::BlockedLinks;
-use slotlab::view::labels::Area;
-use slotlab::view::member::{Belief, Candidate, Member, Members, PeerBelief, ProcessState};
-use slotlab::view::place::Layout;
-use slotlab::view::scene::Scene;
-use slotlab::view::stage;
-use slotlab::view::stage::Stage;
-use slotlab::view::width::{Typeface, width};
 use std::sync::Arc;
 
 /// The window sizes, from the smallest embedded frame to a wall display.
@@ -233,7 +235,7 @@ fn draw_with(
     let layout = unfolded.map_or(layout.clone(), |place| layout.unfolded(place));
     let shards: Vec<Option<usize>> =
         (0..cluster.count()).map(|place| Some(place % cluster.masters)).collect();
-    stage::draw(&Scene {
+    slotlab::backend::session_access::ring_of(&Scene {
         members: &members,
         parts: &parts,
         layout: &layout,
@@ -247,10 +249,9 @@ fn draw_with(
         hand: None,
         trips: &[],
         writing: false,
-        client: &client::draw(size, &layout, "redis-cli"),
+        client: &client_sign::draw(size, &layout, "redis-cli"),
         lang,
     })
-    .0
 }
 
 fn keys() -> Vec<(String, u16)> {
@@ -260,7 +261,7 @@ fn keys() -> Vec<(String, u16)> {
 
 /// Every text of the diagram with the areas that it covers.
 fn texts(stage: &Stage) -> Vec<(String, Vec<Area>)> {
-    let label = |label: &slotlab::view::labels::Label| {
+    let label = |label: &slotlab::app::picture::stage::view::label_layout::Label| {
         let lines: Vec<&str> = label.lines.iter().map(|line| line.text.as_str()).collect();
         (lines.join(" / "), vec![label.area])
     };

@@ -2,11 +2,11 @@
 
 use crate::controls::pins::pin;
 use crate::tab::{Tab, assert_has};
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
+use slotlab::app::lessons::ClassMsg;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::page::StageKind;
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::teach::LessonLine;
 
 fn run(tab: &mut Tab, line: &str) {

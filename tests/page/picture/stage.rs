@@ -1,19 +1,19 @@
 //! Tests that the cluster diagram (the stage) follows a run: node positions, colours, partitions and labels.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::controls::partition_draft::PartitionMsg;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::app::picture::stage::view::drawing::Stage;
+use slotlab::app::picture::stage::view::geometry::Point;
+use slotlab::app::picture::stage::view::node::Disc;
+use slotlab::app::simulation::partition::{CutDirection, PartitionEffect};
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::cut::{CutDirection, PartitionEffect};
-use slotlab::session::keys;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::Page;
-use slotlab::session::partition::PartitionMsg;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Place};
-use slotlab::view::curve::Point;
-use slotlab::view::disc::Disc;
-use slotlab::view::stage::Stage;
 
 fn seek(session: &mut Session, seconds: u64) {
     let start = session.run.as_ref().expect("it runs").start();
@@ -159,7 +159,7 @@ fn a_partition_cuts_off_the_enclosed_nodes_until_it_is_healed() {
     let corner = |x: f64, y: f64| Point { x: at.x + x, y: at.y + y };
     let around =
         [corner(-40.0, -40.0), corner(40.0, -40.0), corner(40.0, 40.0), corner(-40.0, 40.0)];
-    let behind = slotlab::view::stroke::behind(&calm, &around);
+    let behind = slotlab::protocol::view::stroke::behind(&calm, &around);
     assert_eq!(behind, [server(&session, 0)]);
     session.update(Msg::Partition(PartitionMsg::Around(behind)));
     session.update(Msg::Partition(PartitionMsg::Way(CutDirection::Out)));
@@ -191,7 +191,7 @@ fn a_partition_line_cuts_off_the_smaller_side() {
     let (first, last) = (disc(&calm, "7001").at, disc(&calm, "7005").at);
     // From above the ring down to its right, past 7001, 7004 and 7005.
     let x = calm.ring.center.x + 30.0;
-    let behind = slotlab::view::stroke::behind(
+    let behind = slotlab::protocol::view::stroke::behind(
         &calm,
         &[
             Point { x, y: 10.0 },
@@ -284,17 +284,6 @@ fn a_press_marks_a_node_for_a_partition_and_enter_cuts() {
 }
 
 #[test]
-fn many_keys_are_a_written_key_too() {
-    let mut session = tutorial();
-    session.update(Msg::Keys(keys::KeysMsg::Spread(keys::KeySpread::Even)));
-    session.update(Msg::Keys(keys::KeysMsg::Send));
-    seek(&mut session, 16);
-    let tour = view::tour(&session).expect("the tour");
-    assert_eq!(tour.label, "Step 2 of 3");
-    assert!(tour.text.to_text().contains("7001 holds"), "{tour:?}");
-}
-
-#[test]
 fn every_slot_is_drawn_as_its_owners_while_some_move() {
     let mut session = tutorial();
     session.update(Msg::AddServer);
@@ -325,7 +314,7 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     };
     let mut browser = crate::browser::Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    browser.send(&mut session, Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
     browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
     let spares = |session: &Session| ["7004", "7007"].map(|name| nearest_master(session, name));
     assert_eq!(spares(&session), [Some("7001"); 2]);
@@ -341,7 +330,8 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     assert_eq!(spares(&session), [Some("7002"), Some("7001")]);
     let marks = view::of(&session).timeline.marks;
     assert!(
-        marks.iter().any(|mark| mark.part == slotlab::view::part::StoryPart::Migrated),
+        marks.iter().any(|mark| mark.part
+            == slotlab::app::simulation::narration::chapter_symbols::StoryPart::Migrated),
         "{marks:?}"
     );
 }

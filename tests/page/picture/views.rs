@@ -4,14 +4,13 @@ mod drawings;
 mod requests;
 
 use crate::tab::{Tab, assert_has};
+use slotlab::app::lessons::ClassMsg;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, HostMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
-use slotlab::protocol::page::{Panel, StageKind, Topic};
+use slotlab::protocol::page::{Dialog, Panel, StageKind, Topic};
 use slotlab::protocol::view::diagram::Shape;
 use slotlab::protocol::view::navigation::{PanelLayout, SideTab};
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::page::Dialog;
 
 fn hosts(tab: &mut Tab) -> Vec<String> {
     tab.show(StageKind::Hosts);

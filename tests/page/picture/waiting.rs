@@ -41,7 +41,10 @@ fn a_masters_timer_is_full_when_it_suspects_the_node() {
         let mut tab = Tab::new();
         tab.session.page.stage = (880.0, 560.0);
         let change = ClockChange::Jump(clock_error);
-        tab.send(slotlab::session::Msg::Act(Action::Clock { node: tab.node("7001"), change }));
+        tab.send(slotlab::protocol::msg::Msg::Act(Action::Clock {
+            node: tab.node("7001"),
+            change,
+        }));
         tab.skip(20_000);
         assert_eq!(count(&tab, "timer-track"), 0);
         tab.kill("7002");

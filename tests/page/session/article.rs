@@ -13,23 +13,23 @@ use crate::browser::lessons;
 use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
+use slotlab::app::Session;
+use slotlab::app::effects::{BrowserState, Effect};
+use slotlab::app::labs::sharing::embed_options::EmbedMsg;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::app::view::embed_snippets::{Snippet, SnippetPreparation};
+use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
-use slotlab::internal::page;
 use slotlab::node::commands;
 use slotlab::primitives::Millis;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::figure::EmbedFormMessage;
+use slotlab::protocol::article::{Article, Control};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::figure::EmbedFormMessage;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::page::{Dialog, Page, Panel};
 use slotlab::script::{DIRECTIVES, Directive};
-use slotlab::session::article::Article;
-use slotlab::session::article::Control;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::effect::{BrowserState, Effect};
-use slotlab::session::embedding::EmbedMsg;
-use slotlab::session::page::{Dialog, Page, Panel};
-use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Application, Group, Place};
 use slotlab::teach::HandIn;
-use slotlab::view::article::{Snippet, SnippetPreparation};
 use std::collections::BTreeMap;
 
 /// A session as embedded in an article, with `pairs` as the query parameters after `?embed`.
@@ -50,7 +50,7 @@ fn article(pairs: &[(&str, &str)], always: &[(&str, &str)]) -> Session {
 
 /// Makes the embed dialog write the whole playground instead of a figure.
 fn choose_playground(session: &mut Session) {
-    page::dispatch(session, Message::EmbedForm(EmbedFormMessage::Compact(false)));
+    session_access::dispatch(session, Message::EmbedForm(EmbedFormMessage::Compact(false)));
 }
 
 fn pass(session: &mut Session, millis: u64) {
@@ -85,7 +85,7 @@ fn an_endless_command_is_interrupted_before_memory_runs_out() {
         (0..terminals).for_each(|_| session.update(Msg::Say(line.into())));
         let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
         session.update(Msg::Seek(later));
-        let notice = slotlab::view::notice(&session).unwrap_or_default();
+        let notice = slotlab::app::view::notice(&session).unwrap_or_default();
         assert!(notice.ends_with("stopped with Ctrl-C."), "{line}: {notice}");
         session.update(Msg::Seek(later));
         let run = session.run.as_ref().expect("it runs");
@@ -104,7 +104,7 @@ fn after_a_flood_the_prompt_is_where_a_redirection_had_led_it() {
     session.update(Msg::Say("4294967296 ping".into()));
     let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
     session.update(Msg::Seek(later));
-    assert!(slotlab::view::notice(&session).is_some() && led != first);
+    assert!(slotlab::app::view::notice(&session).is_some() && led != first);
     assert_eq!(session.asked(), led);
 }
 
@@ -123,12 +123,16 @@ fn a_run_that_logs_endlessly_pauses_before_memory_runs_out() {
     let entries = session.run.as_ref().map_or(0, |run| run.log().len());
     assert!((250_000..260_000).contains(&entries), "{entries} entries");
     assert!(
-        slotlab::view::notice(&session)
+        slotlab::app::view::notice(&session)
             .is_some_and(|it| it.starts_with("This run has reached its length limit"))
     );
     session.update(Msg::Dismiss);
     session.update(Msg::Seek(start));
-    assert_eq!((now(&session), slotlab::view::notice(&session)), (start, None), "one can go back");
+    assert_eq!(
+        (now(&session), slotlab::app::view::notice(&session)),
+        (start, None),
+        "one can go back"
+    );
 }
 
 #[test]
@@ -142,7 +146,7 @@ fn a_long_reshard_is_no_flood() {
     session.update(Msg::Seek(later));
     let run = session.run.as_ref().expect("it runs");
     assert!(20_000 < run.log().len(), "only {} entries", run.log().len());
-    assert_eq!((run.world().now(), slotlab::view::notice(&session)), (later, None));
+    assert_eq!((run.world().now(), slotlab::app::view::notice(&session)), (later, None));
 }
 
 #[test]

@@ -2,16 +2,16 @@
 //! reached.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
-use slotlab::internal::page;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
-use slotlab::protocol::internal::card::{Block, Card, CardKind, CardMessage};
-use slotlab::protocol::internal::failures::FailuresMessage;
-use slotlab::protocol::internal::keys::{KeysMessage, TrafficMode};
-use slotlab::protocol::internal::nodes::{Comparison, NodesMessage, Role};
-use slotlab::protocol::internal::pins::PinsMessage;
-use slotlab::session::Msg;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
+use slotlab::protocol::view::card::{Block, Card, CardKind, CardMessage};
+use slotlab::protocol::view::failures_panel::FailuresMessage;
+use slotlab::protocol::view::keys_panel::{KeysMessage, TrafficMode};
+use slotlab::protocol::view::nodes_panel::{Comparison, NodesMessage, Role};
+use slotlab::protocol::view::pins::PinsMessage;
 use slotlab::sim::Action;
 
 #[track_caller]
@@ -194,7 +194,7 @@ fn a_diagnosis_outranks_the_failure_and_offers_its_best_remedy() {
     let trying = card(&tab);
     assert_eq!((trying.kind, trying.title.as_str()), (CardKind::Diagnosis, "No majority"));
     assert_eq!(trying.actions[0].button.message, None, "no remedy is offered before it was tried");
-    page::try_remedies(&mut tab.session);
+    session_access::try_remedies(&mut tab.session);
     let tried = card(&tab);
     assert!(matches!(&tried.block, Some(Block::Remedy(it)) if it.label == "Works"), "{tried:?}");
     assert_eq!(labels(&tried)[..2], ["Apply", "Watch"]);

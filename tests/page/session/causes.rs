@@ -3,14 +3,13 @@
 use super::article::figures::{open, press};
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
-use slotlab::protocol::internal::failures::FailuresMessage;
-use slotlab::protocol::internal::keys::KeysMessage;
-use slotlab::protocol::internal::pins::PinsMessage;
-use slotlab::protocol::page::ConsoleTab;
-use slotlab::session::Msg;
-use slotlab::session::page::Dialog;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::page::{ConsoleTab, Dialog};
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
+use slotlab::protocol::view::failures_panel::FailuresMessage;
+use slotlab::protocol::view::keys_panel::KeysMessage;
+use slotlab::protocol::view::pins::PinsMessage;
 
 fn with_keys() -> Tab {
     let mut tab = Tab::new();

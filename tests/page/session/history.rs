@@ -1,12 +1,12 @@
 //! Undo and the browser's Back reverse changes of topic, view and a topic's settings.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
 use slotlab::protocol::msg::hashing::HashMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::page::{NarrationPace, StageKind, Topic};
-use slotlab::session::Msg;
 
 fn shown(tab: &Tab) -> (String, bool) {
     (tab.view().navigation.query, tab.world().node(tab.node("7002")).is_some())

@@ -4,12 +4,12 @@ use crate::browser::Browser;
 use crate::session::card::card;
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::protocol::internal::button::Button;
+use slotlab::app::lessons::first_steps::StepsProgress;
+use slotlab::app::simulation::narration::current_story::NarrationItem;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
-use slotlab::session::Msg;
-use slotlab::session::card::NarrationItem;
-use slotlab::session::steps::StepsProgress;
+use slotlab::protocol::view::button::Button;
 
 /// The speed is Auto, and nothing is stored.
 fn first_visit() -> Tab {

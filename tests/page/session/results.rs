@@ -5,14 +5,14 @@ use crate::controls::failures_panel::{choose, press};
 use crate::controls::pins::{pin, write};
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::internal::page;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
-use slotlab::protocol::internal::card::CardKind;
-use slotlab::protocol::internal::failures::FailuresMessage;
-use slotlab::protocol::internal::nodes::NodesMessage;
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::backend::session_access;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
+use slotlab::protocol::view::card::CardKind;
+use slotlab::protocol::view::failures_panel::FailuresMessage;
+use slotlab::protocol::view::nodes_panel::NodesMessage;
 use slotlab::sim::Action;
 use slotlab::teach::LessonLine;
 
@@ -79,11 +79,9 @@ fn an_applied_remedy_is_the_result_and_not_the_failover_before_it() {
     tab.say(&format!("redis-cli -p 7001 cluster setslot 3558 migrating {}", id(&tab, "7002")));
     tab.send(Msg::Act(Action::Start(tab.node("7003"))));
     tab.skip(10_000);
-    tab.dispatch(Message::Diagnosis(
-        slotlab::protocol::internal::diagnosis::DiagnosisMessage::Open,
-    ));
+    tab.dispatch(Message::Diagnosis(slotlab::protocol::view::diagnosis::DiagnosisMessage::Open));
     tab.send(Msg::TogglePlay);
-    page::try_remedies(&mut tab.session);
+    session_access::try_remedies(&mut tab.session);
     super::card::press(&mut tab, "Apply");
     tab.skip(10_000);
     assert!(

@@ -5,15 +5,15 @@ use crate::lessons::controls::{UNSOLVED, enter};
 use crate::session::card::{card, press};
 use crate::tab::{Tab, assert_has};
 use slotlab::i18n::Lang;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab, Section};
-use slotlab::protocol::internal::card::{Block, CardKind, CardMessage, CardPlacement};
-use slotlab::protocol::internal::diagnosis::DiagnosisMessage;
-use slotlab::protocol::internal::failures::FailuresMessage;
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::partition::PartitionMsg;
 use slotlab::protocol::page::Panel;
+use slotlab::protocol::view::bar::{BarMessage, ControlTab, Section};
+use slotlab::protocol::view::card::{Block, CardKind, CardMessage, CardPlacement};
+use slotlab::protocol::view::diagnosis::DiagnosisMessage;
+use slotlab::protocol::view::failures_panel::FailuresMessage;
 
 const QUESTION: &str = "```answer\n- Which node is the master of slot 0 now? => master_of(0)\n```";
 

@@ -3,14 +3,15 @@
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::app::controls::partition_draft::PartitionMsg;
+use slotlab::backend::session_access::open_summary;
 use slotlab::client::Preset;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::application::ApplicationMsg;
+use slotlab::protocol::msg::speed::PlaybackSpeed;
 use slotlab::protocol::page::{ConsoleTab, Topic};
 use slotlab::protocol::view::application::ApplicationView;
 use slotlab::protocol::view::partition::Choice;
-use slotlab::session::Msg;
-use slotlab::session::partition::PartitionMsg;
-use slotlab::session::speed::PlaybackSpeed;
 use slotlab::sim::{Action, Place};
 
 const STUCK: &str = "The cluster has recovered.\nYour application has not.";
@@ -167,7 +168,7 @@ fn the_panel_and_the_summary_agree_with_the_keys_for_every_library() {
         let mut tab = Tab::writing(preset.name());
         tab.kill("7001");
         tab.skip(20_000);
-        tab.send(Msg::Card(0));
+        open_summary(&mut tab.session, 0);
         let is_back = tab
             .world()
             .history()
@@ -249,7 +250,7 @@ fn the_cluster_has_not_recovered_while_an_earlier_failure_lasts() {
 fn errors_with_another_cause_are_not_the_downtime_of_a_failure() {
     const FAILING: &str = "Some of your application’s writes do not succeed.";
     let downtime = |tab: &mut Tab| {
-        tab.send(Msg::Card(0));
+        open_summary(&mut tab.session, 0);
         tab.send(ApplicationMsg::Show(false).into());
         let rows = view::summary(&tab.session).expect("a summary").rows;
         tab.send(ApplicationMsg::Show(true).into());
@@ -293,7 +294,7 @@ fn a_second_failure_continues_the_outage_of_the_first() {
         tab.skip(20_000);
     }
     assert_has(&tab.panel().explanation.to_text(), "still points to 7001");
-    tab.send(Msg::Card(1));
+    open_summary(&mut tab.session, 1);
     tab.send(ApplicationMsg::Show(false).into());
     let rows = view::summary(&tab.session).expect("a summary").rows;
     let row = rows.iter().find(|it| it.label == "Application downtime").expect("a row");

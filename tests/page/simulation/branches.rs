@@ -1,12 +1,13 @@
 //! Tests timeline branches: acting at an earlier time keeps the previous future as another branch.
 
 use crate::view::{self, View};
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::{ConsoleTab, Page};
-use slotlab::session::{Msg, Session};
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::simulation::narration::chapter_symbols::StoryPart;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::Action;
 use slotlab::timeline::BranchId;
-use slotlab::view::part::StoryPart;
 
 /// Seeks to this many simulated seconds after the start.
 fn seek(session: &mut Session, seconds: u64) {

@@ -1,17 +1,18 @@
 //! Tests the console after a failure: a typed command reaches a node that can answer, at the time shown on the screen.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::app::labs::editor::{FileChange, Workbench};
+use slotlab::app::labs::pasted_cluster::PasteMsg;
+use slotlab::app::labs::view::sidebar;
+use slotlab::app::simulation::console::input::PromptKey;
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Time;
-use slotlab::session::console::PromptKey;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::lab::{FileChange, Workbench};
-use slotlab::session::page::{Page, Panel};
-use slotlab::session::paste::PasteMsg;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{Page, Panel};
 use slotlab::sim::Action;
-use slotlab::view::rail;
 
 /// A master without a replica has failed, and one slot was lost.
 const PRODUCTION: &str = "\
@@ -32,7 +33,7 @@ fn server(session: &Session, port: &str) -> ContainerIx {
 }
 
 fn diagnostics(session: &Session) -> Vec<String> {
-    rail::draw(session).remarks.into_iter().map(|diagnostic| diagnostic.says).collect()
+    sidebar::draw(session).remarks.into_iter().map(|diagnostic| diagnostic.says).collect()
 }
 
 fn pass(session: &mut Session, seconds: u64) {
@@ -156,7 +157,10 @@ fn runs_in_which_the_same_was_typed_are_told_apart_by_the_moment() {
     say(&mut session, "get score");
     let at = look_back(&mut session);
     say(&mut session, "get score");
-    let at = slotlab::view::clock::seconds(session.run.as_ref().expect("it runs").zero(), at);
+    let at = slotlab::app::simulation::playback::view::time_format::seconds(
+        session.run.as_ref().expect("it runs").zero(),
+        at,
+    );
     let names = run_names(&session);
     assert_eq!(names[1], format!("Run 2 ({at} s): You typed get score"));
     assert!(names[0].starts_with("Run 1 (") && !names[0].contains(&at), "{names:?}");

@@ -1,10 +1,11 @@
 //! Tests the exact text of the console's Compose tab, during and after the tutorial's startup.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
 use slotlab::compose::Files;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::{ConsoleTab, Page};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::Action;
 
 const UP: &str = "$ docker compose up -d";

@@ -3,14 +3,13 @@
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::app::controls::partition_draft::PartitionMsg;
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::why::{ERRORS, Question, has_explanation};
-use slotlab::protocol::page::{ConsoleTab, NarrationPace};
+use slotlab::protocol::page::{ConsoleTab, Dialog, NarrationPace};
 use slotlab::protocol::view::explanation::Explanation;
-use slotlab::session::Msg;
-use slotlab::session::page::Dialog;
-use slotlab::session::partition::PartitionMsg;
 
 /// Asks about the last printed line that has this text.
 fn why(tab: &mut Tab, part: &str) -> Explanation {

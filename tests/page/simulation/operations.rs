@@ -2,14 +2,14 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::card::CardKind;
-use slotlab::protocol::internal::diagnosis::DiagnosisMessage;
-use slotlab::protocol::internal::nodes::MigrationView;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::console::PromptKey;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::speed::PlaybackSpeed;
 use slotlab::protocol::page::NarrationPace;
-use slotlab::session::Msg;
-use slotlab::session::speed::PlaybackSpeed;
+use slotlab::protocol::view::card::CardKind;
+use slotlab::protocol::view::diagnosis::DiagnosisMessage;
+use slotlab::protocol::view::nodes_panel::MigrationView;
 use slotlab::sim::{Action, Place};
 
 #[track_caller]
@@ -37,7 +37,7 @@ fn summary(tab: &mut Tab, title: &str) -> String {
 /// The summary of an operation whose card gives way to a newer one. An exported picture still shows it.
 #[track_caller]
 fn outranked_summary(tab: &mut Tab, title: &str) -> String {
-    let summary = |tab: &Tab| slotlab::view::story_card::draw(&tab.session);
+    let summary = |tab: &Tab| slotlab::app::view::summary_card::draw(&tab.session);
     tab.play(0);
     until(tab, |tab| summary(tab).is_some_and(|it| it.title.contains(title)));
     summary(tab).expect("it was found").plain
@@ -193,7 +193,13 @@ fn the_log_names_the_range_that_a_replica_takes_over() {
     tab.kill("7001");
     tab.skip(15_000);
     let run = tab.session.run.as_ref().expect("it runs");
-    let sentence = |entry| slotlab::view::sentence::of(tab.session.page.lang, run, entry);
+    let sentence = |entry| {
+        slotlab::app::simulation::narration::view::log_sentence::of(
+            tab.session.page.lang,
+            run,
+            entry,
+        )
+    };
     let log: String = run.log().iter().filter_map(sentence).collect();
     assert_has(&log, "7002 learns that 7004 owns slots 0–5460");
 }
@@ -245,7 +251,7 @@ fn an_open_slot_can_be_fixed_only_when_every_master_is_reachable() {
     assert_has(&format!("{:?}", tab.view().diagnosis), "Slot 5 is open");
     tab.send(Msg::Act(Action::Start(tab.node("7002"))));
     tab.skip(5_000);
-    slotlab::internal::page::try_remedies(&mut tab.session);
+    slotlab::backend::session_access::try_remedies(&mut tab.session);
     crate::session::card::press(&mut tab, "Apply");
     tab.skip(5_000);
     assert!(tab.world().nodes().all(|(_, node)| node.cluster().all_migrating().next().is_none()));
@@ -277,7 +283,7 @@ fn move_by_hand(tab: &mut Tab, from: &str, commands: &[&str]) {
 /// The migration's view, read directly, because the diagnosis replaces its card while keys are left behind or a node is
 /// frozen.
 fn migration(tab: &Tab) -> MigrationView {
-    slotlab::internal::page::migration(&tab.session).expect("slots have moved")
+    slotlab::backend::session_access::migration(&tab.session).expect("slots have moved")
 }
 
 #[test]

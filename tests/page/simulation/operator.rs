@@ -1,10 +1,11 @@
 //! Tests running `redis-cli --cluster` in the page's console, including answering its prompts.
 
 use crate::view;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::{ConsoleTab, Page};
-use slotlab::session::{Msg, Session};
-use slotlab::view::console::TextStyle;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::simulation::console::view::TextStyle;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{ConsoleTab, Page};
 
 /// The tutorial's cluster, a while after it was made.
 fn session() -> Session {

@@ -2,14 +2,15 @@
 //! of masters.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::simulation::narration::current_story::NarrationItem;
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Millis;
-use slotlab::session::card::NarrationItem;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::Page;
-use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Group};
 use slotlab::story::{ChapterKind, StoryOutcome};
 

@@ -2,9 +2,10 @@
 
 use crate::simulation::shell::{at_30_s, pass, say, shown};
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
 use slotlab::compose::Files;
-use slotlab::session::lab::Workbench;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
 
 const FILE: &str = include_str!("../../testdata/compose/inner-names/docker-compose.yml");
 
@@ -66,7 +67,10 @@ fn the_first_step_leads_past_a_password() {
     ask(&mut session, "redis-cli -c -p 7001");
     session.update(Msg::Steps(true));
     let button = view::tour(&session).expect("the tour offers keys").actions.remove(0).button;
-    slotlab::internal::page::dispatch(&mut session, button.message.expect("it is enabled"));
+    slotlab::backend::session_access::dispatch(
+        &mut session,
+        button.message.expect("it is enabled"),
+    );
     pass(&mut session, 3000);
     assert_eq!(view::of(&session).data.totals.served, 300);
 }

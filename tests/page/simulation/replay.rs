@@ -1,14 +1,14 @@
 //! Tests replaying a run with one thing changed, such as a client option or the node timeout.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::app::controls::partition_draft::PartitionMsg;
 use slotlab::model::Profile;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
 use slotlab::protocol::view::replay::ReplayView;
 use slotlab::script::fingerprint;
-use slotlab::session::Msg;
-use slotlab::session::partition::PartitionMsg;
 use slotlab::sim::Action;
 
 const CLUSTER: usize = 0;

@@ -1,11 +1,12 @@
 //! Tests the console by typing lines and checking what it shows.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::simulation::console::input::PromptKey;
 use slotlab::compose::Files;
-use slotlab::session::console::PromptKey;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::{ConsoleTab, Page};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::{Action, Group};
 
 /// The tutorial's cluster some time after its creation, paused.
@@ -35,7 +36,8 @@ fn three_alone() -> Session {
 
 pub(crate) fn shown(session: &Session) -> Vec<String> {
     let lines = view::of(session).console.lines;
-    let printed = lines.iter().filter(|it| it.class != slotlab::protocol::internal::REMARK_CLASS);
+    let printed =
+        lines.iter().filter(|it| it.class != slotlab::protocol::view::remark::REMARK_CLASS);
     printed.map(|line| format!("{}{}", line.prompt, line.text())).collect()
 }
 

@@ -2,14 +2,15 @@
 //! contradicts another.
 
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::controls::partition_draft::PartitionMsg;
+use slotlab::app::labs::editor::Workbench;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
 use slotlab::model::ContainerIx;
 use slotlab::primitives::{Rng, Seed};
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::Page;
-use slotlab::session::partition::PartitionMsg;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Group, Rule, Verdict};
 use slotlab::story::tell::Teller;
 use std::collections::BTreeSet;

@@ -5,13 +5,14 @@ mod claims;
 mod outage;
 
 use crate::view;
-use slotlab::internal::page;
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::view::summary_card::StoryCard;
+use slotlab::backend::session_access;
 use slotlab::model::spec::ContainerIx;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Group};
-use slotlab::view::story_card::StoryCard;
 
 /// The tutorial's cluster, formed and synchronized.
 fn tutorial() -> Session {
@@ -171,7 +172,7 @@ fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_ov
     pass(&mut session, 30);
     let card = card(&session);
     assert!(card.stuck.contains("7001 cannot replace 7004"), "{}", card.stuck);
-    page::try_remedies(&mut session);
+    session_access::try_remedies(&mut session);
     assert_eq!(self::card(&session).help.map(|help| help.label).as_deref(), Some("Start 7004"));
 }
 

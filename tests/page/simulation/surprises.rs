@@ -1,12 +1,12 @@
 //! The remark below a reply that a single server would not give, and its "Why?".
 
 use crate::tab::{Tab, assert_has};
+use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::protocol::internal::REMARK_CLASS;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::why::Question;
 use slotlab::protocol::page::ConsoleTab;
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
+use slotlab::protocol::view::remark::REMARK_CLASS;
 use slotlab::teach::LessonLine;
 
 /// Types the lines as a user does.

@@ -5,11 +5,11 @@
 //! be reviewed line by line. `TRANSCRIPTS=FOLDER` replays other files.
 
 use crate::tab::Tab;
+use slotlab::app::labs::editor::FileChange;
 use slotlab::model::files::Upload;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::console::PromptKey;
-use slotlab::session::Msg;
-use slotlab::session::lab::FileChange;
-use slotlab::session::page::ConsoleTab;
+use slotlab::protocol::page::ConsoleTab;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 

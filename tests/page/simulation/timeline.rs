@@ -1,16 +1,17 @@
 //! Tests the timeline, the narration's chapters, and the card beside the diagram during and after a failure.
 
 use crate::view;
-use slotlab::protocol::internal::card::{Block, CardKind};
-use slotlab::session::effect::Effect;
-use slotlab::session::lab::Workbench;
-use slotlab::session::lens::Zoom;
-use slotlab::session::page::Page;
-use slotlab::session::speed::PlaybackSpeed;
-use slotlab::session::{Msg, Session};
+use slotlab::app::Session;
+use slotlab::app::effects::Effect;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::simulation::playback::view::timeline::marks::DisruptionKind;
+use slotlab::app::simulation::playback::zoom::Zoom;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::speed::PlaybackSpeed;
+use slotlab::protocol::page::Page;
+use slotlab::protocol::view::card::{Block, CardKind};
 use slotlab::sim::Action;
 use slotlab::story::ChapterKind;
-use slotlab::view::timeline::marks::DisruptionKind;
 
 use slotlab::primitives::{Millis, Time};
 
@@ -188,7 +189,10 @@ fn a_chosen_speed_is_kept_for_the_next_visit() {
     let kept = Effect::Keep { key: "speed".into(), value: "1/10000".into() };
     assert!(session.take_effects().contains(&kept));
     assert_eq!(
-        slotlab::view::transport::speed(session.page.lang, session.playback.tempo),
+        slotlab::app::simulation::playback::view::buttons::speed(
+            session.page.lang,
+            session.playback.tempo
+        ),
         "0.0001×"
     );
 }

@@ -5,12 +5,13 @@ mod key_sets;
 mod requests;
 mod session;
 
-use slotlab::internal::key_set::KeySet;
-use slotlab::internal::key_workload::{Access, AddKeys, AddProgress, SetTraffic, Traffic};
-use slotlab::internal::traffic::{add_progress, is_adding_keys};
+use slotlab::key_set::KeySet;
 use slotlab::model::{Config, ContainerIx};
 use slotlab::primitives::{Millis, Reply, Seed, Time};
+use slotlab::sim::client::application::keys::{add_progress, is_adding_keys};
 use slotlab::sim::{Action, Entry, Place, World};
+use slotlab::workload::keys::adding::AddProgress;
+use slotlab::workload::keys::spec::{Access, AddKeys, SetTraffic, Traffic};
 
 fn access() -> Access {
     Access { seeds: (0..3).map(ContainerIx).collect(), credentials: Vec::new(), is_cluster: true }

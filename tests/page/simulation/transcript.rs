@@ -1,13 +1,14 @@
 //! Tests exporting a run as a readable text transcript, such as one pasted into a bug report.
 
+use slotlab::app::Session;
+use slotlab::app::labs::editor::Workbench;
+use slotlab::app::simulation::console::view::transcript;
+use slotlab::app::simulation::run::replay::Replay;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
-use slotlab::session::lab::Workbench;
-use slotlab::session::page::Page;
-use slotlab::session::replay::Replay;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Place};
-use slotlab::view::console::transcript;
 
 /// The file with the expected transcript.
 const EXPECTED_FILE: &str = "tests/page/simulation/transcript.md";

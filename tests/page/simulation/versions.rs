@@ -2,18 +2,18 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::lessons::ClassMsg;
 use slotlab::compose::Files;
 use slotlab::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
-use slotlab::protocol::page::{NarrationPace, StageKind};
+use slotlab::protocol::page::{NarrationPace, Page, StageKind};
 use slotlab::script::fingerprint;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::lab::FileChange;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
 
 fn running(tab: &Tab) -> Vec<Profile> {
     tab.world().spec().profiles()
@@ -179,7 +179,7 @@ fn an_embed_plays_its_script_on_the_version_that_it_names() {
     assert_eq!(world.spec().profiles(), [Valkey91]);
     assert_eq!(world.nodes().map(|(_, node)| node.keyspace().len()).sum::<usize>(), 1);
     assert_has(
-        &slotlab::view::notice(&start("redis:5")).expect("a notice"),
+        &slotlab::app::view::notice(&start("redis:5")).expect("a notice"),
         "redis:7.4, redis:8.8, valkey:9.1",
     );
 }
@@ -187,7 +187,7 @@ fn an_embed_plays_its_script_on_the_version_that_it_names() {
 #[test]
 fn a_lesson_shows_its_version_and_keeps_it() {
     let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    tab.send(Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
     tab.send(Msg::Class(ClassMsg::Enter("atomic-migration".into())));
     tab.send(Msg::Server("redis:7.0".into()));
     assert_eq!((running(&tab), tab.view().navigation.servers.len()), (vec![Redis88], 1));
@@ -232,7 +232,7 @@ fn an_atomic_migration_is_drawn_while_it_runs_and_listed_in_the_sequence() {
 #[test]
 fn the_prompt_works_after_its_containers_were_replaced() {
     let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    tab.send(Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
     tab.send(Msg::Class(ClassMsg::Enter("redis-and-valkey".into())));
     for _ in 0..2 {
         for msg in [ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
@@ -281,7 +281,7 @@ fn docker_ps_shows_the_tags_of_the_project() {
     tab.send(Msg::Files(FileChange::Take(project(["redis:6.2.14", "redis:7.0-alpine"]))));
     tab.play(3);
     tab.say("docker ps");
-    tab.send(Msg::Console(slotlab::session::page::ConsoleTab::Cli));
+    tab.send(Msg::Console(slotlab::protocol::page::ConsoleTab::Cli));
     let shown: String = tab.view().console.lines.iter().map(|line| line.text()).collect();
     assert_has(&shown, "redis:6.2.14");
     assert_has(&shown, "redis:7.0-alpine");

@@ -4,10 +4,10 @@ use crate::tab::{Tab, assert_has};
 use slotlab::i18n::Lang;
 use slotlab::model::files::Upload;
 use slotlab::primitives::{Rng, Seed};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg, LayoutField};
 use slotlab::protocol::page::{StageKind, Topic};
 use slotlab::protocol::view::builder::{BuildView, CreateStepView, LayoutForm};
-use slotlab::session::Msg;
 
 const TUTORIAL: &str = include_str!("../../testdata/create/tutorial.txt");
 const AFFINITY: usize = 3;
@@ -244,7 +244,7 @@ fn a_failed_create_highlights_its_error() {
 
 #[test]
 fn one_card_leads_to_the_compose_file_the_create_log_and_its_steps_and_back() {
-    use slotlab::protocol::internal::card::Block;
+    use slotlab::protocol::view::card::Block;
     let mut tab = crate::tab::Tab::at("");
     let card = |tab: &crate::tab::Tab| crate::view::card(&tab.session);
     let open = card(&tab).actions.into_iter().find(|it| it.button.label == "Compose");

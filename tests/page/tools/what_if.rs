@@ -10,20 +10,18 @@ use crate::browser::Browser;
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::app::labs::pasted_cluster::PasteMsg;
+use slotlab::app::labs::sharing::view::share_dialog;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
-use slotlab::protocol::page::NarrationPace;
-use slotlab::protocol::page::Topic;
+use slotlab::protocol::page::{Dialog, NarrationPace, Topic};
 use slotlab::protocol::view::partition::Choice;
 use slotlab::protocol::view::what_if::{CaseRow, Field, TextArea, WhatIfView};
 use slotlab::script::fingerprint;
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::page::Dialog;
-use slotlab::session::paste::PasteMsg;
 use slotlab::teach::LessonLine;
-use slotlab::view::share;
 
 fn column(tab: &Tab) -> WhatIfView {
     tab.view().what_if.expect("the topic is open")
@@ -296,7 +294,7 @@ fn a_link_carries_the_cluster_and_the_options() {
     let mut tab = open("&tool=compare&vary=latency");
     let buttons = column(&tab).buttons;
     press(&mut tab, &buttons, "Share these results");
-    let link = share::share(&tab.session).and_then(|share| share.link).expect("a link");
+    let link = share_dialog::share(&tab.session).and_then(|share| share.link).expect("a link");
     let (query, run) = link.split_at(link.find('#').expect("a run"));
 
     let mut browser = Browser::new();

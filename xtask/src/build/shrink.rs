@@ -5,10 +5,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::thread;
 
-use anyhow::{Result, bail, ensure};
+use anyhow::Result;
 
-use super::bind::{ENGINE, PAGE, PROGRAMS, Program, WASM, WORKBOOK_READER};
-use super::{files, split};
+use super::bind::{PAGE, PROGRAMS, Program, WASM, WORKBOOK_READER};
+use super::files;
 use crate::{progress, project, run, setup};
 
 const WASM_OPT: &str = "node_modules/binaryen/bin/wasm-opt";
@@ -23,10 +23,6 @@ const FEATURES: [&str; 6] = [
     "--enable-reference-types",
     "--enable-sign-ext",
 ];
-
-/// Modules that only serve users of the released Rust API. Other `compat` modules convert stored data or fill public
-/// fields, so the engine needs them.
-const COMPATIBILITY_LAYER: [&str; 2] = ["slotlab::compat", "slotlab_protocol::compat::view"];
 
 /// Shrinks the page's programs in place, in parallel. Without Node the page is only larger. The engine gets no wasm-opt,
 /// which would merge the functions that the split tells apart by name.
@@ -51,10 +47,6 @@ fn strip_names(program: &Program, page: &Path) -> Result<()> {
     let mut config = walrus::ModuleConfig::new();
     config.generate_producers_section(false).generate_name_section(false);
     let (mut module, mut text) = (config.parse(&fs::read(&file)?)?, fs::read_to_string(&script)?);
-    if program.name == ENGINE.name {
-        let symbols = module.funcs.iter().filter_map(|it| it.name.as_deref());
-        check_linked(&Vec::from_iter(symbols.map(split::demangled)))?;
-    }
     for (index, import) in module.imports.iter_mut().enumerate() {
         let key = format!(" {}: ", import.name);
         if import.name.starts_with("__wbg_") && text.contains(&key) {
@@ -64,17 +56,6 @@ fn strip_names(program: &Program, page: &Path) -> Result<()> {
     }
     fs::write(&file, module.emit_wasm())?;
     Ok(fs::write(&script, text)?)
-}
-
-/// Fails if the name of one of the engine's functions mentions the compatibility layer.
-fn check_linked(names: &[String]) -> Result<()> {
-    ensure!(!names.is_empty(), "the engine has no function names: build it without `strip`");
-    for module in COMPATIBILITY_LAYER {
-        if let Some(name) = names.iter().find(|it| it.contains(&format!("{module}::"))) {
-            bail!("the engine links {module} ({name}): use the working types instead");
-        }
-    }
-    Ok(())
 }
 
 fn optimize(program: &Program, page: &Path) -> Result<()> {
@@ -110,22 +91,4 @@ pub(super) fn texts(page: &Path) -> Result<()> {
     };
     esbuild.args(files::under(page)?.into_iter().filter(is_own).map(|path| page.join(path)));
     run::check(esbuild)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::check_linked;
-
-    #[test]
-    fn an_engine_that_links_the_compatibility_layer_fails_the_build() {
-        let stored = "slotlab_tools::action::compat::decode_job".to_owned();
-        assert!(check_linked(std::slice::from_ref(&stored)).is_ok());
-        for name in
-            ["slotlab::compat::view::draw", "drop_in_place::<slotlab_protocol::compat::view::Up>"]
-        {
-            let error = check_linked(&[stored.clone(), name.to_owned()]).unwrap_err();
-            assert!(error.to_string().contains(name));
-        }
-        assert!(check_linked(&[]).is_err(), "without names nothing would be checked");
-    }
 }

@@ -3,9 +3,11 @@
 use super::inputs::text_of;
 use include_dir::{Dir, include_dir};
 use slotlab::i18n::Lang;
-use slotlab::internal::lesson::{LessonLibrary, ParsedLesson, parse_exercise};
 use slotlab::model::files::Upload;
 use slotlab::teach::assignment::AssignmentError;
+use slotlab::teach::handout::parse_exercise;
+use slotlab::teach::lesson::Lesson;
+use slotlab::teach::library::LessonLibrary;
 use slotlab::teach::{Handout, Homework};
 use std::path::Path;
 
@@ -24,7 +26,7 @@ pub(super) fn find(
     library: &LessonLibrary,
     hand_ins: &[Upload],
     lang: Lang,
-) -> Result<(Vec<ParsedLesson>, Option<Homework>), String> {
+) -> Result<(Vec<Lesson>, Option<Homework>), String> {
     let is_file = Path::new(which).is_file();
     if which == "course" && !is_file {
         return Ok((library.course_excerpts(hand_ins), None));
@@ -51,7 +53,7 @@ pub(super) fn find(
         Handout::File(text) => parse_exercise(&text).map_err(|error| format!("{place}: {error}")),
         Handout::Known(name) => {
             library.assignable(lang).find(|it| it.key() == name).cloned().ok_or_else(|| {
-                let mut names: Vec<&str> = library.exercises(lang).map(ParsedLesson::key).collect();
+                let mut names: Vec<&str> = library.exercises(lang).map(Lesson::key).collect();
                 names.sort_unstable();
                 format!(
                     "there is no exercise {name:?}: name its file, or one of {}",

@@ -2,9 +2,11 @@
 
 use crate::flags::{Flags, option, path, switch};
 use clap::Arg;
+use slotlab::app::classroom::gradebook::Grader;
+use slotlab::app::classroom::view::gradebook::{
+    feedback_csv, wrong_answers_csv, wrong_answers_text,
+};
 use slotlab::i18n::Lang;
-use slotlab::session::gradebook::Grader;
-use slotlab::view::gradebook::{feedback_csv, wrong_answers_csv, wrong_answers_text};
 use std::path::PathBuf;
 
 #[derive(Clone, Debug, Default)]

@@ -3,12 +3,13 @@
 use super::inputs;
 use crate::flags::{Flags, number, option, path, repeated, switch};
 use clap::{Arg, ArgGroup, value_parser};
+use slotlab::app::classroom::gradebook::Grader;
+use slotlab::app::classroom::roster_upload;
+use slotlab::app::classroom::view::command_line::roster;
+use slotlab::app::classroom::view::gradebook::roster_errors;
 use slotlab::i18n::Lang;
-use slotlab::internal::roster;
 use slotlab::model::files::Upload;
 use slotlab::protocol::msg::roster::{ColumnRole, RosterChoice};
-use slotlab::session::gradebook::Grader;
-use slotlab::view::gradebook::roster_errors;
 use std::path::PathBuf;
 
 /// How the roster is read and written.
@@ -96,7 +97,7 @@ impl RosterArgs {
             return Err(roster_errors(lang, grader).join("\n"));
         }
         self.configure(lang, grader).map_err(|error| format!("{}: {error}", file.display()))?;
-        let worksheet = roster::worksheet_with_hand_ins(grader, &sheets);
+        let worksheet = roster_upload::worksheet_with_hand_ins(grader, &sheets);
         let is_new = |sheet: &&Upload| uploads.iter().all(|it| it.text != sheet.text);
         let worksheet = worksheet.filter(is_new).cloned();
         uploads.extend(worksheet);

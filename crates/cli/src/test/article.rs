@@ -4,8 +4,11 @@ use super::cluster::Cluster;
 use super::diff::{self, Mismatch};
 use super::site::Site;
 use super::{Problem, TestOptions};
+use slotlab::api::connection::article::BlockRunner;
+use slotlab::api::connection::block::BlockReply;
+use slotlab::article::Command;
+use slotlab::article::project::Project;
 use slotlab::i18n::{Lang, word};
-use slotlab::internal::article::{BlockReply, BlockRunner, Command, Project};
 use std::path::Path;
 
 /// The result of running an article.

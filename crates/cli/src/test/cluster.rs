@@ -6,14 +6,16 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
-use slotlab::internal::article::{BlockOptions, BlockReply, BlockRunner};
-use slotlab::internal::diagnostic::LoadedProject;
-use slotlab::protocol::internal::Navigation;
-use slotlab::protocol::page::NarrationPace;
-use slotlab::session::article::Article;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::api::connection::article::BlockRunner;
+use slotlab::api::connection::block::BlockReply;
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::article::header::BlockOptions;
+use slotlab::compose::diagnostic::LoadedProject;
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Navigation;
+use slotlab::protocol::page::{NarrationPace, Page};
 use std::io::ErrorKind;
 use std::path::Path;
 
@@ -49,9 +51,9 @@ impl Cluster {
         let page = article.apply_to_page(Page::default());
         let kept = BrowserState { article: Some(article), link, ..BrowserState::default() };
         let mut session = Session::start(&kept, page);
-        let error = slotlab::view::notice(&session);
+        let error = slotlab::app::view::notice(&session);
         session.update(Msg::from(Navigation::Start(pairs, NarrationPace::stored(None))));
-        let error = error.or_else(|| slotlab::view::notice(&session));
+        let error = error.or_else(|| slotlab::app::view::notice(&session));
         let mut cluster = Cluster { session, connection: ArticleConnection::default(), error };
         if let Some(source) = source {
             cluster.load(&source, options, site)?;

@@ -1,8 +1,10 @@
 //! Reports how an article's output differs from what a command printed.
 
+use slotlab::api::connection::block::BlockReply;
+use slotlab::article::compare::Edit;
+use slotlab::article::wait::Timing;
+use slotlab::article::{Command, plain_line};
 use slotlab::i18n::{Lang, text};
-use slotlab::internal::article::compare::Edit;
-use slotlab::internal::article::{BlockReply, Command, Timing, plain_line};
 use std::path::Path;
 
 /// Matching lines that a diff shows around a change.

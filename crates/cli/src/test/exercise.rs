@@ -3,7 +3,9 @@
 use super::markdown::Document;
 use super::{Outcome, Problem, TestOptions};
 use rayon::prelude::*;
-use slotlab::internal::lesson::{ParsedLesson, parse_exercise, verify};
+use slotlab::teach::handout::parse_exercise;
+use slotlab::teach::lesson::Lesson;
+use slotlab::verify::verify_exercise;
 use slotlab::verify::{DEFAULT_STUDENTS, ExerciseReport};
 use std::path::Path;
 
@@ -24,14 +26,14 @@ pub(super) fn test(path: &Path, text: &str, options: &TestOptions) -> Result<Out
         return Err(Problem::new("--server is for articles: an exercise names its own version"));
     }
     let lesson = parse_exercise(text)
-        .or_else(|_| ParsedLesson::parse("own", text))
+        .or_else(|_| Lesson::parse("own", text))
         .map_err(|error| Problem::at(error.line.saturating_sub(1), error.why(options.lang)))?;
     let students = options.seeds.unwrap_or(DEFAULT_STUDENTS);
     let per_thread = students.div_ceil(rayon::current_num_threads());
     let report = (0..students)
         .into_par_iter()
         .step_by(per_thread)
-        .map(|first| verify(&lesson, first..students.min(first + per_thread)))
+        .map(|first| verify_exercise(&lesson, first..students.min(first + per_thread)))
         .reduce(ExerciseReport::default, ExerciseReport::merge);
     let (file, lang) = (path.display(), options.lang);
     let findings = report

@@ -5,10 +5,10 @@ use super::elements::{Element, frame_options, unchecked_reason};
 use super::markdown::is_option;
 use super::site::{Markup, Site};
 use super::{TestOptions, stills};
-use slotlab::internal::page;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::figure::FigureMessage;
-use slotlab::session::Session;
+use slotlab::app::{Session, view};
+use slotlab::backend::session_access;
+use slotlab::protocol::msg::figure::FigureMessage;
+use slotlab::protocol::msg::message::Message;
 use std::ops::RangeInclusive;
 
 /// The attributes that an element takes besides the options of a block.
@@ -119,23 +119,23 @@ impl Findings {
 
 /// Fails if a line was mistyped after the first `known` such lines.
 fn mistyped(session: &Session, known: usize) -> Result<(), String> {
-    let line = page::mistyped_lines(session).into_iter().nth(known);
+    let line = session_access::mistyped_lines(session).into_iter().nth(known);
     line.map_or(Ok(()), |it| Err(format!("`{it}` is not a command or a fault that can run")))
 }
 
 /// A button passes if it works after the buttons before it. One that is refused there may also work at the beginning, or
 /// after any one other button.
 fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
-    let labels = page::view(session).figure.map(|it| it.buttons).unwrap_or_default();
+    let labels = view::of(session).figure.map(|it| it.buttons).unwrap_or_default();
     let in_order: Vec<_> = (0..labels.len())
-        .map(|index| (press(session, index), slotlab::view::notice(session).is_some()))
+        .map(|index| (press(session, index), slotlab::app::view::notice(session).is_some()))
         .collect();
     let check = |(index, (result, is_refused)): (usize, (Result<(), String>, bool))| {
         let Err(error) = result else { return Ok(()) };
         let mut earlier =
             [None].into_iter().chain((0..labels.len()).filter(|it| *it != index).map(Some));
         let works_after = |first: Option<usize>| {
-            page::dispatch(session, Message::Figure(FigureMessage::Again));
+            session_access::dispatch(session, Message::Figure(FigureMessage::Again));
             first.is_none_or(|it| press(session, it).is_ok()) && press(session, index).is_ok()
         };
         if is_refused && earlier.any(works_after) {
@@ -150,9 +150,9 @@ fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
 }
 
 fn press(session: &mut Session, index: usize) -> Result<(), String> {
-    page::skip_to_end(session);
-    let known = page::mistyped_lines(session).len();
-    page::dispatch(session, Message::Figure(FigureMessage::Press(index)));
-    page::skip_to_end(session);
-    slotlab::view::notice(session).map_or_else(|| mistyped(session, known), Err)
+    session_access::skip_to_end(session);
+    let known = session_access::mistyped_lines(session).len();
+    session_access::dispatch(session, Message::Figure(FigureMessage::Press(index)));
+    session_access::skip_to_end(session);
+    slotlab::app::view::notice(session).map_or_else(|| mistyped(session, known), Err)
 }

@@ -4,7 +4,9 @@ use super::Problem;
 use super::fences::{self, Fence};
 use pulldown_cmark::{Event, Parser, Tag};
 use regex_lite::Regex;
-use slotlab::internal::article::{Block, Command, Header, plain_line, push_block};
+use slotlab::article::block::{Block, push_block};
+use slotlab::article::header::Header;
+use slotlab::article::{Command, plain_line};
 use std::sync::LazyLock;
 
 const GRAMMAR: &str = include_str!(concat!(

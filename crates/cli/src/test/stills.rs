@@ -9,8 +9,8 @@ use super::site::Site;
 use super::{MAX_FILE_BYTES, Problem, TestOptions, normalize, update};
 use crate::{output, text_file};
 use regex_lite::Regex;
+use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
-use slotlab::internal::page;
 use slotlab_ui_stage::still;
 use std::collections::BTreeMap;
 use std::fs;
@@ -55,9 +55,9 @@ fn draw(
     }
     let mut cluster = Cluster::start(&attributes, site)?;
     let (reel, details) =
-        page::still(&mut cluster.session).ok_or("nothing runs in this element")?;
+        session_access::still(&mut cluster.session).ok_or("nothing runs in this element")?;
     let description = details.still.as_ref().map(|it| it.description.clone()).unwrap_or_default();
-    Ok(Drawing { svg: still::internal::print(&reel, &details).svg(), description })
+    Ok(Drawing { svg: still::print(&reel, &details).svg(), description })
 }
 
 fn content(svg: &str) -> Vec<String> {
@@ -175,7 +175,7 @@ fn write_all(
         }
         if own("src").is_none() || own("alt").is_none_or(is_outdated) {
             let alt = own("alt").filter(|_| own("src").is_none()).unwrap_or(&new.description);
-            images.push((element, page::still_image(&source, alt)));
+            images.push((element, session_access::still_image(&source, alt)));
         }
         report += &format!("{place}: {}\n", file.display());
         files.push((file, new.svg));

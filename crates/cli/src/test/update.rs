@@ -4,9 +4,9 @@ use super::Problem;
 use super::diff::Mismatch;
 use super::markdown::Document;
 use crate::output;
-use slotlab::internal::article::compare::{ANY_TEXT, Edit};
-use slotlab::internal::article::{Command, plain_line};
-use slotlab::internal::shell::{is_comment, split_prompt};
+use slotlab::article::compare::{ANY_TEXT, Edit};
+use slotlab::article::{Command, plain_line};
+use slotlab::shell::prompt::{is_comment, split_prompt};
 use std::fs;
 use std::path::Path;
 

@@ -11,7 +11,7 @@ use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
 use clap::{Arg, ArgAction, Command, ValueHint};
 use slotlab::client::Preset;
 use slotlab::i18n::Lang;
-use slotlab::internal::report::fault_words;
+use slotlab::what_if::report::fault_words;
 use slotlab::what_if::{Search, parse_directives};
 use std::ffi::OsStr;
 use std::num::NonZeroU8;

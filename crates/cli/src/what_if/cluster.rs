@@ -8,14 +8,14 @@ use crate::setup::{Setup, read_script};
 use crate::source::ClusterSource;
 use crate::state;
 use slotlab::compose::{Caller, Files};
-use slotlab::internal::outage::{
-    Outage, creation_error, missing_servers, start_error, with_settings,
-};
 use slotlab::model::Spec;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Time;
 use slotlab::script;
 use slotlab::sim::{Action, World};
+use slotlab::what_if::outage::{
+    Outage, creation_error, missing_servers, start_error, with_settings,
+};
 use slotlab::what_if::{Cluster, Host, Script, check_listing, start_cluster};
 
 /// `redis-cli --cluster create` refuses fewer.

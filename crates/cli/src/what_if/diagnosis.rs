@@ -5,9 +5,9 @@ use super::printing::{self, Answer};
 use crate::{progress, terminal};
 use serde_json::Value;
 use slotlab::i18n::text;
-use slotlab::internal::outage::{Findings, Outage, project_error};
-use slotlab::internal::remedy::{Remedies, SLICE};
 use slotlab::what_if::Error;
+use slotlab::what_if::outage::{Findings, Outage, project_error};
+use slotlab::what_if::remedy::{Remedies, SLICE};
 
 /// The findings, whether they have been printed, and their JSON.
 #[derive(Default)]

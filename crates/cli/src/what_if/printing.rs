@@ -6,7 +6,8 @@ use crate::notes::Note;
 use crate::terminal;
 use slotlab::compose::Severity;
 use slotlab::i18n::text;
-use slotlab::internal::report::{Headline, Layout};
+use slotlab::what_if::output::columns::Layout;
+use slotlab::what_if::output::headline::Headline;
 
 /// The assumed height of a terminal. The default output fits in it, not counting its commands.
 const SCREEN_LINES: usize = 24;

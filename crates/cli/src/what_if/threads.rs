@@ -4,7 +4,8 @@ use crate::{progress, terminal};
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use rayon::{ThreadPool, ThreadPoolBuilder};
 use slotlab::i18n::Lang;
-use slotlab::what_if::{Analysis, Runner, estimate_text};
+use slotlab::what_if::output::estimate;
+use slotlab::what_if::{Analysis, Runner};
 use std::num::NonZeroU8;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
@@ -55,7 +56,7 @@ pub(super) fn announce(analysis: &impl Analysis, pool: &ThreadPool) {
     let threads = pool.current_num_threads().min(cores);
     let time = analysis.estimate() / threads as u32;
     if ESTIMATE_THRESHOLD < time {
-        let (runs, time) = (analysis.progress().1, estimate_text(Lang::En, time));
+        let (runs, time) = (analysis.progress().1, estimate(Lang::En, time));
         terminal::warn(&format!(
             "estimate: {runs} runs take {time} on {threads} core(s); fewer --seeds take less"
         ));

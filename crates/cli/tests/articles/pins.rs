@@ -4,10 +4,11 @@
 use super::{block, passes, test};
 use serde_json::json;
 use slotlab::api::ArticleConnection;
-use slotlab::session::article::Article;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 
 const FAILOVER: &str = include_str!("pins/failover.md");
 

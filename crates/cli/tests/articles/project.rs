@@ -5,12 +5,12 @@ use super::{passes, test};
 use crate::support::temporary_file;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
-use slotlab::protocol::internal::Navigation;
-use slotlab::protocol::page::NarrationPace;
-use slotlab::session::article::Article;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Navigation;
+use slotlab::protocol::page::{NarrationPace, Page};
 
 const COMPOSE: &str = "services:\n  a:\n    image: redis:7.0\n    command: redis-server /a.conf\n    \
                        ports: ['7001:7001']\n    volumes: ['./a.conf:/a.conf']";

@@ -2,7 +2,8 @@
 
 use super::{block, passes, test};
 use crate::support::{slotlab, temporary_file};
-use slotlab::internal::article::{Header, push_block};
+use slotlab::article::block::push_block;
+use slotlab::article::header::Header;
 
 const TESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests");
 

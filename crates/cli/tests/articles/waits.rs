@@ -3,7 +3,9 @@
 use super::project::page;
 use super::{block, passes, test};
 use serde_json::json;
-use slotlab::internal::article::{Timing, group, push_block};
+use slotlab::article::block::push_block;
+use slotlab::article::project::group;
+use slotlab::article::wait::Timing;
 
 const STOP: &str = "$ docker stop redis-master-2 redis-master-3";
 const INFO: &str = "$ redis-cli -p 7001 cluster info";

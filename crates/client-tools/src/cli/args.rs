@@ -395,9 +395,6 @@ pub fn atof(text: &str) -> f64 {
     ends.map(|end| &text[..end]).find_map(|number| number.parse().ok()).unwrap_or(0.0)
 }
 
-#[doc(hidden)]
-pub use self::EarlyExit as Ended;
-
 #[cfg(test)]
 mod tests {
     use super::{atof, atoi, parse};

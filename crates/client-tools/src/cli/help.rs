@@ -111,9 +111,6 @@ pub fn local_help(words: &[Vec<u8>]) -> Option<String> {
     (name == b"help" || name == b"?").then(|| help(&words[1..]))
 }
 
-#[doc(hidden)]
-pub use self::local_help as own_help;
-
 #[cfg(test)]
 mod tests {
     use super::{complete, hint};

@@ -139,6 +139,3 @@ pub struct CliEnv {
     /// Whether standard output is a terminal: replies are formatted for people.
     pub stdout_tty: bool,
 }
-
-#[doc(hidden)]
-pub use self::StepOutcome as Then;

@@ -16,7 +16,5 @@ pub mod session;
 pub mod state;
 pub mod tape;
 
-#[doc(hidden)]
-pub use io::Then;
 pub use io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
 pub use session::CliSession;

@@ -5,8 +5,8 @@
 //! so every copy of a spec has them. Programs do not see these variables. A replayed transcript adds the pairs that it
 //! shows, and the order in which other commands consider nodes.
 
-use crate::internal::variables::{Json, Variables};
 use crate::model::Spec;
+use crate::model::variables::{Json, Variables};
 use crate::primitives::order::Gather;
 use crate::primitives::{NodeId, Time};
 use std::collections::BTreeMap;

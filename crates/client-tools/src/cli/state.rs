@@ -75,6 +75,3 @@ pub(super) enum Redirected {
     Moved,
     Ask,
 }
-
-#[doc(hidden)]
-pub use self::PendingCommand as Issue;

@@ -122,10 +122,6 @@ impl Tape {
         self.delivered = 0;
         self.print_count = 0;
     }
-    #[doc(hidden)]
-    pub fn forget(&mut self) {
-        self.start_phase()
-    }
     /// Builds the step for the driver after the procedure has stopped: the new output, and the request or exit code.
     pub fn step(&mut self, stop: Stop) -> CliStep {
         let then = match stop {

@@ -5,14 +5,16 @@
 //! application that writes through it.
 
 mod address;
-pub(crate) mod config;
+#[doc(hidden)]
+pub mod config;
 mod error;
 mod failure;
 #[doc(hidden)]
 pub mod machine;
 mod option;
 mod policy;
-pub(crate) mod presets;
+#[doc(hidden)]
+pub mod presets;
 mod slot_map;
 pub mod snippet;
 pub(crate) mod spec;

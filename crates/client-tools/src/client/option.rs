@@ -1,7 +1,6 @@
 //! The options of client libraries, and their values.
 
-use crate::internal::duration;
-use crate::primitives::Millis;
+use crate::primitives::{Millis, duration};
 use std::fmt;
 
 const MAX_DURATION: Millis = Millis::from_s(3600);

@@ -18,10 +18,6 @@ impl Remark {
     pub fn localize(&self, lang: Lang) -> DiagnosticText {
         Diagnostic::from_released(self).localize(lang)
     }
-    #[doc(hidden)]
-    pub fn told(&self, lang: Lang) -> DiagnosticText {
-        self.localize(lang)
-    }
 }
 
 impl Diagnostic {

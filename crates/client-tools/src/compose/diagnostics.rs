@@ -411,6 +411,3 @@ impl Serialize for Code {
         to.serialize_str(self.name())
     }
 }
-
-#[doc(hidden)]
-pub use self::Diagnostics as Remarks;

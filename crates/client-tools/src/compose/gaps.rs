@@ -5,11 +5,13 @@
 //! see that variable.
 
 use super::FilePlace;
-use crate::internal::variables::{SERVER_GAPS, server_gap};
 use crate::model::spec::Container;
+use crate::model::variables::SERVER_GAPS;
+use crate::model::variables::gaps::server_gap;
 
 pub use super::image::is_compatibility_simulated;
-pub use crate::internal::variables::{GapKind, ServerGap, is_hidden};
+pub use crate::model::variables::gaps::{GapKind, ServerGap};
+pub use crate::model::variables::is_hidden;
 
 /// The variable that holds a server's gaps, if it has any.
 pub const VARIABLE: &str = SERVER_GAPS;

@@ -10,7 +10,7 @@ use crate::model::files::Files;
 use crate::primitives::from_json;
 use serde::{Deserialize, Serialize};
 
-pub use crate::internal::variables::Placement;
+pub use crate::model::variables::placement::Placement;
 
 fn is_known(placement: &Placement) -> bool {
     *placement == Placement::Known

@@ -110,6 +110,3 @@ pub fn find_unmodified(files: &Files) -> Option<&'static ReadyLab> {
 pub fn find(name: &str) -> Option<&'static ReadyLab> {
     LABS.iter().find(|lab| lab.name == name)
 }
-
-#[doc(hidden)]
-pub use self::find_unmodified as ready;

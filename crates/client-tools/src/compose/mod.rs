@@ -11,7 +11,8 @@ mod caller;
 mod causes;
 mod compat;
 mod conf;
-pub(crate) mod diagnostic;
+#[doc(hidden)]
+pub mod diagnostic;
 mod diagnostic_text;
 pub mod diagnostics;
 mod dockerfile;
@@ -33,7 +34,8 @@ pub mod server_choice;
 mod shell;
 mod source;
 mod split;
-pub(crate) mod writable;
+#[doc(hidden)]
+pub mod writable;
 mod yaml;
 
 pub use crate::model::files::Files;
@@ -275,6 +277,3 @@ fn lab(files: &Files, caller: &Caller, diagnostics: &mut Diagnostics) -> LabFile
         LabFile::default()
     })
 }
-
-#[doc(hidden)]
-pub use self::diagnostics as remark;

@@ -154,10 +154,3 @@ fn clock(at: OffsetDateTime) -> String {
     let _infallible = write!(text, "{:02}:{:02}:{:02}", at.hour(), at.minute(), at.second());
     text
 }
-
-#[doc(hidden)]
-pub use self::MAX_PADDING as WIDEST;
-#[doc(hidden)]
-pub use self::daemon_error as daemon_refuses;
-#[doc(hidden)]
-pub use self::timestamped_log_line as stamped;

@@ -46,10 +46,6 @@ impl ManagerIo<'_> {
             }
         }
     }
-    #[doc(hidden)]
-    pub fn order(&mut self, node: &ManagedNode, argv: impl Into<Argv>) -> Attempt<Reply> {
-        self.call_or_fail(node, argv)
-    }
     /// How many keys of the slot a node has.
     pub fn count_keys(&mut self, node: &ManagedNode, slot: Slot) -> Attempt<i64> {
         let command = format!("CLUSTER COUNTKEYSINSLOT {slot}");

@@ -72,11 +72,6 @@ pub fn transfers(mut shares: Vec<SlotShare>) -> impl Iterator<Item = (usize, usi
     std::iter::from_fn(next).filter(|(.., count)| 0 < *count)
 }
 
-#[doc(hidden)]
-pub use self::compute_balances as weigh;
-#[doc(hidden)]
-pub use self::distribute_remainder as close;
-
 #[cfg(test)]
 mod tests {
     use super::{SlotShare, compute_balances, distribute_remainder};

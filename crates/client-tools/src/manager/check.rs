@@ -128,6 +128,3 @@ fn report_coverage(
     }
     all
 }
-
-#[doc(hidden)]
-pub use self::NodeListing as Blocks;

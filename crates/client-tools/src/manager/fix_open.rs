@@ -306,6 +306,3 @@ pub fn try_move_slot(
 ) -> Attempt<()> {
     move_slot(shell, cluster, what, how)?.map_err(|_| Halt::Failed)
 }
-
-#[doc(hidden)]
-pub use self::try_move_slot as carry_out;

@@ -138,6 +138,3 @@ fn owners(view: &PastedView) -> Vec<Option<NodeId>> {
     }
     owners
 }
-
-#[doc(hidden)]
-pub use self::disagreements as quarrels;

@@ -9,8 +9,8 @@ use super::note::shortened;
 use super::outdated::is_failing;
 use super::pods::Pod;
 use super::replies::Reply;
-use crate::internal::variables::{ListedFault, ListedLink};
 use crate::model::message::Flags;
+use crate::model::variables::listed::{ListedFault, ListedLink};
 use crate::primitives::NodeId;
 use std::collections::BTreeMap;
 

@@ -17,10 +17,11 @@ use crate::compose::lab::LAB_FILE;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, LabFile, hosts};
 use crate::i18n::{Lang, word};
-use crate::internal::variables::{Json, ListedServer, Variables};
 use crate::model::Profile;
 use crate::model::message::Flags;
 use crate::model::topology::NodeLine;
+use crate::model::variables::listed::ListedServer;
+use crate::model::variables::{Json, Variables};
 use crate::primitives::NodeId;
 use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
@@ -425,6 +426,3 @@ fn service(
         let _infallible = writeln!(text, "      {name}: {}", quoted(&value));
     }
 }
-
-#[doc(hidden)]
-pub use self::MAX_NODES as MOST_NODES;

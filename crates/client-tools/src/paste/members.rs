@@ -3,9 +3,9 @@
 use super::address_map::{AddressMap, MachineAddress, is_long_name, is_name};
 use super::note::{PasteNote, list};
 use super::{Pasted, PastedView};
-use crate::internal::variables::ListedServer;
 use crate::model::message::Flags;
 use crate::model::topology::NodeLine;
+use crate::model::variables::listed::ListedServer;
 use crate::primitives::NodeId;
 use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};

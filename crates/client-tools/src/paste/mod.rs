@@ -39,7 +39,7 @@ mod shards;
 mod slots;
 mod status;
 #[doc(hidden)]
-mod stored_gaps;
+pub mod stored_gaps;
 mod summary;
 mod values;
 mod words;
@@ -47,8 +47,6 @@ mod wrap;
 mod zones;
 
 pub use disagreements::disagreements;
-#[doc(hidden)]
-pub use disagreements::quarrels;
 #[doc(hidden)]
 pub use gaps::{gaps, skipped_lines};
 pub use listing::Listing;
@@ -113,10 +111,6 @@ impl PastedView {
     /// The node whose view this is: the one flagged `myself`, if any.
     pub fn reporting_node(&self) -> Option<&NodeLine> {
         self.known.myself()
-    }
-    #[doc(hidden)]
-    pub fn teller(&self) -> Option<&NodeLine> {
-        self.reporting_node()
     }
     /// The replicas whose master is listed as their replica. A node that was stopped during a failover sees this once the
     /// old master has rejoined, until it hears from the new one.
@@ -286,12 +280,3 @@ fn minimal_node(id: NodeId, address: Address, flags: Flags) -> NodeLine {
         open: Vec::new(),
     }
 }
-
-/// Not part of the public API.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::stored_gaps::*;
-}
-
-#[doc(hidden)]
-pub use self::MAX_TEXT_BYTES as LARGEST;

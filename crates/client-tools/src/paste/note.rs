@@ -33,10 +33,6 @@ impl PasteNote {
         }));
         text(lang, self.id, &args)
     }
-    #[doc(hidden)]
-    pub fn told(&self, lang: Lang) -> String {
-        self.message(lang)
-    }
 }
 
 /// Joins up to six names with commas, followed by the number of those left out.

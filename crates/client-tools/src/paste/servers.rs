@@ -10,9 +10,10 @@ use super::note::PasteNote;
 use super::outdated::is_failing;
 use super::replies::Reply;
 use super::{PLAUSIBLE_UNIX_MS, Pasted};
-use crate::internal::variables::{ListedLink, ListingGap as Gap};
 use crate::model::message::Flags;
 use crate::model::topology::NodeLine;
+use crate::model::variables::gaps::ListingGap as Gap;
+use crate::model::variables::listed::ListedLink;
 use crate::primitives::NodeId;
 
 /// The times in a view and in `INFO` may differ by this much, because they are rounded and read one after the other.

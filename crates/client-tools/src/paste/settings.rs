@@ -4,7 +4,7 @@ use super::attribution::{Attributed, closest};
 use super::directives::applied;
 use super::gaps::Gaps;
 use super::members::Member;
-use crate::internal::variables::ListingGap as Gap;
+use crate::model::variables::gaps::ListingGap as Gap;
 use crate::model::{Config, Profile};
 use crate::primitives::order::Gather;
 use crate::primitives::quote;

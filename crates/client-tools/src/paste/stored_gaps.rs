@@ -2,8 +2,9 @@
 //! API.
 
 use super::note::PasteNote;
-use crate::internal::variables::{ListingGap as Gap, Variables};
 use crate::model::Spec;
+use crate::model::variables::Variables;
+use crate::model::variables::gaps::ListingGap as Gap;
 
 const OUTAGE_ASSUMPTIONS: [Gap; 7] = [
     Gap::AssumedStopped,
@@ -46,7 +47,9 @@ pub fn has_settings(spec: &Spec) -> bool {
 
 /// Whether the text seems to have every node and slot.
 pub fn has_whole_layout(spec: &Spec) -> bool {
-    use Gap::{Incomplete, NoMaster, Omitted, TooLong, UnreadLines};
+    use crate::model::variables::gaps::ListingGap::{
+        Incomplete, NoMaster, Omitted, TooLong, UnreadLines,
+    };
     notes(spec, &|gap| matches!(gap, TooLong | UnreadLines | Incomplete | Omitted | NoMaster))
         .is_empty()
 }

@@ -116,10 +116,6 @@ impl Summary {
         }
         said.join(" ")
     }
-    #[doc(hidden)]
-    pub fn told(&self, lang: Lang) -> String {
-        self.message(lang)
-    }
 
     /// The message for a text in which nothing was recognized.
     pub fn nothing(lang: Lang) -> String {

@@ -1,8 +1,8 @@
 //! Gives containers the IP addresses that Docker assigned on another machine.
 
 use super::server_name::{ServerName, contains};
+use crate::compose::diagnostic::LoadedProject;
 use crate::compose::{Caller, Files};
-use crate::internal::diagnostic::LoadedProject;
 use crate::model::Spec;
 use crate::model::spec::{Namespace, Network, NetworkIx};
 use serde::{Deserialize, Serialize};

@@ -140,10 +140,3 @@ fn is_bounded(action: &Action) -> bool {
         | SimAction::Took { .. } => true,
     }
 }
-
-#[doc(hidden)]
-pub use self::MAX_DAYS as LONGEST_DAYS;
-#[doc(hidden)]
-pub use self::{
-    MAX_ACTIONS as MOST_ACTIONS, MAX_CONTAINERS as MOST_CONTAINERS, MAX_SERVERS as MOST_SERVERS,
-};

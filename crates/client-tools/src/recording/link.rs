@@ -21,11 +21,11 @@
 use crate::action::recording_version;
 use crate::cli::pins::CreatePins;
 use crate::compose::server_choice::has_later_version;
-use crate::internal::variables::ListedServer;
 use crate::model::Spec;
 use crate::model::action::Action;
 pub use crate::model::history::{MARK, MAX_JSON};
 use crate::model::recording_error::RecordingError;
+use crate::model::variables::listed::ListedServer;
 use crate::primitives::Seed;
 use crate::recording::check::MAX_ACTIONS;
 use crate::recording::revisions::SwitchedLab;
@@ -254,6 +254,3 @@ fn few<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<(u64, Action)>, D::Erro
     }
     from.deserialize_seq(Few)
 }
-
-#[doc(hidden)]
-pub use self::MAX_JSON as MOST_JSON;

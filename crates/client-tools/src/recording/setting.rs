@@ -51,6 +51,3 @@ impl Setting {
         if fits { Ok(()) } else { Err(RecordingError::Impossible("setting".into())) }
     }
 }
-
-#[doc(hidden)]
-pub use self::{MAX_BYTES as MOST_BYTES, MAX_FILES as MOST_FILES};

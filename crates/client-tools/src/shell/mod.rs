@@ -15,7 +15,7 @@ mod braces;
 mod budget;
 mod builtins;
 #[doc(hidden)]
-pub(crate) mod data_files;
+pub mod data_files;
 mod date;
 mod interactive;
 mod launchers;
@@ -30,7 +30,8 @@ mod ping;
 mod print;
 mod program_name;
 mod programs;
-pub(crate) mod prompt;
+#[doc(hidden)]
+pub mod prompt;
 mod regex;
 mod run;
 mod sed;
@@ -210,10 +211,6 @@ impl ScriptRun {
     pub fn answer(&mut self, answer: SyscallResult) {
         self.tape.record(answer);
     }
-    #[doc(hidden)]
-    pub fn hear(&mut self, answer: SyscallResult) {
-        self.answer(answer)
-    }
     /// Runs until the next system call, the end, or a limit.
     pub fn resume(&mut self) -> Pause {
         self.tape.rewind();
@@ -246,10 +243,6 @@ impl ScriptRun {
             Err(ShellStop::Exit(code) | ShellStop::Return(code)) => Pause::Ended(code),
             Ok(()) | Err(ShellStop::Break(_) | ShellStop::Continue(_)) => Pause::Ended(status),
         }
-    }
-    #[doc(hidden)]
-    pub fn go(&mut self) -> Pause {
-        self.resume()
     }
     /// Takes the output since the last call, in order. Each piece has a flag that is true for standard error.
     pub fn take_printed(&mut self) -> Vec<(bool, String)> {

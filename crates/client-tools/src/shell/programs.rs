@@ -7,7 +7,7 @@ use super::session::ProgramCall;
 use super::state::{OutputTarget, ShellOptions};
 use super::syntax::CommandList;
 use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
-use crate::internal::variables::Variables;
+use crate::model::variables::Variables;
 use std::sync::Arc;
 
 /// Programs that only run the command after them, each with the number of its own arguments before that command.

@@ -87,10 +87,6 @@ impl SyscallResult {
     pub fn success(out: &str) -> SyscallResult {
         SyscallResult::Ended { code: 0, out: out.into(), err: String::new() }
     }
-    #[doc(hidden)]
-    pub fn says(out: &str) -> SyscallResult {
-        Self::success(out)
-    }
 }
 
 /// The reason why a script does not continue with its next command.

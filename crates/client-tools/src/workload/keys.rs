@@ -3,9 +3,12 @@
 //! It pipelines a batch of calls at each tick, so a node that is down does not delay the others. Its results are
 //! counted and not logged.
 
-pub(crate) mod adding;
-pub(crate) mod spec;
-pub(crate) mod traffic;
+#[doc(hidden)]
+pub mod adding;
+#[doc(hidden)]
+pub mod spec;
+#[doc(hidden)]
+pub mod traffic;
 
 use super::application::{ApplicationEffect, FIRST_RNG_STREAM, PAUSE_TIMER};
 use crate::client::CachedRange;

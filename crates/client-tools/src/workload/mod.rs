@@ -16,20 +16,16 @@
 //! `Action::Type`.
 
 mod application;
-mod blocking;
-mod compat;
-pub(crate) mod keys;
+mod awaited;
+#[doc(hidden)]
+pub mod keys;
 mod ledger;
 mod write;
 
-#[doc(hidden)]
-pub use crate::client::machine::Detours;
 pub use crate::client::machine::RetryStats;
 pub use crate::model::workload::{Application, Load};
 #[doc(hidden)]
 pub use application::{ApplicationEffect, ApplicationProcess};
-#[doc(hidden)]
-pub use blocking::{RunningApplication, RunningWriter};
 pub use ledger::{Findings, Loss};
 pub use write::{Write, WriteOutcome};
 
@@ -37,7 +33,7 @@ use crate::cli::io::{CliAnswer, CliStep, Request, StepOutcome};
 use crate::client::machine::{CallResult, ClusterClient};
 use crate::client::presets::built_in;
 use crate::primitives::{Argv, Reply, Rng, Slot, Time};
-use blocking::Awaited;
+use awaited::Awaited;
 use bytes::Bytes;
 use ledger::WriteLedger;
 use std::net::SocketAddrV4;

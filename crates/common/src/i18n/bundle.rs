@@ -12,7 +12,7 @@ macro_rules! files {
     ($tag:literal first) => {
         files!($tag: "facts" "remarks" "ui" "story" "labs" "director" "stage"
             "controls" "shell" "terms" "notes" "steps" "lessons" "topics" "course"
-            "bar" "card" "compat" "data" "keys" "nodes" "failures" "traffic" "hashing" "hops"
+            "bar" "card" "data" "keys" "nodes" "failures" "traffic" "hashing" "hops"
             "operations" "diagnosis" "remedies")
     };
     ($tag:literal later) => {

@@ -137,6 +137,3 @@ fn value(arg: &Arg) -> FluentValue<'_> {
         Arg::Count(count) => FluentValue::from(*count),
     }
 }
-
-#[doc(hidden)]
-pub use self::command_summary as does;

@@ -371,10 +371,6 @@ impl Config {
         let kept = || others.find(kept).map(|(name, _)| name.as_str());
         known.map(|row| row.name).or_else(kept)
     }
-    #[doc(hidden)]
-    pub fn misfit(&self) -> Option<&str> {
-        self.first_invalid_directive()
-    }
 
     fn write(&mut self, directive: &ConfigDirective, value: &str) {
         match directive.place {
@@ -393,7 +389,3 @@ impl Config {
 pub fn directive(name: &str) -> Option<&'static ConfigDirective> {
     DIRECTIVES.iter().find(|directive| directive.is_called(name))
 }
-
-// Names from the first release.
-#[doc(hidden)]
-pub use self::{ConfigDirective as Directive, Mutability as When};

@@ -15,6 +15,3 @@ pub const MAX_JSON: usize = 32 << 20;
 /// The maximum number of project files in a recording.
 #[doc(hidden)]
 pub const MAX_FILES: usize = 200;
-
-#[doc(hidden)]
-pub use self::{BranchId as LaneId, MAX_FILES as MOST_FILES, MAX_JSON as MOST_JSON};

@@ -316,7 +316,3 @@ impl Message {
 fn ext_len(hostname: &str) -> usize {
     8 + (hostname.len() + 1).next_multiple_of(8)
 }
-
-// Names from the first release.
-#[doc(hidden)]
-pub use self::MessageKind as Kind;

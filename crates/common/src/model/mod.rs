@@ -15,13 +15,14 @@
 
 pub mod action;
 mod add_server;
-pub(crate) mod bulk_limits;
+#[doc(hidden)]
+pub mod bulk_limits;
 pub mod config;
 #[doc(hidden)]
-pub(crate) mod event;
+pub mod event;
 pub mod fact;
 #[doc(hidden)]
-pub(crate) mod fault;
+pub mod fault;
 pub mod files;
 pub mod history;
 pub mod interned;
@@ -37,7 +38,8 @@ mod spec_check;
 pub mod start;
 pub mod stream;
 pub mod topology;
-pub(crate) mod variables;
+#[doc(hidden)]
+pub mod variables;
 pub mod workload;
 #[doc(hidden)]
 pub mod writer;
@@ -49,9 +51,3 @@ pub use message::{Epoch, Message};
 pub use profile::Profile;
 pub use spec::{ContainerIx, Spec};
 pub use topology::{NodeLine, Topology};
-
-#[doc(hidden)]
-pub use self::recording_error as flaw;
-
-#[doc(hidden)]
-pub use self::interned as card;

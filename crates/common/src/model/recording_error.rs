@@ -62,6 +62,3 @@ pub enum RecordingError {
     /// Replaying would exceed the memory limit.
     TooMuch,
 }
-
-#[doc(hidden)]
-pub use self::RecordingError as Flaw;

@@ -269,7 +269,3 @@ impl FromStr for OpenSlot {
         Ok(OpenSlot { slot, way, peer: field("open slot's node", peer)? })
     }
 }
-
-// Names from the first release.
-#[doc(hidden)]
-pub use self::SlotDirection as Way;

@@ -3,9 +3,12 @@
 //!
 //! Only this file knows their names and encodings, which are part of labs and recordings.
 
-pub(crate) mod gaps;
-pub(crate) mod listed;
-pub(crate) mod placement;
+#[doc(hidden)]
+pub mod gaps;
+#[doc(hidden)]
+pub mod listed;
+#[doc(hidden)]
+pub mod placement;
 
 use crate::model::spec::Container;
 use crate::primitives::{NodeId, from_json};

@@ -13,7 +13,7 @@
 
 pub mod argv;
 #[doc(hidden)]
-pub(crate) mod duration;
+pub mod duration;
 pub mod glob;
 pub mod host;
 pub mod id;

@@ -193,10 +193,6 @@ fn aggregate(out: &mut Vec<u8>, mark: u8, items: &[Reply], protocol: Protocol) {
     }
 }
 
-// Names from the first release.
-#[doc(hidden)]
-pub use self::RespChunk as Piece;
-
 #[cfg(test)]
 mod tests {
     use super::{Protocol, Reply};

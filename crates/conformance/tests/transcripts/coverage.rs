@@ -1,7 +1,7 @@
 //! Tracks which facts appear in the transcripts' output, to check that every kind of fact and every reason is covered.
 
-use slotlab_engine::internal::sim::{EntryExt, EntryKind};
 use slotlab_engine::script::{Runner, line};
+use slotlab_engine::sim::entry::kind::{EntryExt, EntryKind};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 

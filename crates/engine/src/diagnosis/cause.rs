@@ -1,7 +1,7 @@
 //! The causes of an outage. A master is *lost* if it is stopped, frozen, cut off, or has another node ID.
 
-use crate::internal::variables::ListingGap;
 use crate::model::spec::ContainerIx;
+use crate::model::variables::gaps::ListingGap;
 use crate::primitives::{NodeId, Slot};
 use serde::{Deserialize, Serialize};
 

@@ -1,8 +1,8 @@
 //! Helper queries for the diagnosis about a single node and its view of the cluster.
 
-use crate::internal::variables::ListedServer;
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
+use crate::model::variables::listed::ListedServer;
 use crate::node::Node;
 use crate::primitives::NodeId;
 use crate::sim::service::{Silence, SlotAnswer, SlotSpan};

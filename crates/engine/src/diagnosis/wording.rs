@@ -3,7 +3,7 @@
 use super::{Cause, Diagnosis, Evidence, Statement, Waiting};
 use crate::i18n::{Arg, Lang, text, word};
 use crate::model::spec::ContainerIx;
-use crate::paste::internal::gap_note;
+use crate::paste::stored_gaps::gap_note;
 use crate::primitives::Slot;
 
 /// Maximum number of findings, nodes or slot ranges in a list. The rest is shown as a count.

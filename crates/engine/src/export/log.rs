@@ -1,8 +1,8 @@
 //! Exports the event log as JSON and CSV, with the time, source, kind and text of each entry.
 
-use crate::internal::event::LogEvent;
-use crate::internal::sim::{EntryExt, EntryKind};
+use crate::model::event::LogEvent;
 use crate::script::{sentence, who};
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::{Entry, World};
 use serde::Serialize;
 

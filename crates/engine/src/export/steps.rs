@@ -9,19 +9,20 @@
 use super::addresses::{self, own_namespace};
 use super::node_ids::NodeIds;
 use super::typed::TypedLines;
+use crate::action::SimAction;
 use crate::cli::args::reads_commands;
-use crate::internal::action::SimAction;
-use crate::internal::event::LogEvent;
-use crate::internal::key_workload::{self, AddKeys};
-use crate::internal::sim::{EntryExt, EntryKind};
-use crate::internal::traffic::is_adding_keys;
+use crate::model::event::LogEvent;
 use crate::model::new_address::NewAddress;
 use crate::model::spec::{ContainerIx, Program};
 use crate::primitives::Time;
 use crate::primitives::quote::for_shell;
 use crate::script::sentence;
+use crate::sim::client::application::keys::is_adding_keys;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::terminal::cli_calls::CliCall;
 use crate::sim::{ClientId, Entry, EntryId, Group, Place, Rule, Verdict, World};
+use crate::workload::keys::adding;
+use crate::workload::keys::spec::AddKeys;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::net::SocketAddrV4;
@@ -227,7 +228,7 @@ fn key_set_lines(world: &World, at: Place, spec: &AddKeys, later: &[Entry]) -> V
 
 /// Pipes the commands into redis-cli. Only bash expands the ranges.
 fn add_keys(world: &World, at: Place, spec: &AddKeys) -> Option<Line> {
-    let commands = for_shell(&key_workload::shell_line(&spec.key_set().ok()?));
+    let commands = for_shell(&adding::shell_line(&spec.key_set().ok()?));
     let options = spec.access.cli_options(world.door_from(at, *spec.access.seeds.first()?));
     let line = format!("printf %s {commands} | bash | {} >/dev/null", cli(world, at, &options));
     Some(Line::Command(format!("eval {}", for_shell(&line))))

@@ -1,8 +1,8 @@
 //! Collects the lines that were typed into each redis-cli of a run, so that `lab.sh` can pipe them into that program.
 
+use crate::action::SimAction;
 use crate::cli::args::reads_commands;
-use crate::internal::action::SimAction;
-use crate::internal::sim::EntryExt;
+use crate::sim::entry::kind::EntryExt;
 use crate::sim::{ClientId, Entry, EntryId, Who};
 use std::collections::{BTreeMap, BTreeSet};
 

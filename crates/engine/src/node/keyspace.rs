@@ -9,8 +9,7 @@
 //! In Redis: `activeExpireCycle` (expire.c), which instead samples keys at random for at most a
 //! quarter of the time.
 
-mod compat;
-
+use crate::data::Db;
 use crate::data::db::Expired;
 use crate::node::Node;
 use crate::node::clients::Clients;
@@ -18,8 +17,6 @@ use crate::node::io::Outbox;
 use crate::primitives::Time;
 
 pub use crate::data::{Keyspace, StreamId, Value};
-#[doc(hidden)]
-pub use compat::*;
 
 /// Maximum number of expired keys that one cron tick deletes.
 const MAX_EXPIRED_PER_TICK: usize = 1000;

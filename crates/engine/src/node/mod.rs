@@ -55,7 +55,7 @@ pub mod commands;
 pub(crate) mod journal;
 pub mod keyspace;
 #[doc(hidden)]
-pub(crate) mod limits;
+pub mod limits;
 mod memory;
 pub mod route;
 mod shutdown;

@@ -5,7 +5,6 @@
 use super::Node;
 use super::clients::Clients;
 use super::cluster::FoundConf;
-use super::cluster::internal::{self as cluster, Identity, NodePins};
 use super::commands::{AclLog, Scripts, SlowLog, Users, Waits};
 use super::io::{Effect, Outbox};
 use super::journal::Journal;
@@ -15,12 +14,14 @@ use super::persistence::{Disk, Persistence};
 use super::replication::Replication;
 use super::slot_migration::SlotMigrations;
 use crate::data::Keyspace;
-use crate::internal::event::LogEvent;
-use crate::internal::variables::{ListedLink, ListedServer};
+use crate::model::event::LogEvent;
 use crate::model::spec::Server;
+use crate::model::variables::listed::{ListedLink, ListedServer};
 use crate::model::{Config, Fact};
 use crate::primitives::{ReplId, Rng, Seed, Time};
-use slotlab_context::internal::OutboxExt;
+use slotlab_cluster::pinned_boot;
+use slotlab_cluster::pinned_boot::{Identity, NodePins};
+use slotlab_context::events::OutboxExt;
 use std::collections::VecDeque;
 
 /// The configuration that the server runs with. The version is always that of the image, even if another version
@@ -76,7 +77,7 @@ impl Node {
         out.log.announce_early(&config);
         let (conf, identity) =
             (disk.nodes_conf.as_deref(), Identity { preset: server.node_id, pins });
-        let cluster = cluster::boot(now, &config, conf, read, identity, &mut rng, out);
+        let cluster = pinned_boot::boot(now, &config, conf, read, identity, &mut rng, out);
         let exits = |out: &Outbox| out.effects.iter().any(|it| matches!(it, Effect::Exit { .. }));
         let mut lines_before_exit = out.log.lines.len();
         let replication = Replication::boot(now, &mut rng);
@@ -139,7 +140,7 @@ impl Node {
             let since = Time::from_unix_s(self.started.unix_s().saturating_sub(age));
             // Replies show offsets as signed numbers, and this one must be able to grow.
             let offset = listed.offset.unwrap_or(0).min(1 << 62);
-            super::replication::internal::continue_listed(&mut self.replication, since, offset);
+            slotlab_replication::listed::continue_listed(&mut self.replication, since, offset);
         }
     }
 }

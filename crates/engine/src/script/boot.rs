@@ -1,7 +1,7 @@
 //! Directives that start a simulation or set up its files: `servers`, `cluster`, `ready`, `file`, `lab` and `up`.
 
+use crate::compose::diagnostic::{Diagnostic, LoadedProject};
 use crate::compose::labs::{self, LABS};
-use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 use crate::model::Profile;
 use crate::model::{Config, Spec};
 use crate::primitives::{Seed, Time};

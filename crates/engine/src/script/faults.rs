@@ -1,7 +1,7 @@
 //! Directives that inject process, clock and network faults. Each parses its arguments into actions.
 
 use crate::i18n::{Lang, text};
-use crate::internal::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
+use crate::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
 use crate::model::spec::{ContainerIx, Latency};
 use crate::node::io::Port;
 use crate::script::ScriptError;

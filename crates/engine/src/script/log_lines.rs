@@ -1,9 +1,9 @@
 //! Formats log entries, application writes and workload reports as lines of text.
 
+use crate::action::SimAction;
 use crate::cli::io::Output;
 use crate::i18n::{self, Arg, Lang};
-use crate::internal::action::SimAction;
-use crate::internal::sim::{EntryExt, EntryKind};
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::{Entry, Life, Place, Report, What, Who, World, Write, WriteOutcome};
 
 /// Formats a log entry in English, prefixed with the seconds since the start of the simulation.

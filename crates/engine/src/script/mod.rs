@@ -62,8 +62,8 @@ pub use packet_wait::{Catch, WAIT_TIMEOUT};
 pub use recording_error::{recording_error, refusal};
 pub use story::told;
 
+use crate::action::notes::directive_notes;
 use crate::compose::Files;
-use crate::internal::client::directive_notes;
 use crate::sim::{Action, ClientId, EntryId, Refusal, World};
 use crate::timeline::Timeline;
 use directives::DirectiveHandler;
@@ -191,10 +191,3 @@ pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
         | R::NoRoom => refusal.to_string(),
     }
 }
-
-// Aliases that keep the names of the first release working.
-#[doc(hidden)]
-pub use self::{
-    ScriptError as Trouble, ScriptRequest as Deed, WAIT_TIMEOUT as PATIENCE,
-    recording_error as flaw,
-};

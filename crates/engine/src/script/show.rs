@@ -1,12 +1,12 @@
 //! Read-only directives that print the log, a node's view of the cluster, or the packets in flight.
 
-use crate::internal::sim::{EntryExt, EntryKind};
 use crate::primitives::Reply;
 use crate::primitives::order::Arrange;
 use crate::script::fingerprint::fingerprint;
 use crate::script::log_lines::line;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::{ContainerState, Entry, PacketNote, Place, What, Who, World, why};
 
 impl Runner {

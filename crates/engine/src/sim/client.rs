@@ -3,7 +3,8 @@
 //! [`World::open`] opens a direct connection, and an [`Action`](super::Action) starts a program
 //! such as `redis-cli`. The client's end of each connection belongs to exactly one client.
 
-pub(crate) mod application;
+#[doc(hidden)]
+pub mod application;
 mod external;
 mod program;
 
@@ -427,7 +428,3 @@ impl World {
         }
     }
 }
-
-// Alias that keeps the name of the first release working.
-#[doc(hidden)]
-pub use self::DialState as Line;

@@ -80,10 +80,6 @@ impl ComposeUp {
         }
         heard
     }
-    #[doc(hidden)]
-    pub fn hear(&mut self, spec: &Spec, entry: &Entry) -> bool {
-        self.handle_entry(spec, entry)
-    }
 
     fn handle_life_event(&mut self, spec: &Spec, ix: ContainerIx, life: Life, at: Time) -> bool {
         let n = usize::from(ix.0);
@@ -262,7 +258,3 @@ fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {
         ms,
     })
 }
-
-// Alias that keeps the name of the first release working.
-#[doc(hidden)]
-pub use self::ComposeUp as Up;

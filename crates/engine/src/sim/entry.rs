@@ -5,13 +5,14 @@
 //! an entry as text.
 
 mod compat;
-pub(crate) mod kind;
+#[doc(hidden)]
+pub mod kind;
 
 use super::workload::{Report, Write};
+use crate::action::SimAction;
 use crate::cli::Output;
-use crate::internal::action::SimAction;
-use crate::internal::event::LogEvent;
 use crate::model::action::{Action, Place};
+use crate::model::event::LogEvent;
 use crate::model::spec::ContainerIx;
 use crate::model::{Fact, Message, message};
 use crate::node::io::Port;
@@ -366,9 +367,5 @@ impl Log for () {
     fn entry(&mut self, _: Entry) {}
 }
 
-// Aliases that keep the names of the first release working.
 #[doc(hidden)]
 pub use super::ids::{ClientId, EntryId, PacketId};
-
-#[doc(hidden)]
-pub use self::OutsideReply as Answer;

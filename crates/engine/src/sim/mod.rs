@@ -21,7 +21,7 @@
 //!   [`Action::Dial`] and [`Action::Bytes`], as `slotlab serve` does.
 
 #[doc(hidden)]
-pub(crate) mod access;
+pub mod access;
 mod add_server;
 mod apply;
 pub mod client;
@@ -43,7 +43,8 @@ mod inbox;
 mod inner_programs;
 mod inspect;
 mod join;
-pub(crate) mod key_census;
+#[doc(hidden)]
+pub mod key_census;
 mod link_restore;
 mod log_cause;
 mod nagle;
@@ -84,13 +85,13 @@ pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
 pub use inspect::{ClientView, ContainerState};
 
-use crate::internal::event::LogEvent;
-use crate::internal::pins::Pins;
+use crate::model::event::LogEvent;
 use crate::model::spec::ContainerIx;
 use crate::model::{Fact, Spec};
 use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;
 use crate::node::persistence::Disk;
+use crate::pins::Pins;
 use crate::primitives::{NodeId, Rng, Seed, Time};
 use client::PlacedClients;
 use connection::Connections;
@@ -101,7 +102,7 @@ use history::{ClientConnections, History, SurvivalTracker};
 use link_restore::LinkRestore;
 use network::NetworkState;
 use runtime::{Runtime, ServingState};
-use slotlab_context::internal::OutboxExt;
+use slotlab_context::events::OutboxExt;
 use socket_buffers::Kernels;
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -389,12 +390,3 @@ impl World {
         id
     }
 }
-
-// Aliases that keep the names of the first release working.
-#[doc(hidden)]
-pub mod action {
-    pub use super::{Action, Done, Group, Place, Refusal, Rule, Verdict};
-}
-
-#[doc(hidden)]
-pub use self::{DialState as Line, OutsideReply as Answer};

@@ -3,12 +3,12 @@
 
 use super::World;
 use crate::cli::pins::CreatePins;
+use crate::compose::diagnostic::LoadedProject;
 use crate::compose::{Caller, Files};
-use crate::internal::diagnostic::LoadedProject;
-use crate::internal::pins::{ArticleHost, IdEvent, Pins};
 use crate::model::spec::{ContainerIx, Server};
-use crate::node::cluster::internal::NodePins;
+use crate::pins::{ArticleHost, IdEvent, Pins};
 use crate::primitives::NodeId;
+use slotlab_cluster::pinned_boot::NodePins;
 
 impl World {
     pub(in crate::sim) fn article_host(&self) -> Option<&ArticleHost> {

@@ -13,8 +13,8 @@ use super::connection::{End, side};
 use super::entry::{Log, POWER_LOSS_EXIT_CODE, Trace, Who};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
-use crate::internal::event::LogEvent;
 use crate::model::action::Place;
+use crate::model::event::LogEvent;
 use crate::model::spec::ContainerIx;
 use crate::node::io::ConnId;
 

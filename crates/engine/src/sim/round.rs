@@ -24,7 +24,7 @@ use crate::model::Message;
 use crate::model::spec::ContainerIx;
 use crate::node::io::{ConnId, Effect, Input};
 use crate::primitives::{Millis, Time};
-use slotlab_context::internal::OutboxExt;
+use slotlab_context::events::OutboxExt;
 use std::mem::take;
 use triomphe::Arc;
 

@@ -8,7 +8,7 @@
 //! Invariants: chapters are in time order; nothing is predicted; an obstacle to failover is reported as soon as it is
 //! known, and withdrawn if that changes; every measurement refers to a point in time.
 //!
-//! `internal::diagnosis` explains why the cluster is down now, and `view` displays stories. This module gives no
+//! `diagnosis` explains why the cluster is down now, and `view` displays stories. This module gives no
 //! advice.
 
 mod attribution;
@@ -17,7 +17,8 @@ mod election_order;
 mod numbers;
 mod outages;
 mod outcome;
-pub(crate) mod present;
+#[doc(hidden)]
+pub mod present;
 mod reader;
 mod reason;
 mod server_states;

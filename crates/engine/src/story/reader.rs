@@ -5,15 +5,15 @@
 
 use super::server_states::{ServerStates, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
-use crate::internal::action::{ActionCategory, SimAction};
-use crate::internal::event::LogEvent;
-use crate::internal::sim::{EntryExt, EntryKind};
+use crate::action::{ActionCategory, SimAction};
+use crate::model::event::LogEvent;
 use crate::model::fact::CannotWhy;
 use crate::model::fact::ReplicaWhy;
 use crate::model::spec::ContainerIx;
 use crate::model::{Config, Fact};
 use crate::primitives::{Millis, NodeId, Slot, Time};
 use crate::sim::entry::POWER_LOSS_EXIT_CODE;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::History;
 use crate::sim::{Entry, EntryId, Life, Service, Who, World, WriteOutcome};
 use crate::timeline::Timeline;
@@ -74,10 +74,6 @@ impl Stories {
         let branch = timeline.current_branch();
         let (history, services) = (timeline.history_of(branch), timeline.services_of(branch));
         self.read_with(timeline.world(), history, timeline.whole_log(), services);
-    }
-    #[doc(hidden)]
-    pub fn read_lane(&mut self, timeline: &Timeline) {
-        self.read_branch(timeline)
     }
 
     fn read_with(

@@ -4,8 +4,8 @@
 //! are too many, every second one is dropped and the spacing doubles. Memory is therefore bounded, and the cost of a
 //! seek grows only with the length of the history.
 
-use crate::internal::traffic::is_adding_keys;
 use crate::primitives::Time;
+use crate::sim::client::application::keys::is_adding_keys;
 use crate::sim::history::History;
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, World};

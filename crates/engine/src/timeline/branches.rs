@@ -96,10 +96,6 @@ impl BranchReplay {
     pub fn branch_id(&self) -> BranchId {
         self.id
     }
-    #[doc(hidden)]
-    pub fn lane(&self) -> BranchId {
-        self.branch_id()
-    }
     /// The time up to which it has been replayed.
     pub fn now(&self) -> Time {
         self.cursor.1.world.now()
@@ -110,10 +106,6 @@ impl Branch {
     /// The branch's ID.
     pub fn branch_id(&self) -> BranchId {
         BranchId(self.lane)
-    }
-    #[doc(hidden)]
-    pub fn lane(&self) -> BranchId {
-        self.branch_id()
     }
     /// The base branch, which must be replayed first.
     pub fn like(&self) -> BranchId {
@@ -212,6 +204,3 @@ impl Timeline {
         self.branches[replay.id.0] = replay.lane;
     }
 }
-
-#[doc(hidden)]
-pub use self::BranchReplay as Apart;

@@ -141,10 +141,6 @@ impl Timeline {
     pub fn current_branch(&self) -> BranchId {
         self.current
     }
-    #[doc(hidden)]
-    pub fn current_lane(&self) -> BranchId {
-        self.current_branch()
-    }
     /// All branches, in the order they were made.
     pub fn branch_views(&self) -> impl Iterator<Item = BranchView> {
         self.branches.iter().enumerate().map(|(ix, branch)| BranchView {
@@ -153,10 +149,6 @@ impl Timeline {
             horizon: branch.horizon,
             actions: branch.actions.len(),
         })
-    }
-    #[doc(hidden)]
-    pub fn lanes(&self) -> impl Iterator<Item = BranchView> {
-        self.branch_views()
     }
     /// How many snapshots are kept, and how many events a replay between two handles at most.
     pub fn snapshots(&self) -> (usize, u64) {
@@ -284,12 +276,3 @@ impl Timeline {
         &self.branches[self.current.0]
     }
 }
-
-// Aliases that keep the names of the first release working.
-#[doc(hidden)]
-pub mod flaw {
-    pub use super::RecordingError as Flaw;
-}
-
-#[doc(hidden)]
-pub use self::{BranchId as LaneId, BranchView as LaneView, RecordingError as Flaw};

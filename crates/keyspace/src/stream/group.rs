@@ -63,10 +63,6 @@ impl ConsumerGroup {
             None => self.add_consumer(name, now_ms),
         }
     }
-    #[doc(hidden)]
-    pub fn see(&mut self, name: &Bytes, now_ms: i64) -> bool {
-        self.touch_consumer(name, now_ms)
-    }
     /// Adds a consumer; whether it is new.
     #[doc(hidden)]
     pub fn add_consumer(&mut self, name: &Bytes, now_ms: i64) -> bool {
@@ -95,10 +91,6 @@ impl ConsumerGroup {
             self.pending.insert(id, pending);
         }
     }
-    #[doc(hidden)]
-    pub fn give(&mut self, id: StreamId, pending: PendingEntry) {
-        self.add_pending(id, pending)
-    }
     /// Removes and returns a pending entry.
     #[doc(hidden)]
     pub fn remove_pending(&mut self, id: StreamId) -> Option<PendingEntry> {
@@ -108,10 +100,6 @@ impl ConsumerGroup {
         }
         Some(pending)
     }
-    #[doc(hidden)]
-    pub fn take_back(&mut self, id: StreamId) -> Option<PendingEntry> {
-        self.remove_pending(id)
-    }
     /// Records another delivery of a pending entry.
     #[doc(hidden)]
     pub fn record_redelivery(&mut self, id: StreamId, now_ms: i64) {
@@ -119,9 +107,5 @@ impl ConsumerGroup {
             pending.delivered_ms = now_ms;
             pending.deliveries = pending.deliveries.wrapping_add(1);
         }
-    }
-    #[doc(hidden)]
-    pub fn show_again(&mut self, id: StreamId, now_ms: i64) {
-        self.record_redelivery(id, now_ms)
     }
 }

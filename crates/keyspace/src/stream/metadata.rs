@@ -66,6 +66,3 @@ impl StreamMetadata {
         group.last = id;
     }
 }
-
-#[doc(hidden)]
-pub use self::StreamMetadata as Marks;

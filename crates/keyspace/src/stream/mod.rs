@@ -12,8 +12,6 @@ mod trim;
 
 pub use group::{Consumer, ConsumerGroup, PendingEntry};
 pub use id::StreamId;
-#[doc(hidden)]
-pub use metadata::Marks;
 pub use metadata::StreamMetadata;
 pub use node::{NODE_ENTRIES, StreamEntry, StreamNode};
 pub(crate) use tree::nodes as tree_nodes;

@@ -161,6 +161,3 @@ fn query_buffer_capacity(now: Time, client: &Client) -> u64 {
         true => PIECE,
     }
 }
-
-#[doc(hidden)]
-pub use self::ClientLineContext as Occasion;

@@ -21,12 +21,8 @@ pub use client::Client;
 #[doc(hidden)]
 pub use client::ClientDetails;
 pub use client::Watched;
-#[doc(hidden)]
-pub use info_line::Occasion;
 pub use info_line::{ClientLineContext, ClientType};
 pub use replies::CloseMode;
-#[doc(hidden)]
-pub use replies::Dismissal;
 pub use stats::Ending;
 pub use subscriptions::ChannelKind;
 pub use tracking::{Tracking, TrackingMode};
@@ -319,6 +315,3 @@ impl Clients {
         effects.ready.iter().for_each(|key| self.signal(key));
     }
 }
-
-#[doc(hidden)]
-pub use self::ClientContext as ClientTurn;

@@ -178,10 +178,6 @@ impl Clients {
         self.note_over_limit(conn, "closed", cx);
         Some(CloseMode::AtOnce(conn))
     }
-    #[doc(hidden)]
-    pub fn tend_next(&mut self, cx: &mut ClientContext<'_>) -> Option<CloseMode> {
-        self.cron_next_client(cx)
-    }
 
     /// Marks this iteration's replies as written to the kernel. Returns the clients to close for exceeding a limit.
     #[doc(hidden)]
@@ -225,6 +221,3 @@ impl Clients {
         client.output.flush();
     }
 }
-
-#[doc(hidden)]
-pub use self::CloseMode as Dismissal;

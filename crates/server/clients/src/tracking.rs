@@ -232,10 +232,6 @@ impl Clients {
         }
         self.kept.over_limit_streak += 1;
     }
-    #[doc(hidden)]
-    pub fn limit_kept(&mut self, most: u64, rng: &mut Rng) {
-        self.limit_tracked_keys(most, rng)
-    }
 
     /// Sends the queued invalidations to clients other than the one whose command is running.
     #[doc(hidden)]
@@ -243,10 +239,6 @@ impl Clients {
         for (conn, changed) in std::mem::take(&mut self.kept.for_others) {
             self.send_invalidation(conn, &changed, cx);
         }
-    }
-    #[doc(hidden)]
-    pub fn tell_of_changes(&mut self, cx: &mut ClientContext<'_>) {
-        self.send_invalidations(cx)
     }
 
     /// Sends the Pub/Sub messages and invalidations that were deferred until after the command's own reply.
@@ -258,10 +250,6 @@ impl Clients {
         for changed in std::mem::take(&mut self.kept.pending) {
             self.send_invalidation(conn, &changed, cx);
         }
-    }
-    #[doc(hidden)]
-    pub fn tell_of_own_changes(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
-        self.send_deferred_messages(conn, cx)
     }
 
     fn send_invalidation(&mut self, conn: ConnId, changed: &Changed, cx: &mut ClientContext<'_>) {

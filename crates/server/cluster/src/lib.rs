@@ -45,7 +45,7 @@ mod pages;
 mod parse_conf;
 mod peer_ix;
 #[doc(hidden)]
-mod pinned_boot;
+pub mod pinned_boot;
 mod pins;
 mod prefetch;
 mod promotion;
@@ -263,13 +263,3 @@ impl Cluster {
         }
     }
 }
-
-// Aliases that keep the names of the first release working.
-/// Not part of the public API.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::pinned_boot::*;
-}
-
-#[doc(hidden)]
-pub use self::{BusContext as BusTurn, BusLink as Link, FailureReport as Report};

@@ -2,14 +2,12 @@
 
 use crate::io::Outbox;
 use crate::model::Fact;
-pub use slotlab_common::internal::event::LogEvent;
+pub use slotlab_common::model::event::LogEvent;
 
 /// The methods of an [`Outbox`] that are no part of the API.
 pub trait OutboxExt {
     /// Creates an outbox for the simulated world, which takes the events after each event loop iteration.
     fn for_world() -> Self;
-    /// False if a user of the API drives the node, and so reads only `facts`.
-    fn is_for_world(&self) -> bool;
     /// Reports an event. The caller writes the lines that Redis logs for it.
     fn emit(&mut self, event: LogEvent);
     /// Takes the events, each with the number of facts that precede it.
@@ -21,10 +19,6 @@ impl OutboxExt for Outbox {
         let mut out = Outbox::default();
         out.scratch.events = Some(Vec::new());
         out
-    }
-
-    fn is_for_world(&self) -> bool {
-        self.scratch.events.is_some()
     }
 
     fn emit(&mut self, event: LogEvent) {

@@ -8,7 +8,7 @@
 pub mod conn_table;
 pub mod dataset;
 #[doc(hidden)]
-mod events;
+pub mod events;
 pub mod io;
 pub mod log;
 pub mod replica_links;
@@ -20,12 +20,3 @@ use slotlab_data as data;
 
 /// The version of Redis that is simulated unless a configuration has another profile.
 pub const VERSION: &str = "7.0.15";
-
-/// Not part of the public API.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::events::*;
-}
-
-#[doc(hidden)]
-pub use self::step as turn;

@@ -6,7 +6,7 @@
 
 use crate::model::Message;
 use crate::model::message::{Body, Header, HeaderCards, MessageKind};
-use slotlab_common::internal::event::LogEvent;
+use slotlab_common::model::event::LogEvent;
 use std::fmt;
 use triomphe::{Arc, UniqueArc};
 
@@ -49,10 +49,6 @@ impl IncludedPeers<'_> {
     pub fn insert(&mut self, place: usize) -> bool {
         std::mem::replace(&mut self.named[place], self.packet) != self.packet
     }
-    #[doc(hidden)]
-    pub fn names_first(&mut self, place: usize) -> bool {
-        self.insert(place)
-    }
 }
 
 impl Clone for Scratch {
@@ -84,10 +80,6 @@ impl Scratch {
     pub fn switch_source_table<T>(&mut self, table: &[T]) -> bool {
         std::mem::replace(&mut self.last_table_addr, table.as_ptr().addr()) != table.as_ptr().addr()
     }
-    #[doc(hidden)]
-    pub fn is_new_teller<T>(&mut self, table: &[T]) -> bool {
-        self.switch_source_table(table)
-    }
     /// Returns a MEET, PONG or (for any other `kind`) PING with this header. A packet from the pool still holds its old
     /// gossip, which the caller must overwrite.
     #[inline(always)]
@@ -112,10 +104,6 @@ impl Scratch {
             spare.push(packet);
         }
     }
-    #[doc(hidden)]
-    pub fn take_back(&mut self, packet: Arc<Message>) {
-        self.recycle(packet)
-    }
 }
 
 #[cold]
@@ -131,6 +119,3 @@ fn fresh(
     };
     UniqueArc::new(Message { header, body, cards })
 }
-
-#[doc(hidden)]
-pub use self::IncludedPeers as Sample;

@@ -25,6 +25,3 @@ impl<Beside> StepContext<'_, Beside> {
         StepContext { now: self.now, config: self.config, rng: self.rng, out: self.out, beside }
     }
 }
-
-#[doc(hidden)]
-pub use self::StepContext as Turn;

@@ -178,10 +178,6 @@ impl Persistence {
         self.save(cx);
         cx.out.log.write(Notice, "DB saved on disk");
     }
-    #[doc(hidden)]
-    pub fn save_and_tell(&mut self, cx: &mut DiskContext<'_>) {
-        self.save_and_log(cx)
-    }
 
     /// Rewrites the AOF in a child process. `restarts` is true if the AOF was off until this rewrite.
     pub fn rewrite_aof(&mut self, restarts: bool, cx: &mut DiskContext<'_>) {

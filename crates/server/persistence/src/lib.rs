@@ -12,7 +12,7 @@
 //! In Redis: aof.c, rdb.c, `serverCron`, `loadDataFromDisk`. Spec: replication 9, bus 9.
 
 #[doc(hidden)]
-mod data_files;
+pub mod data_files;
 mod files;
 mod load;
 mod stats;
@@ -239,15 +239,5 @@ impl Persistence {
     }
 }
 
-// Names from the first release.
 #[doc(hidden)]
 pub use crate::context::dataset::{Saved, Snapshot};
-
-/// Not part of the public API.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::data_files::*;
-}
-
-#[doc(hidden)]
-pub use self::DiskContext as DiskTurn;

@@ -12,11 +12,11 @@
 
 #[doc(hidden)]
 pub mod backlog;
-mod compat;
 mod cron;
 mod downstream;
 mod link;
-mod listed;
+#[doc(hidden)]
+pub mod listed;
 mod log;
 mod psync;
 mod report;
@@ -29,8 +29,6 @@ mod versions;
 #[doc(hidden)]
 pub use sync::LoadMode;
 
-#[doc(hidden)]
-pub use psync::Enlisted;
 pub use psync::PsyncOutcome;
 pub use stream::GETACK;
 pub use upstream::FromMaster;
@@ -103,12 +101,6 @@ pub struct Replication {
     good_replicas: u32,
     syncs: Syncs,
     stats: stats::Stats,
-}
-
-/// Helpers for Slotlab's other crates. Not part of the public API.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::listed::*;
 }
 
 /// The address that a replica announces during its handshake.
@@ -359,12 +351,3 @@ impl ReplicaLinks for Replication {
         self.unsent_blocks(conn)
     }
 }
-
-// Names from the first release.
-#[doc(hidden)]
-pub mod history {
-    pub use crate::context::dataset::{Former, History};
-}
-
-#[doc(hidden)]
-pub use self::SyncContext as SyncTurn;

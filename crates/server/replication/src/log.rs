@@ -123,10 +123,6 @@ impl Replication {
             cx.out.log.write(Notice, text);
         }
     }
-    #[doc(hidden)]
-    pub fn tell_of_laggards(&self, cx: &mut SyncContext<'_>) {
-        self.log_lagging_replicas(cx)
-    }
 }
 
 /// Logs that the master link was lost and that its state is cached for a partial resynchronization.

@@ -233,6 +233,3 @@ fn number(word: &Bytes) -> Option<u64> {
 fn not_an_integer() -> Reply {
     Reply::error("ERR value is not an integer or out of range")
 }
-
-#[doc(hidden)]
-pub use self::PsyncOutcome as Enlisted;

@@ -37,6 +37,3 @@ pub struct DraftCheck {
     /// Whether the condition must stay true, rather than become true.
     pub stays: bool,
 }
-
-#[doc(hidden)]
-pub use self::AuthorMsg as Draw;

@@ -1,8 +1,6 @@
 //! The messages of lessons and assignments, and the prefixes that identify exercise and hand-in links.
 
 use crate::i18n::Lang;
-use crate::primitives::Time;
-use crate::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// A learner's action in a lesson, or the result of fetching the lessons.
@@ -40,10 +38,6 @@ pub enum ClassMsg {
     Present(String),
     /// Records the vote count for a choice: its index, then the number of raised hands.
     Hands(usize, u32),
-    /// Reveals this many steps of the outcome to the class. The session ignores the time and the element ID.
-    Reveal(usize, Time, #[serde(with = "token")] Token),
-    /// Runs the next line of an exercise's solution in front of the class.
-    Answer,
     /// Begins the exercise that was handed out, as the student with this name.
     Accept(String),
     /// Shows the student's hand-in.
@@ -75,11 +69,7 @@ pub enum AssignmentMsg {
 impl ClassMsg {
     /// Whether it changes the run in a way that can be undone.
     pub const fn is_user_action(&self) -> bool {
-        matches!(self, ClassMsg::Do(_) | ClassMsg::Answer)
-    }
-    #[doc(hidden)]
-    pub const fn is_deed(&self) -> bool {
-        self.is_user_action()
+        matches!(self, ClassMsg::Do(_))
     }
 }
 

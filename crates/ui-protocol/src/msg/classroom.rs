@@ -50,8 +50,6 @@ pub enum GradebookMsg {
     Rename(String),
     /// Sets its roster.
     Roster(String),
-    /// Removes all hand-ins under these names.
-    RemoveStudent(Vec<String>),
     /// Forgets the inputs that could not be read.
     DismissProblems,
     /// Downloads this CSV.
@@ -70,8 +68,6 @@ pub enum GradebookMsg {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum HandOutMsg {
-    /// Hands out one exercise.
-    Single,
     /// Hands out the assignment with this index; one past the last starts a new one.
     Assignment(usize),
     /// Gives it a title.
@@ -107,6 +103,3 @@ pub enum ExerciseEditorMsg {
     /// Saves a copy of the chosen exercise as the teacher's own, and opens it in the editor.
     Copy,
 }
-
-#[doc(hidden)]
-pub use self::ClassroomMsg as DeskMsg;

@@ -52,6 +52,3 @@ pub fn edit(line: &str, cursor: usize, key: char) -> Option<(String, usize)> {
         _ => return None,
     })
 }
-
-#[doc(hidden)]
-pub use self::PromptKey as Press;

@@ -42,6 +42,3 @@ pub enum EmbedMsg {
     /// Set the theme; `None` uses the reader's.
     Theme(Option<Theme>),
 }
-
-#[doc(hidden)]
-pub use self::EmbedMsg as Pick;

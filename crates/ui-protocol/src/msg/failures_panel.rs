@@ -1,6 +1,6 @@
 //! The messages of the Failures panel.
 
-pub use slotlab_common::internal::fault::FaultKind;
+pub use slotlab_common::model::fault::FaultKind;
 
 use crate::model::action::{Action, Rule};
 use crate::model::spec::ContainerIx;

@@ -28,6 +28,3 @@ pub enum FileChange {
 
 /// The name with which `Msg::OpenLab` opens a lab without files or servers.
 pub const EMPTY_LAB: &str = "empty";
-
-#[doc(hidden)]
-pub use self::FileChange as Change;

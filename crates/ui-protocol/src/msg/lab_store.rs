@@ -39,9 +39,3 @@ pub struct RunRef {
     /// The run's number. Runs are numbered in the order in which they are started.
     pub run: u32,
 }
-
-#[doc(hidden)]
-pub use self::RunRef as Spot;
-
-#[doc(hidden)]
-pub use self::LabStoreMsg as ShelfMsg;

@@ -55,8 +55,6 @@ pub enum Message {
     UndoAction,
     /// Creates the missing configuration files as copies of an existing one, each with its own port.
     CopyConf,
-    /// Released: leaves the playground's first screen, or returns to it while nothing has been done.
-    AllTools(bool),
     /// A control of the bar.
     Bar(BarMessage),
     /// A control of the card.

@@ -12,6 +12,7 @@ pub mod class;
 pub(crate) mod classes;
 pub mod classroom;
 pub mod console;
+pub mod conversions;
 pub mod course;
 pub mod drill;
 pub mod embedding;
@@ -19,7 +20,7 @@ pub mod embedding;
 pub(crate) mod failures_panel;
 pub mod feedback;
 #[doc(hidden)]
-pub(crate) mod figure;
+pub mod figure;
 pub mod hashing;
 pub mod keys;
 #[doc(hidden)]
@@ -28,13 +29,13 @@ pub mod lab;
 pub mod lab_store;
 pub mod lesson;
 #[doc(hidden)]
-pub(crate) mod message;
+pub mod message;
 #[doc(hidden)]
 pub mod navigation;
 #[doc(hidden)]
 pub(crate) mod nodes_panel;
 #[doc(hidden)]
-pub(crate) mod outside_work;
+pub mod outside_work;
 mod page;
 pub mod partition;
 pub mod paste;
@@ -47,7 +48,7 @@ pub mod slot_selection;
 pub mod speed;
 pub mod storage;
 #[doc(hidden)]
-pub(crate) mod submitters;
+pub mod submitters;
 #[doc(hidden)]
 pub(crate) mod teacher_tab;
 pub mod what_if;
@@ -102,10 +103,6 @@ pub enum Msg {
     Event(bool),
     /// Play a story again from its beginning.
     Watch(usize),
-    /// Show the summary card of this story instead of the open one.
-    Card(usize),
-    /// Close the summary card of the last story.
-    CloseCard,
     /// Put a text on the clipboard.
     Copy(String),
     /// Pause time while the user reads something (true), or release it again (false).
@@ -338,12 +335,3 @@ impl PartialEq for Msg {
         pack(self) == pack(other)
     }
 }
-
-#[doc(hidden)]
-pub use self::{classroom as desk, lab_store as shelf};
-
-#[doc(hidden)]
-pub use self::slot_selection as handful;
-
-#[doc(hidden)]
-pub use self::zoom as lens;

@@ -21,7 +21,6 @@ pub enum NavigationMsg {
     Feedback(FeedbackMsg),
     Application(ApplicationMsg),
     Replay(ReplayMsg),
-    AllTools(bool),
     Lesson(LessonMsg),
     Answer(usize, String),
     View(StageKind),

@@ -93,6 +93,3 @@ impl PartitionEffect {
         }
     }
 }
-
-#[doc(hidden)]
-pub use self::PartitionEffect as Harm;

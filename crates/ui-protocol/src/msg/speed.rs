@@ -60,10 +60,6 @@ impl PlaybackSpeed {
             PlaybackSpeed::Fixed(index) => index,
         }
     }
-    #[doc(hidden)]
-    pub fn rung(self) -> usize {
-        self.speed_index()
-    }
     /// The stored form: `auto`, or a fraction such as `1/10`.
     pub fn to_stored(self) -> String {
         match self {
@@ -73,17 +69,9 @@ impl PlaybackSpeed {
             }
         }
     }
-    #[doc(hidden)]
-    pub fn kept(self) -> String {
-        self.to_stored()
-    }
     /// Parses the stored form. An unknown speed gives Auto.
     pub fn from_stored(kept: &str) -> PlaybackSpeed {
         PlaybackSpeed::all().find(|speed| speed.to_stored() == kept).unwrap_or_default()
-    }
-    #[doc(hidden)]
-    pub fn of_kept(kept: &str) -> PlaybackSpeed {
-        Self::from_stored(kept)
     }
 }
 
@@ -102,11 +90,6 @@ impl Speed {
         (parts / u64::from(self.wall_part), parts % u64::from(self.wall_part))
     }
 }
-
-#[doc(hidden)]
-pub use self::FIXED_SPEEDS as LADDER;
-#[doc(hidden)]
-pub use self::PlaybackSpeed as Tempo;
 
 #[cfg(test)]
 mod tests {

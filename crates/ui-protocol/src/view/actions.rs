@@ -22,37 +22,7 @@ pub struct NodeButton {
     pub danger: bool,
 }
 
-/// All actions on a node, grouped by prominence.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct NodeActions {
-    /// The common actions. The first one kills the node, or starts it if it is down.
-    pub first: Vec<NodeButton>,
-    /// Further failures and repairs.
-    pub more: Vec<NodeButton>,
-    /// The actions that add a new node to the cluster; empty once it has a role.
-    pub join: Vec<NodeButton>,
-}
-
-/// Advice on a problem that will not resolve itself and that the narration does not cover.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Advice {
-    /// A description of the problem.
-    pub says: String,
-    /// The buttons that fix it.
-    pub deeds: Vec<NodeButton>,
-}
-
 /// Whether a key is one of the shortcuts for nodes.
 pub fn is_key(key: &str) -> bool {
     ["K", "P", "R", "I"].iter().any(|own| own.eq_ignore_ascii_case(key))
 }
-
-/// The message for a node's keyboard shortcut, if the key is one.
-pub fn by_key(actions: &NodeActions, key: &str) -> Option<Msg> {
-    let pressed =
-        |action: &&NodeButton| !action.key.is_empty() && action.key.eq_ignore_ascii_case(key);
-    actions.first.iter().chain(&actions.more).find(pressed)?.msg.clone()
-}
-
-#[doc(hidden)]
-pub use self::NodeActions as Deeds;

@@ -30,6 +30,3 @@ pub enum SnippetPreparation {
 
 /// The file name of a saved picture, without its extension.
 pub const PICTURE: &str = "redis-cluster";
-
-#[doc(hidden)]
-pub use self::SnippetPreparation as First;

@@ -59,6 +59,3 @@ pub struct OtherBranch {
 
 /// Where the line of this run lies, in pixels from the top of the track.
 pub const THIS_RUN: f64 = 36.0;
-
-#[doc(hidden)]
-pub use self::{BranchChoice as LaneChoice, BranchesLabel as LanesLabel, OtherBranch as OtherLane};

@@ -202,6 +202,3 @@ pub enum PieceView {
         says: Option<(bool, Rich)>,
     },
 }
-
-#[doc(hidden)]
-pub use self::CountedChoice as Counted;

@@ -89,6 +89,3 @@ pub struct HandOutView {
 pub fn progress(lang: Lang, (done, of): (usize, usize)) -> String {
     text(lang, "desk-progress", &[("done", Arg::from(done)), ("of", of.into())])
 }
-
-#[doc(hidden)]
-pub use self::ClassroomView as DeskView;

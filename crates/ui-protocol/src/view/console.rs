@@ -148,12 +148,3 @@ pub struct PromptSuggestion {
     /// If the node is reachable only from inside its container: the label `From inside`, and the command for that.
     pub inside: Option<(String, String)>,
 }
-
-#[doc(hidden)]
-pub use self::PromptSuggestion as WayOn;
-#[doc(hidden)]
-pub use self::PromptView as Entering;
-#[doc(hidden)]
-pub use self::StyledSpan as InkSpan;
-#[doc(hidden)]
-pub use self::TextStyle as Ink;

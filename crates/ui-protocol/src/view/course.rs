@@ -1,7 +1,6 @@
-//! The course: its card in the playground, its part of a lesson's header, and its outline.
+//! The course: its card in the playground, and its part of a lesson's header.
 
 use super::class::Button;
-use super::map::LessonCard;
 use serde::{Deserialize, Serialize};
 
 /// The view data of the course.
@@ -16,8 +15,6 @@ pub struct CourseView {
     pub header: Option<CourseLink>,
     /// `2/3`: the open step within its chapter.
     pub step: String,
-    /// The outline, while the list of lessons is open.
-    pub outline: Option<CourseOutline>,
 }
 
 /// A button with a short text on either side of its label.
@@ -37,47 +34,4 @@ impl CourseLink {
     pub fn new(prefix: String, button: Button, detail: String) -> CourseLink {
         CourseLink { prefix, button, detail }
     }
-}
-
-/// All chapters, with the learner's progress.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct CourseOutline {
-    /// The course's title, or that it is complete.
-    pub title: String,
-    /// Its introduction, or its closing words.
-    pub text: String,
-    /// `3 of 8 chapters done`
-    pub done: String,
-    /// `about 39 min left`; empty at the end.
-    pub time_left: String,
-    /// The chapters.
-    pub chapters: Vec<OutlineChapter>,
-    /// Starts or continues the course, or shows its end once it is complete.
-    pub main: Option<Button>,
-    /// The course as a search result, if it matches.
-    pub found: Option<Button>,
-    /// Opens the course's end, if it was reached with steps left open.
-    #[serde(default)]
-    pub ending: Option<Button>,
-}
-
-/// A chapter in the outline.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct OutlineChapter {
-    /// Its title.
-    pub title: String,
-    /// Its question, or the step at which it continues.
-    pub detail: String,
-    /// `8 min`, or `Done`.
-    pub status: String,
-    /// The step that it opens at, from 0.
-    pub step: usize,
-    /// Whether all its steps are done.
-    pub is_done: bool,
-    /// Whether the course continues in it.
-    pub is_current: bool,
-    /// The lessons that go deeper.
-    pub library: Vec<LessonCard>,
 }

@@ -78,6 +78,3 @@ pub struct HandedTask {
     /// The message that returns to it; `None` if it is solved.
     pub back: Option<Msg>,
 }
-
-#[doc(hidden)]
-pub use self::ExerciseOffer as Offer;

@@ -81,8 +81,3 @@ pub struct DiagnosticView {
     /// The line that it refers to, from 1; 0 for the whole file.
     pub line: u32,
 }
-
-#[doc(hidden)]
-pub use self::DiagnosticView as RemarkView;
-#[doc(hidden)]
-pub use self::FilesPanelView as Rail;

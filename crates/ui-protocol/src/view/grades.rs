@@ -63,6 +63,3 @@ pub struct PredictionBars {
     /// Each choice: how many guessed it, and in how many runs it is what happened.
     pub choices: Vec<(String, usize, usize)>,
 }
-
-#[doc(hidden)]
-pub use self::PredictionBars as Bars;

@@ -3,7 +3,6 @@
 use crate::model::spec::ContainerIx;
 use crate::page::InspectorTab;
 use crate::primitives::token::{self, Token};
-use crate::view::actions::NodeActions;
 use crate::view::disc::Disc;
 use crate::view::keys::KeysListing;
 use crate::view::rich::Rich;
@@ -30,8 +29,6 @@ pub struct Inspector {
     pub key_count: String,
     /// The body of the open tab.
     pub body: TabView,
-    /// The actions on the node.
-    pub deeds: NodeActions,
 }
 
 /// The body of a tab.

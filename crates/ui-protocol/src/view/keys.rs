@@ -1,39 +1,17 @@
-//! The view data of the inspector's Keys tab: the keys of a node, and the form for writing keys.
+//! The view data of the inspector's Keys tab: the keys of a node.
 
 use crate::msg::Msg;
-use crate::msg::keys::KeySpread;
 use serde::{Deserialize, Serialize};
 
 /// The tab of keys.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct KeysListing {
-    /// The form.
-    pub form: FormView,
     /// Keys of the server, the newest first.
     pub rows: Vec<KeyRow>,
     /// A note on the keys that are omitted, or on why the list is empty.
     pub note: String,
     /// The key whose value is open.
     pub open: Option<ValueView>,
-}
-
-/// The form that writes keys.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct FormView {
-    /// The key's name, or the prefix for several keys.
-    pub name: String,
-    /// The value, where one is asked for.
-    pub value: Option<String>,
-    /// The number of keys, if the chosen distribution needs one.
-    pub count: Option<u32>,
-    /// The ways to spread keys: which, its name, whether it is chosen.
-    pub spreads: Vec<(KeySpread, String, bool)>,
-    /// A note on where the keys will be written.
-    pub goes: String,
-    /// The label of the submit button.
-    pub send: String,
-    /// Whether there is anything to send.
-    pub ready: bool,
 }
 
 /// A key in the list.

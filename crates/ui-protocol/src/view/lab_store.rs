@@ -56,10 +56,3 @@ pub struct OwnLabRow {
     /// Its earlier runs from before a restart, newest first, each with a summary like `says`.
     pub earlier: Vec<(RunRef, String)>,
 }
-
-#[doc(hidden)]
-pub use self::BuiltInLabRow as Ready;
-#[doc(hidden)]
-pub use self::LabMenu as ShelfMenu;
-#[doc(hidden)]
-pub use self::OwnLabRow as Mine;

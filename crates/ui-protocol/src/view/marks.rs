@@ -40,8 +40,3 @@ pub struct DisruptionSpan {
     /// The kind of disruption.
     pub lack: DisruptionKind,
 }
-
-#[doc(hidden)]
-pub use self::DisruptionKind as Lack;
-#[doc(hidden)]
-pub use self::DisruptionSpan as Window;

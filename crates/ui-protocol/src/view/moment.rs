@@ -13,8 +13,6 @@ pub struct Moment {
     pub pace: String,
     /// Whether the cursor is before the latest simulated moment.
     pub past: bool,
-    /// The progress of the chapter on the screen, from 0 to 1.
-    pub bar: f64,
     /// The magnified piece of the timeline, while packets decide what happens next.
     pub loupe: Option<Loupe>,
     /// The playhead, in pixels of the track.

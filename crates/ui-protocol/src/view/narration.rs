@@ -53,8 +53,3 @@ pub enum Vote {
     /// It cannot vote.
     Away,
 }
-
-#[doc(hidden)]
-pub use self::Narration as Telling;
-#[doc(hidden)]
-pub use self::RecoveryButton as Help;

@@ -54,17 +54,9 @@ impl Glyph {
             | Glyph::Reply => false,
         }
     }
-    #[doc(hidden)]
-    pub const fn quiet(self) -> bool {
-        self.is_routine()
-    }
     /// Whether it is important to an election or a failure, and therefore stays visible longer.
     pub const fn is_important(self) -> bool {
         self.rank() < 2
-    }
-    #[doc(hidden)]
-    pub const fn loud(self) -> bool {
-        self.is_important()
     }
     /// Whether its symbol is rotated to its direction of travel.
     pub const fn points(self) -> bool {
@@ -232,8 +224,3 @@ pub struct PacketCaption {
     /// Whether the message has arrived, so that the caption fades.
     pub past: bool,
 }
-
-#[doc(hidden)]
-pub use self::IMPORTANT_GHOST_US as LOUD_GHOST_US;
-#[doc(hidden)]
-pub use self::PacketCaption as Utterance;

@@ -55,6 +55,3 @@ pub struct ClientReply {
     /// The explanation of the reply.
     pub text: String,
 }
-
-#[doc(hidden)]
-pub use self::ClientReply as ClientGets;

@@ -10,6 +10,3 @@ pub struct QrCodeView {
     /// `M4 4h1v1h-1z`
     pub path: String,
 }
-
-#[doc(hidden)]
-pub use self::QrCodeView as Code;

@@ -43,10 +43,3 @@ pub struct PictureFrame {
 
 /// The size of the stage in an exported picture, in pixels.
 pub const STAGE: (f64, f64) = (720.0, 420.0);
-
-#[doc(hidden)]
-pub use self::PictureFrame as Shot;
-#[doc(hidden)]
-pub use self::PictureFrames as Reel;
-#[doc(hidden)]
-pub use self::PictureOptions as Look;

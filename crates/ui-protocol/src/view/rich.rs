@@ -103,10 +103,6 @@ impl Rich {
     pub fn of_narration(lang: Lang, text: &str) -> Rich {
         ["slot", "epoch"].into_iter().fold(Rich::of(text), |rich, id| rich.explained(lang, id))
     }
-    #[doc(hidden)]
-    pub fn told(lang: Lang, text: &str) -> Rich {
-        Self::of_narration(lang, text)
-    }
 
     /// Marks the first occurrence of a term's name, including a plural ending.
     fn explained(mut self, lang: Lang, id: &'static str) -> Rich {

@@ -88,8 +88,3 @@ pub struct MigrationArc {
     /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }
-
-#[doc(hidden)]
-pub use self::CurvedText as Curved;
-#[doc(hidden)]
-pub use self::MigrationArc as OnTheWay;

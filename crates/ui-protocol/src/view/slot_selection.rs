@@ -50,6 +50,3 @@ impl Grip {
         Msg::Slots(SlotsMsg::Take { at: self.slot, key: self.key, carried })
     }
 }
-
-#[doc(hidden)]
-pub use self::SlotSelectionView as Hand;

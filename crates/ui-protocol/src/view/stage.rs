@@ -9,7 +9,6 @@ use crate::view::labels::Label;
 use crate::view::rails::{ReplicationRail, Stem};
 use crate::view::ring::{Arc, CurvedText, KeyTick, MigrationArc};
 use crate::view::slot_selection::{Grip, SlotSelectionView};
-use crate::view::tool::Tool;
 use crate::view::wall::Wall;
 use serde::{Deserialize, Serialize};
 
@@ -50,8 +49,6 @@ pub struct Stage {
     pub client: ClientSign,
     /// Where each server stands, and its disc's radius.
     pub seats: Vec<Seated>,
-    /// The buttons for actions on the whole lab.
-    pub tools: Vec<Tool>,
     /// Whether a partition line is being drawn.
     pub drawing: bool,
     /// A one-sentence summary of the ring, for a screen reader.
@@ -116,9 +113,5 @@ impl Stage {
             let slot = self.grip_at(at)?.slot;
             self.arcs.iter().find(|arc| (arc.first..=arc.last).contains(&slot))?.owner
         })
-    }
-    #[doc(hidden)]
-    pub fn under(&self, at: Point) -> Option<ContainerIx> {
-        self.drop_target_at(at)
     }
 }

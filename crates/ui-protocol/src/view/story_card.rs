@@ -57,6 +57,3 @@ pub struct FigureRow {
     /// An explanation of why it took this long.
     pub why: String,
 }
-
-#[doc(hidden)]
-pub use self::RelatedFailure as Besides;

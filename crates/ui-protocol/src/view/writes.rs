@@ -68,8 +68,3 @@ pub struct FlaggedWrites {
     /// The count of each flag that occurs.
     pub legend: Vec<(WriteFlag, String)>,
 }
-
-#[doc(hidden)]
-pub use self::WriteResult as Fate;
-#[doc(hidden)]
-pub use self::WritesRow as WritesLane;

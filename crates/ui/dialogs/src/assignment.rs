@@ -4,11 +4,11 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::scorm::ScormView;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::view::exercise::{ExerciseList, ExerciseRow};
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_protocol::view::scorm_package::ScormView;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`AssignmentDialog`].

@@ -8,7 +8,7 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
 use slotlab_protocol::view::author::AuthorView;
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

@@ -4,12 +4,11 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::share::ShareLink;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::challenges::{
-    ChallengesMessage, ReceivedChallenge, ShareChallenge,
-};
 use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::{ActionButton, use_dispatch};
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::challenges::{ChallengesMessage, ReceivedChallenge, ShareChallenge};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -16,12 +16,15 @@ use crate::dialog::DialogFrame;
 use crate::downloads::Downloads;
 use crate::focus::{use_focus, use_refocus_on_change};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::teacher::TeacherTab;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::classroom::ClassroomView;
-use slotlab_ui_kit::internal::{next_tab, use_context_parts, use_copy_status, use_dispatch};
+use slotlab_protocol::view::teacher::TeacherTab;
+use slotlab_ui_kit::copy_status::use_copy_status;
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::tab_keys::next_tab;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Each tab with the id of its element and of its label.
@@ -109,9 +112,3 @@ fn send(on_msg: &Callback<Msg>, step: ClassroomMsg) -> Callback<MouseEvent> {
 fn option(value: &str, title: &str, is_selected: bool) -> Html {
     html! { <option key={format!("{value} {is_selected}")} value={value.to_owned()} selected={is_selected}>{ title }</option> }
 }
-
-#[doc(hidden)]
-pub use self::{
-    _ClassroomDialogProps as _DeskDialogProps, ClassroomDialog as DeskDialog,
-    ClassroomDialogProps as DeskDialogProps,
-};

@@ -2,7 +2,8 @@
 
 use crate::transfer::SINGLE_FILE_NAME;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_ui_kit::internal::connection::{offer_sibling, single_file_url};
+use slotlab_ui_kit::connection::offer_sibling;
+use slotlab_ui_kit::connection::single_file_url;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

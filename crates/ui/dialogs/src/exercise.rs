@@ -8,7 +8,8 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
-use slotlab_ui_kit::internal::{use_context_parts, use_copy_status};
+use slotlab_ui_kit::copy_status::use_copy_status;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -4,13 +4,15 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
-use slotlab_ui_kit::internal::{CopyStatus, use_context_parts, use_copy_status, use_dispatch};
+use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`FeedbackDialog`].

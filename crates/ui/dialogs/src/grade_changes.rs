@@ -3,9 +3,9 @@
 use crate::browser;
 use crate::focus::{trap_focus, use_focus};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::teacher::{GradeChangeRow, GradeChangesView};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
+use slotlab_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 use yew::prelude::*;
 
 /// Properties of [`GradeChangesDialog`].

@@ -10,18 +10,22 @@ use crate::icon::{Icon, IconView};
 use crate::input;
 use chapter::Chapter;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::challenges::{ChallengesDialog, ChallengesMessage};
-use slotlab_protocol::internal::design::DesignMessage;
-use slotlab_protocol::internal::learn::{CourseEnding, LearnView};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::msg::drill::DrillMsg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::page::Dialog;
+use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::challenges::{ChallengesDialog, ChallengesMessage};
+use slotlab_protocol::view::design::DesignMessage;
 use slotlab_protocol::view::drill::DrillView;
-use slotlab_ui_kit::internal::{ActionButton, ManualPage, design, use_context_parts, use_dispatch};
+use slotlab_protocol::view::learn::{CourseEnding, LearnView};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::design_editor;
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::manual::ManualPage;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -173,7 +177,7 @@ fn ending(props: &LearnPageProps, ending: &CourseEnding) -> Html {
                     if ending.design.is_some() { { button(props, "ending-export", "btn", Message::Design(DesignMessage::ExportSaved)) } }
                 </p>
             </div>
-            if let Some(saved) = &ending.design { <div class="ending-design">{ design::picture(&saved.board) }</div> }
+            if let Some(saved) = &ending.design { <div class="ending-design">{ design_editor::picture(&saved.board) }</div> }
         </div>
     }
 }

@@ -8,7 +8,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::LedgerFilter;
 use slotlab_protocol::view::ledger;
 use slotlab_protocol::view::ledger::{ClaimArea, StateFilter};
-use slotlab_ui_kit::internal::connection;
+use slotlab_ui_kit::connection;
 use yew::prelude::*;
 
 /// Properties of [`Ledger`].

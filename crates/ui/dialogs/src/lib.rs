@@ -3,14 +3,13 @@
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{
-    browser, choose, dialog, focus, glyph, icon, input, keyboard, shared, term, transfer,
+    browser, choose, dialog, focus, glyph, icon, input, keyboard, term, transfer,
 };
 
 mod assignment;
 pub mod author;
 mod challenge_link;
 pub mod classroom;
-mod compat;
 mod downloads;
 pub mod exercise;
 pub mod explanation;
@@ -27,11 +26,3 @@ pub mod opening;
 pub mod paste;
 pub mod scorm_download;
 pub mod share;
-
-pub use compat::{drill, help, map};
-
-#[doc(hidden)]
-pub use self::classroom as desk;
-
-#[doc(hidden)]
-pub use self::scorm_download as packed;

@@ -2,7 +2,7 @@
 
 use crate::transfer;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`ScormDownload`].
@@ -61,8 +61,3 @@ pub fn ScormDownload(
         </>
     }
 }
-
-#[doc(hidden)]
-pub use self::ScormDownload as Packed;
-#[doc(hidden)]
-pub use self::{_ScormDownloadProps as _PackedProps, ScormDownloadProps as PackedProps};

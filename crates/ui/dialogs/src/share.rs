@@ -10,7 +10,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::share::Share;
-use slotlab_ui_kit::internal::{CopyStatus, use_copy_status};
+use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! The button of the panels and the node menu. It previews its commands, and says why it is disabled.
 
 use super::command_preview::{CommandPreviewState, Preview};
-use super::internal::use_dispatch;
+use crate::dispatch::use_dispatch;
 use crate::icon::{Icon, IconView};
 use crate::transfer;
-use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::button::Button;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;

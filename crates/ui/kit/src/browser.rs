@@ -10,13 +10,13 @@ use js_sys::{Function, Reflect};
 use slotlab_protocol::article::Article;
 use slotlab_protocol::effect::{BrowserState, Effect};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::EmbedWork;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::console::HEIGHT;
 use slotlab_protocol::msg::storage::StorageMsg;
 use slotlab_protocol::page::{Page, Theme};
 use slotlab_protocol::primitives::order::Gather;
 use slotlab_protocol::storage::StorageBackend;
+use slotlab_protocol::update::EmbedWork;
 use slotlab_protocol::view::curve::Point;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
@@ -433,22 +433,3 @@ pub fn set_height(element: &NodeRef, height: f64) {
         let _ = element.style().set_property("height", &format!("{height:.0}px"));
     }
 }
-
-#[doc(hidden)]
-pub use self::apply_focus_effect as go_to;
-#[doc(hidden)]
-pub use self::apply_to_document as dress;
-#[doc(hidden)]
-pub use self::focus_matches as is_on;
-#[doc(hidden)]
-pub use self::is_desktop as has_a_desk;
-#[doc(hidden)]
-pub use self::is_unfocused_frame as is_bystander;
-#[doc(hidden)]
-pub use self::load_browser_state as kept;
-#[doc(hidden)]
-pub use self::scroll_and_focus as lead_to;
-#[doc(hidden)]
-pub use self::storage_event_message as elsewhere;
-#[doc(hidden)]
-pub use self::wall_clock_micros as wall;

@@ -5,9 +5,10 @@
 
 use crate::browser;
 use js_sys::Promise;
-use slotlab_protocol::internal::{Message, Request, Update};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::msg::message::{Message, Request};
+use slotlab_protocol::update::Update;
 use slotlab_protocol::{FrameCadence, Hello, WireFormat};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::*;
@@ -70,12 +71,12 @@ enum PendingRequest {
     Act,
 }
 
-/// The connection with the backend. `T` is the form in which updates are held back.
+/// The connection with the backend.
 #[derive(Debug)]
-pub struct Connection<T = Update> {
+pub struct Connection {
     sent: VecDeque<PendingRequest>,
     /// Updates that are held back because they are older than a field's text.
-    held: Vec<T>,
+    held: Vec<Update>,
     cadence: FrameCadence,
     /// When the last frame was, in wall microseconds.
     last_frame_at: Option<u64>,
@@ -85,13 +86,9 @@ pub struct Connection<T = Update> {
     pub acts: u64,
 }
 
-impl<T> Connection<T> {
+impl Connection {
     /// Connects to an engine that has just started, and sends it `hello`.
-    pub fn open(
-        hello: &Hello,
-        answered: Callback<Box<Update>>,
-        frame: Callback<()>,
-    ) -> Connection<T> {
+    pub fn open(hello: &Hello, answered: Callback<Box<Update>>, frame: Callback<()>) -> Connection {
         let answered = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
             answered.emit(Box::new(Update::from_bytes(&bytes)))
         });
@@ -139,7 +136,8 @@ impl<T> Connection<T> {
     }
 
     /// Takes an update, and returns the updates that can be shown now, in order.
-    pub fn receive(&mut self, cadence: FrameCadence, update: T) -> Vec<T> {
+    pub fn receive(&mut self, update: Update) -> Vec<Update> {
+        let cadence = update.cadence;
         self.acts += u64::from(!matches!(
             self.sent.pop_front(),
             Some(PendingRequest::Frame | PendingRequest::Call)

@@ -7,16 +7,17 @@ mod results;
 pub use board::picture;
 pub use results::{DesignResults, TestButton};
 
-use super::internal::{use_context_parts, use_dispatch};
+use crate::dispatch::use_dispatch;
 use crate::icon::{Icon, IconView};
+use crate::view_parts::use_context_parts;
 use crate::{choice, input};
 use gestures::{Gestures, item_id, use_gestures};
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::design::{
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::design::{
     Board, DesignMessage, Editing, Item, PlaybackView, SettingField, Target,
 };
-use slotlab_protocol::msg::Msg;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

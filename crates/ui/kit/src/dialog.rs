@@ -2,7 +2,7 @@
 
 use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
-use crate::internal::DialogManualLink;
+use crate::manual::DialogManualLink;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The hook through which a component sends messages to the engine.
 
-use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
 use yew::Callback;
 
 /// The callback for any message. Outside Slotlab's page, the released messages go to `on_msg`.

@@ -224,16 +224,3 @@ pub fn focused_child(element: &NodeRef) -> usize {
     let active = active().map(Element::from);
     (0..children.length()).find(|&nth| children.item(nth) == active).unwrap_or(0) as usize
 }
-
-#[doc(hidden)]
-pub use self::focus_element as give;
-#[doc(hidden)]
-pub use self::trap_focus as keep_inside;
-#[doc(hidden)]
-pub use self::use_field_focus as use_start;
-#[doc(hidden)]
-pub use self::use_overlay_focus as use_cover;
-#[doc(hidden)]
-pub use self::use_refocus_on_change as use_page;
-#[doc(hidden)]
-pub use self::use_temporary_focus as use_visit;

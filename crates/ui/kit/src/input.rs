@@ -32,6 +32,3 @@ pub fn filter_messages<E: 'static>(
         }
     })
 }
-
-#[doc(hidden)]
-pub use self::filter_messages as sometimes;

@@ -5,8 +5,8 @@
 //! does.
 
 use crate::browser;
-use slotlab_protocol::Down;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Request;
 use slotlab_protocol::view::actions;
 use slotlab_protocol::view::keymap::Keymap;
 use web_sys::KeyboardEvent;
@@ -42,14 +42,16 @@ pub const SHORTCUTS: &[(&[&str], &str)] = &[
 ];
 
 /// The request for a key press, if any. A text field keeps its keys, and a button keeps Space and Enter.
-pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
+pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Request> {
     // AltGr, which types a character, arrives as Ctrl and Alt.
     if event.default_prevented() || event.alt_key() && (event.ctrl_key() || event.meta_key()) {
         return None;
     }
     if event.ctrl_key() || event.meta_key() {
         // A text field with text in it has an undo of its own.
-        return undo(event).filter(|_| !browser::is_writing()).map(Down::Msg);
+        return undo(event)
+            .filter(|_| !browser::is_writing())
+            .map(|it| Request::Message(it.into()));
     }
     let key = name(event);
     if needs_alt(&key) != event.alt_key() {
@@ -66,16 +68,14 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
         return None;
     }
     if key == "`" {
-        return Some(Down::Msg(Msg::Prompt));
+        return Some(Request::Message(Msg::Prompt.into()));
     }
     // A node's shortcut acts only on the focused node.
     let node = browser::node_in_focus().filter(|_| actions::is_key(&key));
-    keymap.get(&key).map(Down::Msg).or_else(|| Some(Down::NodeKey { node: node?, key }))
-}
-
-/// A letter's shortcut as it is shown.
-pub(crate) fn with_modifier(letter: &str) -> String {
-    format!("Alt {letter}")
+    keymap
+        .get(&key)
+        .map(|it| Request::Message(it.into()))
+        .or_else(|| Some(Request::NodeKey { node: node?, key }))
 }
 
 fn needs_alt(key: &str) -> bool {
@@ -124,6 +124,3 @@ pub fn undo(event: &KeyboardEvent) -> Option<Msg> {
         _ => None,
     }
 }
-
-#[doc(hidden)]
-pub use self::SHORTCUTS as TABLE;

@@ -2,7 +2,7 @@
 
 use super::view_parts::use_context_parts;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::teacher::TeacherTab;
+use slotlab_protocol::view::teacher::TeacherTab;
 use yew::prelude::*;
 
 /// A page of the manual that the interface links to.

@@ -1,11 +1,12 @@
 //! The components for drawing a partition: the layer on the stage that takes pointer strokes, and the note beside it.
 
+use crate::action_button::ActionButton;
 use crate::browser;
-use crate::internal::{ActionButton, use_context_parts};
 use crate::shared::Shared;
-use slotlab_protocol::internal::button::Button;
+use crate::view_parts::use_context_parts;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::partition::PartitionMsg;
+use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::partition::{Choice, PartitionNote};
 use slotlab_protocol::view::stage::Stage;

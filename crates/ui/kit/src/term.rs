@@ -269,6 +269,3 @@ fn focus(element: Option<HtmlElement>) {
         let _ = element.focus();
     }
 }
-
-#[doc(hidden)]
-pub use self::record_pointer_position as remember;

@@ -9,21 +9,11 @@ mod download;
 mod fetch;
 mod upload;
 
-#[doc(hidden)]
-pub use address::asked;
 pub use address::{address, lab, link, query_parameters, show_query, visit};
 pub(crate) use address::{language, show_language};
-#[doc(hidden)]
-pub use clipboard::hand_over;
 pub use clipboard::{copy, copy_or_download, copy_text, pasted};
-#[doc(hidden)]
-pub use download::SINGLE;
 pub use download::{
     SINGLE_FILE_NAME, save, save_bytes, save_lab, save_picture, save_scorm, save_view,
 };
 pub use fetch::fetch_lessons;
-#[doc(hidden)]
-pub use upload::take;
-#[doc(hidden)]
-pub use upload::take_dropped;
 pub use upload::{upload_chosen, upload_dropped};

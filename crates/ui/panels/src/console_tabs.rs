@@ -3,7 +3,7 @@
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{ConsoleTab, Panel};
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -2,10 +2,10 @@
 
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::bar::{Section, Sections};
-use slotlab_protocol::internal::failures::{FailuresPanelView, FaultTarget};
 use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::ActionButton;
+use slotlab_protocol::view::bar::{Section, Sections};
+use slotlab_protocol::view::failures_panel::{FailuresPanelView, FaultTarget};
+use slotlab_ui_kit::action_button::ActionButton;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

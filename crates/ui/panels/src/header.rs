@@ -6,14 +6,15 @@ use crate::shared::Shared;
 use crate::toast::UndoButton;
 use crate::top::Logo;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::diagnosis::DiagnosisMessage;
-use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::page::Dialog;
+use slotlab_protocol::view::diagnosis::DiagnosisMessage;
+use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::top::Top;
 use slotlab_protocol::view::undo::Undo;
-use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

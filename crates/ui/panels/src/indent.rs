@@ -101,6 +101,3 @@ fn shift_line(line: &[u16], back: bool) -> Vec<u16> {
         (false, line) => [&[SPACE; INDENT_WIDTH], line].concat(),
     }
 }
-
-#[doc(hidden)]
-pub use self::TextEdit as Stroke;

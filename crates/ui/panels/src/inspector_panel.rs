@@ -12,7 +12,7 @@ use slotlab_protocol::msg::why::Question;
 use slotlab_protocol::page::{InspectorTab, Panel};
 use slotlab_protocol::view::disc::Disc;
 use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
-use slotlab_ui_kit::internal::details_toggle;
+use slotlab_ui_kit::topic_card::details_toggle;
 use yew::prelude::*;
 
 /// The role, the state and the replication link come first. The epochs and the offset are under Details.

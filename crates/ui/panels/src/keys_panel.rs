@@ -5,12 +5,13 @@ use crate::browser;
 use crate::input::value;
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::bar::{Section, Sections};
-use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::keys::{AddKeysView, KeysMessage, KeysPanelView, TrafficView};
 use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::{ActionButton, use_dispatch};
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::bar::{Section, Sections};
+use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::keys_panel::{AddKeysView, KeysMessage, KeysPanelView, TrafficView};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`KeysPanel`].

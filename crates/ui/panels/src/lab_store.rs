@@ -15,7 +15,7 @@ use slotlab_protocol::msg::lab_store::LabStoreMsg;
 use slotlab_protocol::msg::storage::StorageMsg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
-use slotlab_ui_kit::internal::ManualPage;
+use slotlab_ui_kit::manual::ManualPage;
 use yew::prelude::*;
 
 /// Properties of [`LabButton`].

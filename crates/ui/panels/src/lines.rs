@@ -6,7 +6,7 @@ use crate::why;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::console::{Console, ConsoleLine, StyledSpan};
 use slotlab_protocol::view::rich::Rich;
-use slotlab_ui_kit::internal::non_empty;
+use slotlab_ui_kit::non_empty::non_empty;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

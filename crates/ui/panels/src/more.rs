@@ -1,7 +1,5 @@
 //! Controls shared by the More menu and the header: the server version, the theme and the language.
 
-pub use crate::compat::more_dialog::{_MoreProps, More, MoreProps};
-
 use crate::icon::Icon;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
@@ -73,6 +71,3 @@ pub struct LanguagesProps {
     /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
-
-#[doc(hidden)]
-pub use self::close_and_send as leave;

@@ -8,12 +8,12 @@ pub use move_form::fields as move_fields;
 
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::bar::{Section, Sections};
-use slotlab_protocol::internal::nodes::NodesPanelView;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::bar::{Section, Sections};
+use slotlab_protocol::view::nodes_panel::NodesPanelView;
+use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::icon::Icon;
-use slotlab_ui_kit::internal::ActionButton;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

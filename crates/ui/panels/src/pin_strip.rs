@@ -4,13 +4,15 @@ use super::dropdown::Dropdown;
 use super::keys_panel::on_enter;
 use crate::input::value;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::pins::{
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::pins::{
     CopyNode, CopyRow, PinnedKeyView, PinsMessage, PinsView, SELECTED_KEY_ID,
 };
-use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::{ActionButton, use_context_parts, use_dispatch};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`PinStrip`].

@@ -14,7 +14,7 @@ use slotlab_protocol::page::{Dialog, Panel};
 use slotlab_protocol::view::files_panel::{DiagnosticView, FilesPanelView};
 use slotlab_protocol::view::share::GuestCard;
 use slotlab_ui_kit::choice::buttons;
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use std::cell::Cell;
 use yew::prelude::*;
 

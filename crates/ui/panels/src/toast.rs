@@ -1,7 +1,5 @@
 //! The buttons Undo and Redo.
 
-pub use crate::compat::undo_toast::{_ToastProps, ToastProps, ToastView};
-
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};

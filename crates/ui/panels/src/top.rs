@@ -1,7 +1,5 @@
 //! The logo, and a re-export of the top bar that is kept for API compatibility.
 
-pub use crate::compat::top_bar::{_TopBarProps, TopBar, TopBarProps};
-
 use yew::prelude::*;
 
 /// Three arcs of a ring around a node.

@@ -2,10 +2,10 @@
 
 use crate::term::Glossary;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::internal::REMARK_CLASS;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::why::{Question, has_explanation};
 use slotlab_protocol::view::console::ConsoleLine;
+use slotlab_protocol::view::remark::REMARK_CLASS;
 use yew::prelude::*;
 
 /// The number of characters of the line in the button's label, so that a screen reader can distinguish the buttons.

@@ -2,10 +2,12 @@
 
 use crate::browser;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::bar::{BarMessage, ControlTab, Tabs};
 use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::{ControlIcon, next_tab, use_dispatch};
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::bar::{BarMessage, ControlTab, Tabs};
+use slotlab_ui_kit::control_icon::ControlIcon;
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::tab_keys::next_tab;
 use yew::prelude::*;
 
 /// The id of the open tab's panel.

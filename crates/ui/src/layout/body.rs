@@ -12,24 +12,29 @@ use crate::rail::RailView;
 use crate::shared::Shared;
 use crate::timeline::TimelineRow;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::internal::bar::{ControlTab, PanelPlacement};
-use slotlab_protocol::internal::card::CardPlacement;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{Panel, Topic};
+use slotlab_protocol::view::bar::{ControlTab, PanelPlacement};
+use slotlab_protocol::view::card::CardPlacement;
 use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::navigation::SideTab;
 use slotlab_protocol::view::outline::Outline;
-use slotlab_ui_kit::internal::Parts;
-use slotlab_ui_panels::internal::{FailuresPanel, InspectorPanel, KeysPanel, NodesPanel, PinStrip};
+use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_panels::failures_panel::FailuresPanel;
+use slotlab_ui_panels::inspector_panel::InspectorPanel;
+use slotlab_ui_panels::keys_panel::KeysPanel;
+use slotlab_ui_panels::nodes_panel::NodesPanel;
+use slotlab_ui_panels::pin_strip::PinStrip;
 use slotlab_ui_stage::controls::RingControls;
 use slotlab_ui_stage::what_if::WhatIfPanel;
-use slotlab_ui_story::internal::{Banners, TopicText};
+use slotlab_ui_story::banners::Banners;
 use slotlab_ui_story::loupe::LoupeView;
 use slotlab_ui_story::replay::ReplayPanel;
+use slotlab_ui_story::topic_text::TopicText;
 use yew::prelude::*;
 
 pub(super) fn view(props: &ScreenProps) -> Html {
-    let ScreenProps { parts, acts, places, on_msg, replacements, .. } = props;
+    let ScreenProps { parts, acts, places, on_msg, .. } = props;
     let (lang, navigation, screen) = (parts.outline.lang, &parts.navigation, *parts.screen);
     let has_panels_in_column = navigation.tabs.contains(&SideTab::Text);
     let is_collapsed = parts.bar.placement == PanelPlacement::Collapsed;
@@ -43,13 +48,12 @@ pub(super) fn view(props: &ScreenProps) -> Html {
             if shows_bar(parts) { <Bar tabs={screen.tabs} {open} {lang} {on_msg} /> }
             <section class="text-column" aria-label={word(lang, "bar-column")}>
                 if has_panels_in_column { { side_panels(props) } }
-                { replacements.column.clone().unwrap_or_else(|| column(parts, on_msg)) }
+                { column(parts, on_msg) }
                 { announcements(parts) }
             </section>
             <div class="picture-area">
                 <section class="nav-bar" aria-label={word(lang, "views")}>
                     if let Some(loupe) = parts.moment.loupe.as_ref().filter(|_| screen.has_timeline) { <LoupeView loupe={loupe.clone()} /> }
-                    { replacements.toolbar.clone() }
                     <NavigationBar {navigation} in_lesson={!screen.follows_run} {lang} {on_msg} />
                 </section>
                 <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>
@@ -80,15 +84,11 @@ fn shows_bar(parts: &Parts) -> bool {
 }
 
 /// A node's details and the key list. In a narrow window they take the column's place.
-fn side_panels(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html {
+fn side_panels(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     let Outline { lang, open, .. } = *parts.outline;
     html! {
         <>
-            if let Some(inspector) = &replacements.inspector {
-                { inspector.clone() }
-            } else {
-                <InspectorPanel open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
-            }
+            <InspectorPanel open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
             if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
         </>
     }

@@ -5,17 +5,19 @@ mod details;
 use crate::browser;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::card::{
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::card::{
     ActionStyle, Block, CARD_ID, Card, CardAction, CardKind, CardMessage,
 };
-use slotlab_protocol::msg::Msg;
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::internal::{ActionButton, Parts, use_dispatch};
 use slotlab_ui_kit::partition;
-use slotlab_ui_panels::internal as panels;
-use slotlab_ui_story::internal as story;
+use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_panels::{failures_panel, nodes_panel};
+use slotlab_ui_story::{diagnosis, hints, voters};
 use yew::prelude::*;
 
 /// The id of the card's element within a lesson's step.
@@ -105,7 +107,7 @@ fn header(card: &Card, lang: Lang, dispatch: &Callback<Message>) -> Html {
 
 pub(super) fn details_link(is_open: bool, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let onclick = dispatch.reform(move |_| Message::Card(CardMessage::ShowDetails(!is_open)));
-    slotlab_ui_kit::internal::details_link(is_open, lang, onclick)
+    slotlab_ui_kit::topic_card::details_link(is_open, lang, onclick)
 }
 
 /// The card as the current event of a lesson's step.
@@ -148,29 +150,29 @@ fn block(
         Block::Timings(rows) => html! {
             <dl class="timings">{ for rows.iter().map(|(label, time)| html! { <div><dt>{ label }</dt><dd>{ time }</dd></div> }) }</dl>
         },
-        Block::Voters(voters) => story::voters(voters, lang),
+        Block::Voters(voters) => voters::voters(voters, lang),
         Block::Hops(hops) => html! {
             <ol class="hop-list">{ for hops.iter().map(|(it, tone)| hop(it, tone.class(), dispatch)) }</ol>
         },
-        Block::Comparison(view) => panels::comparison(view),
-        Block::Remedy(row) => story::remedy(row, Html::default()),
+        Block::Comparison(view) => nodes_panel::comparison(view),
+        Block::Remedy(row) => diagnosis::remedy(row, Html::default()),
         Block::Choices(buttons) => html! {
             <div class="key-chips">{ for buttons.iter().map(|it| html! { <ActionButton button={it.clone()} class="chip" {on_msg} /> }) }</div>
         },
-        Block::ClientSide => story::side_switch(&parts.hints.sides, lang, on_msg),
+        Block::ClientSide => hints::side_switch(&parts.hints.sides, lang, on_msg),
         Block::NodeList => {
-            parts.failures_panel.iter().map(|it| panels::node_list(it, on_msg)).collect()
+            parts.failures_panel.iter().map(|it| failures_panel::node_list(it, on_msg)).collect()
         }
         Block::PartitionEditor => html! {
             <>
-                <>{ for parts.failures_panel.iter().map(|it| panels::quick_cuts(it, lang, on_msg)) }</>
+                <>{ for parts.failures_panel.iter().map(|it| failures_panel::quick_cuts(it, lang, on_msg)) }</>
                 <div class="partition drawing">{ for parts.partition.iter().map(|it| partition::editor(it, on_msg)) }</div>
-                { story::side_switch(&parts.hints.sides, lang, on_msg) }
+                { hints::side_switch(&parts.hints.sides, lang, on_msg) }
             </>
         },
         Block::MoveForm => {
             let form = parts.nodes_panel.iter().flat_map(|it| &it.form);
-            form.map(|it| panels::move_fields(it, lang, dispatch)).collect()
+            form.map(|it| nodes_panel::move_fields(it, lang, dispatch)).collect()
         }
     }
 }

@@ -2,11 +2,12 @@
 
 use super::{ScreenProps, stage};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::figure::{BUTTON_IDS, FigureMessage, FigureView, PLAY_ID, Player};
+use slotlab_protocol::msg::figure::FigureMessage;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::figure::{BUTTON_IDS, FigureView, PLAY_ID, Player};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
-use slotlab_ui_kit::internal::use_dispatch;
 use slotlab_ui_stage::controls::RingControls;
 use yew::prelude::*;
 

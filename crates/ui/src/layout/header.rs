@@ -2,19 +2,21 @@
 
 use super::{ScreenProps, has_board, presentation};
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::internal::bar::BarMessage;
-use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_protocol::msg::message::{Message, Navigation};
 use slotlab_protocol::page::{Dialog, Topic};
+use slotlab_protocol::view::bar::BarMessage;
 use slotlab_protocol::view::class::{ClassView, PartMark};
 use slotlab_protocol::view::outline::Outline;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::internal::{Parts, use_dispatch};
-use slotlab_ui_panels::internal::{Header, MoreMenu, more_entry};
+use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_panels::header::Header;
 use slotlab_ui_panels::lab_store::LabButton;
 use slotlab_ui_panels::more::server;
+use slotlab_ui_panels::more_menu::{MoreMenu, more_entry};
 use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts, on_msg: &Callback<Msg>) -> Html {

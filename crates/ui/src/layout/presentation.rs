@@ -3,14 +3,13 @@
 mod remote;
 mod slide;
 
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::presentation::{
-    PresentationMessage, PresentationView, SlideContent,
-};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::presentation::{PresentationMessage, PresentationView, SlideContent};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::internal::{Parts, use_dispatch};
+use slotlab_ui_kit::view_parts::Parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

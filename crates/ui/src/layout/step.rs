@@ -3,16 +3,17 @@
 use super::{ScreenProps, card, has_board};
 use crate::browser;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::card::{CardMessage, CardPlacement};
-use slotlab_protocol::internal::lesson_controls::LessonControlsMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::card::{CardMessage, CardPlacement};
 use slotlab_protocol::view::class::{ClassView, MomentLink, TaskView};
+use slotlab_protocol::view::lesson_controls::LessonControlsMessage;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::internal::{Parts, use_dispatch};
-use slotlab_ui_story::internal::StepCard;
+use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_story::class::step_card::StepCard;
 use slotlab_ui_story::transport::{Clock, Transport};
 use yew::prelude::*;
 

@@ -1,14 +1,16 @@
 //! Keyboard sliders for the boundaries between masters' slot ranges. Arrow keys select slots as a drag does, and Enter
 //! moves them.
 
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::data::Boundary;
-use slotlab_protocol::internal::nodes::NodesMessage;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
 use slotlab_protocol::primitives::Slot;
+use slotlab_protocol::view::data::Boundary;
+use slotlab_protocol::view::nodes_panel::NodesMessage;
 use slotlab_protocol::view::slot_selection::Grip;
-use slotlab_ui_kit::internal::{non_empty, use_context_parts, use_dispatch};
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// The index of the focused boundary, and the number of slots by which the keys have moved it.

@@ -8,17 +8,18 @@ use crate::node_menu::step;
 use crate::place::use_place;
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::data::Boundary;
-use slotlab_protocol::internal::nodes::NodesMessage;
 use slotlab_protocol::model::spec::ContainerIx;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::hashing::HashMsg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
 use slotlab_protocol::view::curve::{Point, angle_of};
+use slotlab_protocol::view::data::Boundary;
+use slotlab_protocol::view::nodes_panel::NodesMessage;
 use slotlab_protocol::view::slot_selection::{Grip, MoveCard};
 use slotlab_protocol::view::stage::Stage;
-use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use std::rc::Rc;
 use web_sys::{Element, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
@@ -360,8 +361,3 @@ fn keys(frame: &NodeRef, on_msg: &Callback<Msg>) -> Callback<KeyboardEvent> {
         event.stop_propagation();
     })
 }
-
-#[doc(hidden)]
-pub use self::DragHandlers as Hands;
-#[doc(hidden)]
-pub use self::use_ring_drag as use_hands;

@@ -9,15 +9,18 @@ use crate::snippet_picker::SnippetPicker;
 use crate::still::PictureFormat;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::figure::{EmbedFormMessage, EmbedFormView};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::embedding::EmbedMsg;
+use slotlab_protocol::msg::figure::EmbedFormMessage;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::embed::EmbedView;
+use slotlab_protocol::view::figure::EmbedFormView;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::reel::PictureFrames;
-use slotlab_ui_kit::internal::{ActionButton, use_context_parts, use_dispatch};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`EmbedDialog`].

@@ -3,7 +3,7 @@
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{
-    browser, dialog, focus, glyph, icon, input, partition, parts, picture, shared, term, transfer,
+    browser, dialog, focus, glyph, input, partition, picture, shared, term, transfer,
 };
 
 mod boundary;
@@ -18,11 +18,9 @@ pub mod key_marks;
 pub mod label;
 mod long_press;
 #[doc(hidden)]
-mod node_menu;
+pub mod node_menu;
 pub mod packet_menu;
 pub mod packets;
-#[doc(hidden)]
-mod paint;
 mod picture_export;
 pub mod place;
 pub mod pointed;
@@ -32,18 +30,3 @@ pub mod still;
 pub mod tip;
 pub mod traffic;
 pub mod what_if;
-
-mod compat;
-pub use compat::{menu, tools};
-
-/// Not part of the public API.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::node_menu::OpenMenu;
-    pub use crate::paint::paint;
-}
-
-#[doc(hidden)]
-pub use self::drag as hand;
-#[doc(hidden)]
-pub use self::snippet_picker as ways;

@@ -4,13 +4,14 @@
 use crate::browser;
 use crate::focus::on_left;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::node_menu::{MenuItem, NodeMenuView};
 use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::{
-    ActionButton, CommandPreview, CommandPreviewState, ShowCommands, place_popup, use_dispatch,
-};
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::node_menu::{MenuItem, NodeMenuView};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState, ShowCommands};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::keyboard;
+use slotlab_ui_kit::popup::place_popup;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use crate::still::PictureFormat;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::article::{Snippet, SnippetPreparation};
-use slotlab_ui_kit::internal::use_copy_status;
+use slotlab_ui_kit::copy_status::use_copy_status;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -84,8 +84,3 @@ fn preparation_button(
         }
     }
 }
-
-#[doc(hidden)]
-pub use self::SnippetPicker as Ways;
-#[doc(hidden)]
-pub use self::{_SnippetPickerProps as _WaysProps, SnippetPickerProps as WaysProps};

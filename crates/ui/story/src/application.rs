@@ -3,13 +3,15 @@
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::application::ApplicationMsg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
-use slotlab_ui_kit::internal::{TopicCard, use_copy_status, use_dispatch};
+use slotlab_ui_kit::copy_status::use_copy_status;
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::topic_card::TopicCard;
 use yew::prelude::*;
 
 /// The library picker beside the narration, while the panel is closed.

@@ -5,16 +5,18 @@ use crate::challenge_links::ChallengeLinks;
 use crate::hints::watching;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::hints::Hints;
 use slotlab_protocol::view::share::GuestCard;
 use slotlab_ui_kit::choice::button;
-use slotlab_ui_kit::internal::{ContextParts, Parts, non_empty, use_context_parts, use_dispatch};
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::view_parts::{ContextParts, Parts, use_context_parts};
 use yew::prelude::*;
 
 /// Properties of [`Banners`].

@@ -3,12 +3,13 @@
 use crate::phase_icon::symbol;
 use crate::shared::Shared;
 use crate::writes;
-use slotlab_protocol::internal::action_marks::ActionMark;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::action_marks::ActionMark;
 use slotlab_protocol::view::branches::{OtherBranch, THIS_RUN};
 use slotlab_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
 use slotlab_protocol::view::timeline::TimelineView;
-use slotlab_ui_kit::internal::{non_empty, use_context_parts};
+use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use web_sys::PointerEvent;
 use yew::prelude::*;
 
@@ -170,6 +171,3 @@ fn OtherBranchView(OtherBranchProps { lane: branch, width, on_msg }: &OtherBranc
         </g>
     }
 }
-
-#[doc(hidden)]
-pub use self::{_BranchProps as _LaneProps, BranchProps as LaneProps, BranchView as LaneView};

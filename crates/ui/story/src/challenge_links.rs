@@ -1,7 +1,8 @@
 //! The row of a challenge's scores and links.
 
 use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::{ActionButton, use_context_parts};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -5,8 +5,8 @@ mod input_form;
 mod play;
 pub mod present;
 mod question;
-pub(crate) mod step_card;
+#[doc(hidden)]
+pub mod step_card;
 
-pub use crate::compat::class_panel::{_ClassPanelProps, ClassPanel, ClassPanelProps};
 #[doc(hidden)]
 pub use crate::hints::client_side;

@@ -11,7 +11,7 @@ use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
-use slotlab_ui_kit::internal::TopicCard;
+use slotlab_ui_kit::topic_card::TopicCard;
 use yew::prelude::*;
 
 fn steps(msg: CreateStepsMsg) -> Msg {

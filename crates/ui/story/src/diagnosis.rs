@@ -4,16 +4,17 @@ use crate::browser;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::effect::Effect;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::diagnosis::{
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::page::Dialog;
+use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::diagnosis::{
     CardView, DiagnosisMessage, EvidenceView, FindingView, RemediesView, RemedyResult, RemedyRow,
 };
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::page::Dialog;
-use slotlab_ui_kit::internal::{
-    ActionButton, ResultMark, result_row, use_context_parts, use_dispatch,
-};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::result_row::{ResultMark, result_row};
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`DiagnosisCard`].

@@ -3,7 +3,6 @@
 use slotlab_protocol::i18n::{Lang, StoryPiece, word};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::primitives::Time;
-use slotlab_protocol::view::narration::RecoveryButton;
 use slotlab_protocol::view::story_card::{FigureRow, StoryCard};
 use yew::prelude::*;
 
@@ -20,12 +19,6 @@ pub fn figures(card: &StoryCard, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             }
         </div>
     }
-}
-
-/// The button that brings the failed master back.
-pub(crate) fn recovery_button(help: Option<&RecoveryButton>, on_msg: &Callback<Msg>) -> Html {
-    let Some(RecoveryButton { label, msg }) = help else { return html! {} };
-    html! { <button class="btn help" onclick={send_at_present(msg.clone(), on_msg)}>{ label }</button> }
 }
 
 /// A click handler that returns to the present and then sends `msg`, because a link may have moved to the past.

@@ -7,7 +7,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::hashing::{HashView, HashedByte};
-use slotlab_ui_kit::internal::TopicCard;
+use slotlab_ui_kit::topic_card::TopicCard;
 use yew::prelude::*;
 
 const SLOT_BITS: u32 = Slot::COUNT.ilog2();

@@ -2,22 +2,24 @@
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
-use slotlab_ui_kit::{actions, browser, focus, icon, input, partition, shared, term};
+use slotlab_ui_kit::{browser, focus, icon, input, shared, term};
 
-mod application;
-mod banners;
+#[doc(hidden)]
+pub mod application;
+#[doc(hidden)]
+pub mod banners;
 pub mod branches;
 mod builder;
 mod challenge_links;
 pub mod class;
-mod compat;
 pub mod create_steps;
-mod diagnosis;
-mod figures;
-mod hashing;
-mod hints;
 #[doc(hidden)]
-pub mod internal;
+pub mod diagnosis;
+#[doc(hidden)]
+pub mod figures;
+mod hashing;
+#[doc(hidden)]
+pub mod hints;
 pub mod loupe;
 pub mod navigation;
 mod phase_icon;
@@ -28,19 +30,10 @@ pub mod runs;
 pub mod speed;
 pub mod status;
 pub mod timeline;
-mod topic_text;
+#[doc(hidden)]
+pub mod topic_text;
 pub mod track;
 pub mod transport;
-mod voters;
+#[doc(hidden)]
+pub mod voters;
 pub mod writes;
-
-pub use compat::{chapters, lead, narration, steps, story_card, symbol, tour_bar};
-
-#[doc(hidden)]
-pub use compat::course;
-
-#[doc(hidden)]
-pub use self::branches as lanes;
-
-#[doc(hidden)]
-pub use self::narration as telling;

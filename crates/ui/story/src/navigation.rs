@@ -3,11 +3,11 @@
 use crate::picker::{Dropdown, MenuAction, PickerItem, PickerProps};
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Navigation;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Navigation;
 use slotlab_protocol::page::{StageKind, Topic};
 use slotlab_protocol::view::navigation::NavigationView;
-use slotlab_ui_kit::internal::non_empty;
+use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::transfer;
 use yew::prelude::*;
 

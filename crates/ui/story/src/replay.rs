@@ -5,13 +5,15 @@ use crate::input::value;
 use crate::shared::Shared;
 use crate::transport::Transport;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::application::ReplayMsg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
-use slotlab_ui_kit::internal::{non_empty, use_context_parts, use_dispatch};
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`ReplayPanel`].

@@ -10,7 +10,7 @@ use crate::status::Status;
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::builder::BuildView;
-use slotlab_ui_kit::internal::Parts;
+use slotlab_ui_kit::view_parts::Parts;
 use yew::prelude::*;
 
 /// Properties of [`TopicText`].

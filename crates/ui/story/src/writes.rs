@@ -2,7 +2,8 @@
 
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::view::writes::{WriteFlag, WriteResult, WritesRow};
-use slotlab_ui_kit::internal::{non_empty, use_context_parts};
+use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// The row's distance from the top of the track, in pixels.

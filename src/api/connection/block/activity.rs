@@ -11,10 +11,10 @@ use crate::app::simulation::run::Run;
 use crate::article::compare::CommandInfo;
 use crate::cli::io::OutputStream;
 use crate::i18n::Lang;
-use crate::internal::procedure::script_errors;
 use crate::primitives::{Reply, Time};
 use crate::shell::NOTE_PREFIX;
 use crate::sim::history::{ClientKind, Operation, Response};
+use crate::sim::terminal::script_errors::script_errors;
 use crate::sim::{Action, ClientId, Entry, What, Who};
 
 /// Success, and the statuses of programs that `timeout` or a signal has ended.

@@ -4,7 +4,7 @@ use crate::app::classroom::gradebook::MistakeKind;
 use crate::app::lessons::query::LessonState;
 use crate::i18n::{Lang, text};
 use crate::protocol::view::rich::{Rich, RichPiece};
-use crate::teach::{AnswerValue, Expression, ParsedLesson, Piece, Task, fill};
+use crate::teach::{AnswerValue, Expression, Lesson, Piece, Task, fill};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
@@ -13,13 +13,13 @@ const UNKNOWN: &str = "…";
 
 #[derive(Debug, Default)]
 pub(crate) struct LessonWording {
-    pub(crate) lesson: ParsedLesson,
+    pub(crate) lesson: Lesson,
     /// By part: the expressions in its sentences, and their values when it began.
     values: BTreeMap<usize, BTreeMap<String, String>>,
 }
 
 impl LessonWording {
-    pub(crate) fn new(lesson: ParsedLesson) -> LessonWording {
+    pub(crate) fn new(lesson: Lesson) -> LessonWording {
         LessonWording { lesson, values: BTreeMap::new() }
     }
 

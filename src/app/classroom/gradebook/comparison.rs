@@ -105,24 +105,22 @@ impl Grader {
         new: &Grader,
         [old_table, new_table]: &[ScoreTable<'_>; 2],
     ) -> Vec<GradeColumn> {
-        let grades = |(column, (digest, exercise)): (
-            usize,
-            &(&str, Option<&crate::teach::ParsedLesson>),
-        )| {
-            // Without its exercise, a column goes by the version that the hand-ins name.
-            let named = old_table
-                .students
-                .iter()
-                .flat_map(|it| &it.entries[column])
-                .map(|it| &*it.exercise);
-            let found = [*digest]
-                .into_iter()
-                .chain(named)
-                .find_map(|it| new_table.position(new.column(it)));
-            let title = exercise.map(|it| &it.title).or(self.book.titles.get(*digest));
-            let kind = GradeKind::Exercise(title.map_or(*digest, |it| it).to_owned());
-            (kind, [means(old_table, &[column]), means(new_table, found.as_slice())])
-        };
+        let grades =
+            |(column, (digest, exercise)): (usize, &(&str, Option<&crate::teach::Lesson>))| {
+                // Without its exercise, a column goes by the version that the hand-ins name.
+                let named = old_table
+                    .students
+                    .iter()
+                    .flat_map(|it| &it.entries[column])
+                    .map(|it| &*it.exercise);
+                let found = [*digest]
+                    .into_iter()
+                    .chain(named)
+                    .find_map(|it| new_table.position(new.column(it)));
+                let title = exercise.map(|it| &it.title).or(self.book.titles.get(*digest));
+                let kind = GradeKind::Exercise(title.map_or(*digest, |it| it).to_owned());
+                (kind, [means(old_table, &[column]), means(new_table, found.as_slice())])
+            };
         old_table.columns.iter().enumerate().map(grades).collect()
     }
 

@@ -6,7 +6,7 @@ use super::{GradebookEntry, Grader};
 use crate::app::classroom::grading::{Grade, GradeDetails, TaskMistake, TaskResult};
 use crate::primitives::order::Arrange;
 use crate::teach::hand_in::MAX_PART_US;
-use crate::teach::{AnswerValue, ParsedLesson, Task};
+use crate::teach::{AnswerValue, Lesson, Task};
 use serde::{Deserialize, Serialize};
 
 /// The length at which commands and errors are truncated, because the browser's storage is small.
@@ -71,11 +71,7 @@ impl MistakeKind {
 }
 
 impl HandInFindings {
-    pub(crate) fn new(
-        exercise: &ParsedLesson,
-        grade: &Grade,
-        details: &GradeDetails,
-    ) -> HandInFindings {
+    pub(crate) fn new(exercise: &Lesson, grade: &Grade, details: &GradeDetails) -> HandInFindings {
         let wrong = details.answers.iter().filter(|it| !it.is_right && it.expected.is_some());
         let answers = wrong.map(|it| StudentMistake {
             part: it.part,
@@ -116,7 +112,7 @@ fn wrong_action(task: &TaskResult, details: &GradeDetails) -> Option<StudentMist
     Some(StudentMistake { part, at, kind, named: None })
 }
 
-fn unmet_goal(task: &TaskResult, exercise: &ParsedLesson) -> Option<StudentMistake> {
+fn unmet_goal(task: &TaskResult, exercise: &Lesson) -> Option<StudentMistake> {
     let Task::Exercise(own) = &exercise.parts.get(task.part)?.task else { return None };
     let goal = task.goals.iter().take(own.goals.len()).position(|holds| !holds)?;
     let kind = MistakeKind::UnmetGoal(goal);

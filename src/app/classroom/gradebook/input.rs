@@ -15,7 +15,7 @@ use crate::teach::assignment::{ASSIGNMENT, AssignmentError};
 use crate::teach::hand_in::HandInError;
 use crate::teach::scan::{FoundLink, find_links};
 use crate::teach::{
-    EXERCISE, Handout, Homework, LessonError, OWN, ParsedLesson, Submission, parse_exercise,
+    EXERCISE, Handout, Homework, Lesson, LessonError, OWN, Submission, parse_exercise,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -30,7 +30,7 @@ pub(crate) struct InputReport {
     /// Each item's source (a file, or a place in a text) and its outcome.
     pub(crate) items: Vec<(String, InputOutcome)>,
     /// The teacher's own exercises in the input, for the page to save, and whether each was a file.
-    pub(crate) exercises: Vec<(ParsedLesson, bool)>,
+    pub(crate) exercises: Vec<(Lesson, bool)>,
     /// The key of the last exercise in the input; see [`exercise_key`].
     pub(crate) last_exercise: Option<String>,
 }
@@ -312,8 +312,7 @@ impl Grader {
             Handout::File(text) => parse_exercise(&text)?,
         };
         // The file of an earlier version of a built-in lesson is an exercise of the teacher's own.
-        let is_known =
-            |it: &&ParsedLesson| !is_file || it.id == OWN || it.digest == exercise.digest;
+        let is_known = |it: &&Lesson| !is_file || it.id == OWN || it.digest == exercise.digest;
         let found = self.catalog.find(&exercise.digest).filter(is_known);
         let known = found.map(|it| it.digest == exercise.digest);
         if known.is_none() && exercise.replaces().all(|old| self.only.iter().all(|it| it != old)) {

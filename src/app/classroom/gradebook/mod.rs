@@ -50,7 +50,7 @@ pub(crate) use wrong_answers::CommonMistake;
 use super::grading_job::{GradingJob, GradingResult};
 use super::results::{ClassMarks, SameRuns};
 use crate::teach::hand_in::HandInError;
-use crate::teach::{ExerciseAttempt, ParsedLesson};
+use crate::teach::{ExerciseAttempt, Lesson};
 use queue::{GradingQueue, job_key};
 use std::collections::BTreeMap;
 
@@ -79,11 +79,11 @@ pub struct Grader {
 
 impl Grader {
     /// An empty gradebook that knows these exercises.
-    pub(crate) fn of(exercises: Vec<ParsedLesson>) -> Grader {
+    pub fn of(exercises: Vec<Lesson>) -> Grader {
         Grader { catalog: Catalog::new(exercises), ..Grader::default() }
     }
     /// Adds an exercise to the selection. Once there is a selection, only its exercises are graded, in that order.
-    pub(crate) fn restrict_to(&mut self, exercise: ParsedLesson) {
+    pub(crate) fn restrict_to(&mut self, exercise: Lesson) {
         if !self.only.contains(&exercise.digest) {
             self.only.push(exercise.digest.clone());
         }
@@ -109,32 +109,27 @@ impl Grader {
         self.set_score(index, &graded);
         self.grades.insert(graded.number, graded);
     }
-    #[doc(hidden)]
-    pub fn take_back(&mut self, graded: GradingResult) {
-        self.finish_job(graded)
-    }
     /// The number of replayed hand-ins and their total; `None` once all are replayed.
     pub fn progress(&self) -> Option<(usize, usize)> {
         self.queue.progress()
     }
     /// The replayed hand-ins for one exercise.
-    pub(crate) fn marks_of(&self, exercise: &ParsedLesson) -> ClassMarks {
+    pub fn marks_of(&self, exercise: &Lesson) -> ClassMarks {
         let mut marks = ClassMarks::default();
         self.details(exercise).fill(self, &mut marks);
         marks
     }
 
     /// The scored parts of each row of [`Grader::marks_of`].
-    pub(crate) fn task_scores(&self, exercise: &ParsedLesson) -> Vec<&[(usize, u64)]> {
+    pub(crate) fn task_scores(&self, exercise: &Lesson) -> Vec<&[(usize, u64)]> {
         let rows = self.details(exercise).rows.into_iter();
         let graded = rows.map(|(_, key)| self.grades.get(&key.ok()?));
         graded.map(|it| it.map_or(&[][..], |it| &it.details.scores)).collect()
     }
 
     /// The exercise with which hand-ins for this digest are graded, if it is known and selected.
-    pub(crate) fn exercise(&self, digest: &str) -> Option<&ParsedLesson> {
-        let is_selected =
-            |it: &&ParsedLesson| self.only.is_empty() || self.only.contains(&it.digest);
+    pub(crate) fn exercise(&self, digest: &str) -> Option<&Lesson> {
+        let is_selected = |it: &&Lesson| self.only.is_empty() || self.only.contains(&it.digest);
         self.catalog.find(digest).filter(is_selected)
     }
     /// The digest that identifies the gradebook column for hand-ins with this digest.
@@ -216,7 +211,7 @@ impl Grader {
     }
 
     /// The rows of an exercise's detailed table.
-    pub(crate) fn details(&self, exercise: &ParsedLesson) -> DetailRows {
+    pub(crate) fn details(&self, exercise: &Lesson) -> DetailRows {
         let is_for_it = |entry: &&GradebookEntry| self.column(&entry.exercise) == exercise.digest;
         let row = |it: &GradebookEntry| (it.name.clone(), Ok(job_key(it.id, &exercise.digest)));
         let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_it).map(row).collect();

@@ -3,7 +3,7 @@
 use super::acceptance::{Acceptance, merge_acceptances};
 use super::scoring::Scoring;
 use super::{GradebookEntry, Grader, ScoreTable, StudentScores};
-use crate::protocol::internal::outside_work::AcceptWork;
+use crate::protocol::msg::outside_work::AcceptWork;
 use crate::protocol::msg::roster::ScoreSource;
 use crate::teach::points::percent;
 

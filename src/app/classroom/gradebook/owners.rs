@@ -10,7 +10,7 @@ use super::receipt::{Decision, Identity, OwnerChoice, Receipt, Sender, Subject};
 use super::senders::{Received, Sent, find_senders};
 use super::{GradebookEntry, Grader, student_key};
 use crate::primitives::order::{Arrange, Gather};
-use crate::protocol::internal::submitters_message::OwnerAnswer;
+use crate::protocol::msg::submitters::OwnerAnswer;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 

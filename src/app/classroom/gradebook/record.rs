@@ -13,7 +13,7 @@ use crate::model::files::UploadError;
 use crate::primitives::order::Gather;
 use crate::protocol::storage::checksum;
 use crate::teach::hand_in::HandInError;
-use crate::teach::{ExerciseAttempt, ParsedLesson, PartError};
+use crate::teach::{ExerciseAttempt, Lesson, PartError};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -152,7 +152,7 @@ impl GradebookEntry {
 }
 
 impl SavedScore {
-    pub(super) fn new(exercise: &ParsedLesson, graded: &GradingResult) -> SavedScore {
+    pub(super) fn new(exercise: &Lesson, graded: &GradingResult) -> SavedScore {
         let grade = &graded.came;
         let findings = grade.as_ref().map(|it| HandInFindings::new(exercise, it, &graded.details));
         let refusals = || grade.iter().flat_map(|it| &it.tasks).filter_map(|it| it.refusal());

@@ -1,7 +1,7 @@
 //! Decides whether and how a hand-in counts. The gradebook's copy of an assignment determines that, never the hand-in.
 
 use super::{GradebookEntry, Grader, SavedAssignment};
-use crate::teach::ParsedLesson;
+use crate::teach::Lesson;
 use crate::teach::points::{Points, exact_percent, percent};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -16,7 +16,7 @@ pub(crate) enum Scoring {
 
 /// The result of a hand-in in the gradebook.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct CountedEntry<'a> {
+pub struct CountedEntry<'a> {
     pub(crate) entry: &'a GradebookEntry,
     pub(crate) scoring: Scoring,
     /// None while it is not known.
@@ -161,7 +161,7 @@ impl Grader {
     }
 
     /// The result of each readable row of [`Grader::marks_of`].
-    pub(crate) fn row_scores(&self, exercise: &ParsedLesson) -> Vec<CountedEntry<'_>> {
+    pub(crate) fn row_scores(&self, exercise: &Lesson) -> Vec<CountedEntry<'_>> {
         let entries = self.book.entries.iter();
         let own = entries.filter(|it| self.column(&it.exercise) == exercise.digest);
         own.map(|it| self.counted(it, None)).collect()

@@ -7,7 +7,7 @@ use super::roster::composed;
 use super::scoring::{CountedEntry, Scoring};
 use super::{ClassRoster, GradebookEntry, Grader};
 use crate::primitives::order::Gather;
-use crate::teach::ParsedLesson;
+use crate::teach::Lesson;
 pub(crate) use crate::teach::points::percent;
 use crate::teach::points::{exact_mean, rounded, tasks};
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,7 +16,7 @@ use std::sync::Arc;
 #[derive(Debug)]
 pub(crate) struct ScoreTable<'a> {
     /// Each column's digest, and its exercise if that is known.
-    pub(crate) columns: Vec<(&'a str, Option<&'a ParsedLesson>)>,
+    pub(crate) columns: Vec<(&'a str, Option<&'a Lesson>)>,
     /// The roster in its order, then the others by name.
     pub(crate) students: Vec<StudentScores<'a>>,
     pub(crate) has_roster: bool,

@@ -2,12 +2,12 @@
 
 use super::{Grader, MistakeKind, StudentMistake};
 use crate::primitives::order::Arrange;
-use crate::teach::{AnswerValue, ParsedLesson};
+use crate::teach::{AnswerValue, Lesson};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A group of equivalent mistakes, with the students who made them.
 pub(crate) struct CommonMistake<'a> {
-    pub(crate) exercise: &'a ParsedLesson,
+    pub(crate) exercise: &'a Lesson,
     pub(crate) part: usize,
     /// Rows of the gradebook.
     pub(crate) students: BTreeSet<usize>,
@@ -41,7 +41,7 @@ impl Grader {
     }
 
     /// A hand-in counts for the same students as in the score table, whatever name was typed on it.
-    fn mistakes_in<'a>(&'a self, exercise: &'a ParsedLesson) -> Vec<CommonMistake<'a>> {
+    fn mistakes_in<'a>(&'a self, exercise: &'a Lesson) -> Vec<CommonMistake<'a>> {
         let mut groups: BTreeMap<(usize, MistakeKind), StudentsByMistake<'a>> = BTreeMap::new();
         let (mut handed_in, is_individual) = (BTreeSet::new(), exercise.is_individual());
         let mut drawn_for = BTreeMap::new();

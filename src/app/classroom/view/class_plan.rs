@@ -1,17 +1,17 @@
 //! A class's printable plan. Timings and notes come from its file, and questions from its steps.
 
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::classes::{ClassPlan, PlanChapter, PlanList, PlanScreen};
+use crate::protocol::view::button::Button;
+use crate::protocol::view::classes::{ClassPlan, PlanChapter, PlanList, PlanScreen};
 use crate::protocol::view::rich::Rich;
 use crate::teach::course::{CourseExercise, Screen};
 use crate::teach::library::LessonLibrary;
-use crate::teach::{Course, LessonError, ParsedLesson, ParsedPart, Piece, Task, fill};
+use crate::teach::{Course, Lesson, LessonError, Part, Piece, Task, fill};
 
 pub(super) fn plan(
     lang: Lang,
     course: &Course,
-    lessons: &[&ParsedLesson],
+    lessons: &[&Lesson],
     buttons: Vec<Button>,
 ) -> ClassPlan {
     let list = |title: &str, items: &[String]| PlanList {
@@ -68,7 +68,7 @@ pub fn check_class(
     lang: Lang,
     file: &str,
     library: &LessonLibrary,
-    own: &[ParsedLesson],
+    own: &[Lesson],
 ) -> Result<String, LessonError> {
     let course =
         Course::parse_class(file, &own.iter().chain(&library.lessons).collect::<Vec<_>>())?;
@@ -91,7 +91,7 @@ pub(super) fn summary(lang: Lang, course: &Course) -> String {
     texts.collect::<Vec<_>>().join(" · ")
 }
 
-pub(super) fn step_title(lang: Lang, part: &ParsedPart) -> String {
+pub(super) fn step_title(lang: Lang, part: &Part) -> String {
     let id = match part.task {
         Task::Read => "classes-step-read",
         Task::Predict(_) => "classes-step-vote",
@@ -100,16 +100,11 @@ pub(super) fn step_title(lang: Lang, part: &ParsedPart) -> String {
     text(lang, id, &[("title", part.title.as_str().into())])
 }
 
-fn find<'a>(exercise: &CourseExercise, lessons: &[&'a ParsedLesson]) -> Option<&'a ParsedLesson> {
+fn find<'a>(exercise: &CourseExercise, lessons: &[&'a Lesson]) -> Option<&'a Lesson> {
     lessons.iter().copied().find(|it| it.is_named(&exercise.name))
 }
 
-fn screen(
-    lang: Lang,
-    course: &Course,
-    screen: &Screen,
-    lessons: &[&ParsedLesson],
-) -> Option<PlanScreen> {
+fn screen(lang: Lang, course: &Course, screen: &Screen, lessons: &[&Lesson]) -> Option<PlanScreen> {
     let (title, part, questions) = match screen {
         Screen::Step(at) => {
             let part = course.part(*at).map(|(lesson, part)| &lesson.parts[part])?;
@@ -133,7 +128,7 @@ fn screen(
 }
 
 /// The questions with choices, in the order in which they are asked.
-fn questions(part: &ParsedPart) -> Vec<PlanList> {
+fn questions(part: &Part) -> Vec<PlanList> {
     let follow_up = |piece: &Piece| match piece {
         Piece::Why(why) => Some(question(&why.question, why.choices.iter())),
         _ => None,

@@ -7,18 +7,16 @@ use crate::app::classroom::classes::{ImportOutcome, file, own_exercises};
 use crate::app::lessons::presentation::saved::Source;
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::classes::{
-    ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView,
-};
-use crate::protocol::internal::presentation::{PresentationMessage, Subject};
-use crate::protocol::internal::teacher::TeacherTab;
+use crate::protocol::msg::message::Message;
 use crate::protocol::page::Dialog;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView};
+use crate::protocol::view::presentation::{PresentationMessage, Subject};
 use crate::protocol::view::rich::Rich;
+use crate::protocol::view::teacher::TeacherTab;
 use crate::teach::assignment::MAX_EXERCISES;
 use crate::teach::course::parser::{MAX_CLASS_BYTES, MAX_SCREENS};
-use crate::teach::{Course, LessonError, ParsedLesson};
+use crate::teach::{Course, Lesson, LessonError};
 
 pub(crate) fn draw(session: &Session) -> Option<ClassesView> {
     let is_open = session.page.dialog == Some(Dialog::Desk)
@@ -34,7 +32,7 @@ fn tab(session: &Session) -> ClassesView {
         return ClassesView::List(Box::new(ClassList { status, ..list(session, Vec::new()) }));
     }
     let (state, own) = (&classroom.state.classes, own_exercises(classroom));
-    let lessons: Vec<&ParsedLesson> = own.iter().chain(class.library()).collect();
+    let lessons: Vec<&Lesson> = own.iter().chain(class.library()).collect();
     if let Some(edited) = state.editor.as_ref().and_then(|(id, _)| classroom.drawer.class(id)) {
         return ClassesView::Editor(Box::new(editor(
             lang,
@@ -126,13 +124,7 @@ fn card(
     }
 }
 
-fn editor(
-    lang: Lang,
-    id: &str,
-    file: &str,
-    search: &str,
-    lessons: &[&ParsedLesson],
-) -> ClassEditor {
+fn editor(lang: Lang, id: &str, file: &str, search: &str, lessons: &[&Lesson]) -> ClassEditor {
     let edit = |label, msg| button(lang, label, ClassesMsg::Editor(id.into(), msg));
     let wanted = search.to_lowercase();
     let matches = |(name, description): &(String, String)| {
@@ -171,7 +163,7 @@ fn editor(
 }
 
 /// The names of a lesson's steps, and its own name if it can be handed out.
-fn names(lang: Lang, lesson: &ParsedLesson) -> impl Iterator<Item = (String, String)> {
+fn names(lang: Lang, lesson: &Lesson) -> impl Iterator<Item = (String, String)> {
     let kind =
         if lesson.is_individual() { "classes-name-individual" } else { "classes-name-exercise" };
     let whole = lesson.is_exercise().then(|| {

@@ -6,8 +6,8 @@ use crate::app::classroom::change_review::GradeQuestion;
 use crate::app::classroom::gradebook::{GradeKind, LoweredGrade};
 use crate::app::classroom::labels::assignment_title;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::teacher::{GradeChangeRow, GradeChangesView};
 use crate::protocol::msg::Msg;
+use crate::protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 use crate::teach::points::rounded;
 
 pub(crate) fn draw(session: &Session) -> Option<GradeChangesView> {

@@ -6,9 +6,9 @@ use crate::app::classroom::gradebook::scoring::{CountedEntry, Scoring};
 use crate::app::classroom::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
 use crate::app::classroom::labels::{assignment_titles, names, title};
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::teacher::Prompt;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::teacher::Prompt;
 use crate::teach::points::{Points, points_text};
 
 /// A note on how a hand-in counts, unless its score needs no explanation.

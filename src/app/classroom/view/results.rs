@@ -2,9 +2,7 @@
 //!
 //! `classroom::grading` decides what counts as solved.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::grades::Bars;
-pub use slotlab_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
+pub(crate) use slotlab_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
 
 use crate::app::classroom::feedback::wording::LessonWording;
 use crate::app::classroom::gradebook::scoring::CountedEntry;
@@ -16,11 +14,11 @@ use crate::app::classroom::results::{ClassMarks, GradedHandIn};
 use crate::i18n::{Arg, Lang, text, word};
 use crate::table_text::{aligned, csv_of};
 use crate::teach::hand_in::HandInError;
-use crate::teach::{ParsedLesson, PartError, Task};
+use crate::teach::{Lesson, PartError, Task};
 use std::collections::BTreeMap;
 
 /// The message ids of the column headers, in order.
-pub const COLUMNS: [&str; 8] = [
+pub(crate) const COLUMNS: [&str; 8] = [
     "grade-name",
     "grade-result",
     "grade-way",
@@ -32,9 +30,9 @@ pub const COLUMNS: [&str; 8] = [
 ];
 
 /// A row for each hand-in.
-pub(crate) fn rows(
+pub fn rows(
     lang: Lang,
-    exercise: &ParsedLesson,
+    exercise: &Lesson,
     marks: &ClassMarks,
     scores: &[&[(usize, u64)]],
 ) -> Vec<GradeRow> {
@@ -55,11 +53,7 @@ pub(crate) fn rows(
 }
 
 /// The lowest of these scores in each part, with its par.
-pub(super) fn score_notes(
-    lang: Lang,
-    exercise: &ParsedLesson,
-    scores: &[(usize, u64)],
-) -> Vec<String> {
+pub(super) fn score_notes(lang: Lang, exercise: &Lesson, scores: &[(usize, u64)]) -> Vec<String> {
     let note = |part: usize| {
         let score = exercise.parts[part].score.as_ref()?;
         let best = scores.iter().filter(|it| it.0 == part).map(|it| it.1).min()?;
@@ -92,7 +86,7 @@ impl RelatedRows<'_> {
     }
 }
 
-fn row(lang: Lang, exercise: &ParsedLesson, related: &RelatedRows<'_>, nth: usize) -> GradeRow {
+fn row(lang: Lang, exercise: &Lesson, related: &RelatedRows<'_>, nth: usize) -> GradeRow {
     let GradedHandIn { from, came, .. } = &related.marks.0[nth];
     match came {
         Ok(grade) => graded(lang, exercise, related, nth, grade),
@@ -116,7 +110,7 @@ fn row(lang: Lang, exercise: &ParsedLesson, related: &RelatedRows<'_>, nth: usiz
 
 fn graded(
     lang: Lang,
-    exercise: &ParsedLesson,
+    exercise: &Lesson,
     related: &RelatedRows<'_>,
     nth: usize,
     grade: &Grade,
@@ -171,7 +165,7 @@ fn summarize_actions(ways: &[&str]) -> String {
     format!("{}{}", said.join(", "), if more { ", …" } else { "" })
 }
 
-fn wrong(lang: Lang, exercise: &ParsedLesson, grade: &Grade, wrong: &TaskMistake) -> String {
+fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &TaskMistake) -> String {
     match wrong {
         TaskMistake::Refused(did, says) => format!("{did}: {says}"),
         TaskMistake::Broke(did, nth) => {
@@ -220,7 +214,7 @@ pub(super) fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
 }
 
 /// A part's goals, questions and rules, in the order of its grade.
-fn check_texts(lang: Lang, exercise: &ParsedLesson, part: usize) -> Vec<String> {
+fn check_texts(lang: Lang, exercise: &Lesson, part: usize) -> Vec<String> {
     let Task::Exercise(own) = &exercise.parts[part].task else { return Vec::new() };
     let goals = exercise.graded_goals(lang, part);
     goals.iter().chain(own.rules.iter().map(|it| &it.0)).map(|it| plain(it)).collect()
@@ -232,7 +226,7 @@ fn plain(says: &str) -> String {
 }
 
 /// The message that explains why a hand-in cannot be read or graded.
-pub fn hand_in_error_text(lang: Lang, error: &HandInError) -> String {
+pub(crate) fn hand_in_error_text(lang: Lang, error: &HandInError) -> String {
     let id = match error {
         HandInError::None => "grade-none",
         HandInError::Damaged => "grade-damaged",
@@ -245,10 +239,10 @@ pub fn hand_in_error_text(lang: Lang, error: &HandInError) -> String {
 }
 
 /// For each prediction question, how often each choice was predicted and how often it came true.
-pub(crate) fn bars(exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<PredictionBars> {
+pub(crate) fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<PredictionBars> {
     let guesses: Vec<&Guess> =
         marks.0.iter().filter_map(|own| own.came.as_ref().ok()).flat_map(|g| &g.guesses).collect();
-    let ask = |(part, own): (usize, &crate::teach::ParsedPart)| {
+    let ask = |(part, own): (usize, &crate::teach::Part)| {
         let Task::Predict(predict) = &own.task else { return None };
         let here = || guesses.iter().filter(|guess| guess.part == part);
         let choice = |(nth, (says, _)): (usize, &(String, _))| {
@@ -265,7 +259,7 @@ pub(crate) fn bars(exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<Predictio
 }
 
 /// The table's headline, such as `Two masters down at once: 25 of 29 solved`.
-pub(crate) fn headline(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> String {
+pub(crate) fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
     let args = [
         ("title", Arg::from(exercise.title.as_str())),
         ("solved", marks.solved().into()),
@@ -277,7 +271,7 @@ pub(crate) fn headline(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) 
 /// The table as a terminal shows it.
 pub(crate) fn results_text(
     lang: Lang,
-    exercise: &ParsedLesson,
+    exercise: &Lesson,
     marks: &ClassMarks,
     scores: &[&[(usize, u64)]],
 ) -> String {
@@ -288,29 +282,20 @@ pub(crate) fn results_text(
     format!("{}\n\n{}", headline(lang, exercise, marks), aligned(&lines))
 }
 
-/// The table for a spreadsheet: [`COLUMNS`], then the exercise and the score.
-pub(crate) fn csv(
-    lang: Lang,
-    exercise: &ParsedLesson,
-    marks: &ClassMarks,
-    scores: &[&[(usize, u64)]],
-) -> String {
-    csv_with(lang, exercise, marks, scores, &[])
-}
-
 /// The CSV table with the scores as they count in a gradebook.
 pub(crate) fn graded_csv(
     lang: Lang,
-    exercise: &ParsedLesson,
+    exercise: &Lesson,
     marks: &ClassMarks,
     grader: &Grader,
 ) -> String {
-    csv_with(lang, exercise, marks, &grader.task_scores(exercise), &grader.row_scores(exercise))
+    csv(lang, exercise, marks, &grader.task_scores(exercise), &grader.row_scores(exercise))
 }
 
-fn csv_with(
+/// The table for a spreadsheet: [`COLUMNS`], then the exercise and the score.
+pub fn csv(
     lang: Lang,
-    exercise: &ParsedLesson,
+    exercise: &Lesson,
     marks: &ClassMarks,
     scores: &[&[(usize, u64)]],
     counted: &[CountedEntry<'_>],
@@ -334,9 +319,6 @@ fn csv_with(
     let rows = rows(lang, exercise, marks, scores).into_iter().map(line);
     csv_of(&[head.collect()].into_iter().chain(rows).collect::<Vec<_>>())
 }
-
-#[doc(hidden)]
-pub use self::hand_in_error_text as trouble;
 
 #[cfg(test)]
 mod tests {

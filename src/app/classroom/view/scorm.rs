@@ -1,9 +1,9 @@
 //! The options of a SCORM package, and whether the page runs in one.
 
 use crate::app::Session;
-use crate::protocol::internal::scorm::ScormView;
 use crate::protocol::page::Dialog;
-use crate::teach::{Handout, Homework, ParsedLesson};
+use crate::protocol::view::scorm_package::ScormView;
+use crate::teach::{Handout, Homework, Lesson};
 
 pub(crate) fn draw(session: &Session) -> ScormView {
     let is_single =
@@ -18,7 +18,7 @@ pub(crate) fn draw(session: &Session) -> ScormView {
 /// The link of an assignment with only this exercise and its solutions withheld. The assignment has no id, so the
 /// values and the score are those of the exercise alone.
 #[inline(never)]
-fn withheld_link(exercise: &ParsedLesson) -> String {
+fn withheld_link(exercise: &Lesson) -> String {
     let alone = Homework::new(&exercise.title, vec![Handout::of(exercise)]);
     Homework { withholds_solutions: true, ..alone }.to_link()
 }

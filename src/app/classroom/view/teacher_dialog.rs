@@ -15,12 +15,12 @@ use crate::app::links;
 use crate::app::links::length_warning;
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
-use crate::protocol::internal::teacher::{ExerciseGroup, TeacherTab, TeacherView};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::author::AuthorView;
 use crate::protocol::view::classroom::HandOutView;
-use crate::teach::{Handout, OWN, ParsedLesson, drill, editions, parse_exercise};
+use crate::protocol::view::teacher::{ExerciseGroup, TeacherTab, TeacherView};
+use crate::teach::{Handout, Lesson, OWN, drill, editions, parse_exercise};
 
 /// The teacher's dialog, while it is open.
 pub fn draw(session: &Session) -> Option<ClassroomView> {
@@ -108,7 +108,7 @@ pub(crate) fn tabs(session: &Session) -> TeacherView {
 
 /// The exercises to hand out, grouped by chapter. An exercise that the Learn page does not list appears in the last
 /// group, and only once it has been assigned or handed in.
-fn groups(session: &Session, assigned: &[&ParsedLesson]) -> Vec<ExerciseGroup> {
+fn groups(session: &Session, assigned: &[&Lesson]) -> Vec<ExerciseGroup> {
     let (lang, course, grader) = (session.page.lang, &session.class.course, &session.desk.grader);
     let mut all = exercises(&session.desk, assigned, true);
     let mut take = |title: String, keys: Vec<&str>| {
@@ -183,15 +183,15 @@ fn status(session: &Session) -> String {
 /// Earlier editions are listed once they are assigned or handed in.
 fn exercises(
     classroom: &Classroom,
-    chosen: &[&ParsedLesson],
+    chosen: &[&Lesson],
     lists_course: bool,
 ) -> Vec<(String, String, bool)> {
     let (catalog, book) = (&classroom.grader.catalog, &classroom.grader.book);
     let assigned = book.assignments.iter().flat_map(|assignment| &assignment.exercises);
     let keys = assigned.chain(book.entries.iter().map(|entry| &entry.exercise));
     let used = keys.filter_map(|key| catalog.find(key));
-    let is_chosen = |exercise: &ParsedLesson| chosen.iter().any(|it| it.digest == exercise.digest);
-    let is_listed = |it: &&ParsedLesson| {
+    let is_chosen = |exercise: &Lesson| chosen.iter().any(|it| it.digest == exercise.digest);
+    let is_listed = |it: &&Lesson| {
         if it.is_excerpt() {
             is_chosen(it) || lists_course && !it.is_retired
         } else {
@@ -199,10 +199,10 @@ fn exercises(
                 || used.clone().any(|used| used.digest == it.digest)
         }
     };
-    let mut all: Vec<&ParsedLesson> = catalog.all().filter(is_listed).collect();
+    let mut all: Vec<&Lesson> = catalog.all().filter(is_listed).collect();
     all.arrange_by(|exercise| exercise.id != OWN);
     let titles = gradebook::numbered(all.iter().map(|exercise| exercise.title.clone()));
-    let item = |(exercise, title): (&ParsedLesson, String)| {
+    let item = |(exercise, title): (&Lesson, String)| {
         (exercise_key(exercise).to_owned(), title, is_chosen(exercise))
     };
     all.into_iter().zip(titles).map(item).collect()
@@ -221,7 +221,7 @@ fn handout_link(classroom: &Classroom) -> Option<String> {
     Some(classroom.grader.homework(index)?.to_link())
 }
 
-fn assigned<'a>(classroom: &'a Classroom, assignment: &SavedAssignment) -> Vec<&'a ParsedLesson> {
+fn assigned<'a>(classroom: &'a Classroom, assignment: &SavedAssignment) -> Vec<&'a Lesson> {
     assignment.exercises.iter().filter_map(|key| classroom.grader.catalog.find(key)).collect()
 }
 
@@ -229,7 +229,7 @@ fn assignment_form(lang: Lang, classroom: &Classroom, index: usize) -> Assignmen
     let all = &classroom.grader.book.assignments;
     let open = all.get(index).cloned().unwrap_or_default();
     let assigned = assigned(classroom, &open);
-    let (excerpts, others): (Vec<&ParsedLesson>, Vec<_>) =
+    let (excerpts, others): (Vec<&Lesson>, Vec<_>) =
         assigned.iter().copied().partition(|it| it.is_excerpt());
     let course = (!excerpts.is_empty()).then(|| word(lang, "teacher-course"));
     let order = course
@@ -257,6 +257,3 @@ fn sort(rows: &mut [GradeRow], by: usize) {
         _ => rows.arrange_by(|row| row.cells()[by].to_lowercase()),
     }
 }
-
-#[doc(hidden)]
-pub use self::ClassroomView as DeskView;

@@ -4,7 +4,7 @@ pub(crate) mod trials;
 pub(crate) mod view;
 
 use crate::primitives::Time;
-use crate::protocol::internal::diagnosis::{DiagnosisMessage, EvidenceId};
+use crate::protocol::view::diagnosis::{DiagnosisMessage, EvidenceId};
 use trials::Trials;
 
 #[derive(Debug, Default)]

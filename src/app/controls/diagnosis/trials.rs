@@ -3,10 +3,10 @@
 //! An action that changes the cluster discards the results. While time merely passes, they are refreshed in the
 //! background. Whenever playback stops, the remedies are tried again at exactly that moment.
 
+use crate::action::SimAction;
 use crate::app::simulation::run::keys::Position;
 use crate::app::simulation::run::{Run, action_impact};
-use crate::internal::action::SimAction;
-use crate::internal::diagnosis::Diagnosis;
+use crate::diagnosis::Diagnosis;
 use crate::primitives::Millis;
 use crate::what_if::remedy::{Recovery, Remedies, Remedy, SLICE, Source};
 use std::mem::{Discriminant, discriminant};

@@ -1,6 +1,6 @@
 //! A list of keys, read from plain lines or from the output of `KEYS` and `redis-cli --scan`.
 
-use crate::internal::key_set::{KeySet, KeySetError, is_redis_cli_text, key_in, list_lines};
+use crate::key_set::{KeySet, KeySetError, is_redis_cli_text, key_in, list_lines};
 use crate::primitives::Slot;
 use crate::primitives::order::Arrange;
 use crate::primitives::slot::{checksum, hash_tag};

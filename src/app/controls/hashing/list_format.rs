@@ -1,6 +1,6 @@
 //! Detects a key list in an unsupported format, so that the user can be warned that each line was taken as one key.
 
-use crate::internal::key_set::{is_redis_cli_text, key_in, list_lines};
+use crate::key_set::{is_redis_cli_text, key_in, list_lines};
 
 /// The number of lines at the start of a list that are examined.
 const SAMPLE_LINES: usize = 200;

@@ -5,20 +5,21 @@ use crate::app::controls::cluster_commands::comment;
 use crate::app::numbers::{count_args, grouped};
 use crate::app::simulation::client_side;
 use crate::app::simulation::run::Run;
+use crate::client::machine::pipeline::FailureCause;
 use crate::i18n::{Lang, text};
-use crate::internal::key_set::{KeySet, KeySetError, MAX_BULK_BYTES, MAX_BULK_KEYS, display_name};
-use crate::internal::key_workload::{
-    Access, AddKeys, AddProgress, FailureCause, SampledKey, SetTraffic, Traffic, shell_line,
-};
-use crate::internal::traffic as workloads;
+use crate::key_set::{KeySet, KeySetError, MAX_BULK_BYTES, MAX_BULK_KEYS, display_name};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Argv;
 use crate::primitives::order::Arrange;
 use crate::primitives::quote::for_shell;
+use crate::sim::client::application::keys;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, Place, World};
 use crate::teach::data_line::key_set_message;
 use crate::what_if::credentials;
+use crate::workload::keys::adding::{AddProgress, shell_line};
+use crate::workload::keys::spec::{Access, AddKeys, SetTraffic, Traffic};
+use crate::workload::keys::traffic::SampledKey;
 
 /// The number of seed addresses that a workload is given.
 const SEEDS: usize = 3;
@@ -55,7 +56,8 @@ pub(crate) fn set_traffic(context: &mut Context<'_>, wanted: Option<Traffic>) {
 /// Restarts the traffic beside the node that the client is cut off with, or back where workloads usually run.
 pub(crate) fn move_traffic(context: &mut Context<'_>, beside: Option<ContainerIx>) -> Option<()> {
     let run = context.run.as_ref()?;
-    let (now_at, (usual, mut access)) = (workloads::traffic_client(run.world())?.0, access(run));
+    let (now_at, (usual, mut access)) =
+        (crate::sim::client::application::traffic::traffic_client(run.world())?.0, access(run));
     // Where the host reaches no server, the traffic stays in whichever container it has started in.
     let is_cut_off = matches!(now_at, Place::Container(ix) if client_side::is_cut_off(run, ix));
     let at = beside
@@ -77,11 +79,11 @@ pub(crate) fn traffic_action(run: &Run, traffic: Option<Traffic>) -> Action {
 }
 
 pub(crate) fn progress(run: &Run) -> Option<&AddProgress> {
-    workloads::add_progress(run.world())
+    keys::add_progress(run.world())
 }
 
 pub(crate) fn traffic(run: &Run) -> Option<&Traffic> {
-    workloads::traffic(run.world())
+    crate::sim::client::application::traffic::traffic(run.world())
 }
 
 /// A shell line that writes the same keys.

@@ -3,9 +3,9 @@
 use super::actions::error_text;
 use crate::app::address::value;
 use crate::i18n::{Lang, text, word};
-use crate::internal::key_set::KeySet;
-use crate::protocol::internal::keys::TrafficMode;
+use crate::key_set::KeySet;
 use crate::protocol::page::Topic;
+use crate::protocol::view::keys_panel::TrafficMode;
 
 /// The data that a lab starts with.
 #[derive(Debug)]

@@ -6,7 +6,7 @@ use crate::app::simulation::console::terminal::Foreground;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::host_access::login_options;
 use crate::i18n::{Lang, word};
-use crate::internal::key_set::display_name;
+use crate::key_set::display_name;
 use crate::model::spec::ContainerIx;
 use crate::node::commands::keys_of;
 use crate::primitives::{Argv, Millis, Slot};

@@ -5,7 +5,7 @@ use crate::app::context::Context;
 use crate::app::controls::cluster_commands::{self, is_running, wait_until};
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::protocol::internal::nodes::Role;
+use crate::protocol::view::nodes_panel::Role;
 use crate::sim::service::SlotAnswer;
 use crate::sim::{Action, ClientId, Place};
 

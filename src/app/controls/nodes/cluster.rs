@@ -10,7 +10,7 @@ use crate::manager::balance::{SlotShare, compute_balances};
 use crate::model::spec::ContainerIx;
 use crate::node::cluster::Cluster;
 use crate::primitives::Slot;
-use crate::protocol::internal::nodes::Role;
+use crate::protocol::view::nodes_panel::Role;
 use crate::sim::World;
 use std::net::{Ipv4Addr, SocketAddrV4};
 

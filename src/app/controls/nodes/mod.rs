@@ -12,7 +12,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
-use crate::protocol::internal::nodes::Column;
+use crate::protocol::view::nodes_panel::Column;
 use crate::sim::ClientId;
 use crate::timeline::BranchId;
 use std::collections::VecDeque;

@@ -1,7 +1,7 @@
 //! A change of the cluster's layout that the user has requested. It is queued while an earlier one runs.
 
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::nodes::Role;
+use crate::protocol::view::nodes_panel::Role;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Request {

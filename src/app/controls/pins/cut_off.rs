@@ -3,7 +3,7 @@
 use super::Pins;
 use crate::app::simulation::client_side;
 use crate::app::simulation::run::Run;
-use crate::internal::key_set::MAX_KEY_BYTES;
+use crate::key_set::MAX_KEY_BYTES;
 use crate::model::spec::ContainerIx;
 use crate::node::keyspace::Value;
 use crate::primitives::Slot;

@@ -8,7 +8,7 @@ pub(crate) mod view;
 
 use crate::app::address::query;
 use crate::app::simulation::ids::LabId;
-use crate::internal::key_set::display_name;
+use crate::key_set::display_name;
 use crate::model::spec::ContainerIx;
 use crate::teach::part_view::MAX_PINS;
 use std::mem::{replace, take};

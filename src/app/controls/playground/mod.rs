@@ -4,7 +4,7 @@ use crate::app::effects::{BrowserState, Effects};
 use crate::app::simulation::run::Run;
 use crate::i18n::Lang;
 use crate::primitives::Time;
-use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::view::bar::ControlTab;
 
 /// The storage key of the open tab. `www/first.js` reads this key and `ALL_TOOLS_KEY` too.
 const TAB_KEY: &str = "tab";

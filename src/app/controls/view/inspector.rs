@@ -49,7 +49,6 @@ pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Opti
         tab: session.page.inspector,
         key_count: key_count(run, member),
         body: body(session, run, members, member),
-        deeds: Default::default(),
     })
 }
 

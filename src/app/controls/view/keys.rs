@@ -9,7 +9,7 @@ use crate::node::Node;
 use crate::node::keyspace::Value;
 use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
-use crate::protocol::view::keys::{FormView, KeyRow, KeysListing, ValueView};
+use crate::protocol::view::keys::{KeyRow, KeysListing, ValueView};
 
 /// The maximum number of keys, and of elements of a value, that are listed.
 const MAX: usize = 100;
@@ -30,7 +30,7 @@ pub(crate) fn draw(
         key: String::from_utf8_lossy(key).into_owned(),
         slot: Slot::of(key).to_string(),
         kind: kind(lang, &entry.value, entry.expires, now),
-        open: session.keys.open.as_ref().is_some_and(|open| open.as_bytes() == &key[..]),
+        open: session.open_key.as_ref().is_some_and(|open| open.as_bytes() == &key[..]),
     });
     let left = all.len().saturating_sub(MAX);
     let note = match (all.is_empty(), left) {
@@ -38,18 +38,8 @@ pub(crate) fn draw(
         (_, 0) => String::new(),
         (_, left) => text(lang, "keys-more", &[("count", left.into())]),
     };
-    let open = session.keys.open.as_ref();
+    let open = session.open_key.as_ref();
     Some(KeysListing {
-        // Only `compat` fills in the released form.
-        form: FormView {
-            name: String::new(),
-            value: None,
-            count: None,
-            spreads: Vec::new(),
-            goes: String::new(),
-            send: String::new(),
-            ready: false,
-        },
         rows: shown.collect(),
         note,
         open: open.and_then(|key| value(lang, members, member, node, key, now)),

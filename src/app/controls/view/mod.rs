@@ -1,8 +1,8 @@
 //! View data for the controls: menus, cards and the node inspector.
 
-pub(crate) mod inspector;
+pub mod inspector;
 pub(crate) mod keys;
-pub(crate) mod node_actions;
+pub mod node_actions;
 pub(crate) mod node_menu;
 pub mod partition_card;
 pub mod partition_effects;

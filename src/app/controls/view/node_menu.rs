@@ -4,9 +4,9 @@ use crate::app::Session;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::i18n::{Arg, Lang, text};
 use crate::model::message::Flags;
-use crate::protocol::internal::node_menu::NodeMenuView;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::disc::Disc;
+use crate::protocol::view::node_menu::NodeMenuView;
 
 /// The width of a card with descriptions, in pixels, as in the style sheet.
 const WIDTH: f64 = 288.0;

@@ -16,8 +16,8 @@ use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Arg, Lang, text, word};
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
+use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::disc::Disc;
 use crate::protocol::view::stage::Stage;
 

@@ -3,8 +3,7 @@
 //! They are applied once, as soon as the run exists. Errors are shown on the page, where the author sees them.
 
 use crate::i18n::{Lang, text};
-use crate::internal::duration;
-use crate::primitives::Millis;
+use crate::primitives::{Millis, duration};
 use crate::teach::LessonLine;
 
 /// Limits on what a URL can request: script lines here, and virtual microseconds in `LONGEST_US`.

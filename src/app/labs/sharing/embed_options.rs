@@ -2,8 +2,6 @@
 //!
 //! `app::view::embed_snippets` turns them into code to paste.
 
-#[doc(hidden)]
-pub use slotlab_protocol::msg::embedding::Pick;
 pub use slotlab_protocol::msg::embedding::{EmbedMsg, LoadWhen};
 
 use super::article_script::REPLAY;

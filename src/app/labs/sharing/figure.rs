@@ -7,7 +7,7 @@ use crate::app::simulation::run::branch_switch::RunMark;
 use crate::app::simulation::run::changes::Baseline;
 use crate::i18n::{Lang, text};
 use crate::primitives::Time;
-use crate::protocol::internal::figure::BUTTON_IDS;
+use crate::protocol::view::figure::BUTTON_IDS;
 use crate::teach::LessonLine;
 use crate::teach::data_line::DataLine;
 

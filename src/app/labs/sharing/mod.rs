@@ -6,4 +6,4 @@ pub mod embed_options;
 pub(crate) mod figure;
 pub mod guest;
 pub(crate) mod recording;
-pub(crate) mod view;
+pub mod view;

@@ -1,8 +1,8 @@
 //! Parses one entry of the browser's storage: the kind of record it holds, its version, and the copies it replaces.
 //!
 //! Current keys are `saved.<kind>.<id>.<tab>` and hold `{"version", "date", "replaces", "data"}`. Legacy keys, those
-//! of Slotlab 0.1.0, hold version 1 without that envelope. They are read in place and never written; one is removed
-//! only with its record, or to free space once it has a newer copy. Slotlab 0.1.0 ignores `saved.*`.
+//! of Slotlab 0.1.0, hold version 1 without that envelope. They are never written, and each is removed once its
+//! replacement is stored.
 
 use crate::compose::Files;
 use crate::primitives::from_json;

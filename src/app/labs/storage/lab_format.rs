@@ -108,6 +108,3 @@ pub struct SavedRun {
     #[serde(default)]
     pub life: u64,
 }
-
-#[doc(hidden)]
-pub use self::SavedRun as KeptRun;

@@ -5,13 +5,12 @@
 //! browser refused stays here, marked as unsaved, and is part of an export.
 
 mod entry;
-pub mod lab_format;
+pub(crate) mod lab_format;
 pub(crate) mod lab_records;
 pub(crate) mod last_moment;
-pub mod open_lab;
+pub(crate) mod open_lab;
 pub(crate) mod part_snapshots;
 pub(crate) mod records;
-mod single_keys;
 
 pub(crate) use entry::{ReadError, RecordKind};
 
@@ -80,8 +79,6 @@ pub(crate) struct Storage {
     unsaved: BTreeSet<String>,
     /// Runs that have too many actions to be saved.
     pub(crate) long_runs: Vec<RunRef>,
-    /// Whether the driver applies a [`StorageWrite`] itself; if not, it gets single keys (`single_keys`).
-    pub(crate) has_atomic_writes: bool,
     /// While set, writes are computed but not remembered: the page applies them only if it is closed.
     pub(crate) is_preview: bool,
     /// Whether the browser refuses all writes, as opposed to being full.
@@ -226,7 +223,6 @@ impl Storage {
         let saved = self.entries.iter().filter(is_saved);
         let key = saved
             .flat_map(|(_, it)| self.ancestors(it))
-            .filter(|key| self.has_atomic_writes || self.has_stored_replacement(key))
             .find(|key| self.entries[*key].is_legacy)?
             .to_owned();
         Some(self.delete(&[key]))
@@ -238,9 +234,7 @@ impl Storage {
             return if self.is_own(key) { None } else { self.entries.remove(key)?.kind };
         };
         let entry = StoredValue::new(key, text.to_owned())?;
-        let is_removed = |key: &&str| self.has_atomic_writes && !self.entries[*key].is_legacy;
-        let removed = self.ancestors(&entry).filter(is_removed);
-        for key in removed.map(str::to_owned).collect::<Vec<_>>() {
+        for key in self.ancestors(&entry).map(str::to_owned).collect::<Vec<_>>() {
             self.entries.remove(&key);
             self.unsaved.remove(&key);
         }
@@ -264,12 +258,10 @@ impl Storage {
     }
 
     fn write_of(&self, key: &str, entry: &StoredValue) -> StorageWrite {
-        // Legacy values stay, for Slotlab 0.1.0 on the same origin.
-        let replaced = self.ancestors(entry).filter(|key| !self.entries[*key].is_legacy);
         StorageWrite {
             key: key.to_owned(),
             value: Some(entry.text.clone()),
-            remove: replaced.filter_map(|key| self.removal(key)).collect(),
+            remove: self.ancestors(entry).filter_map(|key| self.removal(key)).collect(),
             confirm: self.unsaved.contains(key),
         }
     }

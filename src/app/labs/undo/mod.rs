@@ -1,6 +1,6 @@
 //! Undo and redo.
 
-pub mod history;
+pub(crate) mod history;
 pub(crate) mod page_steps;
-pub mod user_action;
-pub mod view;
+pub(crate) mod user_action;
+pub(crate) mod view;

@@ -66,6 +66,3 @@ mod acted {
         Ok(Box::new(crate::sim::Noted { id, at, who: Who::Person, what, cause: None }.into()))
     }
 }
-
-#[doc(hidden)]
-pub use self::UserAction as Deed;

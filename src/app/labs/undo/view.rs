@@ -1,10 +1,11 @@
 //! Builds the labels of the Undo and Redo buttons, and the toast that follows an action, an undo or a redo.
 
-pub use slotlab_protocol::view::undo::{Toast, Undo};
+pub(crate) use slotlab_protocol::view::undo::{Toast, Undo};
 
 use super::history::{Transition, UndoToast};
 use super::page_steps::{PageStep, Settings};
 use super::user_action::UserAction;
+use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::controls::slot_migration::Arrival;
 use crate::app::simulation::narration::view::log_sentence;
@@ -12,13 +13,12 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::action_impact::changes;
 use crate::app::simulation::run::log_importance::{Weight, weight};
 use crate::i18n::{Arg, Lang, text, word};
-use crate::internal::action::SimAction;
-use crate::internal::sim::{EntryExt, EntryKind};
 use crate::protocol::msg::Msg;
 use crate::sim::Entry;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 
 /// Undo and redo of a session.
-pub fn draw(session: &Session) -> Undo {
+pub(crate) fn draw(session: &Session) -> Undo {
     let said = |action: Option<&UserAction>| action.map(|action| describe_action(session, action));
     let undo = several_actions(session).or_else(|| said(session.past.last()));
     let redo = said(session.past.next());

@@ -1,9 +1,5 @@
 //! Builds the lab menu: the name of the open lab, and the lists of built-in, saved and deleted labs.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::lab_store::Mine;
-#[doc(hidden)]
-pub use slotlab_protocol::view::lab_store::Ready;
 pub use slotlab_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 
 use crate::app::Session;
@@ -124,6 +120,3 @@ fn ago(lang: Lang, date: u64, now: u64) -> String {
     };
     text(lang, id, &[("count", count.into())])
 }
-
-#[doc(hidden)]
-pub use self::LabMenu as ShelfMenu;

@@ -1,7 +1,5 @@
 //! Builds the Lab sidebar: the file tabs, the open file with its diagnostics, and the Boot button.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::files_panel::Rail;
 pub use slotlab_protocol::view::files_panel::{
     DiagnosticView, FileTab, FilesPanelView, SourceLine, SpreadView,
 };
@@ -11,8 +9,8 @@ use crate::app::labs::incoming_files::missing_path;
 use crate::app::labs::missing_conf;
 use crate::app::simulation::run::view::next_step;
 use crate::compose::Severity;
+use crate::compose::diagnostic::Diagnostic;
 use crate::i18n::{Arg, Lang, text, word};
-use crate::internal::diagnostic::Diagnostic;
 use crate::model::files::split_encoding;
 
 /// The maximum number of servers that are listed by name.
@@ -166,6 +164,3 @@ fn diagnostic_view(lang: Lang, diagnostic: &Diagnostic) -> DiagnosticView {
         line: diagnostic.at.line,
     }
 }
-
-#[doc(hidden)]
-pub use self::DiagnosticView as RemarkView;

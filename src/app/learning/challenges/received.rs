@@ -6,7 +6,7 @@ use crate::app::lessons::Lessons;
 use crate::app::simulation::ids::LabId;
 use crate::teach::challenge_link::{ChallengeLink, ChallengeSource};
 use crate::teach::hand_in::HandInError;
-use crate::teach::{LessonError, ParsedLesson, parse_exercise};
+use crate::teach::{Lesson, LessonError, parse_exercise};
 use serde::{Deserialize, Serialize};
 
 pub(super) const STORAGE_KEY: &str = "challenge";
@@ -40,7 +40,7 @@ pub(crate) struct Received {
     pub(crate) saved: SavedLink,
     pub(crate) link: Result<ChallengeLink, HandInError>,
     /// The parsed exercise, if the link carries a file.
-    file: Option<Result<ParsedLesson, LessonError>>,
+    file: Option<Result<Lesson, LessonError>>,
     pub(super) replay: Option<ScoreReplay>,
     pub(crate) replayed: Option<Result<ReplayedSolution, HandInError>>,
     /// Whether the run to watch is being opened.
@@ -58,10 +58,7 @@ impl Received {
         Box::new(Received { saved, link, file, replay: None, replayed: None, is_opening: false })
     }
 
-    pub(crate) fn challenge<'a>(
-        &'a self,
-        class: &'a Lessons,
-    ) -> Result<&'a ParsedLesson, LinkError> {
+    pub(crate) fn challenge<'a>(&'a self, class: &'a Lessons) -> Result<&'a Lesson, LinkError> {
         let link = self.link.as_ref().map_err(|it| LinkError::Unreadable(it.clone()))?;
         let lesson = match (&link.challenge, &self.file) {
             (_, Some(Err(error))) => return Err(LinkError::InvalidFile(error.clone())),

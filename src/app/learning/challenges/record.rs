@@ -7,7 +7,7 @@ use crate::app::lessons::saved_progress::results::{BestScore, SavedChallenge, Sa
 use crate::app::lessons::{Lessons, PartPhase, When};
 use crate::i18n::{Arg, Lang, text};
 use crate::protocol::view::rich::Rich;
-use crate::teach::{ParsedLesson, Task};
+use crate::teach::{Lesson, Task};
 
 /// A summary of the open part's state that changes whenever there may be a new result to save.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -38,7 +38,7 @@ impl Revision {
 
 impl Lessons {
     /// The whole challenge whose scored part is open, also as a step of the course.
-    pub(crate) fn open_challenge(&self) -> Option<&ParsedLesson> {
+    pub(crate) fn open_challenge(&self) -> Option<&Lesson> {
         let (lesson, at) = self.open_lesson().filter(|it| it.0.challenge.is_some())?;
         self.named(lesson.source_id()).filter(|_| at.part == 0 && at.presented.is_none())
     }

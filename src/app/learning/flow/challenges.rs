@@ -7,9 +7,9 @@ use crate::app::learning::challenges::received::{Received, SavedLink};
 use crate::app::learning::challenges::{Revision, current_mistake};
 use crate::app::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::app::lessons::saved_progress::results::SavedChallenge;
-use crate::protocol::internal::challenges::ChallengesMessage;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::page::{Dialog, StageKind};
+use crate::protocol::view::challenges::ChallengesMessage;
 use crate::teach::{Handout, OWN};
 
 #[inline(never)]

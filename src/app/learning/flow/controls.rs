@@ -1,5 +1,6 @@
 //! Resets the playground's controls for each part of a lesson, and handles the part's own buttons.
 
+use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::controls::cluster_commands::wait_until;
 use crate::app::controls::keys::KeysPanel;
@@ -7,13 +8,12 @@ use crate::app::effects::Effect;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::branch_switch::RunMark;
 use crate::app::simulation::run::operations::sample::running_manager;
-use crate::internal::action::SimAction;
-use crate::internal::sim::EntryExt;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::Section;
-use crate::protocol::internal::lesson_controls::LessonControlsMessage;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::msg::speed::PlaybackSpeed;
+use crate::protocol::view::bar::Section;
+use crate::protocol::view::lesson_controls::LessonControlsMessage;
+use crate::sim::entry::kind::EntryExt;
 use crate::teach::part_view::{Control, Pace};
 use crate::teach::table::actions::injects_fault;
 

@@ -17,9 +17,7 @@ use crate::protocol::msg::class::AssignmentMsg;
 use crate::protocol::page::Dialog;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::name;
-use crate::teach::{
-    AnswerLog, HandIn, Handout, Homework, LessonLine, OWN, ParsedLesson, Task, Work,
-};
+use crate::teach::{AnswerLog, HandIn, Handout, Homework, Lesson, LessonLine, OWN, Task, Work};
 use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 
@@ -62,7 +60,7 @@ impl Session {
     /// Begins an exercise, or continues this student's saved work on it.
     fn begin_attempt(
         &mut self,
-        lesson: ParsedLesson,
+        lesson: Lesson,
         handout: &Handout,
         own_name: String,
         variant: String,
@@ -99,7 +97,7 @@ impl Session {
     fn saved_attempt(
         &mut self,
         name: &str,
-        exercise: &ParsedLesson,
+        exercise: &Lesson,
         variant: &str,
     ) -> Option<StudentAttempt> {
         self.lessons()
@@ -111,7 +109,7 @@ impl Session {
     fn migrate_attempt(
         &mut self,
         name: &str,
-        exercise: &ParsedLesson,
+        exercise: &Lesson,
         variant: &str,
     ) -> Option<StudentAttempt> {
         let versions: Vec<&str> = exercise.replaces().collect();
@@ -131,7 +129,7 @@ impl Session {
         let visit = self.shelf.get_mut(self.shelf.open().lab)?.lesson.as_mut()?;
         if let Some(given) = visit.given.as_ref().filter(|_| visit.id != OWN) {
             // Assigned work stays in the edition in which it began.
-            let is_begun = |it: &&ParsedLesson| it.versions().any(|it| it == given.hand.exercise);
+            let is_begun = |it: &&Lesson| it.versions().any(|it| it == given.hand.exercise);
             visit.id.clone_from(&self.class.built_in().find(is_begun)?.id);
             visit.bookmark.iter_mut().for_each(|it| it.at.id.clone_from(&visit.id));
         }
@@ -183,7 +181,7 @@ impl Session {
     }
 
     /// Rebuilds the run up to the start of `part`, so that every student begins the part in the same state.
-    pub(crate) fn rebuild_run_for_part(&mut self, lesson: &ParsedLesson, part: usize) {
+    pub(crate) fn rebuild_run_for_part(&mut self, lesson: &Lesson, part: usize) {
         self.reset_for_script();
         // An `again` line resets the run, so the parts before the last such line can be skipped.
         let is_fresh = |nth: &usize| lesson.parts[*nth].begin.contains(&LessonLine::Again);
@@ -209,7 +207,7 @@ impl Session {
     }
 
     /// Moves to `part` while an exercise is being replayed.
-    pub(crate) fn replay_to_part(&mut self, lesson: &ParsedLesson, part: usize) {
+    pub(crate) fn replay_to_part(&mut self, lesson: &Lesson, part: usize) {
         let Some(at) = self.class.at.as_mut().filter(|at| at.part != part) else { return };
         // Parts that only have text to read were skipped, so fill in their start points.
         if let Some(first) = at.begins.first().copied() {
@@ -332,7 +330,7 @@ impl Session {
     }
 
     /// A student who was at the end continues at the first unsolved task, unless the open part is one.
-    fn resume_skipped_task(&mut self, lesson: &ParsedLesson) -> Option<()> {
+    fn resume_skipped_task(&mut self, lesson: &Lesson) -> Option<()> {
         let given = self.open_attempt().filter(|given| given.was_at_end)?;
         let unsolved: Vec<usize> = tasks(lesson).filter(|part| !given.has_solved(*part)).collect();
         let part = *unsolved.first().filter(|_| !unsolved.contains(&given.part))?;
@@ -348,7 +346,7 @@ impl Session {
             self.class.assignment.as_ref().filter(|it| is_shown || !it.has_attempts)?;
         let name = assignment.student.clone().filter(|_| !self.class.assignment_lacks_lessons())?;
         let lesson = |it: &AssignedExercise| it.lesson(&self.class).ok().cloned();
-        let lessons: Vec<Option<ParsedLesson>> = assignment.exercises.iter().map(lesson).collect();
+        let lessons: Vec<Option<Lesson>> = assignment.exercises.iter().map(lesson).collect();
         for (nth, lesson) in lessons.into_iter().enumerate() {
             let attempt = lesson.and_then(|lesson| {
                 let variant = self.class.assignment.as_ref()?.variant(&lesson);
@@ -445,7 +443,7 @@ impl Session {
 }
 
 /// Converts work on an earlier version into work on `exercise`, and grades it again with that exercise's checks.
-fn regraded(earlier: StudentAttempt, exercise: &ParsedLesson) -> Option<StudentAttempt> {
+fn regraded(earlier: StudentAttempt, exercise: &Lesson) -> Option<StudentAttempt> {
     let hand = HandIn { exercise: exercise.digest.clone(), ..earlier.hand };
     let part = earlier.part.min(exercise.parts.len() - 1);
     let text = if exercise.id == OWN { exercise.text.clone() } else { String::new() };

@@ -9,7 +9,7 @@ use crate::i18n::word;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::page::Dialog;
 use crate::teach::course::{CourseStep, LessonRef, index_of};
-use crate::teach::{LessonLine, ParsedLesson, Task, editions};
+use crate::teach::{Lesson, LessonLine, Task, editions};
 
 #[inline(never)]
 pub(crate) fn on_course(session: &mut Session, msg: CourseMsg) {
@@ -203,7 +203,7 @@ fn open_course_address(session: &mut Session, step: &str) -> Option<()> {
     open_lesson(session, id, Some(part))
 }
 
-fn part_of_address(lesson: &ParsedLesson, step: &str) -> Option<usize> {
+fn part_of_address(lesson: &Lesson, step: &str) -> Option<usize> {
     let numbered = || lesson.part_named(editions::first_part_at(&lesson.id, index_of(step)?)?);
     lesson.part_named(step).or_else(numbered)
 }
@@ -286,12 +286,7 @@ pub(crate) fn next(session: &mut Session, step: CourseStep) {
 }
 
 /// Solves the exercise in part `before` if the step in `part` builds on its result.
-pub(crate) fn solve_earlier(
-    session: &mut Session,
-    lesson: &ParsedLesson,
-    before: usize,
-    part: usize,
-) {
+pub(crate) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usize, part: usize) {
     let Task::Exercise(exercise) = &lesson.parts[before].task else { return };
     let is_reset =
         lesson.parts[before + 1..=part].iter().any(|it| it.begin.contains(&LessonLine::Again));

@@ -14,9 +14,9 @@ use crate::app::simulation::run::Run;
 use crate::app::tools::builder::ARCHIVE;
 use crate::app::tools::builder::design_edit;
 use crate::design::{Design, DesignSpec};
-use crate::protocol::internal::design::{DesignMessage, Item, Target};
-use crate::protocol::internal::keys::TrafficMode;
 use crate::protocol::page::{StageKind, Topic};
+use crate::protocol::view::design::{DesignMessage, Item, Target};
+use crate::protocol::view::keys_panel::TrafficMode;
 use crate::timeline::BranchId;
 use crate::what_if::failure_test::FailureTest;
 

@@ -5,7 +5,7 @@ use crate::app::labs::store::LabStore;
 use crate::app::lessons::drafts::CheckedDrafts;
 use crate::app::lessons::{PartPhase, StudentAttempt};
 use crate::protocol::page::Page;
-use crate::teach::{OWN, ParsedLesson};
+use crate::teach::{Lesson, OWN};
 use crate::timeline::BranchId;
 
 /// Whether this part of an attempt is on the screen.
@@ -17,7 +17,7 @@ pub(crate) fn is_open(session: &Session, given: &StudentAttempt, part: usize) ->
 #[inline(never)]
 pub(crate) fn check_part(
     session: &Session,
-    (lesson, given): (&ParsedLesson, &StudentAttempt),
+    (lesson, given): (&Lesson, &StudentAttempt),
     part: usize,
 ) -> Option<CheckedDrafts> {
     if is_open(session, given, part) {
@@ -36,11 +36,7 @@ pub(crate) fn check_part(
 }
 
 /// The attempt with all its drafts checked; `None` if it has none.
-fn checked(
-    session: &Session,
-    lesson: &ParsedLesson,
-    given: &StudentAttempt,
-) -> Option<StudentAttempt> {
+fn checked(session: &Session, lesson: &Lesson, given: &StudentAttempt) -> Option<StudentAttempt> {
     let parts = given.parts_with_drafts(lesson.steps());
     let mut checked = (!parts.is_empty()).then(|| given.clone())?;
     let results = parts.into_iter().filter_map(|part| check_part(session, (lesson, given), part));

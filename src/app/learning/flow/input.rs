@@ -5,9 +5,9 @@ use crate::app::controls::keys::{actions, requests};
 use crate::app::lessons::handler::PART_START_GAP;
 use crate::app::lessons::input::{LessonInput, OpenForm};
 use crate::i18n::word;
-use crate::internal::traffic::is_adding_keys;
 use crate::primitives::Millis;
-use crate::protocol::internal::lesson_input::LessonInputMessage;
+use crate::protocol::view::lesson_input::LessonInputMessage;
+use crate::sim::client::application::keys::is_adding_keys;
 use crate::teach::data_line::DataLine;
 use crate::teach::input::{FieldKind, FilledLine};
 

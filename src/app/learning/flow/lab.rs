@@ -12,7 +12,7 @@ use crate::compose::print;
 use crate::model::{Config, Spec};
 use crate::primitives::Seed;
 use crate::protocol::page::Dialog;
-use crate::teach::{Handout, LessonError, ParsedLesson};
+use crate::teach::{Handout, Lesson, LessonError};
 use crate::timeline::Recording;
 
 /// Opens a lesson in its unfinished part, or else at the start of its next part.
@@ -155,7 +155,7 @@ pub(crate) fn leave_for_lesson(session: &mut Session) -> Option<RunRef> {
 }
 
 /// Sets the exercise file that is about to start. An open one ends first, or its work would meet the new one's checks.
-pub(super) fn replace_custom_exercise(session: &mut Session, exercise: ParsedLesson) {
+pub(super) fn replace_custom_exercise(session: &mut Session, exercise: Lesson) {
     if session.class.is_custom_exercise_open() {
         session.lessons().save_attempt();
         session.class.at = None;
@@ -189,7 +189,7 @@ fn remove(session: &mut Session, lab: LabId) {
 }
 
 /// Creates the run with which a lesson begins.
-pub(crate) fn first_run(session: &mut Session, lesson: &ParsedLesson, seed: Seed) -> Option<Run> {
+pub(crate) fn first_run(session: &mut Session, lesson: &Lesson, seed: Seed) -> Option<Run> {
     if let Some(recording) = &lesson.run {
         let mut run = played((**recording).clone())?;
         run.set_clock_zero(run.world().now());

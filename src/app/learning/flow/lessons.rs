@@ -19,7 +19,7 @@ use crate::compose::labs::LABS;
 use crate::primitives::Seed;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{Dialog, StageKind};
-use crate::teach::{AnswerValue, CheckContext, Handout, LessonLine, OWN, ParsedLesson, Task};
+use crate::teach::{AnswerValue, CheckContext, Handout, Lesson, LessonLine, OWN, Task};
 use crate::timeline::Setting;
 use slotlab_protocol::msg::class::ClassMsg;
 
@@ -79,8 +79,6 @@ impl Session {
             ClassMsg::Hands(choice, hands) => {
                 self.class.presentation.iter_mut().for_each(|it| it.count(choice, hands))
             }
-            ClassMsg::Reveal(shown, ..) => _ = presentation::show_reveal(self, shown),
-            ClassMsg::Answer => _ = presentation::run_solution(self),
             ClassMsg::Accept(name) => self.start_offered_exercise(&name),
             ClassMsg::HandIn => self.show_hand_in(),
             ClassMsg::SaveHandIn => self.lessons().save_hand_in(),
@@ -183,7 +181,7 @@ impl Session {
     }
 
     /// Runs through the earlier parts to the start of `part`. With `plays`, it also plays their predictions.
-    fn advance_to_part(&mut self, lesson: &ParsedLesson, part: usize, plays: bool) {
+    fn advance_to_part(&mut self, lesson: &Lesson, part: usize, plays: bool) {
         for before in 0..part {
             self.enter_part(lesson, before);
             if plays {
@@ -195,7 +193,7 @@ impl Session {
     }
 
     /// Brings the run to the start of a part and shows that part.
-    pub(crate) fn enter_part(&mut self, lesson: &ParsedLesson, part: usize) {
+    pub(crate) fn enter_part(&mut self, lesson: &Lesson, part: usize) {
         let is_rebooted = self.class.at.as_ref().is_some_and(|at| at.is_rebooted);
         if let Some(given) = self.open_attempt().filter(|_| is_rebooted) {
             // The grader starts from the exercise's own files, and so must the student.

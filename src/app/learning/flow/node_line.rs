@@ -13,7 +13,7 @@ use crate::app::simulation::run::operations::sample::{Transfer, open_transfers};
 use crate::i18n::word;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Millis;
-use crate::protocol::internal::nodes::Role;
+use crate::protocol::view::nodes_panel::Role;
 use crate::sim::ClientId;
 use crate::teach::node_line::NodeLine;
 

@@ -9,7 +9,7 @@ use crate::i18n::Lang;
 use crate::primitives::{Rng, Seed};
 use crate::protocol::page::{Dialog, Page};
 use crate::teach::drill::{Drill, PracticeFile, Topic, templates};
-use crate::teach::{HandIn, OWN, ParsedLesson, Piece};
+use crate::teach::{HandIn, Lesson, OWN, Piece};
 
 impl Drill {
     /// Generates a question about a topic. A different seed gives a different question.
@@ -49,7 +49,7 @@ pub(crate) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
     }
 }
 
-fn open_hidden(exercise: &ParsedLesson, name: &str, part: usize, lang: Lang) -> Session {
+fn open_hidden(exercise: &Lesson, name: &str, part: usize, lang: Lang) -> Session {
     let mut session = Session::empty(Page::default(), LabStore::default());
     (session.page.lang, session.class.is_headless) = (lang, true);
     session.class.custom_exercise = Some(exercise.to_own());

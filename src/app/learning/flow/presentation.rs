@@ -2,8 +2,6 @@
 
 mod step;
 
-pub(crate) use step::{run_solution, show_reveal};
-
 use crate::app::classroom::classes;
 use crate::app::effects::{Effect, HistoryUpdate};
 use crate::app::lessons::presentation::Presentation;
@@ -14,9 +12,9 @@ use crate::app::lessons::presentation::saved::{
 use crate::app::lessons::{ClassMsg, LessonVisit, Lessons, PartPhase};
 use crate::app::{Notice, Session};
 use crate::i18n::word;
-use crate::protocol::internal::presentation::{Countdown, PresentationMessage, Subject};
 use crate::protocol::page::Dialog;
-use crate::teach::{Handout, OWN, ParsedLesson, parse_exercise};
+use crate::protocol::view::presentation::{Countdown, PresentationMessage, Subject};
+use crate::teach::{Handout, Lesson, OWN, parse_exercise};
 
 #[inline(never)]
 pub(crate) fn update(session: &mut Session, message: PresentationMessage) {
@@ -57,11 +55,7 @@ fn start(session: &mut Session, subject: Subject) -> Option<()> {
 
 /// Presents one lesson from this part on.
 #[inline(never)]
-pub(crate) fn present_lesson(
-    session: &mut Session,
-    lesson: &ParsedLesson,
-    part: usize,
-) -> Option<()> {
+pub(crate) fn present_lesson(session: &mut Session, lesson: &Lesson, part: usize) -> Option<()> {
     let handout = Handout::of(lesson);
     let source = Source::Exercise(handout.to_link());
     let deck = deck(session, &source)?;
@@ -89,7 +83,7 @@ fn deck(session: &Session, source: &Source) -> Option<Deck> {
     }
 }
 
-fn lesson_of(class: &Lessons, handout: &Handout) -> Option<ParsedLesson> {
+fn lesson_of(class: &Lessons, handout: &Handout) -> Option<Lesson> {
     match handout {
         Handout::Known(key) => class.assigned(key).cloned(),
         Handout::File(text) => parse_exercise(text).ok(),

@@ -6,11 +6,11 @@ use crate::app::lessons::resume::state;
 use crate::app::lessons::{ClassMsg, StudentAttempt};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::class::AssignmentMsg;
-use crate::teach::ParsedLesson;
+use crate::teach::Lesson;
 use crate::teach::hand_in::HandInError;
 
 /// The exercises that wait for a student's name, each with its variant.
-pub(crate) fn offered(session: &Session) -> Vec<(&ParsedLesson, String)> {
+pub(crate) fn offered(session: &Session) -> Vec<(&Lesson, String)> {
     let class = &session.class;
     let Some(assignment) = class.assignment.as_ref().filter(|it| it.student.is_none()) else {
         return class.offered_lesson().map(|it| (it, String::new())).into_iter().collect();

@@ -1,19 +1,19 @@
 //! Shows the view that a lesson's part asks for, and runs the part's directives on the cluster and the application.
 
+use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::picture::diagrams::part_picture::PartPicture;
 use crate::app::simulation::client_side::applications;
 use crate::client::ClientConfig;
-use crate::internal::action::SimAction;
-use crate::protocol::internal::Message;
 use crate::protocol::msg::application::ApplicationMsg;
+use crate::protocol::msg::message::Message;
 use crate::script::{ScriptError, ScriptRequest};
 use crate::sim::Action;
-use crate::teach::ParsedLesson;
+use crate::teach::Lesson;
 use crate::teach::part_view::Control;
 
 /// Shows the view of the part that is about to begin. A view that the learner chose stays while views can be chosen.
-pub(crate) fn show_part(session: &mut Session, lesson: &ParsedLesson, part: usize) {
+pub(crate) fn show_part(session: &mut Session, lesson: &Lesson, part: usize) {
     let view = &lesson.parts[part].view;
     let can_choose = view.offers(Control::Views) || session.navigation.was_requested;
     session.navigation.picture = PartPicture::default();

@@ -4,8 +4,8 @@ use crate::app::Session;
 use crate::app::lessons::handler::PART_START_GAP;
 use crate::app::simulation::application;
 use crate::client::OptionKind;
-use crate::internal::sim::EntryExt;
 use crate::primitives::Millis;
+use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Entry, What};
 use crate::teach::table::actions::injects_fault;
 

@@ -3,8 +3,8 @@
 pub(crate) mod view;
 
 use crate::app::controls::keys::KeysPanel;
-use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::speed::PlaybackSpeed;
+use crate::protocol::view::bar::ControlTab;
 
 #[derive(Debug, Default)]
 pub(crate) struct LessonControls {

@@ -1,7 +1,7 @@
 //! Plays back one tested failure. It is simulated again on a copy of the world, and each change of the cluster becomes
 //! a step.
 
-use crate::internal::diagnosis::{flagged_peers, is_served, master_of};
+use crate::diagnosis::{flagged_peers, is_served, master_of};
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};

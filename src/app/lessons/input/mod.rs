@@ -4,7 +4,7 @@ pub(crate) mod view;
 
 use crate::app::lessons::{ActiveLesson, Begin, Lessons, PartPhase};
 use crate::app::simulation::run::Run;
-use crate::internal::key_set::keys_per_slot;
+use crate::key_set::keys_per_slot;
 use crate::primitives::Slot;
 use crate::teach::LessonError;
 use crate::teach::data_line::DataLine;

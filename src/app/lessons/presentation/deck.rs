@@ -2,7 +2,7 @@
 
 use crate::protocol::storage::checksum;
 use crate::teach::course::Screen;
-use crate::teach::{Course, Handout, ParsedLesson, Task};
+use crate::teach::{Course, Handout, Lesson, Task};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Deck {
@@ -13,7 +13,7 @@ pub(crate) struct Deck {
     pub(crate) homework: Vec<String>,
     /// The link to the homework, from the `#` on. A class's assignment is created only when the last slide is reached.
     pub(crate) homework_link: Option<String>,
-    pub(crate) lessons: Vec<ParsedLesson>,
+    pub(crate) lessons: Vec<Lesson>,
     /// The slides, in order. Never empty.
     pub(crate) slides: Vec<Slide>,
 }
@@ -46,7 +46,7 @@ pub(crate) enum SlideKind {
 impl Deck {
     pub(crate) fn of_course(
         course: &Course,
-        find: impl Fn(&Handout) -> Option<ParsedLesson>,
+        find: impl Fn(&Handout) -> Option<Lesson>,
     ) -> Option<Deck> {
         let mut deck = Deck {
             title: course.title.clone(),
@@ -101,11 +101,7 @@ impl Deck {
         deck.with_opening_and_closing()
     }
 
-    pub(crate) fn of_assignment(
-        title: &str,
-        lessons: Vec<ParsedLesson>,
-        link: &str,
-    ) -> Option<Deck> {
+    pub(crate) fn of_assignment(title: &str, lessons: Vec<Lesson>, link: &str) -> Option<Deck> {
         let homework = lessons.iter().map(|it| it.title.clone()).collect();
         let deck = Deck {
             homework,
@@ -115,7 +111,7 @@ impl Deck {
         deck.with_opening_and_closing()
     }
 
-    pub(crate) fn of_lessons(title: &str, lessons: Vec<ParsedLesson>) -> Option<Deck> {
+    pub(crate) fn of_lessons(title: &str, lessons: Vec<Lesson>) -> Option<Deck> {
         let mut slides = Vec::new();
         for (index, lesson) in lessons.iter().enumerate() {
             let section = if lesson.title == title { "" } else { &lesson.title };

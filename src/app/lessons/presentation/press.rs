@@ -5,7 +5,7 @@ use crate::app::lessons::query::LessonState;
 use crate::app::lessons::{PartPhase, moments};
 use crate::primitives::Time;
 use crate::teach::part_view::Pace;
-use crate::teach::{ClientLine, EXPORT_LINE, Exercise, LessonLine, ParsedPart, Piece, Task};
+use crate::teach::{ClientLine, EXPORT_LINE, Exercise, LessonLine, Part, Piece, Task};
 use std::ops::Range;
 
 /// What one press of Next does.
@@ -182,7 +182,7 @@ impl<'a> LessonState<'a> {
     }
 }
 
-fn paragraphs(part: &ParsedPart) -> Vec<Reveal> {
+fn paragraphs(part: &Part) -> Vec<Reveal> {
     let mut start = if part.task == Task::Read { 0 } else { part.before.len() };
     let pieces: Vec<&Piece> = part.before.iter().chain(&part.after).skip(start).collect();
     let mut all = Vec::new();

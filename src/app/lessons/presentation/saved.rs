@@ -4,7 +4,7 @@
 
 use crate::app::effects::BrowserState;
 use crate::primitives::from_json;
-use crate::protocol::internal::presentation::Countdown;
+use crate::protocol::view::presentation::Countdown;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

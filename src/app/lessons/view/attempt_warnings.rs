@@ -5,7 +5,7 @@ use crate::app::lessons::StudentAttempt;
 use crate::i18n::{Arg, Lang, text, word};
 use crate::teach::hand_in::MAX_PART_US;
 use crate::teach::limits::{MAX_PART_ACTIONS, MAX_PART_DATA, MAX_PART_EVENTS, MAX_PART_TEXT};
-use crate::teach::{ParsedLesson, PartError};
+use crate::teach::{Lesson, PartError};
 
 /// Why a part cannot be graded, in a sentence for the student or the teacher.
 pub fn part_error(lang: Lang, error: PartError) -> String {
@@ -43,7 +43,7 @@ fn omitted(session: &Session) -> Option<String> {
 }
 
 /// A message for each unsolved part with an answer that handing in could not read.
-pub(super) fn unreadable(lang: Lang, given: &StudentAttempt, lesson: &ParsedLesson) -> Vec<String> {
+pub(super) fn unreadable(lang: Lang, given: &StudentAttempt, lesson: &Lesson) -> Vec<String> {
     let parts = given.parts_with_drafts(lesson.steps()).into_iter();
     let titles = parts.map(|part| lesson.parts[part].title.as_str());
     titles.map(|title| text(lang, "hand-in-unreadable", &[("part", title.into())])).collect()

@@ -1,7 +1,5 @@
 //! Builds the student's dialogs for an exercise that was handed out: the one that asks for their name, and the hand-in.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::exercise::Offer;
 pub use slotlab_protocol::view::exercise::{
     ExerciseList, ExerciseOffer, ExerciseRow, HandInView, HandedTask,
 };
@@ -14,7 +12,7 @@ use crate::i18n::{Arg, text, word};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
 use crate::teach::points::points_text;
-use crate::teach::{ParsedPart, Submission, Task};
+use crate::teach::{Part, Submission, Task};
 
 /// Builds the dialog for an exercise that was opened but not started, while it is shown.
 pub fn offer(session: &Session) -> Option<ExerciseOffer> {
@@ -78,7 +76,7 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
         [("name", Arg::from(given.hand.name.as_str())), ("title", lesson.title.as_str().into())];
     let tasks = lesson.parts.iter().enumerate().skip(lesson.steps().start);
     let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
-    let task = |(nth, part): (usize, &ParsedPart)| {
+    let task = |(nth, part): (usize, &Part)| {
         // For the open part, only close the dialog, so that the student continues where they were.
         let back = if nth == at.part { Msg::Dialog(None) } else { Msg::Class(ClassMsg::Part(nth)) };
         let is_solved = fits && given.has_solved(nth);

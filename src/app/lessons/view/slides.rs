@@ -9,7 +9,7 @@ use crate::app::lessons::presentation::saved::{Ballot, Cursor, Round, Source};
 use crate::app::lessons::{PartPhase, When};
 use crate::app::links;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::presentation::{
+use crate::protocol::view::presentation::{
     Countdown, PresentationView, SlideContent, SlideLink, TextSlide, TimerAction, TimerView,
     VoteChoice, VoteView, letter,
 };

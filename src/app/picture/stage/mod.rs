@@ -1,3 +1,3 @@
 //! The stage: the ring of slots with its nodes, links and packets. It has no state of its own.
 
-pub(crate) mod view;
+pub mod view;

@@ -16,7 +16,7 @@ use crate::app::simulation::run::Run;
 use crate::app::{Notice, Session, address};
 use crate::i18n::word;
 use crate::primitives::{Millis, Time};
-use crate::protocol::internal::figure::FigureMessage;
+use crate::protocol::msg::figure::FigureMessage;
 use crate::protocol::page::{NarrationPace, Panels};
 
 /// How long a replay shows its first moment, in wall microseconds.

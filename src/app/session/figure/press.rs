@@ -14,7 +14,7 @@ use crate::app::simulation::run::changes::Baseline;
 use crate::app::simulation::run::operations::sample::open_transfers;
 use crate::app::{Notice, Session};
 use crate::i18n::{text, word};
-use crate::internal::fault::FaultKind;
+use crate::model::fault::FaultKind;
 use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Topic;

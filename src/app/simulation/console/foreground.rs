@@ -7,8 +7,8 @@
 use super::shell;
 use super::shell::{LineEffect, ShellReply, address};
 use super::terminal::{Foreground, Terminal, announces_container_name, command, fresh_prompt};
+use crate::action::{ScriptMode, SimAction};
 use crate::app::simulation::run::Run;
-use crate::internal::action::{ScriptMode, SimAction};
 use crate::model::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, EntryId, Place, What};
 
@@ -86,10 +86,6 @@ impl Run {
         argv.pop();
         argv.push(port.to_string());
         (Place::Container(node), argv)
-    }
-    #[doc(hidden)]
-    pub fn way_to(&self, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
-        self.cli_invocation(node, follow)
     }
     /// The password of a server, if the learner has entered it before, so that a prompt that the page moves stays
     /// logged in.

@@ -3,8 +3,6 @@
 //! [`Foreground`] determines which program gets the line, and `shell` interprets shell lines. While playback is paused,
 //! a command advances the simulation just until its reply arrives. The console is drawn in `view`.
 
-#[doc(hidden)]
-pub use slotlab_protocol::msg::console::Press;
 pub use slotlab_protocol::msg::console::{HEIGHT, PromptKey};
 
 use super::shell;
@@ -12,6 +10,7 @@ use super::shell::command::{is_for_a_shell, starts_redis_cli};
 use super::shell::suggest::Suggestion;
 use super::shell::{LineEffect, ShellReply, complete, suggest};
 use super::terminal::Foreground;
+use crate::action::SimAction;
 use crate::app::Notice;
 use crate::app::context::Context;
 use crate::app::effects::Effect;
@@ -24,7 +23,6 @@ use crate::app::simulation::console::remarks::Remarks;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::compose::Files;
-use crate::internal::action::SimAction;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
@@ -481,8 +479,3 @@ fn has_long_answer(run: &Run) -> bool {
     }
     LINES_ABOVE_PROMPT < lines
 }
-
-#[doc(hidden)]
-pub use self::LINES_ABOVE_PROMPT as ROOM;
-#[doc(hidden)]
-pub use self::PanelAutoOpen as Unfold;

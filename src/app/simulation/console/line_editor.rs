@@ -95,10 +95,6 @@ impl LineEditor {
     pub fn is_searching(&self) -> bool {
         self.search.is_some()
     }
-    #[doc(hidden)]
-    pub fn searches(&self) -> bool {
-        self.is_searching()
-    }
     /// The line that the search has found.
     pub fn found(&self) -> Option<&str> {
         self.fitting().nth(self.search?)
@@ -108,9 +104,6 @@ impl LineEditor {
         self.history.iter().rev().filter(fits).map(String::as_str)
     }
 }
-
-#[doc(hidden)]
-pub use self::LineEditor as Typing;
 
 #[cfg(test)]
 mod tests {

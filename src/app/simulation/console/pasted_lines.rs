@@ -3,8 +3,8 @@
 //! Text with prompts is a transcript. Its other lines are output, and are counted but not run.
 
 use super::shell::command::is_for_a_shell;
-use crate::internal::shell::{self as prompt, Prompt, without_second_prompt};
 use crate::shell::is_incomplete;
+use crate::shell::prompt::{Prompt, without_second_prompt};
 
 /// The program that a command is meant for, according to its prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -35,7 +35,7 @@ pub(crate) struct Commands {
 
 /// The prompt that a line begins with, and the rest. `hash`: whether `# ` is one, rather than a comment.
 fn split_prompt(line: &str, hash: bool) -> Option<(Reader, &str)> {
-    let (prompt, command) = prompt::split_prompt(line.trim_start(), hash)?;
+    let (prompt, command) = crate::shell::prompt::split_prompt(line.trim_start(), hash)?;
     let reader = match prompt {
         Prompt::Redis(address) => Reader::Redis(address.to_owned()),
         // Typed lines come here too: `$cli ping` has a variable, and `ls> file` a redirection.
@@ -64,7 +64,7 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
     };
     let hash = lines.iter().any(is_root_line) && !lines.iter().any(|line| is_for_a_shell(line));
     let is_comment = |line: &str| {
-        prompt::is_comment(line) && split_prompt(line, hash).is_none()
+        crate::shell::prompt::is_comment(line) && split_prompt(line, hash).is_none()
             || line.trim_start().starts_with("```")
             || !hash && line.trim_start().starts_with('#')
     };

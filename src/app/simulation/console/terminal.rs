@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 /// A `redis-cli` that the learner started.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Terminal {
+pub(crate) struct Terminal {
     /// The simulated client that runs it.
     pub client: ClientId,
     /// The node that it was started for.
@@ -51,12 +51,12 @@ enum TerminalEvent {
 
 /// The terminal events of one branch of a run, keyed by their log entry.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Terminals(BTreeMap<EntryId, TerminalEvent>);
+pub(crate) struct Terminals(BTreeMap<EntryId, TerminalEvent>);
 
 impl Terminals {
     /// The latest interactive terminal for `node` that exists at the cursor. One whose connection was lost is skipped,
     /// because it would answer the next line with a connection error.
-    pub fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
+    pub(crate) fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
         let is_sound = |client| world.clients().any(|view| view.id == client && !view.cut);
         self.opened().rev().find(|own| {
             own.node == node
@@ -67,12 +67,12 @@ impl Terminals {
         })
     }
     /// The terminal with this client.
-    pub fn get(&self, client: ClientId) -> Option<&Terminal> {
+    pub(crate) fn get(&self, client: ClientId) -> Option<&Terminal> {
         self.opened().rev().find(|terminal| terminal.client == client)
     }
     /// The foreground program after the entry `last`; `None` if none has been started yet. `left` returns whether the
     /// user exited a program deliberately.
-    pub fn foreground(
+    pub(crate) fn foreground(
         &self,
         world: &World,
         last: EntryId,
@@ -198,7 +198,7 @@ fn is_up(world: &World, ix: ContainerIx) -> bool {
 
 /// The place and the arguments for starting `redis-cli` for a node: on the host through a published port if there is
 /// one, otherwise in the node's container.
-pub fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
+pub(crate) fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
     let port = match spec.container(node).map(|own| &own.program) {
         Some(Program::Server(server)) => server.config.port,
         Some(Program::Cli { .. } | Program::Shell(_) | Program::Other { .. }) | None => 6379,
@@ -227,12 +227,12 @@ pub(crate) fn announces_container_name(spec: &Spec, node: ContainerIx) -> bool {
 }
 
 /// Whether these arguments run a command of `--cluster`.
-pub fn is_manager(argv: &[String]) -> bool {
+pub(crate) fn is_manager(argv: &[String]) -> bool {
     argv.iter().any(|word| word == "--cluster")
 }
 
 /// The prompt that a `redis-cli` with these arguments will show once it is started.
-pub fn fresh_prompt(argv: &[String]) -> String {
+pub(crate) fn fresh_prompt(argv: &[String]) -> String {
     let port = argv.last().map(String::as_str).unwrap_or("6379");
     format!("127.0.0.1:{port}> ")
 }

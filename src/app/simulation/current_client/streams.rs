@@ -1,11 +1,11 @@
 //! Counts a client's recent attempts by node, and how many of them fail.
 
 use crate::client::ClientState;
-use crate::internal::traffic::{SAMPLE_PERIOD, recent_requests, request_counts};
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;
 use crate::primitives::{Millis, Time};
 use crate::sim::World;
+use crate::sim::client::application::traffic::{SAMPLE_PERIOD, recent_requests, request_counts};
 use crate::sim::history::{Attempt, Response};
 
 /// An attempt counts as failed once its node has sent nothing for this long.

@@ -44,9 +44,6 @@ impl NarrationState {
     pub fn is_chosen(&self) -> bool {
         self.suppressed_chapter.is_some()
     }
-    pub(crate) fn close(&mut self) {
-        (self.open, self.returned) = (false, false);
-    }
     /// Records that the user went to a chapter.
     pub(crate) fn read(&mut self) {
         self.is_reading_chapter = true;
@@ -219,8 +216,3 @@ fn is_return(run: &Run, playback: &Playback, place: usize, nth: usize) -> bool {
     let chapter = story.and_then(|story| story.chapters.get(nth));
     chapter.is_some_and(|chapter| chapter.kind.is_afterword()) && !playback.director.has_stood()
 }
-
-#[doc(hidden)]
-pub use self::NarrationItem as Beside;
-#[doc(hidden)]
-pub use self::NarrationState as ToldStory;

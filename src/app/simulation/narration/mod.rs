@@ -5,4 +5,4 @@ pub mod current_story;
 pub(crate) mod lost_writes;
 pub(crate) mod operation_text;
 pub(crate) mod seen;
-pub(crate) mod view;
+pub mod view;

@@ -2,6 +2,7 @@
 //!
 //! Seeking pauses playback until the user starts it again.
 
+use crate::action::{ActionCategory, SimAction};
 use crate::app::Notice;
 use crate::app::context::Context;
 use crate::app::simulation::narration::current_story::NarrationState;
@@ -14,13 +15,12 @@ use crate::app::simulation::run::incident::{Downtime, Incident, RECOVERY_LIMIT};
 use crate::app::simulation::run::log_importance::Weight;
 use crate::app::simulation::run::story_steps::{Beat, view_of};
 use crate::client::Library;
-use crate::internal::action::{ActionCategory, SimAction};
-use crate::internal::traffic::is_adding_keys;
 use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use crate::protocol::page::NarrationPace;
 use crate::sim::Action;
+use crate::sim::client::application::keys::is_adding_keys;
 
 /// The furthest that a seek may go beyond the time simulated so far.
 const HORIZON: Millis = Millis::from_s(120);
@@ -43,6 +43,10 @@ pub(crate) struct PlaybackHandler<'a> {
 }
 
 impl PlaybackHandler<'_> {
+    pub(crate) fn open_card(&mut self, story: usize) {
+        self.cx.run.iter().for_each(|run| self.card.open_card(run, self.cx.playback, story));
+    }
+
     /// Advances virtual time for a frame that took `wall_us` microseconds of real time, within a budget that keeps the page
     /// responsive. With `can_wait`, a chapter may wait for the Next button.
     pub(crate) fn frame(&mut self, wall_us: u64, can_wait: bool) {
@@ -289,10 +293,6 @@ impl PlaybackHandler<'_> {
     /// Restores the narration when a run is reopened at the moment at which it was left.
     pub(crate) fn recall(&mut self) {
         self.cx.run.iter().for_each(|run| self.card.restore(run, self.cx.playback));
-    }
-
-    pub(crate) fn open_card(&mut self, story: usize) {
-        self.cx.run.iter().for_each(|run| self.card.open_card(run, self.cx.playback, story));
     }
 }
 

@@ -7,5 +7,5 @@ pub(crate) mod lookahead;
 mod pace;
 pub(crate) mod scrubber;
 pub mod state;
-pub(crate) mod view;
+pub mod view;
 pub mod zoom;

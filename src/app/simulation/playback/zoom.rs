@@ -76,6 +76,3 @@ fn failure(run: &Run) -> (Time, u64) {
     let span = to.micros_since(from).max(2_000_000);
     (Time(from.0.saturating_sub(span / 10)), span * 5 / 4)
 }
-
-#[doc(hidden)]
-pub use self::TimelineZoom as Lens;

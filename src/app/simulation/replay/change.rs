@@ -3,9 +3,8 @@
 use crate::app::simulation::server_version;
 use crate::client::ClientConfig;
 use crate::i18n::{Lang, text};
-use crate::internal::duration;
 use crate::model::{Config, Profile, Spec};
-use crate::primitives::Millis;
+use crate::primitives::{Millis, duration};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::ReplayMsg;
 use crate::what_if::{NODE_TIMEOUT, configure};

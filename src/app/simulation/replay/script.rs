@@ -1,11 +1,11 @@
 //! The actions of a run with one change, to be repeated in another run or branch.
 
 use super::change::Change;
+use crate::action::SimAction;
 use crate::app::simulation::application::setup::{with_client, with_first_seed};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::Incident;
 use crate::client::{ApplicationSpec, ClientConfig};
-use crate::internal::action::SimAction;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Slot, Time};
 use crate::sim::{Action, ClientId, Place};

@@ -4,12 +4,12 @@
 
 use super::hops::master_of;
 use super::index::is_typed;
+use crate::action::SimAction;
 use crate::app::simulation::run::Run;
 use crate::cli::args::reads_commands;
-use crate::internal::action::SimAction;
-use crate::internal::traffic::traffic;
 use crate::primitives::{Millis, Time};
 use crate::sim::World;
+use crate::sim::client::application::traffic::traffic;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::story::StoryOutcome;
 use bytes::Bytes;

@@ -5,7 +5,7 @@ use super::{Requests, latest, text as cli};
 use crate::app::simulation::run::Run;
 use crate::i18n::{Arg, Lang, text, word};
 use crate::primitives::Reply;
-use crate::protocol::internal::pins::Tone;
+use crate::protocol::view::pins::Tone;
 use crate::sim::history::{Attempt, Operation, Outcome};
 
 pub(crate) struct RequestText<'a> {

@@ -4,11 +4,11 @@
 //! known to be harmless counts as a change, whether or not the command succeeded.
 
 use super::log_importance::{Weight, weight};
+use crate::action::{ActionCategory, SimAction};
 use crate::cli::args;
-use crate::internal::action::{ActionCategory, SimAction};
-use crate::internal::sim::EntryExt;
 use crate::node::commands::find;
 use crate::node::commands::table::CommandFlags;
+use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Action, Entry};
 
 /// Commands that neither read nor write keys, and change nothing that another client sees.

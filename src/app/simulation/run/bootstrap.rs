@@ -6,9 +6,9 @@
 
 use super::Run;
 use super::forecast::{self, FutureRole};
-use crate::internal::pins::Pins;
 use crate::model::Spec;
 use crate::model::spec::ContainerIx;
+use crate::pins::Pins;
 use crate::primitives::{Millis, Seed, Time};
 use crate::sim::{Refusal, World};
 

@@ -8,8 +8,8 @@
 //! the current branch keeps that number and the undone one gets the next free number.
 
 use super::{Run, action_impact};
-use crate::internal::sim::EntryExt;
 use crate::primitives::Time;
+use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Action, Entry, EntryId, What, Who};
 use crate::timeline::{self, BranchId};
 use serde::{Deserialize, Serialize};

@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::design::{BuildTarget, Design, DesignError};
-use crate::internal::key_set::KeySet;
+use crate::key_set::KeySet;
 use crate::primitives::Millis;
 use crate::sim::{Action, World};
 

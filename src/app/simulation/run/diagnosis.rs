@@ -3,8 +3,8 @@
 use super::Run;
 use super::action_impact::changes_cluster;
 use super::keys::Position;
-use crate::internal::action::SimAction;
-use crate::internal::diagnosis::{Diagnosis, Waiting};
+use crate::action::SimAction;
+use crate::diagnosis::{Diagnosis, Waiting};
 use crate::what_if::is_pasted;
 use crate::what_if::outage::next_step::{NextStep, is_listed_down};
 use crate::what_if::outage::pasted;

@@ -1,8 +1,8 @@
 //! Measures what one node failure has cost the cluster and the application, up to the cursor.
 
 use super::Run;
+use crate::action::SimAction;
 use crate::client::ApplicationSpec;
-use crate::internal::action::SimAction;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};
 use crate::protocol::view::writes::WriteFlag;

@@ -2,9 +2,10 @@
 
 use super::Run;
 use super::operations::Kind;
-use crate::internal::key_census::{KeyCensus, KeyDetails, KeyStatus, Viewpoint, find_key};
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Slot, Time};
+use crate::sim::key_census::status::{KeyDetails, KeyStatus};
+use crate::sim::key_census::{KeyCensus, Viewpoint, find_key};
 use crate::timeline::BranchId;
 use std::sync::{Arc, Mutex, PoisonError};
 

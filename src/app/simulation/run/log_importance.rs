@@ -1,9 +1,9 @@
 //! Rates the importance of each log entry. The rating decides where stepping stops and what the timeline marks.
 
-use crate::internal::action::{ActionCategory, ScriptMode, SimAction};
-use crate::internal::event::LogEvent;
-use crate::internal::sim::{EntryExt, EntryKind};
+use crate::action::{ActionCategory, ScriptMode, SimAction};
 use crate::model::Fact;
+use crate::model::event::LogEvent;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::{Entry, Life, WriteOutcome};
 
 /// The importance of a log entry.

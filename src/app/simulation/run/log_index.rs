@@ -5,15 +5,15 @@
 //! index.
 
 use super::log_importance::{Weight, weight};
+use crate::action::{ScriptMode, SimAction};
 use crate::app::simulation::console::terminal::is_manager;
-use crate::internal::action::{ScriptMode, SimAction};
-use crate::internal::event::LogEvent;
-use crate::internal::sim::{EntryExt, EntryKind};
+use crate::model::event::LogEvent;
 use crate::model::fact::ReplicaWhy;
 use crate::model::spec::ContainerIx;
 use crate::model::{Fact, Spec};
 use crate::sim::docker::{ComposeUp, refusal};
 use crate::sim::entry::Cause;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::{Action, ClientId, Entry, Life, Place, What, Who};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -312,8 +312,3 @@ fn killed_inside(exited: &Entry, log: &[Entry]) -> bool {
     let found = log.binary_search_by_key(&because, |entry| entry.id);
     found.is_ok_and(|place| matches!(log[place].what, What::Action(Action::KillProcess(_))))
 }
-
-#[doc(hidden)]
-pub use self::DockerLine as Printed;
-#[doc(hidden)]
-pub use self::DockerOutput as Says;

@@ -10,7 +10,7 @@ pub(crate) mod changes;
 mod design;
 mod diagnosis;
 mod duplicate;
-pub(crate) mod forecast;
+pub mod forecast;
 pub(crate) mod formation;
 pub mod host_access;
 pub(crate) mod hosts;
@@ -27,14 +27,12 @@ pub(crate) mod removed;
 pub mod replay;
 pub(crate) mod seed;
 pub mod story_steps;
-pub(crate) mod view;
+pub mod view;
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::packets::LOUD_GHOST_US;
 pub use slotlab_protocol::view::packets::{GHOST_US, IMPORTANT_GHOST_US};
 
+use crate::action::SimAction;
 use crate::compose::hosts::DeclaredHost;
-use crate::internal::action::SimAction;
 use crate::model::Spec;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Gather;

@@ -68,10 +68,6 @@ impl Run {
     pub fn pending_branch_count(&self) -> usize {
         self.pending_branches.branches.len()
     }
-    #[doc(hidden)]
-    pub fn owes(&self) -> usize {
-        self.pending_branch_count()
-    }
     /// Moves this branch to the front of the restore queue. Returns whether it is still pending.
     pub(crate) fn request_branch(&mut self, branch: Option<BranchId>) -> bool {
         let is_pending = |branch: &BranchId| {

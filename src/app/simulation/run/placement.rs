@@ -248,6 +248,3 @@ fn roles(world: &World, servers: &[ContainerIx]) -> Vec<Role> {
     };
     servers.iter().map(role).collect()
 }
-
-#[doc(hidden)]
-pub use self::ServerPlacement as Seats;

@@ -88,6 +88,3 @@ pub(crate) fn played(recording: Recording) -> Option<Run> {
     let mut replay = Replay::new(recording);
     Some(*(0..MAX_BATCHES).find_map(|_| replay.play().transpose())?.ok()?)
 }
-
-#[doc(hidden)]
-pub use self::MAX_ENTRIES as MOST_ENTRIES;

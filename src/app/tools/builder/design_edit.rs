@@ -1,7 +1,7 @@
 //! Applies drag-and-drop edits to a cluster design: adding, moving, pairing and removing nodes.
 
 use crate::design::{Design, Role};
-use crate::protocol::internal::design::{Item, Target};
+use crate::protocol::view::design::{Item, Target};
 
 /// Returns the design after `item` is dropped on `target`, or `None` if it cannot go there.
 pub(crate) fn dropped(design: &Design, item: Item, target: Target) -> Option<Design> {

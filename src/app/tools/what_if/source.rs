@@ -2,7 +2,7 @@
 
 use crate::app::simulation::run::Run;
 use crate::compose::Files;
-use crate::internal::diagnostic::LoadedProject;
+use crate::compose::diagnostic::LoadedProject;
 use crate::primitives::Millis;
 use crate::sim::World;
 use crate::what_if::outage::project_error;

@@ -1,6 +1,7 @@
 //! Ranks the possible subjects of the card for the displayed moment: running changes first, then the rest, newest
 //! first.
 
+use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::controls::keys::actions;
 use crate::app::simulation::client_side;
@@ -14,11 +15,10 @@ use crate::app::simulation::run::log_importance::Weight;
 use crate::app::simulation::run::log_index::until;
 use crate::app::simulation::run::removed::REMOVAL_DURATION;
 use crate::app::simulation::run::story_steps::Beat;
-use crate::internal::action::SimAction;
-use crate::internal::sim::EntryExt;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
 use crate::primitives::order::Arrange;
+use crate::sim::entry::kind::EntryExt;
 use crate::story::{ChapterKind, Fault, Story, StoryOutcome};
 use std::cmp::Reverse;
 

@@ -3,11 +3,11 @@
 
 use super::{Teacher, set};
 use crate::browser::Browser;
+use slotlab::app::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::model::files::{Upload, zip};
 use slotlab::primitives::{Rng, Seed};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
-use slotlab::session::Msg;
-use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
 
 fn case(names: &[&str]) -> Vec<Upload> {
     let read = |name| std::fs::read(format!("tests/cases/moodle/{name}")).expect("it exists");

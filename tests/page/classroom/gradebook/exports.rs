@@ -4,14 +4,14 @@ use super::downloads::roster_message;
 use super::{Teacher, assigned, digest, file, hand, set};
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
 use slotlab::model::files::Upload;
-use slotlab::protocol::internal::Message;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg, ScoreSource};
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::Msg;
-use slotlab::session::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
-use slotlab::session::page::Dialog;
+use slotlab::protocol::page::Dialog;
 
 /// 2027-01-06 07:00:30 UTC.
 const DOWNLOADED: u64 = 1_799_218_830_000;

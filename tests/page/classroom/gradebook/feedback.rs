@@ -5,16 +5,16 @@ use crate::browser::Browser;
 use crate::classroom::hand_ins::{BACK, does, hand_in, student};
 use crate::view;
 use serde_json::json;
+use slotlab::app::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
 use slotlab::primitives::Slot;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::feedback::{FeedbackReport, FeedbackView};
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab::session::page::Dialog;
 use slotlab::teach::AnswerValue::{Typed, Why};
 use slotlab::teach::{ExerciseAttempt, Handout, Homework, RecordedAnswer};
 use slotlab::timeline::link::{pack, unpack};
@@ -98,7 +98,10 @@ fn wrong_answers_count_each_student_once_and_lead_to_their_part() {
     let row = teacher.feedback().class.expect("hand-ins").wrong_answers.remove(1);
     teacher.send(row.present.expect("a button").msg);
     assert!(teacher.1.class.presented().is_some());
-    assert_eq!(teacher.1.class.lesson().map(|(it, at)| (&*it.id, at.part)), Some(("hashing", 2)));
+    assert_eq!(
+        teacher.1.class.open_lesson().map(|(it, at)| (&*it.id, at.part)),
+        Some(("hashing", 2))
+    );
 }
 
 #[test]
@@ -207,7 +210,7 @@ fn individual_answers_are_grouped_by_question_and_returned_with_the_students_val
     let mut key = String::new();
     for (name, answer) in [("Bob", "20000"), ("Ada", "16384")] {
         let (mut browser, mut session) = student(INDIVIDUAL, name, Lang::En);
-        let text = &session.class.lesson().expect("it is open").0.text;
+        let text = &session.class.open_lesson().expect("it is open").0.text;
         key =
             text.split("$ set ").nth(1).and_then(|it| it.split(' ').next()).expect("a key").into();
         browser.send(&mut session, Msg::Navigate(NavigationMsg::Answer(0, answer.into())));
@@ -301,7 +304,7 @@ fn a_read_across_slots_is_a_mistake_and_different_errors_are_not_one() {
 fn a_wrong_answer_is_listed_with_the_question_that_its_student_got() {
     let (browser, session) = student(&Handout::File(INDIVIDUAL.into()).to_link(), "Ada", Lang::En);
     let asked =
-        session.class.lesson().expect("it is open").0.questions(0).remove(0).text.replace('`', "");
+        session.class.open_lesson().expect("it is open").0.questions(0)[0].text.replace('`', "");
     let mut ada = attempt_of(Teacher(browser, session));
     ada.log.answers.push(RecordedAnswer::new(0, Typed(0, "20000".into())));
     let mut teacher = Teacher::new();

@@ -4,10 +4,10 @@ mod random;
 
 use super::{Teacher, digest, file, set};
 use crate::view;
-use slotlab::protocol::internal::Message;
+use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
-use slotlab::session::Msg;
-use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg};
+use slotlab::protocol::msg::message::Message;
 
 impl Teacher {
     /// Sends a message and waits for the replays, but answers no question.

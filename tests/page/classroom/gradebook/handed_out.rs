@@ -2,14 +2,14 @@
 
 use super::{Teacher, assigned, digest, file, hand};
 use crate::browser::Browser;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::classes::ClassesMsg;
-use slotlab::protocol::internal::presentation::{PresentationMessage, Subject};
+use slotlab::app::classroom::draft::{AuthorMsg, DraftCheck};
+use slotlab::app::classroom::{ClassroomMsg, HandOutMsg};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::Msg;
-use slotlab::session::class::author::{AuthorMsg, DraftCheck};
-use slotlab::session::classroom::{ClassroomMsg, HandOutMsg};
-use slotlab::session::page::Dialog;
+use slotlab::protocol::page::Dialog;
+use slotlab::protocol::view::classes::ClassesMsg;
+use slotlab::protocol::view::presentation::{PresentationMessage, Subject};
 use slotlab::teach::Homework;
 
 fn read(link: &str) -> Homework {

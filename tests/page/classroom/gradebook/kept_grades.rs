@@ -4,12 +4,12 @@
 use super::downloads::roster_message;
 use super::{Teacher, set};
 use crate::view;
+use slotlab::app::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::model::files::Upload;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::submitters_message::SubmittersMessage;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::roster::RosterMsg;
-use slotlab::session::Msg;
-use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab::protocol::msg::submitters::SubmittersMessage;
 
 fn add(teacher: &mut Teacher, path: &str, text: &str) {
     teacher.classroom(ClassroomMsg::Files(Upload::read(path, text.as_bytes())));

@@ -5,12 +5,12 @@ mod upload;
 use super::{Teacher, digest, file, hand, set};
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
 use slotlab::model::files::{Upload, UploadBatch, UploadError, zip};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
 use slotlab::protocol::view::roster::RosterView;
 use slotlab::protocol::workbook;
-use slotlab::session::Msg;
-use slotlab::session::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
 use slotlab::teach::{AnswerLog, ExerciseAttempt, Handout, Homework};
 
 const MOODLE: &str = include_str!("../../rosters/moodle.csv");

@@ -4,15 +4,15 @@
 use super::downloads::{roster_message, uploaded};
 use super::{Teacher, file, hand, set};
 use crate::browser::Browser;
+use slotlab::app::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::model::files::Upload;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::submitters_message::SubmittersMessage;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg, ScoreSource};
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::Msg;
-use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab::session::page::Dialog;
+use slotlab::protocol::msg::submitters::SubmittersMessage;
+use slotlab::protocol::page::Dialog;
 use slotlab::teach::HandIn;
 
 const CLASS: [&str; 4] = [

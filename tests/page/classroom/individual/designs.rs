@@ -2,9 +2,9 @@
 
 use super::Student;
 use crate::classroom::hand_ins::does;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::class::grade::Grading;
-use slotlab::teach::{ExerciseAttempt, Handout, exercise};
+use slotlab::app::classroom::grading::Grading;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::teach::{ExerciseAttempt, Handout, parse_exercise};
 
 const FILE: &str = "xtask/src/measure/design-hand-ins.txt";
 
@@ -41,11 +41,11 @@ fn the_designs_of_the_grading_benchmark_have_their_verdicts() {
     }
     let read = |path| std::fs::read_to_string(path).expect(path);
     let (lesson, hand_ins) = (read("www/lessons/en/challenge-bad-day.md"), read(FILE));
-    let lesson = exercise(&lesson).expect("it parses");
+    let lesson = parse_exercise(&lesson).expect("it parses");
     assert_eq!(hand_ins.lines().count(), DESIGNS.len());
     let all = hand_ins.lines().zip(DESIGNS);
     for (text, (design, survives)) in all.take(if rewrites { DESIGNS.len() } else { 2 }) {
-        let grading = Grading::of_attempt(&lesson, ExerciseAttempt::read(text).expect("a hand-in"));
+        let grading = Grading::of(&lesson, ExerciseAttempt::read(text).expect("a hand-in"));
         let tasks = grading.finish(1_500).expect("it can be played").tasks;
         assert_eq!((tasks[0].is_solved(), tasks[1].is_solved()), (survives, true), "{design}");
     }

@@ -3,14 +3,14 @@
 use super::FILE;
 use slotlab::teach::hand_in::HandInError;
 use slotlab::teach::{
-    AnswerLog, AnswerValue, Evaluated, ExerciseAttempt, ExpectedAnswer, HandIn, RecordedAnswer,
-    exercise, fill, read,
+    AnswerLog, AnswerValue, Evaluated, ExerciseAttempt, ExpectedAnswer, HandIn, Lesson,
+    RecordedAnswer, fill, parse_exercise,
 };
 
 /// The value of `x`, or the error.
 fn x(values: &str) -> String {
     let file = format!("---\ntitle: T\n---\n```values\n{values}\n```\n## ${{x}}\n");
-    read("t", &file).map_or_else(|error| error.to_string(), |it| it.parts[0].title.clone())
+    Lesson::parse("t", &file).map_or_else(|error| error.to_string(), |it| it.parts[0].title.clone())
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn errors_name_their_line_and_reason() {
         ("it? => master_of", "it? master_of", "line 20: expected"),
         ("```values", "## Early\n```values", "line 6: the values block must come before"),
     ] {
-        let error = exercise(&FILE.replace(old, new)).expect_err(new).to_string();
+        let error = parse_exercise(&FILE.replace(old, new)).expect_err(new).to_string();
         assert!(error.starts_with(expected), "{error}");
     }
 }
@@ -60,7 +60,8 @@ fn errors_name_their_line_and_reason() {
 #[test]
 fn values_depend_on_the_name_but_not_on_its_encoding_or_on_the_checks() {
     let task = |file: &str, name: &str| {
-        let lesson = exercise(file).and_then(|it| it.for_student(name, "")).expect("it parses");
+        let lesson =
+            parse_exercise(file).and_then(|it| it.for_student(name, "")).expect("it parses");
         (lesson.parts[1].begin.clone(), lesson.seed_for(name))
     };
     for (one, other) in [
@@ -77,8 +78,8 @@ fn values_depend_on_the_name_but_not_on_its_encoding_or_on_the_checks() {
 
 #[test]
 fn the_digest_has_values_and_answers_but_no_wording() {
-    let digest = |old, new| exercise(&FILE.replace(old, new)).expect("it parses").digest;
-    let original = exercise(FILE).expect("it parses").digest;
+    let digest = |old, new| parse_exercise(&FILE.replace(old, new)).expect("it parses").digest;
+    let original = parse_exercise(FILE).expect("it parses").digest;
     assert_eq!(digest("Which master", "Who"), original);
     for (old, new) in [("99", "98"), ("master_of", "slot"), ("tries: 2", "tries: 1")] {
         assert_ne!(digest(old, new), original);

@@ -3,14 +3,14 @@
 use super::{Student, status};
 use crate::browser::Browser;
 use crate::classroom::hand_ins::stage;
+use slotlab::app::classroom::grading::Grading;
+use slotlab::app::classroom::view::command_line::results::grader;
+use slotlab::app::classroom::view::gradebook::wrong_answers_csv;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::internal::lesson::{grader, parse_exercise};
 use slotlab::model::files::Upload;
-use slotlab::session::class::grade::Grading;
-use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::teach::AnswerValue::Typed;
-use slotlab::teach::{AnswerLog, ExerciseAttempt, HandIn, Handout, RecordedAnswer, exercise};
-use slotlab::view::gradebook::wrong_answers_csv;
+use slotlab::teach::{AnswerLog, ExerciseAttempt, HandIn, Handout, RecordedAnswer, parse_exercise};
 
 fn file(lab: &str, values: &[&str]) -> String {
     let questions =
@@ -71,13 +71,13 @@ fn only_another_node_uses_a_try_and_the_grader_agrees() {
     let id = with_ids(&ada, "<7004>");
     ada.reload();
     assert_eq!(ada.answer(0, &id), "Correct.");
-    let grading = Grading::of_attempt(&exercise(&file).expect("it parses"), ada.hand_in());
+    let grading = Grading::of(&parse_exercise(&file).expect("it parses"), ada.hand_in());
     assert!(grading.finish(5_000).expect("it can be played").is_solved());
 }
 
 /// As an earlier version recorded it, where any text used a try.
 fn recorded(file: &str, name: &str, answers: &[&str]) -> ExerciseAttempt {
-    let lesson = exercise(file).expect("it parses");
+    let lesson = parse_exercise(file).expect("it parses");
     let (seed, exercise) = (lesson.seed_for(name), lesson.digest.clone());
     let mut log = AnswerLog::default();
     log.answers.extend(answers.iter().map(|it| RecordedAnswer::new(0, Typed(0, (*it).into()))));
@@ -94,8 +94,8 @@ fn an_earlier_hand_in_gains_refused_answers_and_loses_none() {
         (&["not 7004", "7004 or 7001"], false),
         (&["10.9.9.9:7001", "10.9.9.9:7002", "10.9.9.9:7004"], false),
     ] {
-        let grading = Grading::of_attempt(
-            &exercise(&file).expect("it parses"),
+        let grading = Grading::of(
+            &parse_exercise(&file).expect("it parses"),
             recorded(&file, "Ada", answers),
         );
         assert_eq!(grading.finish(5_000).expect("it plays").is_solved(), is_solved, "{answers:?}");
@@ -141,7 +141,7 @@ fn wrong_answers_are_grouped_by_the_node_that_they_name() {
 fn slots_can_be_divided_with_brace_ranges() {
     let mut ada = Student::new(&Handout::Known("exercise-slot-ranges".into()).to_link(), "Ada");
     ada.press([ClassMsg::Next]);
-    let lesson = ada.session.class.lesson().expect("it is open").0.text.clone();
+    let lesson = ada.session.class.open_lesson().expect("it is open").0.text.clone();
     let solution = lesson.lines().filter_map(|it| it.strip_prefix("$ ")?.split_once("range "));
     for (command, ends) in solution.take(3) {
         ada.run(&format!("{command} {{{}}}", ends.replace(' ', "..")));

@@ -4,11 +4,11 @@
 use crate::parallel;
 use crate::tab::Tab;
 use serde_json::{Value, json};
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::nodes::NodesMessage;
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::page::Dialog;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::page::Dialog;
+use slotlab::protocol::view::nodes_panel::NodesMessage;
 use slotlab::teach::loose_line;
 
 /// The first object in a tree for which a condition holds.

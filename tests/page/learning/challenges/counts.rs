@@ -1,6 +1,6 @@
 //! The checks that goals and scores are made of. `counts.txt` has lines to play, each followed by a check that holds.
 
-use slotlab::teach::{Expression, loose_line, read};
+use slotlab::teach::{Expression, Lesson, loose_line};
 use slotlab::verify::ExerciseRun;
 
 #[test]
@@ -15,8 +15,8 @@ fn every_route_to_an_effect_is_counted_alike() {
             "---\ntitle: T\n---\n## T\n```begin\nadd-keys user:1..300\n```\n\
              ```check\n{goals}- Never => nodes == 0\n```\n"
         );
-        let mut run =
-            ExerciseRun::open(&read("own", &file).expect(case), "Ada").expect("it starts");
+        let mut run = ExerciseRun::start(&Lesson::parse("own", &file).expect(case), "Ada")
+            .expect("it starts");
         let lines: Vec<_> = lines.lines().chain(["wait 1 s"]).map(loose_line).collect();
         let result = run.play(&lines);
         if result.is_err() || run.unmet() != ["Never"] {
@@ -32,7 +32,7 @@ fn a_malformed_change_of_the_layout_is_reported_with_its_usage() {
         ["move-slots 9-1 to 7002", "move-slots 16384 to 7002", "move-slot-of a", "rebalance 1"]
     {
         let file = format!("---\ntitle: T\n---\n## T\n```begin\n{line}\n```\n");
-        let error = read("own", &file).expect_err(line).to_string();
+        let error = Lesson::parse("own", &file).expect_err(line).to_string();
         assert!(error.starts_with("line 6: usage of"), "{error}");
     }
 }
@@ -56,7 +56,8 @@ fn a_malformed_computed_pattern_is_not_zero() {
         - A => renamed_keys(value(\"p\")) == 0\n\
         - B => added_characters(value(\"p\")) == 0\n\
         - C => paired_keys(\"a\", value(\"p\")) == 0\n```\n";
-    let mut run = ExerciseRun::open(&read("own", file).expect(file), "Ada").expect("it starts");
+    let mut run =
+        ExerciseRun::start(&Lesson::parse("own", file).expect(file), "Ada").expect("it starts");
     assert_eq!(run.play(&["$ set p a:9..1", "wait 1 s"].map(loose_line)), Ok(false));
     assert_eq!(run.unmet(), ["A", "B", "C"]);
     assert_eq!(run.play(&["$ set p a:1..9", "wait 1 s"].map(loose_line)), Ok(true));

@@ -2,15 +2,15 @@
 
 use super::{SHORT, Tab, course, library, steps};
 use crate::view;
+use slotlab::app::classroom::gradebook::Grader;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
 use slotlab::model::files::Upload;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::Dialog;
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::gradebook::Grader;
 use slotlab::teach::{Course, Handout, Homework, LessonLine, Piece, Task};
 
 /// Assigns the course, does `work` in each step as a student, and returns the link and each step's exercise.
@@ -60,7 +60,7 @@ fn hand_in(tab: &mut Tab) -> String {
 
 /// Chooses the first answer, opens every hint and presses every button in the text.
 fn click_through(tab: &mut Tab) {
-    let (lesson, at) = tab.session.class.lesson().expect("a step");
+    let (lesson, at) = tab.session.class.open_lesson().expect("a step");
     let part = lesson.parts[at.part].clone();
     if !matches!(part.task, Task::Exercise(_)) {
         return tab.answer();
@@ -87,7 +87,7 @@ fn clicking_through_the_course_gives_a_low_score() {
 }
 
 fn graded(course: &Course, code: String) -> Grader {
-    let mut grader = Grader::new([&library(Lang::En), course.excerpts()].concat());
+    let mut grader = Grader::of([library(Lang::En), course.excerpts.clone()].concat());
     grader.add(&[Upload { path: String::new(), text: Ok(code), modified: None }]);
     while let Some(job) = grader.next_job() {
         grader.finish_job(job.grade());
@@ -99,22 +99,22 @@ fn graded(course: &Course, code: String) -> Grader {
 fn the_whole_course_is_assigned_and_gets_full_marks() {
     let course = course(Lang::En);
     let grader = graded(&course, hand_in(&mut Tab::at("")));
-    let csv = slotlab::view::gradebook::csv(Lang::En, &grader);
+    let csv = slotlab::app::classroom::view::gradebook::csv(Lang::En, &grader);
     let row = csv.lines().nth(1).expect("Ada's row");
     let scores: Vec<usize> = row.split('"').filter_map(|cell| cell.parse().ok()).collect();
-    let columns = course.excerpts().iter().filter(|it| it.is_exercise()).count();
+    let columns = course.excerpts.iter().filter(|it| it.is_exercise()).count();
     assert_eq!(scores, vec![100; columns + 4 + 1], "with four individual tasks: {csv}");
 }
 
 #[test]
 fn only_the_steps_of_the_course_are_graded() {
-    let course = Course::read(SHORT, &library(Lang::En)).expect("a course");
+    let course = Course::parse(SHORT, &library(Lang::En)).expect("a course");
     let grader = graded(&course, hand_in(&mut Tab::with_course(SHORT)));
     let graded_parts = |excerpt| {
-        let grade = grader.marks(excerpt).0.remove(0).came.expect("a grade");
+        let grade = grader.marks_of(excerpt).0.remove(0).came.expect("a grade");
         assert!(grade.is_solved() && !grade.is_borrowed, "{grade:?}");
         grade.guesses.iter().map(|it| it.part).chain(grade.tasks.iter().map(|it| it.part)).collect()
     };
-    let parts: Vec<Vec<usize>> = course.excerpts().iter().map(graded_parts).collect();
+    let parts: Vec<Vec<usize>> = course.excerpts.iter().map(graded_parts).collect();
     assert_eq!(parts, [vec![1], vec![0], vec![0, 1]]);
 }

@@ -2,10 +2,10 @@
 
 use super::{Tab, steps};
 use crate::view;
+use slotlab::app::labs::editor::FileChange;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::page::ConsoleTab;
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::lab::FileChange;
 use slotlab::teach::LessonLine;
 
 fn commands(step: &str) -> Vec<String> {

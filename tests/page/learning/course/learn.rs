@@ -3,13 +3,13 @@
 use super::{Tab, steps};
 use crate::tab::assert_has;
 use crate::view;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
-use slotlab::internal::page;
-use slotlab::protocol::internal::learn::{LearnLink, LinkState};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
+use slotlab::protocol::view::learn::{LearnLink, LinkState};
 
 fn step(tab: &Tab, chapter: usize, step: usize) -> LearnLink {
     Tab::open(tab.browser.window(), "course").learn().chapters[chapter].steps.remove(step)
@@ -117,7 +117,7 @@ fn practice_is_a_part_of_the_page() {
     let link = tab.learn().chapters[1].lessons.pop().expect("a topic");
     assert_eq!(link.label.to_text(), "Practice: Multiple keys");
     tab.dispatch(link.open);
-    let page = page::view(&tab.session);
+    let page = slotlab::app::view::of(&tab.session);
     assert!(page.drill.is_some() && page.learn.is_some());
 }
 
@@ -140,6 +140,6 @@ fn the_end_keeps_the_design_after_the_tab_is_closed() {
     tab.dispatch(end.main.message.expect("Play with my design"));
     assert!(tab.session.page.dialog.is_none() && tab.session.class.at.is_none());
     tab.browser.wait(&mut tab.session, 2);
-    assert_eq!(page::view(&tab.session).data.totals.served, 300);
+    assert_eq!(slotlab::app::view::of(&tab.session).data.totals.served, 300);
     assert_eq!(tab.session.run.expect("the design runs").servers().len(), 6);
 }

@@ -5,14 +5,14 @@ use super::{Tab, course, library, pairs};
 use crate::browser::{Browser, lessons};
 use crate::labs::released::scores;
 use crate::view;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::teach::bundle;
 
 const COURSE: &str = "# Later\n## One\nsteps: ask.new, ask.migrating, crossslot.hash-tag, hashing.braces\n\
@@ -58,7 +58,7 @@ fn every_part_has_a_name_and_the_current_editions_are_listed() {
         }
     }
     let mut line = String::new();
-    for excerpt in course(Lang::En).excerpts() {
+    for excerpt in &course(Lang::En).excerpts {
         let starts_chapter = excerpt.title.split(['.', ' ']).nth(1) == Some("1");
         let (id, parts) = excerpt.id.split_once("--").expect("an excerpt");
         let edition = Some(editions(id).len()).filter(|it| 1 < *it).map(|it| format!("-v{it}"));
@@ -74,8 +74,8 @@ fn every_part_has_a_name_and_the_current_editions_are_listed() {
 
 #[test]
 fn a_repeated_name_stays_in_the_title() {
-    let lesson =
-        slotlab::teach::read("x", "---\ntitle: T\n---\n## A {#a}\n## B {#a}\n").expect("a lesson");
+    let lesson = slotlab::teach::Lesson::parse("x", "---\ntitle: T\n---\n## A {#a}\n## B {#a}\n")
+        .expect("a lesson");
     assert!(lesson.parts.iter().map(|it| &it.title).eq(["A", "B {#a}"]));
 }
 

@@ -6,17 +6,17 @@ use crate::browser::{Browser, lessons};
 use crate::labs::released::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
 use crate::view;
+use slotlab::app::labs::store::LabStoreMsg;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::ClassroomMsg;
 use slotlab::protocol::msg::lab::FileChange;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{Dialog, NarrationPace};
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::teach::{Handout, Homework, LessonLine, exercise};
+use slotlab::teach::{Handout, Homework, LessonLine, parse_exercise};
 
 pub(super) fn read(name: &str) -> String {
     std::fs::read_to_string(format!("tests/released/c3ae1202/{name}")).expect(name)
@@ -106,7 +106,7 @@ fn the_assignment_has_its_exercises_without_solutions() {
     let set = Homework::read(&read("assignment.txt")).expect("a link").expect("it opens");
     let name = |handout: &Handout| match handout {
         Handout::Known(name) => name.clone(),
-        Handout::File(text) => exercise(text).expect("it opens").digest,
+        Handout::File(text) => parse_exercise(text).expect("it opens").digest,
     };
     assert_eq!((&*set.title, set.withholds_solutions), ("Week 2", true));
     for file in ["own-exercise.md", "own-exercise.txt"] {
@@ -182,15 +182,4 @@ fn the_backup_and_the_progress_file_import_the_same_data() {
     );
     assert_eq!(first_edition(&progress.browser)[..2], [(4, 4), (3, 4)]);
     assert_saved_data(&backup.browser);
-}
-
-#[test]
-fn progress_that_a_program_writes_into_the_session_is_kept() {
-    let mut tab = Tab::at("course");
-    let done =
-        slotlab::session::class::LessonProgress { done: true, date: 1, ..Default::default() };
-    tab.session.class.progress.0.insert("ask".into(), done);
-    tab.send(Msg::Navigate(NavigationMsg::Start(pairs("course=1.2"), NarrationPace::Quick)));
-    assert!(1 < tab.session.class.progress.0.len(), "the visit was recorded");
-    assert!(tab.session.class.progress.of("ask").is_some_and(|it| it.done));
 }

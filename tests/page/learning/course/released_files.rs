@@ -5,13 +5,14 @@ use super::Tab;
 use crate::browser::Browser;
 use crate::labs::released::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
-use slotlab::internal::page;
+use slotlab::app::labs::store::LabStoreMsg;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::app::view;
+use slotlab::backend::session_access;
 use slotlab::model::files::Upload;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::teach::{Handout, exercise};
+use slotlab::teach::{Handout, parse_exercise};
 
 /// The gradebook without the column that tells namesakes apart, which the releases lacked.
 fn without_ids(csv: &str) -> String {
@@ -113,7 +114,7 @@ impl Release {
         let mut tab = self.open(browser.window(), "assignment.txt");
         tab.class(ClassMsg::Accept(student.into()));
         tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(0)));
-        let screen = format!("{:?}", page::view(&tab.session));
+        let screen = format!("{:?}", view::of(&tab.session));
         assert_has(&screen, checksum);
         assert_has(&screen, "1 try left");
 
@@ -173,8 +174,8 @@ fn the_exercise_link_holds_the_exercise_file() {
         let Some(Handout::File(text)) = Handout::read(&release.read("own-exercise.txt")) else {
             panic!("the link holds no file")
         };
-        let [linked, file] =
-            [text, release.read("own-exercise.md")].map(|it| exercise(&it).expect("it opens"));
+        let [linked, file] = [text, release.read("own-exercise.md")]
+            .map(|it| parse_exercise(&it).expect("it opens"));
         assert_eq!((&*linked.title, linked.digest), (release.exercise, file.digest));
     }
 }
@@ -198,7 +199,7 @@ fn the_feedback_has_its_score_and_comment() {
     for release in &RELEASES {
         let mut tab = release.open(Browser::new(), "feedback.txt");
         tab.finish_grading();
-        let report = format!("{:?}", page::view(&tab.session).feedback);
+        let report = format!("{:?}", view::of(&tab.session).feedback);
         for text in release.feedback {
             assert_has(&report, text);
         }

@@ -4,9 +4,9 @@ use super::Tab;
 use crate::browser::Browser;
 use crate::labs::released::with_storage;
 use crate::view;
-use slotlab::protocol::internal::learn::{LearnChapter, LinkState};
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::view::learn::{LearnChapter, LinkState};
 
 /// The outline in a new tab.
 fn outline_of(browser: &Browser) -> Tab {

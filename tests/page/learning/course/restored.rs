@@ -3,14 +3,14 @@
 use super::{Tab, pairs, steps};
 use crate::browser::Browser;
 use crate::view;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::app::simulation::ids::LabId;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::protocol::page::{NarrationPace, Topic};
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab::session::spot::LabId;
 use slotlab::teach::{LessonLine, Piece, Task};
 
 /// A lab and an address.
@@ -116,7 +116,7 @@ impl Tab {
 
     /// Does the open step with interruptions.
     fn answer_interrupted(&mut self, previous: &HistoryEntry) {
-        let (lesson, at) = self.session.class.lesson().expect("a step is open");
+        let (lesson, at) = self.session.class.open_lesson().expect("a step is open");
         let part = lesson.parts[at.part].clone();
         self.class(ClassMsg::Guess(1));
         self.assert_restored(previous, "at the start");
@@ -173,11 +173,9 @@ fn every_step_survives_a_reload_and_back_and_forward() {
         let (expected, entry) = (tab.screen(), tab.entry());
         tab.class(ClassMsg::Next);
         let next = tab.entry();
-        if tab.course().outline.is_none() {
-            tab.pop_state(&entry);
-            tab.assert_screen(&expected, "after Next and Back");
-            tab.pop_state(&next);
-        }
+        tab.pop_state(&entry);
+        tab.assert_screen(&expected, "after Next and Back");
+        tab.pop_state(&next);
     }
     assert!(tab.learn().summary.contains("23 of 23 rules"));
     let mut tab = tab.reloaded();
@@ -192,7 +190,7 @@ fn every_part_of_a_library_lesson_survives_a_reload_and_back_and_forward() {
     let mut tab = Tab::open(Browser { always: [].into(), ..Browser::new() }, "");
     let mut previous = (tab.session.shelf.open().lab.0, String::new());
     tab.send(CourseMsg::Lesson("ask".into(), None));
-    let parts = tab.session.class.lesson().expect("a lesson").0.parts.len();
+    let parts = tab.session.class.open_lesson().expect("a lesson").0.parts.len();
     let mut finished = Vec::new();
     for _ in 0..parts {
         tab.answer_interrupted(&previous);
@@ -259,7 +257,7 @@ fn a_topic_in_the_address_stays_open_when_the_step_is_restored() {
     session.update(Msg::Navigate(NavigationMsg::Start(pairs("topic=hash"), NarrationPace::Quick)));
     tab.browser.send(&mut session, Msg::Frame { elapsed: 0 });
     tab.browser.settle(&mut session);
-    assert!(session.class.lesson().is_some());
+    assert!(session.class.open_lesson().is_some());
     assert_eq!(view::of(&session).navigation.topic, Topic::Hash);
 }
 

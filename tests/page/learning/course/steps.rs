@@ -4,38 +4,37 @@
 use super::{Tab, steps};
 use crate::tab::assert_has;
 use crate::view;
-use slotlab::internal::page;
+use slotlab::app::lessons::view::lesson_panel::TaskView;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::backend::session_access;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::failures::FailuresMessage;
-use slotlab::protocol::internal::keys::KeysMessage;
-use slotlab::protocol::internal::lesson_controls::LessonControlsMessage;
-use slotlab::protocol::internal::lesson_controls::LessonControlsView;
-use slotlab::protocol::internal::lesson_input::LessonInputMessage;
-use slotlab::protocol::internal::nodes::{NodesMessage, Role};
-use slotlab::protocol::internal::pins::PinsMessage;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::StageKind;
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::protocol::view::failures_panel::FailuresMessage;
+use slotlab::protocol::view::keys_panel::KeysMessage;
+use slotlab::protocol::view::lesson_controls::{LessonControlsMessage, LessonControlsView};
+use slotlab::protocol::view::lesson_input::LessonInputMessage;
+use slotlab::protocol::view::nodes_panel::{NodesMessage, Role};
+use slotlab::protocol::view::pins::PinsMessage;
 use slotlab::sim::Action;
 use slotlab::teach::loose_line;
-use slotlab::view::class::TaskView;
 
 impl Tab {
     /// Opens a part in its whole lesson. The course's address of a replaced step leads to its replacement.
     fn at_part(step: &str) -> Tab {
         let (id, name) = step.split_once('.').expect("a lesson and a part");
         let mut tab = Tab::at(&format!("lesson={id}"));
-        let text = tab.session.class.find(id).expect("the lesson").text.clone();
+        let text = tab.session.class.named(id).expect("the lesson").text.clone();
         let earlier =
             text.split("\n## ").skip(1).take_while(|it| !it.contains(&format!("{{#{name}}}")));
         earlier.for_each(|_| tab.class(ClassMsg::Next));
         tab
     }
     pub(super) fn controls(&self) -> LessonControlsView {
-        page::view(&self.session).lesson_controls.expect("a step is open")
+        slotlab::app::view::of(&self.session).lesson_controls.expect("a step is open")
     }
     pub(super) fn run(&mut self, lines: &[&str]) {
         lines.iter().for_each(|line| self.class(ClassMsg::Do(loose_line(line))));
@@ -70,7 +69,7 @@ fn every_step_has_a_rule_and_keeps_its_result() {
     let mut forms = 0;
     for step in steps() {
         let mut tab = Tab::at(&step);
-        forms += usize::from(page::view(&tab.session).lesson_input.is_some());
+        forms += usize::from(slotlab::app::view::of(&tab.session).lesson_input.is_some());
         assert!(tab.controls().summary.is_none() && tab.controls().score.is_none(), "{step}");
         if let Some(TaskView::Work { goals, .. }) = view::of(&tab.session).class.map(|it| it.body) {
             assert!(goals.iter().all(|it| it.miss.is_empty()), "{step}");
@@ -230,7 +229,7 @@ fn a_tour_that_was_left_for_the_course_offers_to_continue_it() {
     tab.idle(2);
     tab.send(CourseMsg::Step(1, 1));
     tab.class(ClassMsg::Leave);
-    let card = page::view(&tab.reopen().session).main_card.expect("a card");
+    let card = slotlab::app::view::of(&tab.reopen().session).main_card.expect("a card");
     let labels: Vec<_> = card.actions.iter().map(|it| it.button.label.as_str()).collect();
     assert!(
         card.is_tour && labels.iter().any(|it| it.starts_with("Continue chapter")),
@@ -242,7 +241,7 @@ fn a_tour_that_was_left_for_the_course_offers_to_continue_it() {
 fn restore_all_starts_the_count_of_failures_again() {
     let mut tab = Tab::at("course=shop-design.break");
     tab.run(&["kill 7004 7005", "wait 10 s"]);
-    let panel = page::view(&tab.session).failures_panel.expect("the panel");
+    let panel = slotlab::app::view::of(&tab.session).failures_panel.expect("the panel");
     tab.dispatch(panel.restore_all.message.expect("Restore all"));
     tab.run(&["wait 10 s", "kill 7001 7004", "wait 20 s"]);
     assert_eq!(tab.phase(), PartPhase::Solved);
@@ -268,7 +267,9 @@ fn only_faults_in_force_count_as_failures() {
 #[test]
 fn the_timeout_field_returns_to_the_value_in_force() {
     let shown = |tab: &Tab| {
-        page::view(&tab.session).lesson_input.map(|it| it.rows[0].fields[0].text.clone())
+        slotlab::app::view::of(&tab.session)
+            .lesson_input
+            .map(|it| it.rows[0].fields[0].text.clone())
     };
     let mut tab = Tab::at("course=shop-failover.timeout");
     tab.kill("7002");
@@ -301,7 +302,7 @@ fn a_replica_that_is_not_elected_despite_a_majority_gets_its_reason() {
 fn the_applications_map_is_drawn_and_follows_a_moved_slot() {
     let mut tab = Tab::at("course=shop-redirects.slot-map");
     let mapped = |tab: &Tab| {
-        let map = page::drawn_client(&tab.session).expect("it runs").1;
+        let map = session_access::drawn_client(&tab.session).expect("it runs").1;
         map.iter()
             .find(|it| (it.first.index()..=it.last.index()).contains(&6299))
             .and_then(|it| it.node)

@@ -3,11 +3,11 @@
 use crate::classroom::hand_ins::student;
 use crate::lessons::does;
 use crate::tab::{Tab, assert_has};
+use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::Shape;
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
 use slotlab::teach::loose_line;
 
 pub(super) const LAPTOP: (f64, f64) = (848.0, 620.0);

@@ -4,11 +4,12 @@ use super::pictures::{LAPTOP, PHONE};
 use crate::lessons::{begin, does};
 use crate::parallel;
 use crate::view;
+use slotlab::app::Session;
+use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::{Shape, Target};
-use slotlab::session::class::ClassMsg;
-use slotlab::session::{Msg, Session};
 use slotlab::teach::{Lesson, Task};
 use std::collections::BTreeMap;
 

@@ -2,20 +2,21 @@
 
 use crate::browser::Browser;
 use crate::parallel;
+use slotlab::app::Session;
+use slotlab::app::lessons::view::lesson_panel::presentation;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::app::view;
+use slotlab::backend::session_access::dispatch;
 use slotlab::i18n::Lang;
-use slotlab::internal::page::{dispatch, view};
-use slotlab::protocol::internal::classes::{ClassesMsg, ClassesView};
-use slotlab::protocol::internal::presentation::{
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab::protocol::msg::message::{Message, Navigation};
+use slotlab::protocol::page::{Dialog, NarrationPace};
+use slotlab::protocol::view::classes::{ClassesMsg, ClassesView};
+use slotlab::protocol::view::presentation::{
     PresentationMessage, PresentationView, SlideContent, Subject, TextSlide, TimerAction, VoteView,
 };
-use slotlab::protocol::internal::{Message, Navigation};
-use slotlab::protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab::protocol::page::NarrationPace;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
 use slotlab::teach::Homework;
-use slotlab::view::class::present;
 
 struct Teacher {
     browser: Browser,
@@ -48,7 +49,7 @@ impl Teacher {
         self.send(Message::Presentation(message));
     }
     fn turn(&mut self, forward: bool) {
-        self.send(present::turn(&self.session, forward).expect("a presentation"));
+        self.send(presentation::turn(&self.session, forward).expect("a presentation"));
         assert_eq!(self.session.class.trouble, None);
     }
     fn until(&mut self, holds: impl Fn(&SlideContent) -> bool) {
@@ -65,7 +66,7 @@ impl Teacher {
         self.control(PresentationMessage::GoTo(slide));
     }
     fn view(&self) -> PresentationView {
-        view(&self.session).presentation.expect("a presentation")
+        view::of(&self.session).presentation.expect("a presentation")
     }
     fn phase(&self) -> PartPhase {
         self.session.class.at.as_ref().expect("a lesson").stage
@@ -80,7 +81,7 @@ impl Teacher {
     }
     /// The slide, and what Next would do.
     fn place(&self) -> (usize, Option<String>) {
-        let page = view(&self.session);
+        let page = view::of(&self.session);
         (
             page.presentation.expect("a presentation").slide,
             page.class.and_then(|it| it.main).map(|it| it.label),
@@ -90,7 +91,7 @@ impl Teacher {
     fn walk(&mut self) -> String {
         let (mut screens, mut unsolved) = (String::new(), None);
         for _ in 0..600 {
-            let page = view(&self.session);
+            let page = view::of(&self.session);
             let (shown, class) =
                 (page.presentation.expect("a presentation"), page.class.expect("a lesson"));
             assert_eq!((page.notice, self.session.page.dialog), (None, None), "{}", class.title);
@@ -158,7 +159,7 @@ fn the_whole_course_is_presented_without_changing_the_teachers_lab_or_progress()
     assert_eq!(teacher.browser.steps.len(), history, "one entry in the browser's history");
     teacher.send(Msg::Class(ClassMsg::Leave));
     teacher.browser.settle(&mut teacher.session);
-    assert_eq!(view(&teacher.session).presentation, None);
+    assert_eq!(view::of(&teacher.session).presentation, None);
     assert_eq!(own(&teacher), before);
 }
 
@@ -175,7 +176,7 @@ fn an_assignment_is_presented_with_its_graded_questions_and_ends_with_its_link()
     ] {
         teacher.send(Msg::Desk(ClassroomMsg::HandOut(msg)));
     }
-    let link = view(&teacher.session).desk.expect("the dialog").link;
+    let link = view::of(&teacher.session).desk.expect("the dialog").link;
     teacher.control(PresentationMessage::Start(Subject::Assignment(0)));
     teacher.turn(true);
     let mut teacher = Teacher::open(teacher.browser);
@@ -226,7 +227,7 @@ fn both_votes_survive_a_reload_a_closed_tab_and_another_language_but_not_a_new_s
     let (shown, expected) =
         (teacher.view(), ["A [12, 0] false", "B [0, 0] false", "C [0, 20] true"]);
     assert_eq!(rows(&teacher), expected);
-    assert_eq!(view(&teacher.session).navigation.query, "?present");
+    assert_eq!(view::of(&teacher.session).navigation.query, "?present");
 
     let mut reopened = Teacher::open(teacher.browser.window());
     reopened.send(Message::Navigate(Navigation::Start(
@@ -313,7 +314,7 @@ fn a_stored_presentation_resumes_unless_its_steps_have_changed() {
         teacher
     };
     let changed = resumed(sample.replace("two-masters", "moved"));
-    assert!(changed.view().slide == 0 && view(&changed.session).notice.is_some());
+    assert!(changed.view().slide == 0 && view::of(&changed.session).notice.is_some());
     assert_eq!(resumed(sample).vote().choices[2].counts, [3, 17]);
 }
 
@@ -323,7 +324,7 @@ fn an_own_class_shows_a_lone_question_hides_a_skipped_answer_and_continues_from_
     teacher.send(Msg::Dialog(Some(Dialog::Desk)));
     let edit = |id: &str, msg| Message::Classes(ClassesMsg::Editor(id.into(), msg));
     teacher.send(edit("class-slots", ExerciseEditorMsg::Copy));
-    let Some(ClassesView::Editor(editor)) = view(&teacher.session).classes else {
+    let Some(ClassesView::Editor(editor)) = view::of(&teacher.session).classes else {
         panic!("no editor")
     };
     let file = "# Mine\n## Talk\nquestion: Why three?\nminutes: 2\n## Vote\nminutes: 5\n\
@@ -341,7 +342,9 @@ fn an_own_class_shows_a_lone_question_hides_a_skipped_answer_and_continues_from_
 
     let continues = |it: &mut Teacher| {
         it.send(Msg::Dialog(Some(Dialog::Desk)));
-        let Some(ClassesView::List(list)) = view(&it.session).classes else { panic!("no cards") };
+        let Some(ClassesView::List(list)) = view::of(&it.session).classes else {
+            panic!("no cards")
+        };
         list.cards[0].buttons.first().filter(|it| it.label == "Continue")?.message.clone()
     };
     let mut teacher = Teacher::open(teacher.browser.window());

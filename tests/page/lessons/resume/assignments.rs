@@ -4,12 +4,12 @@ use super::Frame;
 use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::Dialog;
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::teach::{Handout, Homework, LessonLine, Submission, Task};
 
 const LIMIT: usize = 4095;
@@ -69,7 +69,7 @@ impl Frame {
         self.send(Msg::Nudge(500_000));
     }
     fn solve_part(&mut self) {
-        let (lesson, at) = self.session.class.lesson().expect("it has begun");
+        let (lesson, at) = self.session.class.open_lesson().expect("it has begun");
         let Task::Exercise(task) = lesson.parts[at.part].task.clone() else {
             return self.finish_part();
         };
@@ -190,7 +190,6 @@ fn work_on_anything_else_is_neither_resumed_nor_saved() {
 fn a_single_exercise_is_packaged_without_solutions_and_resumes_released_data() {
     let mut tab = teacher();
     tab.send(Msg::Desk(ClassroomMsg::Take("#exercise=exercise-hash-tags".into())));
-    tab.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Single)));
     let link = view::of(&tab.session).scorm.withheld_link.expect("a link");
     let released = include_str!("../../../released/c3ae1202/scorm-suspend-data.txt");
     for (state, score) in [("", Value::Null), (released, json!(50))] {
@@ -209,7 +208,7 @@ fn the_course_reaches_100_across_browsers_within_the_limit() {
     let mut frame = Frame::launch(&link, LIMIT, "", "");
     for nth in 0..count {
         frame.class([ClassMsg::Assignment(AssignmentMsg::Begin(nth))]);
-        let parts = frame.session.class.lesson().expect("it has begun").0.parts.len();
+        let parts = frame.session.class.open_lesson().expect("it has begun").0.parts.len();
         frame.solve_part();
         while frame.place().0 + 1 < parts {
             frame.class([ClassMsg::Next]);

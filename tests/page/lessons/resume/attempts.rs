@@ -3,8 +3,8 @@
 use super::Frame;
 use crate::learning::course::Tab;
 use serde_json::json;
+use slotlab::app::lessons::ClassMsg;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::session::class::ClassMsg;
 use slotlab::teach::{Handout, Homework};
 use std::collections::BTreeSet;
 

@@ -4,10 +4,10 @@ use super::Frame;
 use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
-use slotlab::protocol::internal::Message;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::session::Msg;
-use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::protocol::msg::message::Message;
 use slotlab::teach::{HandIn, Handout, Homework, Submission};
 
 const TWO_PARTS: &str = r#"---
@@ -54,7 +54,10 @@ fn assignment(has_points: bool) -> String {
 
 impl Frame {
     fn enter(&mut self, text: &str) {
-        slotlab::internal::page::dispatch(&mut self.session, Message::DraftAnswer(0, text.into()));
+        slotlab::backend::session_access::dispatch(
+            &mut self.session,
+            Message::DraftAnswer(0, text.into()),
+        );
         self.send(Msg::Frame { elapsed: 0 });
     }
     fn assignment(&mut self, msg: AssignmentMsg) {

@@ -5,12 +5,13 @@ use crate::browser::{Browser, lessons};
 use crate::view;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::session::article::Article;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::Page;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Page;
 
 const LINK: &str = "#exercise=exercise-hash-tags";
 
@@ -25,7 +26,6 @@ fn open(browser: &mut Browser, request: &Value) -> Frame {
         ..BrowserState::default()
     };
     let mut session = Session::start(&kept, Page::default());
-    session.enable_atomic_writes();
     let mut frame = Frame { session, door: ArticleConnection::default(), told: Vec::new() };
     frame.door.receive(&request.to_string(), &mut frame.session);
     frame.class([ClassMsg::Book(Lang::En, Some(lessons("en")))]);

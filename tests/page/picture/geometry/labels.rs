@@ -1,11 +1,11 @@
 //! The labels of the nodes: none collides, and each stands outside the ring beside its own shard.
 
 use super::{Cluster, TROUBLES, Trouble, draw, faults};
+use slotlab::app::picture::stage::view::drawing::Stage;
+use slotlab::app::picture::stage::view::label_layout::Label;
+use slotlab::app::picture::stage::view::node::Disc;
 use slotlab::i18n::{Lang, word};
 use slotlab::primitives::{Rng, Seed};
-use slotlab::view::disc::Disc;
-use slotlab::view::labels::Label;
-use slotlab::view::stage::Stage;
 
 /// A laptop with and without its console, a phone, and two embeds.
 const SIZES: [(f64, f64); 5] =

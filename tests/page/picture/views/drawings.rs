@@ -1,13 +1,13 @@
 //! Lines, arrows and marks show what happens, and cover no name.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::hashing::HashMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::paste::PasteMsg;
 use slotlab::protocol::page::StageKind;
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::{Diagram, Shape};
-use slotlab::session::Msg;
 use slotlab::sim::Action;
 
 /// Points along a path of straight lines or of one curve, for each of its parts.

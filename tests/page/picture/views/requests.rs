@@ -1,14 +1,14 @@
 //! Tests that the Requests view matches the operation history and the nodes' state, at the playhead and at each hop.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::app::controls::partition_draft::PartitionMsg;
 use slotlab::client::{ApplicationSpec, ClientConfig, WorkloadKind};
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::BuildMsg;
 use slotlab::protocol::msg::requests::{RequestFilter, RequestsMsg};
 use slotlab::protocol::page::{Dialog, StageKind};
 use slotlab::protocol::view::diagram::{SearchList, Shape};
-use slotlab::session::Msg;
-use slotlab::session::partition::PartitionMsg;
 use slotlab::sim::{Action, Place};
 
 /// With reduced motion, so that no hop is selected unless a test does it.

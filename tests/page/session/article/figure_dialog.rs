@@ -2,17 +2,18 @@
 
 use super::{pass, screens};
 use crate::tab::Tab;
-use slotlab::internal::page;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::figure::EmbedFormMessage;
+use slotlab::app::{Session, view};
+use slotlab::backend::session_access;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::embedding::EmbedMsg;
-use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::msg::figure::EmbedFormMessage;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::page::Dialog;
 
 /// The element and the frame's address.
 fn snippets(author: &mut Session) -> [String; 2] {
     author.update(Msg::Dialog(Some(Dialog::Embed)));
-    let ways = page::view(author).embed.expect("the dialog").ways;
+    let ways = view::of(author).embed.expect("the dialog").ways;
     let code = |place: &str| ways.iter().find(|it| it.place == place).expect(place).code.clone();
     [code("HTML"), code("Notion")]
 }
@@ -36,7 +37,7 @@ fn a_run_of_a_built_in_lab_becomes_readable_attributes() {
         assert!(element.contains(expected), "{element}");
         let mut reader = screens::open(&address);
         pass(&mut reader, 100);
-        let description = page::view(&reader).figure.expect("a figure").description;
+        let description = view::of(&reader).figure.expect("a figure").description;
         assert!(element.contains(&format!(r#".svg" alt="{description}""#)), "{element}");
     }
 }
@@ -67,8 +68,11 @@ fn buttons_stay_text_and_a_mistake_in_them_is_named() {
         ("A: GET a; $ ls; redis-cli ping; heal", false),
         (r#""><b>: set a "1""#, false),
     ] {
-        page::dispatch(&mut author, Message::EmbedForm(EmbedFormMessage::Buttons(buttons.into())));
-        assert_eq!(page::view(&author).embed_form.error.is_some(), has_error);
+        session_access::dispatch(
+            &mut author,
+            Message::EmbedForm(EmbedFormMessage::Buttons(buttons.into())),
+        );
+        assert_eq!(view::of(&author).embed_form.error.is_some(), has_error);
     }
     assert!(snippets(&mut author)[0].contains(r#"buttons="&quot;>&lt;b>: set a &quot;1&quot;""#));
 }
@@ -82,7 +86,7 @@ fn the_hashing_topic_offers_the_widget_first() {
         "{element}"
     );
     assert!(address.contains("/hash/?figure=&key=cart%3A42&masters=3"), "{address}");
-    page::dispatch(&mut author, Message::EmbedForm(EmbedFormMessage::Compact(false)));
+    session_access::dispatch(&mut author, Message::EmbedForm(EmbedFormMessage::Compact(false)));
     assert!(snippets(&mut author)[0].contains(r#"topic="hash""#));
 }
 

@@ -5,10 +5,11 @@ use super::{ask, pass};
 use crate::view;
 use serde_json::json;
 use slotlab::api::ArticleConnection;
-use slotlab::internal::page;
-use slotlab::protocol::internal::figure::FigureMessage;
+use slotlab::app::Session;
+use slotlab::backend::session_access;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::figure::FigureMessage;
 use slotlab::protocol::view::packets::Glyph;
-use slotlab::session::{Msg, Session};
 
 const SIZES: [(f64, f64); 3] = [(680.0, 380.0), (388.0, 364.0), (356.0, 364.0)];
 
@@ -19,12 +20,12 @@ fn open_at(options: &str, stage: (f64, f64)) -> Session {
 }
 
 fn count(session: &Session, is_match: impl Fn(&str) -> bool) -> usize {
-    let labels = page::view(session).stage.labels;
+    let labels = slotlab::app::view::of(session).stage.labels;
     labels.iter().flat_map(|it| &it.lines).filter(|it| is_match(&it.text)).count()
 }
 
 fn votes(session: &Session) -> usize {
-    page::view(session).stage.stems.iter().filter(|it| it.hue == "vote-arrow").count()
+    slotlab::app::view::of(session).stage.stems.iter().filter(|it| it.hue == "vote-arrow").count()
 }
 
 #[test]
@@ -104,7 +105,7 @@ fn the_votes_lead_to_the_replica_that_was_promoted_last() {
         resume 7004; wait 20 s";
     let mut session = open(&format!("lab=tutorial-6&script={script}"));
     finish(&mut session);
-    let spoken = page::view(&session).stage.spoken;
+    let spoken = slotlab::app::view::of(&session).stage.spoken;
     assert!(
         spoken.contains("7003 voted for 7004. 7005 voted for 7004."),
         "{spoken} {}",
@@ -130,8 +131,9 @@ fn a_replay_that_was_left_while_it_played_plays_again_and_a_paused_one_keeps_its
 
 #[test]
 fn a_failure_without_keys_has_no_text_in_the_centre() {
-    let has_text =
-        |session: &Session| format!("{:?}", page::view(session).data.ring).contains("hashes");
+    let has_text = |session: &Session| {
+        format!("{:?}", slotlab::app::view::of(session).data.ring).contains("hashes")
+    };
     assert!(has_text(&open("lab=tutorial-6")));
     let mut session = open("lab=tutorial-6&script=kill 7002; wait 15 s&at=replay");
     pass(&mut session, 3000);

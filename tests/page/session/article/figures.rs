@@ -4,10 +4,12 @@ use super::{ask, pass, screens};
 use crate::view;
 use serde_json::json;
 use slotlab::api::{ArticleConnection, ClusterStatus};
-use slotlab::internal::page;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::figure::{FigureMessage, FigureView};
-use slotlab::session::{Msg, Session};
+use slotlab::app::Session;
+use slotlab::backend::session_access;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::figure::FigureMessage;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::view::figure::FigureView;
 
 pub(super) const LOST_WRITE: &str = "lab=tutorial-6&pin=order:pen&script=set order:pen unpaid&task=Press them.&buttons=\
     Cut off 7001: cut-off 7001 | Pay: set order:pen paid | Heal: wait 15 s; heal; wait 5 s | Read: get order:pen";
@@ -26,7 +28,7 @@ pub(crate) fn open(options: &str) -> Session {
 }
 
 pub(super) fn figure(session: &Session) -> FigureView {
-    page::view(session).figure.expect("a figure")
+    slotlab::app::view::of(session).figure.expect("a figure")
 }
 
 pub(super) fn caption(session: &Session) -> String {
@@ -35,7 +37,7 @@ pub(super) fn caption(session: &Session) -> String {
 }
 
 pub(super) fn send(session: &mut Session, message: FigureMessage) {
-    page::dispatch(session, Message::Figure(message));
+    session_access::dispatch(session, Message::Figure(message));
 }
 
 /// Plays until the figure pauses, and returns the wall time in milliseconds.
@@ -66,13 +68,13 @@ fn every_view_is_a_figure_without_the_playgrounds_controls_and_time_stands() {
         let mut session = open(&format!("lab=three-hosts&keys=user:1..300&view={view}&task=Look."));
         let before = state(&session);
         pass(&mut session, 3000);
-        let shown = page::view(&session);
+        let shown = slotlab::app::view::of(&session);
         assert_eq!((state(&session), caption(&session)), (before, "Look.".into()), "{view}");
         assert_eq!(shown.diagram.is_some(), view != "ring");
         assert!(shown.screen.is_figure && !shown.screen.has_bar() && shown.keymap.0.is_empty());
         assert!(figure(&session).description.contains("There are 300 keys."));
     }
-    assert!(page::view(&screens::open("?embed&lab=three-hosts")).figure.is_none());
+    assert!(slotlab::app::view::of(&screens::open("?embed&lab=three-hosts")).figure.is_none());
 }
 
 #[test]
@@ -105,7 +107,7 @@ fn only_a_figure_that_sends_commands_draws_a_client() {
         ("traffic=even", true),
     ] {
         assert_eq!(
-            !page::view(&open(options)).stage.client.name.is_empty(),
+            !slotlab::app::view::of(&open(options)).stage.client.name.is_empty(),
             has_client,
             "{options}"
         );
@@ -176,7 +178,8 @@ fn a_replay_does_not_deny_its_failover_when_other_masters_become_reachable() {
 #[test]
 fn a_figure_without_keys_counts_slots() {
     for (options, expected) in [("", "5,462 slots"), ("&script=set user:1 Ada", "1 key")] {
-        let labels = page::view(&open(&format!("lab=tutorial-6{options}"))).stage.labels;
+        let labels =
+            slotlab::app::view::of(&open(&format!("lab=tutorial-6{options}"))).stage.labels;
         assert!(labels.iter().flat_map(|it| &it.lines).any(|it| it.text == expected), "{options}");
     }
 }
@@ -184,7 +187,7 @@ fn a_figure_without_keys_counts_slots() {
 #[test]
 fn a_figure_of_a_request_with_few_keys_has_no_other_numbers() {
     let texts = |options: &str| -> Vec<String> {
-        let labels = page::view(&open(options)).stage.labels;
+        let labels = slotlab::app::view::of(&open(options)).stage.labels;
         labels.into_iter().flat_map(|it| it.lines).map(|it| it.text).collect()
     };
     let mut few = texts("lab=tutorial-6&script=set user:1 Ada");
@@ -285,7 +288,7 @@ fn a_button_removes_a_node_that_cannot_be_reached_unless_it_still_owns_slots() {
         let buttons = format!("Remove: remove {node}; wait 5 s");
         let mut session = open(&format!("lab=tutorial-6&script={fault}&buttons={buttons}"));
         let said = press(&mut session, 0);
-        assert_eq!(page::view(&session).stage.discs.len(), nodes, "{fault}: {said}");
+        assert_eq!(slotlab::app::view::of(&session).stage.discs.len(), nodes, "{fault}: {said}");
         assert_eq!(figure(&session).caption.is_error, nodes == 6, "{fault}: {said}");
     }
 }
@@ -308,7 +311,7 @@ fn labels_end_at_a_colon_and_a_bar_may_belong_to_a_script() {
         ("?embed&buttons=Kill: kill 7001", "needs the option"),
         ("?embed&figure&topic=hash", "cannot have"),
     ] {
-        let notice = page::view(&screens::open(options)).notice.unwrap_or_default();
+        let notice = slotlab::app::view::of(&screens::open(options)).notice.unwrap_or_default();
         assert!(notice.contains(error), "{options}: {notice}");
     }
 }
@@ -320,9 +323,9 @@ fn a_replay_takes_about_as_long_as_the_exported_animation_and_can_be_scrubbed() 
     assert!(is_up(&session) && figure(&session).description.ends_with("300 keys."));
     let (played, end) = (finish(&mut session), state(&session));
     assert!(caption(&session).contains("7005"), "{}", caption(&session));
-    let look = slotlab::view::reel::PictureOptions { moves: true, ..Default::default() };
-    let (reel, _) =
-        page::reel(&session.recording().expect("a run").to_json(), look).expect("it opens");
+    let look = slotlab::protocol::view::reel::PictureOptions { moves: true, ..Default::default() };
+    let (reel, _) = session_access::reel(&session.recording().expect("a run").to_json(), look)
+        .expect("it opens");
     let exported: u64 = reel.shots.iter().map(|it| it.lasts).sum();
     assert!((exported * 2 / 3..exported * 4 / 3).contains(&played), "{played} and {exported} ms");
 
@@ -383,7 +386,10 @@ fn a_semicolon_inside_a_quoted_argument_does_not_split_a_script() {
     ] {
         let mut session = open(&format!("script={script}&buttons=Read: get a"));
         press(&mut session, 0);
-        assert_eq!(slotlab::view::console::so_far(&session).pop().as_deref(), Some(value));
+        assert_eq!(
+            slotlab::app::simulation::console::view::so_far(&session).pop().as_deref(),
+            Some(value)
+        );
     }
 }
 
@@ -394,7 +400,7 @@ fn a_pinned_key_shows_its_value_at_every_press_and_its_setup_is_not_drawn() {
         session.update(Msg::Resized { window: (width, 480.0), stage: (width, stage), track: 0.0 });
         let values = ["unpaid", "unpaid", "paid on 7001 only", "unpaid “paid” was lost"];
         for (index, value) in values.into_iter().enumerate() {
-            let view = page::view(&session);
+            let view = slotlab::app::view::of(&session);
             let label = view.stage.labels.iter().find(|it| it.lines[0].text == "order:pen");
             let lines: Vec<_> =
                 label.expect("a label").lines.iter().map(|it| &it.text[..]).collect();
@@ -410,7 +416,7 @@ fn three_pinned_keys_show_their_values_on_a_phone() {
     let script = "set {u}:a one; set {u}:b two; set c three";
     let mut session = open(&format!("pin={{u}}:a {{u}}:b c&script={script}&buttons=Read: get c"));
     session.update(Msg::Resized { window: (356.0, 480.0), stage: (356.0, 364.0), track: 0.0 });
-    let labels = page::view(&session).stage.labels;
+    let labels = slotlab::app::view::of(&session).stage.labels;
     for value in ["one", "two", "three"] {
         assert!(labels.iter().flat_map(|it| &it.lines).any(|it| it.text == value), "{value}");
     }

@@ -2,14 +2,15 @@
 
 use super::pass;
 use super::screens::open;
-use slotlab::internal::page;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::ControlTab::{Failures, Keys, Nodes};
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab, PanelPlacement, Section};
-use slotlab::session::{Msg, Session};
+use slotlab::app::{Session, view};
+use slotlab::backend::session_access;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::view::bar::ControlTab::{Failures, Keys, Nodes};
+use slotlab::protocol::view::bar::{BarMessage, ControlTab, PanelPlacement, Section};
 
 fn press(session: &mut Session, tab: ControlTab) {
-    page::dispatch(session, Message::Bar(BarMessage::Open(tab)));
+    session_access::dispatch(session, Message::Bar(BarMessage::Open(tab)));
 }
 
 #[test]
@@ -21,7 +22,7 @@ fn an_author_limits_the_tabs_and_the_first_one_opens() {
         ("controls=bar,time", &[], None, true),
         ("controls=none&tabs=keys", &[], None, false),
     ] {
-        let view = page::view(&open(&format!("?embed&{options}")));
+        let view = view::of(&open(&format!("?embed&{options}")));
         assert_eq!(view.screen.tabs.iter().collect::<Vec<_>>(), tabs, "{options}");
         assert_eq!(
             (view.bar.open, view.main_card.is_some_and(|it| it.is_tour)),
@@ -34,7 +35,7 @@ fn an_author_limits_the_tabs_and_the_first_one_opens() {
 #[test]
 fn without_the_keys_tab_only_the_author_pins_keys() {
     for options in ["tabs=failures", "controls=none"] {
-        let view = page::view(&open(&format!("?embed&pin=order:pen&{options}")));
+        let view = view::of(&open(&format!("?embed&pin=order:pen&{options}")));
         assert_eq!(view.pins.expect("a strip").keys[0].name, "order:pen", "{options}");
         assert!(!view.screen.sections.has(Section::FindKey), "{options}");
     }
@@ -42,7 +43,7 @@ fn without_the_keys_tab_only_the_author_pins_keys() {
 
 #[test]
 fn an_unknown_tab_is_named() {
-    let notice = page::view(&open("?embed&tabs=keys,faults")).notice.expect("a notice");
+    let notice = view::of(&open("?embed&tabs=keys,faults")).notice.expect("a notice");
     assert!(notice.contains("“faults”"), "{notice}");
 }
 
@@ -51,7 +52,7 @@ fn a_tab_that_is_left_out_stays_closed_and_an_outage_is_still_diagnosed() {
     let mut session = open("?embed&tabs=keys&script=kill 7001; kill 7002; wait 30 s");
     press(&mut session, Failures);
     pass(&mut session, 100);
-    let view = page::view(&session);
+    let view = view::of(&session);
     assert_eq!(view.bar.open, Some(Keys));
     assert!(!view.screen.sections.has(Section::FailNode));
     assert!(view.diagnosis.is_some_and(|it| it.card.is_some()));
@@ -59,7 +60,7 @@ fn a_tab_that_is_left_out_stays_closed_and_an_outage_is_still_diagnosed() {
 
 #[test]
 fn without_room_or_text_a_tab_opens_and_closes_its_panel_over_the_picture() {
-    use PanelPlacement::{Collapsed, Column, Overlay};
+    use slotlab::protocol::view::bar::PanelPlacement::{Collapsed, Column, Overlay};
     for (address, window, expected) in [
         ("?embed", (360.0, 300.0), [Collapsed, Overlay, Overlay, Collapsed]),
         ("?embed&view=ring", (720.0, 480.0), [Collapsed, Overlay, Overlay, Collapsed]),
@@ -69,7 +70,7 @@ fn without_room_or_text_a_tab_opens_and_closes_its_panel_over_the_picture() {
         let mut session = open(address);
         session.update(Msg::Resized { window, stage: (360.0, 200.0), track: 100.0 });
         let found = [Keys, Nodes, Nodes, Keys].map(|tab| {
-            let placement = page::view(&session).bar.placement;
+            let placement = view::of(&session).bar.placement;
             press(&mut session, tab);
             placement
         });

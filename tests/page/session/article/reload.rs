@@ -4,15 +4,17 @@ use crate::browser::lessons;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
+use slotlab::app::Session;
+use slotlab::app::effects::BrowserState;
+use slotlab::app::lessons::{ClassMsg, PartPhase};
+use slotlab::backend::{Backend, Gauges};
 use slotlab::i18n::Lang;
-use slotlab::internal::page::{Backend, Gauges};
-use slotlab::protocol::internal::{EmbedWork, Message, Navigation, Request};
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::{Message, Navigation, Request};
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::article::Article;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::effect::BrowserState;
-use slotlab::session::page::{NarrationPace, Page};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::page::{NarrationPace, Page};
+use slotlab::protocol::update::EmbedWork;
 
 /// An embed's backend, and what its page has last heard.
 pub(super) struct Frame {

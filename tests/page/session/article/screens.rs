@@ -7,18 +7,18 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use slotlab::api::ArticleConnection;
+use slotlab::app::Session;
+use slotlab::app::effects::{BrowserState, Effect};
+use slotlab::app::labs::sharing::embed_options::EmbedMsg;
+use slotlab::backend::session_access;
 use slotlab::compose::labs;
 use slotlab::i18n::Lang;
-use slotlab::internal::page;
-use slotlab::protocol::internal::links::{options, split_fragment};
+use slotlab::protocol::article::Article;
+use slotlab::protocol::links::{options, split_fragment};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
-use slotlab::protocol::page::{NarrationPace, Topic};
-use slotlab::session::article::Article;
-use slotlab::session::effect::{BrowserState, Effect};
-use slotlab::session::embedding::EmbedMsg;
-use slotlab::session::page::{Dialog, Page};
-use slotlab::session::{Msg, Session};
+use slotlab::protocol::page::{Dialog, NarrationPace, Page, Topic};
 use slotlab::timeline::link::unpack;
 
 const OUTPUT: &str = "$ redis-cli -a hunter2 --cluster create 10.9.0.1:6379
@@ -72,10 +72,10 @@ fn the_embed_dialog_limits_the_tabs_and_keeps_the_last() {
     super::choose_playground(&mut author);
     author.update(Msg::Dialog(Some(Dialog::Embed)));
     for index in [0, 1] {
-        let message = page::view(&author).embed_tabs[index].message.clone();
-        page::dispatch(&mut author, message.expect("it can be left out"));
+        let message = slotlab::app::view::of(&author).embed_tabs[index].message.clone();
+        session_access::dispatch(&mut author, message.expect("it can be left out"));
     }
-    let last = page::view(&author).embed_tabs.pop().expect("there are three");
+    let last = slotlab::app::view::of(&author).embed_tabs.pop().expect("there are three");
     assert!(last.is_on && last.message.is_none() && !last.reason.is_empty(), "{last:?}");
     let (address, element) = snippets(&mut author);
     assert!(
@@ -126,7 +126,7 @@ fn a_snippet_opens_the_topic_the_view_and_the_key() {
     ] {
         let reader = open(&snippets(&mut open(query)).0);
         assert_eq!(view::of(&reader).navigation.query, query);
-        assert_eq!(slotlab::view::notice(&reader), None);
+        assert_eq!(slotlab::app::view::notice(&reader), None);
         assert!(reader.article.is_some_and(|article| !article.ring_alone), "{query}");
     }
 }
@@ -142,7 +142,7 @@ fn a_snippet_has_all_compared_keys_and_the_selected_one() {
     assert_eq!(view::of(&reader).hashing, view::of(&author).hashing);
     for bad in ["%22a", "1%202%203%204%205%206"] {
         assert!(
-            slotlab::view::notice(&open(&format!("?topic=hash&keys={bad}"))).is_some(),
+            slotlab::app::view::notice(&open(&format!("?topic=hash&keys={bad}"))).is_some(),
             "{bad}"
         );
     }
@@ -208,7 +208,7 @@ fn an_unknown_step_or_create_is_reported() {
     for (option, says) in
         [("step=afinity", "affinity"), ("create=1.AAAA", "Share"), ("create=lab,-1", "Share")]
     {
-        let notice = slotlab::view::notice(&open(&format!("?embed&topic=build&{option}")));
+        let notice = slotlab::app::view::notice(&open(&format!("?embed&topic=build&{option}")));
         assert!(notice.as_ref().is_some_and(|it| it.contains(says)), "{option}: {notice:?}");
     }
 }
@@ -256,9 +256,11 @@ fn only_a_snippet_of_the_ring_waits_behind_a_picture_of_the_ring() {
 fn a_bad_seed_or_server_is_reported_with_src_too() {
     let files = labs::find("three-masters").expect("a built-in lab").files_in(Lang::En);
     for option in ["seed=x", "server=redis:9"] {
-        let notice = slotlab::view::notice(&load(&format!("?embed&src&{option}"), files.iter()));
+        let notice =
+            slotlab::app::view::notice(&load(&format!("?embed&src&{option}"), files.iter()));
         assert!(
-            notice.is_some() && notice == slotlab::view::notice(&open(&format!("?embed&{option}"))),
+            notice.is_some()
+                && notice == slotlab::app::view::notice(&open(&format!("?embed&{option}"))),
             "{option}"
         );
     }

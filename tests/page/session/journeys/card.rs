@@ -5,8 +5,8 @@ use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
 use crate::tab::Tab;
 use slotlab::primitives::Reply;
-use slotlab::protocol::internal::card::{Card, CardKind};
-use slotlab::session::Msg;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::view::card::{Card, CardKind};
 
 pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
     let Some(card) = tab.view().main_card else { return };

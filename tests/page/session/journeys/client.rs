@@ -6,12 +6,12 @@ use super::key_probe::FoundKeys;
 use super::probe::{ALL_SLOTS, Cluster, key_in, slot_of};
 use crate::tab::Tab;
 use crate::view::View;
-use slotlab::internal::page::drawn_client;
+use slotlab::app::simulation::run::Run;
+use slotlab::backend::session_access::drawn_client;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Reply;
-use slotlab::protocol::internal::data::{DrawnHop, KeyMark};
+use slotlab::protocol::view::data::{DrawnHop, KeyMark};
 use slotlab::protocol::view::disc::Disc;
-use slotlab::session::run::Run;
 use slotlab::sim::World;
 use std::collections::BTreeSet;
 

@@ -2,13 +2,13 @@
 
 use crate::tab::Tab;
 use slotlab::model::spec::ContainerIx;
-use slotlab::session::Msg;
+use slotlab::protocol::msg::Msg;
 use slotlab::sim::Action;
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::failures::{FailuresMessage, FaultKind};
-use slotlab_protocol::internal::keys::{KeysMessage, TrafficMode};
-use slotlab_protocol::internal::nodes::{NodesMessage, Role};
-use slotlab_protocol::internal::pins::PinsMessage;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::failures_panel::{FailuresMessage, FaultKind};
+use slotlab_protocol::view::keys_panel::{KeysMessage, TrafficMode};
+use slotlab_protocol::view::nodes_panel::{NodesMessage, Role};
+use slotlab_protocol::view::pins::PinsMessage;
 
 /// The name of a key with a deadline is this and the deadline in Unix ms.
 pub(super) const EXPIRING_PREFIX: &str = "until:";

@@ -3,10 +3,10 @@
 use super::findings::{Findings, number_before};
 use super::writes::{Write, count};
 use crate::view::View;
+use slotlab::app::simulation::run::Run;
 use slotlab::primitives::Slot;
 use slotlab::protocol::view::story_card::StoryCard;
 use slotlab::protocol::view::writes::WriteResult;
-use slotlab::session::run::Run;
 use slotlab::sim::{Action, What};
 
 /// The timeline merges the marks of writes that are closer than this, and shows the worst.

@@ -9,9 +9,9 @@ use super::{card, client, counts, screen, status};
 use crate::tab::Tab;
 use crate::view;
 use crate::view::View;
+use slotlab::app::simulation::narration::current_story::NarrationItem;
 use slotlab::protocol::page::ConsoleTab;
 use slotlab::protocol::view::story_card::StoryCard;
-use slotlab::session::card::NarrationItem;
 use slotlab::sim::World;
 
 /// More than any failover has.

@@ -5,11 +5,12 @@ use super::findings::Findings;
 use super::key_probe::{FoundKeys, text};
 use super::probe::{Cluster, slot_of};
 use super::step::Step;
-use slotlab::internal::key_census::{KeyCensus, KeyState};
+use slotlab::app::simulation::run::Run;
 use slotlab::primitives::{Slot, Time};
-use slotlab::session::run::Run;
 use slotlab::sim::World;
-use slotlab_protocol::internal::data::{DataRing, DataView, KeyMark, KeyScale, KeyTotals};
+use slotlab::sim::key_census::KeyCensus;
+use slotlab::sim::key_census::status::KeyState;
+use slotlab_protocol::view::data::{DataRing, DataView, KeyMark, KeyScale, KeyTotals};
 use std::collections::{BTreeMap, BTreeSet};
 
 type States = BTreeMap<String, KeyState>;

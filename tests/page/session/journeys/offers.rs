@@ -2,9 +2,9 @@
 
 use crate::view::View;
 use serde_json::{Value, from_value, json};
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::figure::FigureMessage;
-use slotlab::session::Msg;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::figure::FigureMessage;
+use slotlab::protocol::msg::message::Message;
 
 pub(super) struct Offer {
     pub(super) label: String,

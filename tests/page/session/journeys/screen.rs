@@ -7,12 +7,12 @@ use super::step::Step;
 use crate::session::article::screens;
 use crate::tab::Tab;
 use crate::view::View;
-use slotlab::internal::page::drawn_client;
-use slotlab::protocol::internal::card::CardKind;
+use slotlab::app::simulation::run::Run;
+use slotlab::backend::session_access::drawn_client;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::page::Dialog;
+use slotlab::protocol::view::card::CardKind;
 use slotlab::protocol::view::diagram::Shape;
-use slotlab::session::Msg;
-use slotlab::session::page::Dialog;
-use slotlab::session::run::Run;
 use slotlab::sim::{Place, World};
 use std::collections::BTreeSet;
 

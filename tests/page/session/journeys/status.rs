@@ -3,10 +3,10 @@
 use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
 use crate::view::View;
+use slotlab::app::simulation::run::Run;
 use slotlab::model::Fact;
 use slotlab::protocol::view::disc::Disc;
 use slotlab::protocol::view::marks::DisruptionKind;
-use slotlab::session::run::Run;
 use slotlab::sim::{ContainerState, Entry, Verdict, Who};
 
 pub(super) fn check(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {

@@ -5,20 +5,20 @@ use super::offers;
 use crate::session::article::figures;
 use crate::tab::Tab;
 use crate::view;
-use slotlab::internal::page;
+use slotlab::app::lessons::ClassMsg;
+use slotlab::backend::session_access;
 use slotlab::model::action::ClockChange;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
-use slotlab::protocol::internal::card::CardKind;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use slotlab::protocol::msg::builder::{BuildMsg, LayoutField};
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::partition::{CutDirection, PartitionEffect, PartitionMsg};
+use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::page::{NarrationPace, Topic};
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
+use slotlab::protocol::view::card::CardKind;
 use slotlab::sim::Action;
 
 const FRAME_MS: u64 = 100;
@@ -216,7 +216,7 @@ fn press(tab: &mut Tab, label: &str, times: usize) {
         tab.browser.settle(&mut tab.session);
         tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 / 2 });
     }
-    page::skip_to_end(&mut tab.session);
+    session_access::skip_to_end(&mut tab.session);
     (0..10).for_each(|_| tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 }));
     tab.browser.settle(&mut tab.session);
 }

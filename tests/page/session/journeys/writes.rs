@@ -4,9 +4,9 @@
 //! after an error reply or without a connection, and unanswered if it was sent and no reply came.
 
 use super::probe::{Cluster, slot_of};
+use slotlab::app::simulation::run::Run;
 use slotlab::primitives::{Reply, Time};
 use slotlab::protocol::view::writes::WriteResult;
-use slotlab::session::run::Run;
 use slotlab::sim::{Action, Entry, What, Who, WriteOutcome};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;

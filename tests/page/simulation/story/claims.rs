@@ -2,10 +2,11 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab::backend::session_access::open_summary;
 use slotlab::i18n::Lang;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::partition::{PartitionMsg, Scope};
 use slotlab::protocol::page::StageKind;
-use slotlab::session::Msg;
 use slotlab::sim::Action;
 use slotlab::story::ChapterKind;
 use slotlab::story::tell::Teller;
@@ -39,9 +40,9 @@ fn why(tab: &mut Tab, story: usize, label: &str) -> String {
         let rows = view::figures(&tab.session).rows;
         rows.into_iter().find(|row| row.label.contains(label)).expect(label)
     };
-    tab.send(Msg::Card(story));
+    open_summary(&mut tab.session, story);
     tab.send(Msg::Seek(row(tab).at.expect("a moment")));
-    tab.send(Msg::Card(story));
+    open_summary(&mut tab.session, story);
     row(tab).why
 }
 

@@ -2,12 +2,13 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::internal::page;
-use slotlab::protocol::internal::card::CardKind;
+use slotlab::app::view::summary_card::StoryCard;
+use slotlab::backend::session_access;
+use slotlab::backend::session_access::open_summary;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::page::Topic;
-use slotlab::session::Msg;
+use slotlab::protocol::view::card::CardKind;
 use slotlab::sim::Action;
-use slotlab::view::story_card::StoryCard;
 
 fn without_majority(seconds: u64) -> Tab {
     let mut tab = Tab::new();
@@ -18,14 +19,14 @@ fn without_majority(seconds: u64) -> Tab {
 }
 
 fn summary(tab: &mut Tab, story: usize) -> StoryCard {
-    tab.send(Msg::Card(story));
+    open_summary(&mut tab.session, story);
     view::summary(&tab.session).expect("a summary")
 }
 
 #[test]
 fn a_restart_that_would_leave_the_cluster_down_is_not_offered() {
     let mut tab = without_majority(75);
-    page::try_remedies(&mut tab.session);
+    session_access::try_remedies(&mut tab.session);
     let card = summary(&mut tab, 0);
     assert_has(&card.stuck, "Still down since");
     assert_has(&card.plain, "data is too old");

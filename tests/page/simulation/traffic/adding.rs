@@ -1,12 +1,14 @@
 //! Writing a key set through the cluster.
 
 use super::{Lab, add, sizes};
-use slotlab::internal::key_workload::{AddKeys, AddState, FailureCause};
-use slotlab::internal::sim::lacks_writes;
+use slotlab::client::machine::pipeline::FailureCause;
 use slotlab::model::{Config, ContainerIx};
 use slotlab::primitives::{Millis, Reply};
 use slotlab::sim::Action;
+use slotlab::sim::access::lacks_writes;
 use slotlab::timeline::Timeline;
+use slotlab::workload::keys::adding::AddState;
+use slotlab::workload::keys::spec::AddKeys;
 
 #[test]
 fn keys_arrive_over_half_a_second_and_leave_existing_ones_alone() {

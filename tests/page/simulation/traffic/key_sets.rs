@@ -1,6 +1,6 @@
 //! Reading names, patterns and pasted lists.
 
-use slotlab::internal::key_set::{KeySet, KeySetError, KeySetErrorKind as Kind};
+use slotlab::key_set::{KeySet, KeySetError, KeySetErrorKind as Kind};
 
 fn keys(text: &str) -> String {
     let keys: Vec<_> = KeySet::parse(text).expect(text).iter().collect();

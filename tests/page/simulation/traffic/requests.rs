@@ -1,10 +1,10 @@
 //! Tests which nodes the generated traffic reaches, and that it changes no data.
 
 use super::{Lab, traffic};
-use slotlab::internal::traffic::request_counts;
 use slotlab::model::ContainerIx;
 use slotlab::primitives::Reply;
 use slotlab::sim::Action;
+use slotlab::sim::client::application::traffic::request_counts;
 
 /// The percentages of the six nodes, and then that of the failures.
 #[track_caller]

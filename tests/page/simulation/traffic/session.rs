@@ -5,13 +5,15 @@ use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
 use slotlab::export;
 use slotlab::i18n::Lang;
-use slotlab::internal::key_set::KeySet;
-use slotlab::internal::key_workload::{AddKeys, shell_line};
-use slotlab::internal::traffic::{add_progress, request_counts};
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::keys::KeysMessage;
-use slotlab::session::Msg;
+use slotlab::key_set::KeySet;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::view::keys_panel::KeysMessage;
+use slotlab::sim::client::application::keys::add_progress;
+use slotlab::sim::client::application::traffic::request_counts;
 use slotlab::timeline::Recording;
+use slotlab::workload::keys::adding::shell_line;
+use slotlab::workload::keys::spec::AddKeys;
 
 fn written(tab: &mut Tab, text: &str) -> u32 {
     tab.dispatch(Message::Keys(KeysMessage::AddPattern(text.into())));

@@ -6,13 +6,13 @@ use crate::view;
 use slotlab::compose::Files;
 use slotlab::export;
 use slotlab::i18n::Lang;
-use slotlab::internal::fault::{FAULTS, FaultKind};
+use slotlab::model::fault::{FAULTS, FaultKind};
 use slotlab::primitives::Millis;
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::button::Button;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::view::button::Button;
 use slotlab::script::{ScriptRequest, live};
-use slotlab::session::Msg;
 use slotlab::sim::Action;
 use slotlab::what_if::{Analysis, Cluster, Error, Report, Search, Verdict};
 

@@ -3,11 +3,11 @@
 use super::{cases, column, follow, open, press, report, send, text_area, three_zones, type_in};
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
+use slotlab::app::labs::sharing::view::share_dialog;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
-use slotlab::session::Msg;
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;
-use slotlab::view::share;
 
 fn reloaded(tab: Tab) -> Tab {
     let query = tab.view().navigation.query;
@@ -48,7 +48,7 @@ fn an_assumed_password_is_in_no_link_and_survives_a_reload() {
     assert_eq!(text_area(&tab, "conf").value, conf);
     assert_has(&cases(&mut tab).settings, "requirepass ***");
     send(&mut tab, WhatIfMsg::Share);
-    let link = share::share(&tab.session).and_then(|share| share.link).expect("a link");
+    let link = share_dialog::share(&tab.session).and_then(|share| share.link).expect("a link");
     assert!(link.contains("requirepass%20password-1") && !link.contains("hunter2"), "{link}");
 
     let compared = open("&tool=compare&vary=other&directive=masterauth&values=hunter2,other");
@@ -69,7 +69,7 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
         send(&mut tab, WhatIfMsg::Choose("conf".into(), conf.into()));
         let title = cases(&mut tab).title;
         tab.session.update(Msg::WhatIf(WhatIfMsg::Share));
-        let link = share::share(&tab.session).and_then(|share| share.link).expect("a link");
+        let link = share_dialog::share(&tab.session).and_then(|share| share.link).expect("a link");
         let (query, run) = link.split_at(link.find('#').expect("a run"));
         let content = Recording::read(run).expect("it opens").to_json() + query;
         assert!(!content.contains("hunter2") && !content.contains("wrong-one"));

@@ -3,10 +3,10 @@
 use super::{choose, column, follow, frame, press, run, send, text_area, type_in};
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::lab::FileChange;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::page::Topic;
-use slotlab::session::Msg;
 
 const STOP_REPLICA: &str = "docker compose stop host-1b\nsleep 2\ndocker compose start host-1b\n";
 

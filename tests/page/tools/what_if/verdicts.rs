@@ -7,10 +7,10 @@ use super::{
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use slotlab::model::Profile;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::BuildMsg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::view::what_if::WhatIfView;
-use slotlab::session::Msg;
 use slotlab::sim::Action;
 
 #[track_caller]

@@ -19,7 +19,6 @@ use anyhow::Result;
 use super::bind::{ENGINE, WASM};
 use crate::progress;
 use list::LateFunctions;
-pub(super) use names::demangled;
 use plan::CallGraph;
 
 /// The parts in load order. Each needs those before it.

@@ -2,14 +2,14 @@
 //! copies.
 
 use crate::world::Simulation;
+use slotlab::diagnosis::{Diagnosis, Waiting};
 use slotlab::i18n::Lang;
-use slotlab::internal::diagnosis::{Diagnosis, Waiting};
-use slotlab::internal::key_census::KeyCensus;
-use slotlab::internal::remedy::{Remedies, SLICE, Shell, Source};
-use slotlab::internal::story::has_failure;
 use slotlab::script::told;
+use slotlab::sim::key_census::KeyCensus;
 use slotlab::sim::terminal::docker::containers;
 use slotlab::sim::{Place, World};
+use slotlab::story::present::has_failure;
+use slotlab::what_if::remedy::{Remedies, SLICE, Shell, Source};
 
 /// The maximum number of events for all copies together. It is limited because clients wait while the copies run.
 const MAX_EVENTS: u32 = 5_000_000;

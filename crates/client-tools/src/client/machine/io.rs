@@ -88,6 +88,3 @@ pub struct RetryStats {
     /// The number of connections that were refused or closed.
     pub cut: u32,
 }
-
-#[doc(hidden)]
-pub use self::RetryStats as Detours;

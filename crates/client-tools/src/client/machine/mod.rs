@@ -9,15 +9,14 @@
 //! Not simulated: concurrent callers, TCP keepalive.
 
 mod calls;
-mod io;
+pub(crate) mod io;
 mod links;
-pub(crate) mod pipeline;
+#[doc(hidden)]
+pub mod pipeline;
 mod refresh;
 mod retry;
 
 pub(crate) use io::CallResult;
-#[doc(hidden)]
-pub use io::Detours;
 pub use io::{CallId, ClientEffect, ClientInput, RetryStats, SendPurpose};
 
 use super::address::NodeAddress;

@@ -8,7 +8,8 @@ mod go_redis;
 mod ioredis;
 mod jedis;
 mod lettuce;
-pub(crate) mod measured;
+#[doc(hidden)]
+pub mod measured;
 mod node_redis;
 mod redis_py;
 pub(super) mod version;

@@ -8,7 +8,8 @@ mod go;
 mod java;
 mod javascript;
 mod literal;
-pub(crate) mod notes;
+#[doc(hidden)]
+pub mod notes;
 mod python;
 mod spring;
 

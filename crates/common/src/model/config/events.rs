@@ -85,10 +85,6 @@ impl Events {
         let class = || CLASSES.iter().find(|(_, events)| events.contains(&event));
         self.0 != 0 && class().is_some_and(|(letter, _)| self.has(*letter))
     }
-    #[doc(hidden)]
-    pub fn tell(self, event: &str) -> bool {
-        self.is_enabled_for(event)
-    }
 }
 
 impl ConfigValue for Events {

@@ -283,7 +283,3 @@ pub static DIRECTIVES: &[ConfigDirective] = &[
     row("zset-max-listpack-entries", Kept("128"), int(0, I64)).alias("zset-max-ziplist-entries"),
     row("zset-max-listpack-value", Kept("64"), MEMORY).alias("zset-max-ziplist-value"),
 ];
-
-// Names from the first release.
-#[doc(hidden)]
-pub use self::{ConfigDirective as Directive, Mutability as When};

@@ -6,7 +6,7 @@ use super::cluster::known;
 use super::{Call, Outcome};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::{CommandError, CommandResult, Value};
-use crate::internal::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
+use crate::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::node::Node;
 use crate::node::io::Effect;
 use crate::node::log::Level;

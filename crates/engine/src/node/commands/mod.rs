@@ -161,11 +161,6 @@ pub static COMMANDS: &[&[Command]] = &[
     data::picks::rows(),
 ];
 
-// Aliases that keep the names of the first release working.
-#[doc(hidden)]
-pub use crate::data::Answer;
-#[doc(hidden)]
-pub use crate::data::Refused;
 #[doc(hidden)]
 pub use crate::data::{CommandError, CommandResult};
 #[doc(hidden)]

@@ -32,10 +32,3 @@ pub(super) const fn node(
         subcommands: &[],
     }
 }
-
-// Aliases that keep the names of the first release working.
-#[doc(hidden)]
-pub use crate::data::KeyPlaces as Keys;
-
-#[doc(hidden)]
-pub use self::CommandFlags as Flags;

@@ -3,7 +3,7 @@
 //! In Redis: `replicationSetMaster`, `disconnectAllBlockedClients`, `emptyData`, `delKeysInSlot`.
 
 use crate::data::Keyspace;
-use crate::data::internal::KeyspaceExt;
+use crate::data::keyspace::KeyspaceExt;
 use crate::model::Fact;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::cluster::{Consequence, DataSide};

@@ -5,12 +5,10 @@
 use crate::data::Keyspace;
 use crate::model::stream::ClientData;
 use crate::node::Node;
-use crate::node::commands::keys_of;
 use crate::node::dataset::Saved;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{FromMaster, LoadMode, Replication};
 use crate::primitives::Time;
-use slotlab_context::internal::OutboxExt;
 
 impl Node {
     /// Runs once a second, starting with the process's first cron tick.
@@ -122,10 +120,6 @@ impl Node {
     fn take_dataset(&mut self, now: Time, out: &mut Outbox) {
         let Some((file, history)) = self.replication.loading_file() else { return };
         let snapshot = file.shared();
-        // A world reports each lost write earlier, from its history of operations.
-        if !out.is_for_world() {
-            self.replication.note_lost_writes(&self.keyspace, &snapshot, keys_of, out);
-        }
         // A dataset that is not in any file counts as an unsaved change.
         if self.loads_from_socket() {
             self.persistence.changed(1);

@@ -1,9 +1,11 @@
 //! Runs simulated applications in the world: manages their connections and timers, and records their calls in the
 //! history.
 
-pub(crate) mod keys;
+#[doc(hidden)]
+pub mod keys;
 mod process;
-pub(crate) mod traffic;
+#[doc(hidden)]
+pub mod traffic;
 
 use super::{ClientEvent, ClientKind};
 use crate::cli::io::LinkId;

@@ -2,8 +2,8 @@
 
 use super::{Life, What};
 use crate::cli::{Output, OutputStream};
-use crate::internal::event::LogEvent;
-use slotlab_context::internal::released_fact;
+use crate::model::event::LogEvent;
+use slotlab_context::events::released_fact;
 
 /// An event without a released equivalent appears as empty output, which changes no count or text.
 pub(super) fn released(event: &LogEvent) -> What {

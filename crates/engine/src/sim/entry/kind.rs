@@ -1,10 +1,10 @@
 //! An internal view of a log entry that exposes its decoded action, and the events that [`What`] cannot represent.
 
 use super::{Entry, Life, Payload, What};
+use crate::action::SimAction;
 use crate::cli::Output;
-use crate::internal::action::SimAction;
-use crate::internal::event::LogEvent;
 use crate::model::Fact;
+use crate::model::event::LogEvent;
 use crate::node::log::Line;
 use crate::primitives::Reply;
 use crate::sim::workload::{Report, Write};

@@ -5,9 +5,9 @@
 //! neither create nor delete a key. Unlike the history of operations, this data is never truncated.
 
 use crate::data::Keyspace;
-use crate::data::internal::KeyspaceExt;
-use crate::data::internal::key_tracking::{KeyChange, SlotSummary};
-use crate::data::internal::slot_table::SlotTable;
+use crate::data::key_tracking::{KeyChange, SlotSummary};
+use crate::data::keyspace::KeyspaceExt;
+use crate::data::slot_table::SlotTable;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::primitives::{Slot, SlotSet, Time};

@@ -8,10 +8,10 @@ use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::dataset::Saved;
-use crate::node::persistence::internal::data_files;
 use crate::primitives::Slot;
 use crate::sim::World;
 use crate::sim::service::SlotAnswer;
+use slotlab_persistence::data_files::data_files;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

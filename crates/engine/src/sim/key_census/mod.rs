@@ -8,13 +8,14 @@
 
 mod datasets;
 mod slot_keys;
-pub(crate) mod status;
+#[doc(hidden)]
+pub mod status;
 
 use super::World;
 use super::history::expected_keys::SlotMove;
-use crate::data::internal::KeyspaceExt;
-use crate::data::internal::key_tracking::SlotSummary;
-use crate::data::internal::slot_table::{PAGE_SLOTS, PAGES, SlotTable, page_slots};
+use crate::data::key_tracking::SlotSummary;
+use crate::data::keyspace::KeyspaceExt;
+use crate::data::slot_table::{PAGE_SLOTS, PAGES, SlotTable, page_slots};
 use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Gather;

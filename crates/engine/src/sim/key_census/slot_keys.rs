@@ -2,8 +2,8 @@
 
 use super::datasets::{Dataset, Routes, Storage};
 use super::status::{KeyCounts, KeyDetails, KeyState, KeyStatus};
-use crate::data::internal::KeyspaceExt;
-use crate::data::internal::key_tracking::SlotSummary;
+use crate::data::key_tracking::SlotSummary;
+use crate::data::keyspace::KeyspaceExt;
 use crate::data::{Keyspace, Value};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;

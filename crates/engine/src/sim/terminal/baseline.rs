@@ -5,8 +5,8 @@
 //! settings, host labels and no jobs. Whenever Docker reads the files again, only what the script has changed since the
 //! baseline is applied, as in a three-way merge.
 
+use crate::compose::diagnostic::{Diagnostic, LoadedProject};
 use crate::compose::{self, Caller, Files, Reading};
-use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 use crate::model::spec::{Container, Program};
 use crate::model::{Config, Spec};
 use std::collections::BTreeMap;

@@ -2,13 +2,13 @@
 
 use super::baseline::is_definition;
 use super::{Origin, TerminalState};
+use crate::action::mount_files;
 use crate::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
-use crate::internal::action::mount_files;
-use crate::internal::shell::skipped_data_removal;
 use crate::model::action::{Action, Place};
 use crate::model::spec::ContainerIx;
 use crate::model::start::Start;
 use crate::primitives::Time;
+use crate::shell::data_files::skipped_data_removal;
 use crate::shell::{ShellSession, note};
 use crate::sim::World;
 use crate::sim::entry::Trace;

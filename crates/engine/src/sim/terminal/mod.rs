@@ -16,12 +16,15 @@ mod files;
 mod gaps;
 mod image_tags;
 mod job;
-pub(crate) mod observed;
+#[doc(hidden)]
+pub mod observed;
 pub mod procedure;
 mod processes;
 mod programs;
-pub(crate) mod script_errors;
-pub(crate) mod unmodelled;
+#[doc(hidden)]
+pub mod script_errors;
+#[doc(hidden)]
+pub mod unmodelled;
 
 pub(in crate::sim) use job::ScriptJob;
 

@@ -4,13 +4,13 @@
 
 use super::baseline::{Baseline, Source};
 use super::unmodelled::Unmodelled;
+use crate::action::{ScriptMode, SimAction};
 use crate::cli::io::{CliAnswer, Output, OutputStream};
+use crate::compose::diagnostic::LoadedProject;
 use crate::compose::{Caller, Files};
-use crate::internal::action::{ScriptMode, SimAction};
-use crate::internal::diagnostic::LoadedProject;
-use crate::internal::shell::data_pattern;
 use crate::model::action::{Action, Place};
 use crate::primitives::{Millis, Reply, Time};
+use crate::shell::data_files::data_pattern;
 use crate::shell::{Observation, Position, SyscallResult};
 use crate::sim::World;
 use crate::sim::ids::ClientId;

@@ -89,12 +89,3 @@ pub fn log_keys_saved(
         );
     }
 }
-
-#[doc(hidden)]
-pub use self::log_fork_cow as tell_of_cow;
-#[doc(hidden)]
-pub use self::log_keys_loaded as tell_of_keys;
-#[doc(hidden)]
-pub use self::log_keys_saved as tell_of_saving;
-#[doc(hidden)]
-pub use self::log_own_rdb_header as tell_of_rdb;

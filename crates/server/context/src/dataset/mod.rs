@@ -8,14 +8,6 @@ mod log;
 mod rdb;
 
 pub use history::{Former, History};
-#[doc(hidden)]
-pub use log::tell_of_cow;
-#[doc(hidden)]
-pub use log::tell_of_keys;
-#[doc(hidden)]
-pub use log::tell_of_rdb;
-#[doc(hidden)]
-pub use log::tell_of_saving;
 pub use log::{CACHED_MYSELF, log_fork_cow, log_keys_loaded, log_own_rdb_header};
 #[doc(hidden)]
 pub use log::{log_keys_saved, log_rdb_header, log_rdb_refusal};

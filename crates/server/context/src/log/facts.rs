@@ -209,6 +209,3 @@ fn cannot_failover_reason(why: CannotWhy) -> &'static str {
         CannotWhy::WaitingVotes => "Waiting for votes, but majority still not reached.",
     }
 }
-
-#[doc(hidden)]
-pub use self::log_fact as tell;

@@ -15,8 +15,6 @@ mod start;
 mod versions;
 
 pub use facts::log_fact;
-#[doc(hidden)]
-pub use facts::tell;
 
 use crate::model::{Config, Profile};
 use crate::primitives::Time;
@@ -190,7 +188,3 @@ impl ServerLog {
         }
     }
 }
-
-// Names from the first release.
-#[doc(hidden)]
-pub use self::{LogFilter as Voice, LogWriter as Writer, ServerLog as Journal};

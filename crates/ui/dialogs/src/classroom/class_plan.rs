@@ -1,6 +1,6 @@
 //! A class's plan, on the screen and on paper.
 
-use slotlab_protocol::internal::classes::{ClassPlan, PlanChapter, PlanList, PlanScreen};
+use slotlab_protocol::view::classes::{ClassPlan, PlanChapter, PlanList, PlanScreen};
 use slotlab_protocol::view::rich::{Rich, RichPiece};
 use yew::prelude::*;
 

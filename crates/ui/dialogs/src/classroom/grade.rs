@@ -9,13 +9,13 @@ use super::{details, fold, gradebook};
 use crate::choose::ChooseFiles;
 use crate::feedback::FeedbackProps;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::teacher::Prompt;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::classroom::{ClassroomView, progress};
 use slotlab_protocol::view::roster::RosterView;
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_protocol::view::teacher::Prompt;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

@@ -4,11 +4,11 @@ use super::send;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::submitters_message::SubmittersMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::feedback::FeedbackMsg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::submitters::SubmittersMessage;
 use slotlab_protocol::view::gradebook::{GradebookView, StudentRow};
 use yew::prelude::*;
 

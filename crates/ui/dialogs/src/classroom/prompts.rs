@@ -2,9 +2,9 @@
 
 use crate::{browser, input};
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::teacher::Prompt;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::teacher::Prompt;
 use yew::prelude::*;
 
 /// The number of prompts listed at first. The list is limited because each prompt may offer the whole roster.

@@ -7,7 +7,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::roster::{RosterChoice, RosterMsg};
 use slotlab_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -5,14 +5,15 @@ use crate::choose::ChooseFiles;
 use crate::feedback::FeedbackProps;
 use crate::input;
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::classes::{
-    ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView,
-};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ExerciseEditorMsg;
-use slotlab_ui_kit::internal::{ActionButton, ManualPage, use_context_parts, use_dispatch};
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::manual::ManualPage;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use web_sys::HtmlTextAreaElement;
 use web_sys::wasm_bindgen::JsCast;
 use yew::prelude::*;

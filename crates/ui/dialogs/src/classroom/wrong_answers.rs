@@ -3,11 +3,12 @@
 use crate::feedback::FeedbackProps;
 use crate::input;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::feedback::FeedbackMsg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::feedback::WrongAnswerRow;
-use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[component]

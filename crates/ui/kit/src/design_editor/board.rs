@@ -2,7 +2,7 @@
 
 use super::gestures::{Gestures, item_id};
 use slotlab_protocol::i18n::{Lang, text};
-use slotlab_protocol::internal::design::{
+use slotlab_protocol::view::design::{
     Board, BoardHost, BoardNode, Editing, Item, LabelSide, Target,
 };
 use yew::prelude::*;

@@ -1,12 +1,13 @@
 //! The "Test my design" button of the design editor, and the list of tested failures with their results.
 
 use super::DesignProps;
+use crate::dispatch::use_dispatch;
 use crate::focus::step_among;
-use crate::internal::{ResultMark, use_context_parts, use_dispatch};
-use crate::result_row::result_row;
+use crate::result_row::{ResultMark, result_row};
+use crate::view_parts::use_context_parts;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::design::{DesignMessage, ResultRow};
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::design::{DesignMessage, ResultRow};
 use yew::prelude::*;
 
 /// The button that starts the test. It is the main button of the footer.

@@ -3,7 +3,7 @@
 use js_sys::Array;
 use slotlab_protocol::effect::HistoryUpdate;
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::internal::links::{link_in, options, split_fragment, with_short_query};
+use slotlab_protocol::links::{link_in, options, split_fragment, with_short_query};
 use slotlab_protocol::view::navigation::{QUERY_NAMES, what_if_option};
 use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
@@ -115,6 +115,3 @@ pub fn lab() -> Option<u64> {
     let state = web_sys::window()?.history().ok()?.state().ok()?;
     state.as_f64().map(|lab| lab as u64)
 }
-
-#[doc(hidden)]
-pub use self::query_parameters as asked;

@@ -77,6 +77,3 @@ pub fn pasted(event: &Event) -> Option<String> {
 fn clipboard_data(event: &Event) -> Option<DataTransfer> {
     Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()
 }
-
-#[doc(hidden)]
-pub use self::copy_or_download as hand_over;

@@ -124,6 +124,3 @@ fn try_save(name: &str, content: &JsValue, is: &str) -> Result<(), JsValue> {
     }
     Ok(())
 }
-
-#[doc(hidden)]
-pub use self::SINGLE_FILE_NAME as SINGLE;

@@ -137,8 +137,3 @@ fn browser_cp949(bytes: &[u8]) -> Option<String> {
     let decoder = Reflect::construct(&class, &Array::of1(&"euc-kr".into())).ok()?;
     method(&decoder, "decode")?.call1(&decoder, &Uint8Array::from(bytes)).ok()?.as_string()
 }
-
-#[doc(hidden)]
-pub use self::upload_chosen as take;
-#[doc(hidden)]
-pub use self::upload_dropped as take_dropped;

@@ -1,9 +1,11 @@
 //! The bars and the table of the Nodes panel. Lengths are SVG attributes, because the page allows no inline style.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::nodes::{Column, Comparison, MasterRow, MastersView, NodesMessage};
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::nodes_panel::{
+    Column, Comparison, MasterRow, MastersView, NodesMessage,
+};
 use yew::prelude::*;
 
 const COLUMNS: [(Column, &str); 4] = [

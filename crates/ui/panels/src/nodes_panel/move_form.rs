@@ -1,9 +1,9 @@
 //! The fields of the "Move slots…" form: the slot range, the target master and the key-by-key switch.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::nodes::{MoveFormView, NodesMessage};
 use slotlab_protocol::model::spec::ContainerIx;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::nodes_panel::{MoveFormView, NodesMessage};
 use slotlab_ui_kit::input::value;
 use yew::prelude::*;
 

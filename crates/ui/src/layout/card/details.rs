@@ -1,14 +1,15 @@
 //! The card's Details section: evidence, figures, the individual faults, and the lower-priority cards that it hides.
 
 use crate::term::RichText;
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::card::{Block, Card, Details};
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::card::{Block, Card, Details};
 use slotlab_protocol::view::rich::Rich;
-use slotlab_ui_kit::internal::{ActionButton, Parts};
+use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::partition::PartitionNoteView;
-use slotlab_ui_panels::internal as panels;
-use slotlab_ui_story::internal as story;
+use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_panels::{failures_panel, nodes_panel};
+use slotlab_ui_story::{application, diagnosis, figures, hints};
 use yew::prelude::*;
 
 #[inline(never)]
@@ -25,18 +26,18 @@ pub(super) fn view(
     html! {
         <div class="card-details">
             <>{ for details.paragraphs.iter().map(paragraph) }</>
-            <story::DiagnosisCard {lang} {on_msg} />
-            <>{ for parts.failures_panel.iter().filter(|_| details.has_faults).map(|it| panels::fault_list(it, lang, on_msg)) }</>
-            if let Some(figures) = &details.figures { { story::figures(figures, lang, on_msg) } }
+            <diagnosis::DiagnosisCard {lang} {on_msg} />
+            <>{ for parts.failures_panel.iter().filter(|_| details.has_faults).map(|it| failures_panel::fault_list(it, lang, on_msg)) }</>
+            if let Some(figures) = &details.figures { { figures::figures(figures, lang, on_msg) } }
             if !details.actions.is_empty() {
                 <div class="panel-row">{ for details.actions.iter().map(|it| html! { <ActionButton button={it.clone()} class="btn" {on_msg} /> }) }</div>
             }
-            if let Some(pace) = details.pace { { story::pace_buttons(pace, false, lang, on_msg) } }
-            if card.block != Some(Block::ClientSide) { { story::side_switch(&parts.hints.sides, lang, on_msg) } }
+            if let Some(pace) = details.pace { { hints::pace_buttons(pace, false, lang, on_msg) } }
+            if card.block != Some(Block::ClientSide) { { hints::side_switch(&parts.hints.sides, lang, on_msg) } }
             if let Some(note) = &*parts.partition { <PartitionNoteView note={note.clone()} {on_msg} /> }
             <>{ for details.outranked.iter().map(|(title, text)| html! { <div class="outranked"><h3>{ title }</h3>{ paragraph(text) }</div> }) }</>
-            if !libraries.is_empty() { { story::library_picker(libraries, lang, on_msg, dispatch) } }
-            <>{ for parts.nodes_panel.iter().map(|it| panels::masters(it, parts.screen.sections, lang, on_msg, dispatch)) }</>
+            if !libraries.is_empty() { { application::picker(libraries, lang, on_msg, dispatch) } }
+            <>{ for parts.nodes_panel.iter().map(|it| nodes_panel::masters(it, parts.screen.sections, lang, on_msg, dispatch)) }</>
         </div>
     }
 }

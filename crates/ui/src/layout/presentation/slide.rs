@@ -3,14 +3,14 @@
 use crate::term::RichText;
 use gloo_timers::callback::Interval;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::presentation::{
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::class::{Button, ClassView};
+use slotlab_protocol::view::presentation::{
     Countdown, PresentationMessage, SlideLink, TextSlide, TimerAction, TimerView,
 };
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::view::class::{Button, ClassView};
 use slotlab_protocol::view::qr::QrCodeView;
-use slotlab_ui_kit::internal::use_copy_status;
+use slotlab_ui_kit::copy_status::use_copy_status;
 use yew::prelude::*;
 
 const TICK_MS: u32 = 250;

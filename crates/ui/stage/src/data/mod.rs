@@ -8,16 +8,16 @@ use crate::browser::point_on;
 use crate::diagram::shape;
 use crate::shared::Shared;
 use motion::KeyMotion;
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::bar::{BarMessage, Section};
-use slotlab_protocol::internal::data::{
-    AddButton, DataRing, DataView, KeyPath, KeyTarget, PinButton,
-};
-use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::primitives::Slot;
+use slotlab_protocol::view::bar::{BarMessage, Section};
 use slotlab_protocol::view::curve::Point;
-use slotlab_ui_kit::internal::{ContextParts, non_empty, use_context_parts, use_dispatch};
+use slotlab_protocol::view::data::{AddButton, DataRing, DataView, KeyPath, KeyTarget, PinButton};
+use slotlab_protocol::view::keys_panel::KeysMessage;
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::view_parts::{ContextParts, use_context_parts};
 use yew::prelude::*;
 
 /// The minimum radial width of the area in which keys can be pressed, in pixels.

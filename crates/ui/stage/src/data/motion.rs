@@ -2,9 +2,9 @@
 
 use crate::shared::Shared;
 use gloo_timers::callback::Timeout;
-use slotlab_protocol::internal::data::{DataRing, DataView, Transfer};
 use slotlab_protocol::view::curve::Point;
-use slotlab_ui_kit::internal::non_empty;
+use slotlab_protocol::view::data::{DataRing, DataView, Transfer};
+use slotlab_ui_kit::non_empty::non_empty;
 use yew::prelude::*;
 
 /// As long as the longest animation in `data.css`.

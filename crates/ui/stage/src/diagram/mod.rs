@@ -9,7 +9,6 @@ pub(crate) use picture::{Picture, exported, shape};
 use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::diagram::{Diagram, Table};
-use slotlab_protocol::view::tool::Tool;
 use slotlab_ui_kit::choice::{self, ChoiceSelect};
 use slotlab_ui_kit::shared::Shared;
 use web_sys::Element;
@@ -23,9 +22,6 @@ const NEAR_END: i32 = 48;
 pub struct DiagramProps {
     /// The diagram, if one is open.
     pub diagram: Shared<Option<Diagram>>,
-    /// The stage's buttons, shown below a diagram of the running cluster.
-    #[prop_or_default]
-    pub tools: Vec<Tool>,
     /// The language.
     pub lang: Lang,
     /// Receives what the user does.
@@ -34,7 +30,7 @@ pub struct DiagramProps {
 
 /// The diagram.
 #[component]
-pub fn DiagramView(DiagramProps { diagram: shared, tools, lang, on_msg }: &DiagramProps) -> Html {
+pub fn DiagramView(DiagramProps { diagram: shared, lang, on_msg }: &DiagramProps) -> Html {
     let scroller = use_node_ref();
     let growing = shared.as_ref().filter(|it| it.header.is_some()).map(|it| it.size);
     let onscroll = use_follow_end(&scroller, growing);
@@ -48,9 +44,8 @@ pub fn DiagramView(DiagramProps { diagram: shared, tools, lang, on_msg }: &Diagr
             { for diagram.tables.iter().map(table) }
         </div>
     };
-    let tools = html! { <span class="diagram-tools">{ for tools.iter().map(|it| tool(it, on_msg)) }</span> };
     if let Some(strip) = diagram.steps() {
-        return steps::view(diagram, strip, [body, tools], *lang, on_msg);
+        return steps::view(diagram, strip, body, *lang, on_msg);
     }
     html! {
         <div class="diagram">
@@ -61,7 +56,6 @@ pub fn DiagramView(DiagramProps { diagram: shared, tools, lang, on_msg }: &Diagr
                     <p role="status">{ &diagram.status }</p>
                     <>{ for diagram.menus.iter().map(menu) }</>
                     { for diagram.buttons.iter().map(|it| choice::button(it, on_msg)) }
-                    { tools }
                 </div>
             }
         </div>
@@ -86,14 +80,6 @@ fn use_follow_end(scroller: &NodeRef, size: Option<(f64, f64)>) -> Callback<Even
             follows.replace(it.scroll_height() - it.scroll_top() - it.client_height() < NEAR_END);
         }
     })
-}
-
-fn tool(tool: &Tool, on_msg: &Callback<Msg>) -> Html {
-    let msg = tool.msg.clone();
-    html! {
-        <button class="btn" title={tool.says.clone()} aria-pressed={tool.on.map(|on| on.to_string())}
-            onclick={on_msg.reform(move |_| msg.clone())}>{ &tool.text }</button>
-    }
 }
 
 pub(crate) fn table(table: &Table) -> Html {

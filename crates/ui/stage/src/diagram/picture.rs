@@ -6,9 +6,9 @@ use slotlab_protocol::msg::builder::HostMsg;
 use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_ui_kit::browser::point_on;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::input::filter_messages;
-use slotlab_ui_kit::internal::use_dispatch;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub(super) fn view(
     diagram: &Diagram,
     strip: &StepStrip,
-    [body, tools]: [Html; 2],
+    body: Html,
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
@@ -37,7 +37,6 @@ pub(super) fn view(
             <div class="hop-caption" aria-live={live} aria-atomic="true">
                 <h2>{ &diagram.title }</h2>{ " " }<span>{ &diagram.status }</span>
             </div>
-            { tools }
             { body }
             <div class="hop-strip">
                 if let Some(play) = &strip.play {

@@ -8,8 +8,6 @@ mod figure;
 mod gif;
 mod markup;
 mod sheet;
-#[cfg(feature = "still")]
-mod with_keys;
 
 pub use self::gif::Gif;
 
@@ -18,14 +16,14 @@ use crate::stage::StageView;
 use animation::{Frame, animate};
 use markup::{MarkupNode, read};
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::internal::data::DataView;
-use slotlab_protocol::internal::figure::{ReelDetails, Scene, Still};
 use slotlab_protocol::page::Theme;
+use slotlab_protocol::view::data::DataView;
 use slotlab_protocol::view::diagram::Diagram;
+use slotlab_protocol::view::figure::{ReelDetails, Scene, Still};
 use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
 use slotlab_protocol::view::stage::Stage;
-use slotlab_ui_kit::internal::ContextParts;
+use slotlab_ui_kit::view_parts::ContextParts;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
@@ -55,17 +53,19 @@ pub struct RenderedFrames {
     still: Option<(Still, Lang)>,
 }
 
-/// Renders the captured frames without a browser.
+/// Renders the captured frames. `details` holds the Redis keys and the diagram of each frame.
 #[cfg(feature = "still")]
-pub fn print(reel: &PictureFrames) -> RenderedFrames {
-    internal::print(reel, &ReelDetails::default())
-}
-
-/// Not part of the public API.
-#[cfg(feature = "still")]
-#[doc(hidden)]
-pub mod internal {
-    pub use super::with_keys::*;
+pub fn print(reel: &PictureFrames, details: &ReelDetails) -> RenderedFrames {
+    let mut print = RenderedFrames::new(reel.look, details);
+    for (index, shot) in reel.shots.iter().enumerate() {
+        let renderer = yew::LocalServerRenderer::<ShotView>::with_props(props(
+            reel,
+            shot,
+            details.scenes.get(index),
+        ));
+        print.add(shot, &futures::executor::block_on(renderer.hydratable(false).render()));
+    }
+    print
 }
 
 #[derive(Properties, PartialEq)]
@@ -197,6 +197,3 @@ fn wrap_text(text: &str) -> Vec<String> {
     }
     lines
 }
-
-#[doc(hidden)]
-pub use self::RenderedFrames as Print;

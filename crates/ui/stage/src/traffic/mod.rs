@@ -7,7 +7,6 @@ mod canvas_styles;
 
 use crate::browser;
 use crate::glyph::{LOST, shape};
-use crate::parts::Parts;
 use crate::shared::Shared;
 use canvas_styles::Pens;
 use slotlab_protocol::page::Theme;
@@ -15,6 +14,7 @@ use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::outline::Outline;
 use slotlab_protocol::view::packets::{GHOST_US, Ghost, IMPORTANT_GHOST_US, Traffic};
 use slotlab_protocol::view::stage::Stage;
+use slotlab_ui_kit::view_parts::Parts;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlCanvasElement, Path2d};
@@ -61,7 +61,7 @@ impl Painter {
         self.paint_traffic(canvas, &parts.traffic, &parts.stage, &parts.outline)
     }
 
-    pub(crate) fn paint_traffic(
+    fn paint_traffic(
         &mut self,
         canvas: &NodeRef,
         traffic: &Shared<Traffic>,

@@ -8,7 +8,7 @@ use slotlab_protocol::view::what_if::{CaseGroup, CaseRow};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
-use slotlab_ui_kit::internal::{ResultMark, result_row};
+use slotlab_ui_kit::result_row::{ResultMark, result_row};
 use yew::prelude::*;
 
 pub(super) fn list(

@@ -13,9 +13,11 @@ use slotlab_protocol::view::diagram::Diagram;
 use slotlab_protocol::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{ChoiceSelect, button, buttons};
+use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::internal::{CopyStatus, ManualPage, TopicCard, use_copy_status};
+use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_kit::topic_card::TopicCard;
 use yew::prelude::*;
 
 /// Properties of [`WhatIfPanel`].

@@ -5,10 +5,11 @@ use crate::icon::{Icon, IconView};
 use crate::input::value;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::lesson::AnswerField;
-use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

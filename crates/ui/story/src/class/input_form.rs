@@ -2,10 +2,11 @@
 
 use crate::browser;
 use crate::input::value;
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::lesson_input::{FieldView, FormRow, LessonInputMessage};
 use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::lesson_input::{FieldView, FormRow, LessonInputMessage};
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -3,12 +3,14 @@
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::lesson_controls::LessonControlsView;
-use slotlab_protocol::internal::lesson_controls::{LessonControlsMessage, ScoreView, StepSummary};
 use slotlab_protocol::msg::Msg;
-use slotlab_ui_kit::internal::{ActionButton, ManualPage};
+use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::lesson_controls::{
+    LessonControlsMessage, LessonControlsView, ScoreView, StepSummary,
+};
+use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::manual::ManualPage;
 use yew::prelude::*;
 
 /// The largest score scale that is drawn as dots. A larger one is a bar.

@@ -5,10 +5,10 @@ use crate::icon::{Icon, IconView};
 use crate::input;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::internal::presentation::{VoteChoice, VoteView, letter};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::view::class::{CountedChoice, MomentLink, TaskView};
+use slotlab_protocol::view::presentation::{VoteChoice, VoteView, letter};
 use slotlab_protocol::view::rich::Rich;
 use yew::prelude::*;
 

@@ -10,15 +10,15 @@ use crate::challenge_links::ChallengeLinks;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::internal::lesson_controls::LessonControlsView;
-use slotlab_protocol::internal::presentation::SlideContent;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{ClassMsg, LessonLine};
 use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::view::class::{CheckView, ClassView, Hint, PieceView, TaskView};
 use slotlab_protocol::view::lesson::LessonScreenView;
-use slotlab_ui_kit::internal::design::DesignResults;
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_protocol::view::lesson_controls::LessonControlsView;
+use slotlab_protocol::view::presentation::SlideContent;
+use slotlab_ui_kit::design_editor::DesignResults;
+use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,8 +1,8 @@
 //! What `slotlab grade` does with a gradebook.
 
 #[doc(hidden)]
-pub(crate) mod results;
+pub mod results;
 #[doc(hidden)]
-pub(crate) mod roster;
+pub mod roster;
 #[doc(hidden)]
-pub(crate) mod submitters;
+pub mod submitters;

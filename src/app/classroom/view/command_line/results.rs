@@ -2,17 +2,17 @@
 
 use crate::app::classroom::{gradebook::Grader, view::results};
 use crate::i18n::{Lang, text};
-use crate::teach::lesson::ParsedLesson;
+use crate::teach::lesson::Lesson;
 
 /// An empty gradebook for the `selected` exercises, or for all `known` ones if none is selected.
-pub fn grader(known: Vec<ParsedLesson>, selected: &[ParsedLesson]) -> Grader {
+pub fn grader(known: Vec<Lesson>, selected: &[Lesson]) -> Grader {
     let mut grader = Grader::of(known);
     selected.iter().for_each(|exercise| grader.restrict_to(exercise.clone()));
     grader
 }
 
 /// The detailed results of one exercise, as CSV or for a terminal.
-pub fn results_table(lang: Lang, grader: &Grader, exercise: &ParsedLesson, is_csv: bool) -> String {
+pub fn results_table(lang: Lang, grader: &Grader, exercise: &Lesson, is_csv: bool) -> String {
     let marks = grader.marks_of(exercise);
     if is_csv {
         return results::graded_csv(lang, exercise, &marks, grader);

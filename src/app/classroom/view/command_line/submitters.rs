@@ -5,7 +5,7 @@ use crate::app::classroom::owner_prompts::sentence;
 use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::view::gradebook::kept_grades::unknown_lists;
 use crate::i18n::{Lang, text};
-use crate::protocol::internal::submitters_message::OwnerAnswer;
+use crate::protocol::msg::submitters::OwnerAnswer;
 
 /// Whether a learning system named a file or folder in this path after its submitter.
 pub fn names_submitter(path: &str) -> bool {

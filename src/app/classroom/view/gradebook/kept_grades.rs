@@ -5,10 +5,10 @@ use crate::app::classroom::gradebook::{Grader, UnknownScore, excerpt};
 use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::roster_upload::cells::GradeConflict;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::submitters_message::SubmittersMessage;
-use crate::protocol::internal::teacher::Prompt;
+use crate::protocol::msg::message::Message;
+use crate::protocol::msg::submitters::SubmittersMessage;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::teacher::Prompt;
 use std::collections::BTreeMap;
 
 /// The message id of the list for a reason. Students without a hand-in are listed in the upload file's summary instead.

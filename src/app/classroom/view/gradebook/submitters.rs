@@ -6,10 +6,10 @@ use crate::app::classroom::gradebook::{Grader, OwnerQuestion, Owners, ScoreTable
 use crate::app::classroom::owner_prompts::{row_names, sentence};
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::submitters_message::{OwnerAnswer, SubmittersMessage};
-use crate::protocol::internal::teacher::Prompt;
+use crate::protocol::msg::message::Message;
+use crate::protocol::msg::submitters::{OwnerAnswer, SubmittersMessage};
+use crate::protocol::view::button::Button;
+use crate::protocol::view::teacher::Prompt;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most prompts for unmatched hand-ins. Each lists the whole roster, and a wrong roster leaves everyone unmatched.

@@ -6,7 +6,7 @@ use crate::app::controls::diagnosis::Press;
 use crate::app::controls::diagnosis::trials::Trials;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, seconds, text, word};
-use crate::protocol::internal::diagnosis::{RemediesView, RemedyResult, RemedyRow};
+use crate::protocol::view::diagnosis::{RemediesView, RemedyResult, RemedyRow};
 use crate::sim::terminal::docker::containers;
 use crate::what_if::remedy::{Recovery, Remedy, Shell};
 

@@ -8,10 +8,10 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Lang, text};
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::failures::{FailuresMessage, FaultRow};
+use crate::protocol::msg::message::Message;
 use crate::protocol::msg::partition::{CutDirection, Scope};
+use crate::protocol::view::button::Button;
+use crate::protocol::view::failures_panel::{FailuresMessage, FaultRow};
 use crate::sim::{Action, Place, Rule, Verdict};
 
 /// The maximum number of nodes named in one list of names.

@@ -9,13 +9,13 @@ use crate::app::Session;
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::word;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::{ControlTab, Section};
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::failures::{FailuresMessage, FailuresPanelView};
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::page::Topic;
+use crate::protocol::view::bar::{ControlTab, Section};
+use crate::protocol::view::button::Button;
+use crate::protocol::view::failures_panel::{FailuresMessage, FailuresPanelView};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanelView> {
     if !session.shows_tab(ControlTab::Failures) {

@@ -5,10 +5,10 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::hosts::Host;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::failures::{FailuresMessage, FaultKind, FaultTarget};
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::failures_panel::{FailuresMessage, FaultKind, FaultTarget};
 
 /// The maximum number of masters with a button. More would push the partition card out of view.
 const MAX_QUICK_CUTS: usize = 6;

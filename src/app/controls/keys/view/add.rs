@@ -9,12 +9,12 @@ use crate::app::controls::keys::{KeysPanel, actions};
 use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text, word};
-use crate::internal::key_set::{KeySet, list_lines};
-use crate::internal::key_workload::{AddProgress, AddState};
+use crate::key_set::{KeySet, list_lines};
 use crate::primitives::Slot;
-use crate::protocol::internal::bar::Section;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::keys::{AddKeysView, KeysMessage};
+use crate::protocol::view::bar::Section;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::keys_panel::{AddKeysView, KeysMessage};
+use crate::workload::keys::adding::{AddProgress, AddState};
 
 const SAMPLES: [(&str, &str); 3] = [
     ("add-keys-sessions", "session:1..100"),

@@ -6,12 +6,12 @@ use crate::app::numbers::grouped;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text};
-use crate::internal::key_census::KeyStatus;
 use crate::primitives::Slot;
 use crate::primitives::slot::{checksum, hash_tag};
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::keys::KeysMessage;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::hashing::MasterTag;
+use crate::protocol::view::keys_panel::KeysMessage;
+use crate::sim::key_census::status::KeyStatus;
 
 const MAX_LISTED: usize = 30;
 

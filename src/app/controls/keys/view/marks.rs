@@ -1,17 +1,17 @@
 //! The timeline's marks for added keys, changes of the traffic and moved replicas.
 
+use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::numbers::count_args;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::text_width::{Typeface, width};
 use crate::i18n::{Lang, text, word};
-use crate::internal::action::SimAction;
-use crate::internal::event::LogEvent;
-use crate::internal::sim::{EntryExt, EntryKind};
 use crate::model::Fact;
+use crate::model::event::LogEvent;
 use crate::primitives::order::Arrange;
 use crate::sim::Entry;
-use slotlab_protocol::internal::action_marks::ActionMark;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
+use slotlab_protocol::view::action_marks::ActionMark;
 use slotlab_protocol::view::timeline::TimelineView;
 
 /// The least distance between two marks, and between a label and a number of the axis, in pixels.

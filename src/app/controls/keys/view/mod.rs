@@ -14,11 +14,11 @@ use crate::app::controls::hashing::view::Owners;
 use crate::app::numbers::count_args;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Lang, text};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{Card, CardKind};
-use crate::protocol::internal::keys::{KeysMessage, KeysPanelView};
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::bar::ControlTab;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::card::{Card, CardKind};
+use crate::protocol::view::keys_panel::{KeysMessage, KeysPanelView};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<KeysPanelView> {
     let run = session.run.as_ref().filter(|_| session.shows_tab(ControlTab::Keys))?;

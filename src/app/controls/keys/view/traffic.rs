@@ -8,12 +8,12 @@ use crate::app::simulation::current_client::streams::Shares;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::Section;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::keys::{KeysMessage, TrafficMode, TrafficView};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::ApplicationMsg;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::bar::Section;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::keys_panel::{KeysMessage, TrafficMode, TrafficView};
 
 const MODES: [(TrafficMode, &str); 3] = [
     (TrafficMode::Off, "traffic-mode-off"),

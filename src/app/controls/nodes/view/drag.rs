@@ -6,8 +6,8 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::text;
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::bar::{ControlTab, Section};
-use crate::protocol::internal::nodes::{HeldReplicaView, NodeDragView};
+use crate::protocol::view::bar::{ControlTab, Section};
+use crate::protocol::view::nodes_panel::{HeldReplicaView, NodeDragView};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> NodeDragView {
     let Some(run) = &session.run else {

@@ -8,13 +8,13 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::progress::MoveProgress;
 use crate::app::simulation::run::view::server_state::{Member, Members};
 use crate::i18n::word;
-use crate::internal::key_census::KeyCensus;
 use crate::model::spec::ContainerIx;
 use crate::primitives::SlotSet;
 use crate::primitives::order::Arrange;
 use crate::primitives::slot::hash_tag;
-use crate::protocol::internal::key_layout::crowded_slots;
-use crate::protocol::internal::nodes::{Column, MasterRow, MastersView};
+use crate::protocol::view::key_layout::crowded_slots;
+use crate::protocol::view::nodes_panel::{Column, MasterRow, MastersView};
+use crate::sim::key_census::KeyCensus;
 
 /// The maximum number of masters shown as bars. A larger cluster gets a table.
 const MAX_BARS: usize = 8;

@@ -12,9 +12,9 @@ use crate::app::simulation::run::operations::sample::{Transfer, slot_count};
 use crate::i18n::{Lang, text, word};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
-use crate::protocol::internal::bar::Section;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::nodes::{Comparison, ComparisonRow, MigrationView, Role};
+use crate::protocol::view::bar::Section;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::nodes_panel::{Comparison, ComparisonRow, MigrationView, Role};
 
 pub(super) fn draw(
     verbs: &LayoutButtons<'_>,

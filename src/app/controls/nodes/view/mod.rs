@@ -18,14 +18,14 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
 use crate::i18n::{text, word};
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::nodes::{
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
+use crate::protocol::page::Topic;
+use crate::protocol::view::bar::ControlTab;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::nodes_panel::{
     MastersView, MigrationView, NodesMessage, NodesPanelView, Role,
 };
-use crate::protocol::msg::Msg;
-use crate::protocol::page::Topic;
 use verbs::{LayoutButtons, button};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelView> {

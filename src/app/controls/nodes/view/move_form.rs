@@ -9,8 +9,8 @@ use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::sample::Transfer;
 use crate::i18n::{Lang, text};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::nodes::{MoveFormView, NodesMessage};
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::nodes_panel::{MoveFormView, NodesMessage};
 use crate::sim::World;
 
 pub(super) fn draw(buttons: &LayoutButtons<'_>, run: &Run, form: &MoveForm) -> MoveFormView {

@@ -12,11 +12,11 @@ use crate::app::simulation::run::host_access::is_reachable;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::i18n::word;
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::{ControlTab, Section};
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::nodes::{NodesMessage, Role};
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::bar::{ControlTab, Section};
+use crate::protocol::view::button::Button;
+use crate::protocol::view::nodes_panel::{NodesMessage, Role};
 use crate::sim::{Action, Place};
 
 /// The layout actions for one node, each with the section that allows it. Only Remove is offered without the Nodes tab.

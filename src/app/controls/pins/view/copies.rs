@@ -4,12 +4,13 @@
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
-use crate::internal::key_census::{KeyState, find_key};
 use crate::model::spec::ContainerIx;
 use crate::node::keyspace::Value;
 use crate::primitives::{Slot, Time};
 use crate::sim::World;
 use crate::sim::history::{Operation, Outcome};
+use crate::sim::key_census::find_key;
+use crate::sim::key_census::status::KeyState;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum CopyState {

@@ -12,13 +12,13 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{text, word};
 use crate::primitives::Slot;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::Section;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::pins::{CopyRow, PinnedKeyView, PinsMessage, PinsView, Tone};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::page::Topic;
+use crate::protocol::view::bar::Section;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::pins::{CopyRow, PinnedKeyView, PinsMessage, PinsView, Tone};
 use crate::teach::part_view::{Control, Detail};
 use copies::{Copies, CopyState};
 

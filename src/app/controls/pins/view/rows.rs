@@ -7,8 +7,8 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
 use crate::i18n::word;
-use crate::protocol::internal::pins::{CopyNode, CopyRow};
 use crate::protocol::view::hashing::MasterTag;
+use crate::protocol::view::pins::{CopyNode, CopyRow};
 
 pub(super) fn draw(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Vec<CopyRow> {
     let (lang, pins, copies) =

@@ -5,7 +5,7 @@ use crate::app::numbers::grouped;
 use crate::app::simulation::requests::text as cli;
 use crate::i18n::{Lang, text};
 use crate::node::keyspace::Value;
-use crate::protocol::internal::pins::Tone;
+use crate::protocol::view::pins::Tone;
 use crate::sim::history::Operation;
 
 /// A longer string is summarized by its beginning and its size.

@@ -6,10 +6,10 @@ use crate::app::controls::network_commands;
 use crate::app::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
 use crate::app::simulation::run::view::server_state::ProcessState;
 use crate::i18n::word;
-use crate::internal::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::failures::{FailuresMessage, FaultKind};
+use crate::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::failures_panel::{FailuresMessage, FaultKind};
 use crate::sim::{Rule, Verdict};
 
 impl NodeActionBuilder<'_> {

@@ -17,9 +17,9 @@ use crate::model::Fact;
 use crate::model::message::Flags;
 use crate::node::cluster::Cluster;
 use crate::primitives::Slot;
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
+use crate::protocol::view::bar::ControlTab;
+use crate::protocol::view::button::Button;
 
 /// How far a server has got in joining the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -21,10 +21,10 @@ use crate::app::simulation::run::view::next_step::{self, Advice};
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::i18n::{Arg, Lang, text};
 use crate::model::spec::{ContainerIx, Restart};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::Section;
-use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::bar::Section;
+use crate::protocol::view::button::Button;
 use crate::sim::terminal::docker::containers;
 use crate::sim::{Action, ClockChange};
 
@@ -34,7 +34,7 @@ pub(crate) fn advice(session: &Session, members: &Members) -> Option<Advice> {
 }
 
 /// Returns the message for the shortcut `key` on the node called `name`, if that action is available.
-pub(crate) fn for_key(session: &Session, name: &str, key: &str) -> Option<Message> {
+pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Message> {
     let run = session.run.as_ref()?;
     let members = Members::of(run);
     let member = members.0.iter().find(|member| member.name == name)?;

@@ -2,10 +2,10 @@
 
 use super::{NodeActionBuilder, Row};
 use crate::i18n::text;
-use crate::internal::fault::FaultKind;
+use crate::model::fault::FaultKind;
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
+use crate::protocol::view::button::Button;
 use crate::sim::Action;
 
 pub(super) fn of_node(at: &NodeActionBuilder<'_>, keeps_disk: bool) -> Button {

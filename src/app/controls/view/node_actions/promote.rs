@@ -4,8 +4,8 @@ use super::{NodeActionBuilder, Row};
 use crate::app::controls::cluster_commands::cli;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::i18n::word;
-use crate::protocol::internal::node_menu::MenuItem;
 use crate::protocol::msg::Msg;
+use crate::protocol::view::node_menu::MenuItem;
 
 impl NodeActionBuilder<'_> {
     /// The submenu Promote; None unless the node is a running replica.

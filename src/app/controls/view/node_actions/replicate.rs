@@ -3,8 +3,8 @@
 use super::{NodeActionBuilder, Row};
 use crate::app::controls::cluster_commands::replicate;
 use crate::app::simulation::run::view::server_state::Member;
-use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
+use crate::protocol::view::button::Button;
 
 /// A larger cluster gets no buttons, since they would fill the menu.
 const MAX_MASTERS: usize = 6;

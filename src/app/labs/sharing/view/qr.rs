@@ -1,7 +1,5 @@
 //! Renders a URL as a QR code, so that an audience can open a projected link on their phones.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::qr::Code;
 pub use slotlab_protocol::view::qr::QrCodeView;
 
 use crate::i18n::{Lang, text};

@@ -14,7 +14,7 @@ use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::compose::labs::LABS;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::links::with_short_query;
+use crate::protocol::links::with_short_query;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::protocol::page::Topic;

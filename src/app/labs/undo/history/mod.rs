@@ -141,17 +141,9 @@ impl UndoHistory {
     pub fn toast(&self) -> Option<UndoToast> {
         self.toast.map(|(toast, _)| toast)
     }
-    #[doc(hidden)]
-    pub fn said(&self) -> Option<UndoToast> {
-        self.toast()
-    }
     /// Whether the user has sent a command in the past, and done nothing since.
     pub fn sent_command_in_past(&self) -> bool {
         matches!(self.toast(), Some(UndoToast::Parted(_)))
-    }
-    #[doc(hidden)]
-    pub fn asks_back_then(&self) -> bool {
-        self.sent_command_in_past()
     }
     /// Shows the toast for a finished slot move.
     pub(crate) fn arrived(&mut self, arrival: Arrival, date: u64) {
@@ -228,6 +220,3 @@ impl UndoHistory {
         })
     }
 }
-
-#[doc(hidden)]
-pub use self::UndoHistory as Past;

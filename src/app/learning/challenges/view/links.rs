@@ -6,12 +6,12 @@ use crate::app::learning::challenges::received::{LinkError, Received, Target};
 use crate::app::links;
 use crate::app::links::length_warning;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::challenges::{ChallengesMessage, ReceivedChallenge, ShareChallenge};
+use crate::protocol::view::challenges::{ChallengesMessage, ReceivedChallenge, ShareChallenge};
 use crate::protocol::view::rich::Rich;
 use crate::protocol::view::share::Share;
 use crate::teach::challenge_link::{ChallengeLink, ChallengeSource};
 use crate::teach::hand_in::HandInError;
-use crate::teach::{HandIn, OWN, ParsedLesson};
+use crate::teach::{HandIn, Lesson, OWN};
 
 pub(super) fn share(session: &Session) -> Option<ShareChallenge> {
     let (lang, class, state) = (session.page.lang, &session.class, session.lesson_state());
@@ -52,7 +52,7 @@ fn address(session: &Session, link: &ChallengeLink) -> Share {
 }
 
 /// The score to beat in the open challenge, and how the learner's try compares.
-pub(super) fn target(session: &Session, lesson: &ParsedLesson) -> Option<String> {
+pub(super) fn target(session: &Session, lesson: &Lesson) -> Option<String> {
     let (lang, received) = (session.page.lang, session.challenges.received.as_ref()?);
     received.challenge(&session.class).ok().filter(|it| it.digest == lesson.digest)?;
     let target = received.saved.target?;
@@ -65,7 +65,7 @@ pub(super) fn target(session: &Session, lesson: &ParsedLesson) -> Option<String>
     Some(target_text(lang, id, lesson, target))
 }
 
-fn target_text(lang: Lang, id: &str, lesson: &ParsedLesson, target: Target) -> String {
+fn target_text(lang: Lang, id: &str, lesson: &Lesson, target: Target) -> String {
     let score = match target {
         Target::Claimed(score) => with_score(lang, "challenges-claimed", lesson, score),
         Target::Verified(score) => with_score(lang, "challenges-score", lesson, score),
@@ -102,7 +102,7 @@ pub(super) fn received(session: &Session, received: &Received) -> ReceivedChalle
     view
 }
 
-fn evidence(lang: Lang, lesson: &ParsedLesson, received: &Received) -> Option<String> {
+fn evidence(lang: Lang, lesson: &Lesson, received: &Received) -> Option<String> {
     let link = received.link.as_ref().ok()?;
     let id = match (&received.replayed, link.score) {
         (None, _) if link.solution.is_some() => "challenges-replaying",

@@ -5,11 +5,11 @@ mod links;
 use crate::app::Session;
 use crate::app::lessons::course_progress::ChallengeScreen;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView};
 use crate::protocol::msg::course::CourseMsg;
-use crate::teach::ParsedLesson;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView};
+use crate::teach::Lesson;
 
 pub(crate) fn draw(session: &Session) -> Option<ChallengesView> {
     (session.class.loaded_library.is_some()
@@ -60,11 +60,11 @@ fn all_challenges(lang: Lang) -> Button {
 }
 
 /// Formats the message `id` with `$score` (including its unit) and `$par`.
-pub(crate) fn with_score(lang: Lang, id: &str, challenge: &ParsedLesson, score: u64) -> String {
+pub(crate) fn with_score(lang: Lang, id: &str, challenge: &Lesson, score: u64) -> String {
     let Some(scale) = &challenge.parts[0].score else { return String::new() };
     text(lang, id, &[("score", scale.amount(score).into()), ("par", scale.par.into())])
 }
 
-fn par(challenge: &ParsedLesson) -> Option<u64> {
+fn par(challenge: &Lesson) -> Option<u64> {
     Some(challenge.parts[0].score.as_ref()?.par)
 }

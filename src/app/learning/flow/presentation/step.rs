@@ -111,7 +111,7 @@ fn restart(session: &mut Session) -> Option<()> {
 
 /// Shows reveal number `shown` (from 1) of the step's result.
 #[inline(never)]
-pub(crate) fn show_reveal(session: &mut Session, shown: usize) -> Option<()> {
+fn show_reveal(session: &mut Session, shown: usize) -> Option<()> {
     skip_to_next_line(session);
     let presented = session.class.presented_mut()?;
     (presented.shown, presented.asked) = (shown, false);
@@ -133,7 +133,7 @@ pub(crate) fn show_reveal(session: &mut Session, shown: usize) -> Option<()> {
 
 /// Runs the solution's next line. After the last line, it reveals the answer to the next graded question.
 #[inline(never)]
-pub(crate) fn run_solution(session: &mut Session) -> Option<()> {
+fn run_solution(session: &mut Session) -> Option<()> {
     let Some(line) = session.next_solution_line().cloned() else {
         session.lessons().reveal_answer();
         return Some(());

@@ -3,12 +3,12 @@
 use crate::app::Session;
 use crate::app::lessons::design;
 use crate::i18n::{text, word};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::challenges::ChallengesMessage;
-use crate::protocol::internal::design::DesignMessage;
-use crate::protocol::internal::learn::CourseEnding;
 use crate::protocol::msg::course::CourseMsg;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::challenges::ChallengesMessage;
+use crate::protocol::view::design::DesignMessage;
+use crate::protocol::view::learn::CourseEnding;
 
 pub(super) fn draw(session: &Session) -> CourseEnding {
     let (lang, class) = (session.page.lang, &session.class);

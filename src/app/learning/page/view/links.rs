@@ -4,15 +4,15 @@ use crate::app::Session;
 use crate::app::learning::challenges::view::with_score;
 use crate::app::lessons::{ActiveLesson, ClassMsg};
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::learn::{LearnLink, LinkState};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::msg::drill::{DrillMsg, Topic};
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::learn::{LearnLink, LinkState};
 use crate::protocol::view::rich::Rich;
 use crate::teach::challenge::Challenge;
 use crate::teach::course::CourseStep;
-use crate::teach::{ParsedLesson, Task, editions};
+use crate::teach::{Lesson, Task, editions};
 
 fn link(label: &str, state: LinkState, note: String, open: Message) -> LearnLink {
     LearnLink { label: Rich::marked(label), state, note, summary: String::new(), open }
@@ -55,7 +55,7 @@ pub(super) fn step(
     Some(link(label, state, note.unwrap_or_default(), open))
 }
 
-pub(super) fn lesson(session: &Session, lesson: &ParsedLesson) -> LearnLink {
+pub(super) fn lesson(session: &Session, lesson: &Lesson) -> LearnLink {
     if let Some(it) = &lesson.challenge {
         return challenge(session, lesson, it);
     }
@@ -75,7 +75,7 @@ pub(super) fn lesson(session: &Session, lesson: &ParsedLesson) -> LearnLink {
     link(&lesson.title, state, text(session.page.lang, id, &args), open)
 }
 
-fn challenge(session: &Session, lesson: &ParsedLesson, challenge: &Challenge) -> LearnLink {
+fn challenge(session: &Session, lesson: &Lesson, challenge: &Challenge) -> LearnLink {
     let (lang, results) = (session.page.lang, session.class.results());
     let par = lesson.parts[0].score.as_ref().map_or(0, |it| it.par);
     let best = results.best(&lesson.id);

@@ -7,11 +7,11 @@ pub(crate) mod search;
 use crate::app::Session;
 use crate::app::lessons::course_progress::ChallengeScreen;
 use crate::i18n::{text, word};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::learn::{LearnChapter, LearnLink, LearnView, LinkState};
 use crate::protocol::msg::course::CourseMsg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::page::Dialog;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::learn::{LearnChapter, LearnLink, LearnView, LinkState};
 use crate::teach::course::CourseStep;
 
 pub(crate) fn draw(session: &Session) -> Option<LearnView> {

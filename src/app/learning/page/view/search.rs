@@ -5,7 +5,7 @@ use crate::app::lessons::view::lesson_panel::chapter;
 use crate::i18n::{Lang, word};
 use crate::primitives::order::Arrange;
 use crate::teach::course::CourseStep;
-use crate::teach::{ANSWERS, ParsedLesson, ParsedPart, Piece};
+use crate::teach::{ANSWERS, Lesson, Part, Piece};
 use std::collections::BTreeSet;
 
 /// The most lessons, and the most rules, that a search finds.
@@ -31,7 +31,7 @@ pub(super) fn steps(class: &Lessons) -> Vec<CourseStep> {
     let wanted = class.wanted.to_lowercase();
     let fits = |at: &CourseStep, with_details: bool| {
         class.course.part(*at).is_some_and(|(lesson, part)| {
-            let ParsedPart { title, rule, details, .. } = &lesson.parts[part];
+            let Part { title, rule, details, .. } = &lesson.parts[part];
             let details = if with_details { details.join(" ") } else { String::new() };
             let text = format!("{title} {} {details}", rule.as_deref().unwrap_or_default());
             wanted.split_whitespace().all(|word| text.to_lowercase().contains(word))
@@ -44,8 +44,8 @@ pub(super) fn steps(class: &Lessons) -> Vec<CourseStep> {
 }
 
 /// The text of all of a lesson's paragraphs.
-fn prose(lesson: &ParsedLesson) -> String {
-    let said = |part: &ParsedPart| {
+fn prose(lesson: &Lesson) -> String {
+    let said = |part: &Part| {
         let pieces = part.before.iter().chain(&part.after).filter_map(|piece| match piece {
             Piece::Text(text) => Some(text.as_str()),
             _ => None,
@@ -57,7 +57,7 @@ fn prose(lesson: &ParsedLesson) -> String {
 
 /// Scores a lesson's keywords against the search. A keyword inside a longer text counts little, since every stack trace
 /// names its library.
-fn keyword_score(lesson: &ParsedLesson, wanted: &str) -> usize {
+fn keyword_score(lesson: &Lesson, wanted: &str) -> usize {
     let score = |keyword: String| match wanted.strip_prefix(&keyword) {
         // The search is the keyword alone, followed at most by a version number.
         Some(rest) if !rest.contains(char::is_alphabetic) => 100,
@@ -67,7 +67,7 @@ fn keyword_score(lesson: &ParsedLesson, wanted: &str) -> usize {
 }
 
 /// Finds the lessons that best match the search. A lesson whose error message appears in it ranks highest.
-pub(crate) fn lessons(lang: Lang, class: &Lessons) -> Vec<&ParsedLesson> {
+pub(crate) fn lessons(lang: Lang, class: &Lessons) -> Vec<&Lesson> {
     let wanted = &class.wanted;
     // A server error is recognised by its code, whichever slot and address follow.
     let codes: Vec<&str> =
@@ -80,7 +80,7 @@ pub(crate) fn lessons(lang: Lang, class: &Lessons) -> Vec<&ParsedLesson> {
         .split(|c: char| !c.is_alphanumeric())
         .filter(|word| 2 < word.len() && !["the", "error", "redis", "err"].contains(word))
         .collect();
-    let weigh = |lesson: &ParsedLesson| {
+    let weigh = |lesson: &Lesson| {
         let whole = |symptom: &String| {
             let has_code = symptom.split(' ').next().is_some_and(|it| codes.contains(&it));
             let symptom = symptom.to_lowercase();
@@ -105,7 +105,7 @@ pub(crate) fn lessons(lang: Lang, class: &Lessons) -> Vec<&ParsedLesson> {
             + 10 * has(&all)
             + 3 * has(&prose)
     };
-    let mut found: Vec<(usize, &ParsedLesson)> = class
+    let mut found: Vec<(usize, &Lesson)> = class
         .searchable()
         .map(|lesson| (weigh(lesson), lesson))
         .filter(|(fits, _)| 0 < *fits)

@@ -6,14 +6,14 @@ use crate::app::lessons::view::lesson_panel::filled;
 use crate::app::lessons::view::steps;
 use crate::app::numbers::grouped;
 use crate::i18n::{text, word};
-use crate::protocol::internal::lesson_controls::{ChallengeHeading, ScoreView};
 use crate::protocol::msg::Msg;
+use crate::protocol::view::lesson_controls::{ChallengeHeading, ScoreView};
 use crate::protocol::view::rich::Rich;
 use crate::teach::score::Score;
-use crate::teach::{ParsedLesson, ParsedPart, Task};
+use crate::teach::{Lesson, Part, Task};
 use std::cmp::Ordering;
 
-pub(super) fn heading(session: &Session, lesson: &ParsedLesson) -> Option<ChallengeHeading> {
+pub(super) fn heading(session: &Session, lesson: &Lesson) -> Option<ChallengeHeading> {
     let (lang, challenge) = (session.page.lang, lesson.challenge.as_ref()?);
     let all = session.class.challenges();
     let position = match all.iter().position(|it| it.id == lesson.source_id()) {
@@ -72,7 +72,7 @@ pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView 
 }
 
 /// Explains the learner's mistake with the part's own text, or else by the broken rule or the exceeded budget.
-pub(super) fn mistake(session: &Session, part: &ParsedPart) -> Option<Rich> {
+pub(super) fn mistake(session: &Session, part: &Part) -> Option<Rich> {
     let (lang, state) = (session.page.lang, session.lesson_state());
     let Task::Exercise(exercise) = &part.task else { return None };
     if !state.has_mistake() {

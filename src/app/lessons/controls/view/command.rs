@@ -1,16 +1,16 @@
 //! Translates the learner's last action, or a line of a lesson's script, into the commands for a real cluster.
 
+use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::controls::network_commands;
 use crate::app::labs::undo::history::Transition;
 use crate::app::simulation::console::view::so_far;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text, word};
-use crate::internal::action::SimAction;
-use crate::internal::key_set::display_name;
-use crate::internal::sim::EntryExt;
+use crate::key_set::display_name;
 use crate::script::ScriptRequest;
 use crate::sim::Place;
+use crate::sim::entry::kind::EntryExt;
 use crate::teach::LessonLine;
 use crate::teach::data_line::DataLine;
 use crate::teach::node_line::NodeLine;

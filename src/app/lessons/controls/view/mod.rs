@@ -7,11 +7,11 @@ use crate::app::Session;
 use crate::app::lessons::PartPhase;
 use crate::app::lessons::view::lesson_panel::filled_result;
 use crate::app::simulation::run::Run;
-use crate::internal::traffic::traffic;
-use crate::protocol::internal::lesson_controls::{LessonControlsView, StepSummary};
+use crate::protocol::view::lesson_controls::{LessonControlsView, StepSummary};
 use crate::protocol::view::rich::Rich;
+use crate::sim::client::application::traffic::traffic;
 use crate::teach::part_view::{Control, Pace, PartView};
-use crate::teach::{ParsedLesson, ParsedPart};
+use crate::teach::{Lesson, Part};
 
 pub(crate) fn draw(session: &Session) -> Option<LessonControlsView> {
     session.class.at.as_ref().and_then(|_| of_part(session))
@@ -58,7 +58,7 @@ fn of_part(session: &Session) -> Option<LessonControlsView> {
     })
 }
 
-fn summary(session: &Session, lesson: &ParsedLesson, part: &ParsedPart) -> Option<StepSummary> {
+fn summary(session: &Session, lesson: &Lesson, part: &Part) -> Option<StepSummary> {
     Some(StepSummary {
         rule: Rich::marked(part.rule.as_ref()?),
         details: part.details.iter().map(|it| filled_result(session, it)).collect(),

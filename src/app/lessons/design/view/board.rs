@@ -5,8 +5,8 @@ use crate::app::simulation::run::view::slot_owners::hue;
 use crate::design::project::host_name;
 use crate::design::{Design, DesignNode, Role};
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::design::{Board, BoardHost, BoardNode, LabelSide};
 use crate::protocol::view::curve::Point;
+use crate::protocol::view::design::{Board, BoardHost, BoardNode, LabelSide};
 
 /// The space of a node without a label, in pixels.
 const CELL: usize = 46;

@@ -1,7 +1,7 @@
 //! Places nodes on their hosts: a column for each host, and the nodes of a shard level with each other.
 
-use crate::protocol::internal::design::LabelSide;
 use crate::protocol::view::curve::Point;
+use crate::protocol::view::design::LabelSide;
 
 /// The minimum host width for labels beside the nodes, in pixels.
 const LABELLED_WIDTH: f64 = 230.0;

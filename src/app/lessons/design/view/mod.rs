@@ -9,7 +9,7 @@ use crate::app::Session;
 use crate::app::lessons::controls::view::challenge::knows_par;
 use crate::design::{Design, Setting, container};
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::design::{
+use crate::protocol::view::design::{
     Board, DesignView, Editing, ResultRow, SavedDesignView, SettingField, TestView,
 };
 use crate::what_if::failure_test::{FailureCase, FailureResult, FailureSpec};

@@ -4,9 +4,9 @@ use super::board;
 use crate::app::lessons::design::Test;
 use crate::app::lessons::design::playback::{Change, Condition, NodeState, Step};
 use crate::app::simulation::run::Run;
+use crate::diagnosis::Wording;
 use crate::i18n::{Lang, text, word};
-use crate::internal::diagnosis::Wording;
-use crate::protocol::internal::design::{Board, BoardHost, BoardNode, DesignView, PlaybackView};
+use crate::protocol::view::design::{Board, BoardHost, BoardNode, DesignView, PlaybackView};
 use crate::what_if::failure_test::{FailureCase, FailureResult};
 
 /// Adds the current playback step to `view`. Nodes keep their positions from the design, so that it stays editable.

@@ -8,16 +8,16 @@ use crate::app::controls::keys::view::{preview_text, result_text, route};
 use crate::app::simulation::requests::text::{command, response};
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Lang, word};
-use crate::internal::event::LogEvent;
-use crate::internal::key_workload::AddProgress;
-use crate::internal::sim::{EntryExt, EntryKind};
-use crate::protocol::internal::lesson_input::{Exchange, FieldView, FormRow, LessonInputView};
+use crate::model::event::LogEvent;
+use crate::protocol::view::lesson_input::{Exchange, FieldView, FormRow, LessonInputView};
 use crate::sim::ClientId;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::{Attempt, ClientKind, Operation, Response};
 use crate::teach::LessonLine;
 use crate::teach::data_line::DataLine;
 use crate::teach::input::{FieldKind, FieldValue};
 use crate::teach::part_view::Detail;
+use crate::workload::keys::adding::AddProgress;
 
 const MAX_EXCHANGES: usize = 3;
 

@@ -11,7 +11,7 @@ use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Arg, Lang, text, word};
-use crate::internal::key_set::KeySet;
+use crate::key_set::KeySet;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::{self, Rich};
 use crate::sim::Action;

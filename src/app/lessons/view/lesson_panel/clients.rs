@@ -44,7 +44,7 @@ pub(super) fn settings(session: &Session, config: &ClientConfig) -> Vec<PieceVie
     let address = |ix| run.world().door_from(Place::Host, ix).to_string();
     let seeds: Vec<String> =
         run.shown_servers().iter().take(SEEDS).map(|ix| address(*ix)).collect();
-    let notes = crate::internal::client::notes(lang, config);
+    let notes = crate::client::snippet::notes::notes(lang, config);
     let mut pieces: Vec<_> = notes.iter().map(|note| PieceView::Text(Rich::marked(note))).collect();
     for snippet in snippets(config, &seeds) {
         let args = [("title", snippet.title.into())];

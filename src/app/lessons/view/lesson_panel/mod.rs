@@ -15,8 +15,6 @@ pub(crate) mod screen;
 pub use slotlab_protocol::view::class::{Button, CheckView, ClassView, Hint, PartMark, TaskView};
 
 pub use moments::MomentLink;
-#[doc(hidden)]
-pub use presentation::Counted;
 pub use presentation::CountedChoice;
 pub use prose::PieceView;
 
@@ -28,7 +26,7 @@ use crate::protocol::view::rich::Rich;
 use crate::teach::node_line::NodeLine;
 use crate::teach::part_view::Detail;
 use crate::teach::what_if_tool;
-use crate::teach::{CHAPTERS, ClientLine, Exercise, LessonLine, ParsedLesson, ParsedPart, Task};
+use crate::teach::{CHAPTERS, ClientLine, Exercise, Lesson, LessonLine, Part, Task};
 use prose::Prose;
 
 /// Builds the panel, if a lesson is open.
@@ -110,9 +108,9 @@ pub(crate) fn filled_result(session: &Session, text: &str) -> Rich {
 struct PanelBuilder<'a> {
     session: &'a Session,
     lang: Lang,
-    lesson: &'a ParsedLesson,
+    lesson: &'a Lesson,
     at: &'a ActiveLesson,
-    part: &'a ParsedPart,
+    part: &'a Part,
 }
 
 impl PanelBuilder<'_> {

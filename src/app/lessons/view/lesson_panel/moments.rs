@@ -10,7 +10,7 @@ use crate::app::simulation::console::view::plain;
 use crate::app::simulation::narration::view::narrator::with_teller;
 use crate::app::simulation::narration::view::outage;
 use crate::app::simulation::playback::view::time_format::row;
-use crate::internal::diagnosis::Wording;
+use crate::diagnosis::Wording;
 use crate::primitives::Time;
 use crate::protocol::msg::Msg;
 

@@ -1,8 +1,6 @@
 //! Adapts the lesson panel for presenting. It shows one item at a time, so that large text fits and nothing is revealed
 //! early.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::class::Counted;
 pub use slotlab_protocol::view::class::CountedChoice;
 
 use super::{Button, ClassView, PanelBuilder, PieceView, TaskView, moments, prose};
@@ -17,13 +15,13 @@ use crate::app::lessons::view::slides;
 use crate::app::lessons::{ClassMsg, PartPhase, Presented};
 use crate::design::Design;
 use crate::i18n::{Arg, Lang, text};
-use crate::internal::key_set::display_name;
-use crate::internal::key_workload::Traffic;
+use crate::key_set::display_name;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::view::rich::{Rich, RichPiece};
 use crate::teach::data_line::DataLine;
 use crate::teach::{Exercise, LessonLine, Predict, TEST_LINE, Task, design_blocks};
+use crate::workload::keys::spec::Traffic;
 
 /// How many moments of a run are listed at once.
 const MAX_MOMENTS: usize = 3;

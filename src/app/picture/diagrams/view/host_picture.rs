@@ -6,8 +6,8 @@ use super::grid::{Grid, GridHost, GridNode, Link};
 use crate::app::lessons::design::view::host_layout::{HostLayout, Place, is_compact};
 use crate::app::text_width::{Typeface, fit, width};
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::design::LabelSide;
 use crate::protocol::view::curve::Point;
+use crate::protocol::view::design::LabelSide;
 use crate::protocol::view::diagram::{Diagram, Shape, Target};
 
 const GAP: f64 = 10.0;

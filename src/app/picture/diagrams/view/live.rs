@@ -13,13 +13,14 @@ use crate::app::simulation::run::view::observers::Observers;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::app::simulation::run::view::slot_owners::{self, OwnedSlots, hue};
 use crate::i18n::word;
-use crate::internal::key_census::{KeyCensus, KeyCounts};
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::diagram::Table;
 use crate::sim::Service;
+use crate::sim::key_census::KeyCensus;
+use crate::sim::key_census::status::KeyCounts;
 use crate::teach::part_view::{Detail, PartView};
 use std::sync::Arc;
 

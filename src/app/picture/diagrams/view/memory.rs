@@ -3,12 +3,12 @@
 use super::canvas::{Frame, MARGIN, NodeMark, at, described, label, rounded};
 use super::live::LiveCluster;
 use crate::app::numbers::count_args;
+use crate::client::machine::pipeline::FailureCause;
 use crate::i18n::{text, word};
-use crate::internal::key_workload::FailureCause;
-use crate::internal::traffic::add_progress;
 use crate::node::Node;
 use crate::node::dataset::used_memory;
 use crate::protocol::view::diagram::{Diagram, Target};
+use crate::sim::client::application::keys::add_progress;
 use slotlab_engine::data::dump::estimate_memory;
 
 /// The width of a server's column, and the height of its name and key count. In pixels.

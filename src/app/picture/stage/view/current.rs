@@ -14,7 +14,7 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
-use crate::protocol::internal::data::DataView;
+use crate::protocol::view::data::DataView;
 use crate::sim::Service;
 
 /// Returns the stage, the areas that its labels occupy, and the key data. The votes for `promotion` are drawn.

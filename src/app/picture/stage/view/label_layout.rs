@@ -230,10 +230,6 @@ impl LabelWords {
     pub fn without_overlap(self) -> LabelWords {
         LabelWords { max_cost: 0, ..self }
     }
-    #[doc(hidden)]
-    pub fn only_where_nothing_is(self) -> LabelWords {
-        self.without_overlap()
-    }
     /// A copy that may not cover the ring.
     #[must_use]
     pub fn off_ring(&self) -> LabelWords {

@@ -14,7 +14,7 @@ use crate::sim::history::{Operation, Outcome};
 use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
 
 /// Builds the client's sign on the stage, with the last command and its reply.
-pub fn client(session: &Session, layout: &Layout) -> ClientSign {
+pub(crate) fn client(session: &Session, layout: &Layout) -> ClientSign {
     let Some(run) = session.run.as_ref() else { return ClientSign::default() };
     let lang = session.page.lang;
     let client = client_sign::draw(session.page.stage, layout, "redis-cli");
@@ -68,7 +68,7 @@ fn typed_operations(run: &Run) -> impl Iterator<Item = &Operation> {
 
 /// The keys of recent commands up to `until` that a client can still find, with their slots, for display on the ring. A
 /// key whose master is down is still included.
-pub fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
+pub(crate) fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
     let (world, service) = (run.world(), run.world().service());
     let is_found = |key: &str| {
         let slot = Slot::of(key.as_bytes());
@@ -90,20 +90,13 @@ pub fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
 }
 
 /// The keys of recent commands up to `until` that have existed: a node has them now, or acknowledged a write to them.
-pub fn known_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
+pub(crate) fn known_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
     keys(run, until, |key, operation| is_there(run, key) || was_stored(operation))
-}
-
-/// Whether a recent command deleted, expired or renamed keys, so that a missing key is no sign of data loss.
-pub fn deletes(run: &Run) -> bool {
-    const TAKE: [&str; 8] =
-        ["del", "unlink", "getdel", "expire", "pexpire", "flushall", "flushdb", "rename"];
-    typed_operations(run).any(|operation| TAKE.contains(&operation.command.name().as_str()))
 }
 
 /// Whether the learner has written to one of these keys since `since`, so that its presence proves nothing about
 /// earlier writes.
-pub fn writes_since(run: &Run, since: Time, keys: &[String]) -> bool {
+pub(crate) fn writes_since(run: &Run, since: Time, keys: &[String]) -> bool {
     let is_one = |key: &[u8]| keys.iter().any(|own| own.as_bytes() == key);
     let mut later = typed_operations(run).take_while(|operation| since <= operation.started_at);
     later.any(|it| 0 < it.times_applied() && it.keys().iter().any(|key| is_one(key)))
@@ -137,7 +130,7 @@ fn keys(run: &Run, until: Time, is: impl Fn(&str, &Operation) -> bool) -> Vec<(S
 }
 
 /// Formats the reason why an action was refused, with the container's name.
-pub fn refusal(session: &Session, refusal: &Refusal) -> String {
+pub(crate) fn refusal(session: &Session, refusal: &Refusal) -> String {
     let name = |ix| session.run.as_ref().map(|run| run.name_of(ix)).unwrap_or_default();
     script::refusal(session.page.lang, refusal, &name)
 }

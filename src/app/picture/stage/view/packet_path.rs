@@ -110,11 +110,6 @@ fn line(points: &[Point]) -> String {
     }
 }
 
-#[doc(hidden)]
-pub use self::PacketPath as Way;
-#[doc(hidden)]
-pub use self::Polyline as Trail;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -140,6 +140,3 @@ fn along(line: &[Point], first: &Crossing, last: &Crossing, inner: Point) -> Vec
     };
     (0..path.len()).map(aside).collect()
 }
-
-#[doc(hidden)]
-pub use self::PacketRouter as Ground;

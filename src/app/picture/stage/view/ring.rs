@@ -1,9 +1,5 @@
 //! Draws the 16,384 slots as arcs of the ring, with labels for range boundaries, migrating slots and unassigned slots.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::ring::Curved;
-#[doc(hidden)]
-pub use slotlab_protocol::view::ring::OnTheWay;
 pub use slotlab_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick, MigrationArc};
 
 use super::geometry;

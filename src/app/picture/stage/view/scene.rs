@@ -60,10 +60,6 @@ impl Scene<'_> {
     pub fn is_cut_off(&self, place: usize) -> bool {
         self.service.cut_off.contains(&self.members.0[place].ix)
     }
-    #[doc(hidden)]
-    pub fn is_off(&self, place: usize) -> bool {
-        self.is_cut_off(place)
-    }
     /// The PFAIL and FAIL flags for a server. Observers that are cut off are ignored, and so are flags for a running
     /// server that is only cut off by a partition.
     pub fn opinions(&self, about: usize) -> Opinions {

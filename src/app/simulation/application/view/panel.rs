@@ -11,14 +11,13 @@ use crate::app::simulation::run::{Run, host_access};
 use crate::app::simulation::server_version;
 use crate::client::{ClientConfig, ClientOption, Preset, snippet};
 use crate::i18n::{Lang, text, word};
-use crate::internal::client;
 use crate::primitives::order::Arrange;
-use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::protocol::view::application::{
     ApplicationOffers, ApplicationView, OptionRow, SnippetView,
 };
+use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::Rich;
 use crate::protocol::view::writes::WriteFlag;
@@ -115,7 +114,11 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
         view.options = options.map(|it| option_row(lang, it, own.as_ref(), &edited)).collect();
         view.snippet = snippet_view(session, run, &edited);
         // Both runs of a replay are shown, so both clients get their notes.
-        for note in session.client().iter().chain([&edited]).flat_map(|it| client::notes(lang, it))
+        for note in session
+            .client()
+            .iter()
+            .chain([&edited])
+            .flat_map(|it| crate::client::snippet::notes::notes(lang, it))
         {
             if !view.notes.contains(&note) {
                 view.notes.push(note);

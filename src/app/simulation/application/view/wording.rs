@@ -1,9 +1,9 @@
 //! Formats client names, downtimes and flagged writes, so that all parts of the page use the same wording.
 
 use crate::app::simulation::run::incident::Downtime;
+use crate::client::config::requested_name;
 use crate::client::{ClientConfig, Library, OptionValue, Preset};
 use crate::i18n::{Lang, text, word};
-use crate::internal::client::requested_name;
 use crate::primitives::{Millis, Time};
 use crate::protocol::view::writes::WriteFlag;
 use crate::story::tell::Teller;

@@ -64,10 +64,3 @@ pub fn connected_server(run: &Run, client: ClientId) -> Option<ContainerIx> {
     let (host, port) = view.address?;
     address::server_at(world.spec(), view.place, host, u16::try_from(port).ok()?)
 }
-
-#[doc(hidden)]
-pub use self::connected_server as asks;
-#[doc(hidden)]
-pub use self::silence_reason as why;
-#[doc(hidden)]
-pub use self::silence_reason_for_new_cli as why_fresh;

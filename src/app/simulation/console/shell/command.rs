@@ -5,8 +5,6 @@
 //! version 1, whose lines are not followed by a script.
 
 pub use crate::sim::terminal::docker::args::DockerTool;
-#[doc(hidden)]
-pub use crate::sim::terminal::docker::command::Errand;
 pub use crate::sim::terminal::docker::command::{ContainerTable, LifecycleCommand, Logs, Verb};
 
 use super::pipe_filters::Filter;

@@ -297,16 +297,3 @@ fn next(run: &Run) -> Option<String> {
     let has_changed = until(since, log.len()).last().is_some_and(|&last| place < last);
     (name == "set" || (name == "get" && has_changed)).then(|| format!("get {key}"))
 }
-
-#[doc(hidden)]
-pub use self::default_server as home;
-#[doc(hidden)]
-pub use self::exec_line_for_unreachable as way_in;
-#[doc(hidden)]
-pub use self::fix as mend;
-#[doc(hidden)]
-pub use self::last_key_is_still_on as was_for;
-#[doc(hidden)]
-pub use self::last_key_owner as keeper;
-#[doc(hidden)]
-pub use self::was_connection_closed as found_it_closed;

@@ -106,9 +106,6 @@ fn find_usage(line: &str) -> Option<&'static Usage> {
     TABLE.iter().filter(starts).max_by_key(|own| own.name.len())
 }
 
-#[doc(hidden)]
-pub use self::describe as does;
-
 #[cfg(test)]
 mod tests {
     use super::{describe, hint};

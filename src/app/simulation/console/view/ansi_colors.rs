@@ -4,10 +4,6 @@
 //! Other escape sequences, such as those that move the cursor or clear, are dropped. The colours themselves are in
 //! `www/css`.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::console::Ink;
-#[doc(hidden)]
-pub use slotlab_protocol::view::console::InkSpan;
 pub use slotlab_protocol::view::console::{StyledSpan, TextStyle};
 
 /// Appends text to a line, extending the last span if it has the same colour.

@@ -13,20 +13,12 @@ mod log_tab;
 mod prompt_row;
 mod shell_output;
 mod terminal_tab;
-mod transcript;
+pub mod transcript;
 
 pub use slotlab_protocol::view::console::{Console, ConsoleLine};
 
-#[doc(hidden)]
-pub use ansi_colors::Ink;
-#[doc(hidden)]
-pub use ansi_colors::InkSpan;
 pub(crate) use ansi_colors::plain;
 pub use ansi_colors::{StyledSpan, TextStyle};
-#[doc(hidden)]
-pub use prompt_row::Entering;
-#[doc(hidden)]
-pub use prompt_row::WayOn;
 pub(crate) use prompt_row::bytes_note;
 pub use prompt_row::{PromptSuggestion, PromptView};
 pub use transcript::transcript;

@@ -1,9 +1,5 @@
 //! View data for the console's prompt row: the input line, its suggestion, and the last reply above it.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::console::Entering;
-#[doc(hidden)]
-pub use slotlab_protocol::view::console::WayOn;
 pub use slotlab_protocol::view::console::{PromptSuggestion, PromptView};
 
 use super::{ConsoleLine, seconds, terminal_tab};

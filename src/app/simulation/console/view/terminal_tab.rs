@@ -5,6 +5,7 @@ use super::external_clients::OutsideRequests;
 use super::{
     ConsoleLine, MAX_LINES, container_names, container_progress, first_of_last, line, shell_output,
 };
+use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::simulation::console::remarks::{Remark, Remarks};
 use crate::app::simulation::console::shell::ShellReply;
@@ -18,10 +19,9 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
-use crate::internal::action::SimAction;
-use crate::internal::sim::{EntryExt, EntryKind};
-use crate::protocol::internal::REMARK_CLASS;
 use crate::protocol::page::Page;
+use crate::protocol::view::remark::REMARK_CLASS;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
 use crate::timeline::Answered;
 

@@ -6,6 +6,7 @@
 
 use super::terminal_tab::Screen;
 use super::{ConsoleLine, line};
+use crate::action::SimAction;
 use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::{Weight, weight};
@@ -13,10 +14,9 @@ use crate::app::simulation::run::log_index::until;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::format;
 use crate::i18n::{Lang, text, word};
-use crate::internal::action::SimAction;
-use crate::internal::sim::{EntryExt, EntryKind};
 use crate::primitives::{Reply, Time};
 use crate::protocol::page::Page;
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::{ClientId, Entry, Who};
 use std::collections::BTreeSet;
 use std::fmt::Write;

@@ -1,21 +1,21 @@
 //! Formats a log entry as one plain sentence, for the log panel, the caption and the timeline's marks.
 
+use crate::action::{ScriptMode, SimAction};
 use crate::app::simulation::application::view::wording;
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::run::Run;
 use crate::client::ClientConfig;
 use crate::i18n::{self, Arg, Lang, text, word};
-use crate::internal::action::{ScriptMode, SimAction};
-use crate::internal::key_set::display_name;
-use crate::internal::key_workload::Traffic;
-use crate::internal::sim::{EntryExt, EntryKind};
+use crate::key_set::display_name;
 use crate::model::Fact;
 use crate::model::new_address::NewAddress;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
 use crate::protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
 use crate::script::{load_report, write_told};
+use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::{ClockChange, Entry, Life, Place, Rule, Who};
+use crate::workload::keys::spec::Traffic;
 
 /// The sentence for an entry. `None` for raw output of a terminal or a server, which is not reworded.
 pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {

@@ -2,13 +2,13 @@
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
+use crate::diagnosis::{Cause, Diagnosis, Waiting, Wording};
 use crate::hosts::Host;
 use crate::i18n::{Lang, text};
-use crate::internal::diagnosis::{Cause, Diagnosis, Waiting, Wording};
-use crate::internal::story::{events, has_failure, still_down};
 use crate::primitives::Millis;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::narration::RecoveryButton;
+use crate::story::present::{events, has_failure, still_down};
 use crate::story::tell::Teller;
 use crate::story::{Fault, Story};
 

@@ -3,4 +3,4 @@
 pub mod buttons;
 pub mod magnifier;
 pub mod time_format;
-pub(crate) mod timeline;
+pub mod timeline;

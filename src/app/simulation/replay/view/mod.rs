@@ -4,6 +4,7 @@ pub(crate) mod choices;
 
 use super::compare_options;
 use super::comparison::{Comparison, RunResult};
+use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::build::build;
 use crate::app::simulation::application::view::wording;
@@ -11,7 +12,6 @@ use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::{ApplicationImpact, Downtime, cluster_downtime};
 use crate::i18n::{Lang, moment, text, word};
-use crate::internal::action::SimAction;
 use crate::primitives::Time;
 use crate::protocol::msg::application::ReplayMsg;
 use crate::protocol::view::partition::Choice;

@@ -11,9 +11,9 @@ pub(crate) mod progress;
 pub(crate) mod sample;
 
 use super::Run;
-use crate::internal::sim::EntryExt;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};
+use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Entry, World};
 use crate::timeline::Timeline;
 use baseline::Baseline;

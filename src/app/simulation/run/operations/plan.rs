@@ -1,8 +1,8 @@
 //! Predicts which slots `redis-cli --cluster rebalance` or `reshard` will move, so that progress can be shown.
 
 use super::sample::Transfer;
+use crate::action::SimAction;
 use crate::cli::args::{self, ClusterOptions, atof};
-use crate::internal::action::SimAction;
 use crate::manager::balance::{SlotShare, compute_balances, distribute_remainder, transfers};
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;

@@ -1,10 +1,10 @@
 //! Snapshots of each node's slots and role, and of the running admin programs. Comparing two snapshots reveals joins
 //! and slot migrations.
 
-use crate::internal::key_census::migrated_keys;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::primitives::{NodeId, Slot, SlotSet, Time};
+use crate::sim::key_census::migrated_keys;
 use crate::sim::{Action, ClientId, Entry, What, Who, World};
 
 #[derive(Clone, PartialEq, Debug)]

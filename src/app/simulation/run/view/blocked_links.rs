@@ -88,6 +88,3 @@ pub(crate) fn rule_effect(rule: &Rule) -> Option<WallKind> {
         Verdict::Pass => None,
     }
 }
-
-#[doc(hidden)]
-pub use self::BlockedLinks as Cuts;

@@ -6,12 +6,12 @@
 use crate::app::simulation::current_client::Obstacle;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::formation::{has_cluster, is_forming};
+use crate::diagnosis::has_never_synced;
 use crate::i18n::{Arg, Lang, text, word};
-use crate::internal::diagnosis::has_never_synced;
-use crate::internal::key_census::Viewpoint;
 use crate::model::spec::{Container, ContainerIx, Program};
 use crate::primitives::Slot;
 use crate::primitives::order::Arrange;
+use crate::sim::key_census::Viewpoint;
 use crate::sim::service::{Service, SlotAnswer};
 use crate::sim::{ContainerState, World};
 

@@ -6,6 +6,6 @@ pub mod cluster_status;
 pub(crate) mod next_step;
 pub(crate) mod observers;
 pub(crate) mod open_slots;
-pub(crate) mod server_state;
+pub mod server_state;
 pub(crate) mod slot_owners;
 pub(crate) mod timers;

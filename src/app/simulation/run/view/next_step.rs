@@ -7,11 +7,12 @@ use crate::compose::{Code, Severity};
 use crate::i18n::{Lang, text, word};
 use crate::model::Spec;
 use crate::primitives::Slot;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::{COPY_CONF, Message};
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::conversions::COPY_CONF;
 use crate::protocol::msg::lab::FileChange;
+use crate::protocol::msg::message::Message;
 use crate::protocol::page::{Panel, Topic};
+use crate::protocol::view::button::Button;
 use crate::protocol::view::partition::Choice;
 use crate::sim::ContainerState::{Created, Exited, Loading, Starting};
 

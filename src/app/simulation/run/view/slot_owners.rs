@@ -31,7 +31,7 @@ impl OwnedSlots {
 }
 
 /// All slot ranges in order, from slot 0.
-pub fn runs(members: &Members, service: &Service) -> Vec<OwnedSlots> {
+pub(crate) fn runs(members: &Members, service: &Service) -> Vec<OwnedSlots> {
     let place = |ix| members.0.iter().position(|member| member.ix == ix);
     let run = |span: &crate::sim::service::SlotSpan| OwnedSlots {
         first: span.first.number(),
@@ -56,7 +56,10 @@ pub struct MigratingRange {
 }
 
 /// All slots that are being migrated, with adjacent slots merged into ranges.
-pub fn migrating_ranges(run: &app::simulation::run::Run, members: &Members) -> Vec<MigratingRange> {
+pub(crate) fn migrating_ranges(
+    run: &app::simulation::run::Run,
+    members: &Members,
+) -> Vec<MigratingRange> {
     let mut ranges: Vec<MigratingRange> = Vec::new();
     for (from, member) in members.0.iter().enumerate() {
         let Some(cluster) = run.world().node(member.ix).map(Node::cluster) else { continue };
@@ -84,7 +87,7 @@ pub fn migrating_ranges(run: &app::simulation::run::Run, members: &Members) -> V
 }
 
 /// Each member's shard number. It is stable once a cluster has formed, and follows the current owners before that.
-pub fn shard_numbers(
+pub(crate) fn shard_numbers(
     run: &app::simulation::run::Run,
     members: &Members,
     service: &Service,
@@ -130,14 +133,7 @@ fn shards(members: &Members, runs: &[OwnedSlots]) -> Vec<Option<usize>> {
 }
 
 /// The CSS class for a shard's colour. Colours repeat from the ninth shard on.
-pub fn hue(shard: Option<usize>) -> &'static str {
+pub(crate) fn hue(shard: Option<usize>) -> &'static str {
     const HUES: [&str; 8] = ["sh-a", "sh-b", "sh-c", "sh-d", "sh-e", "sh-f", "sh-g", "sh-h"];
     shard.map_or("sh-none", |shard| HUES[shard % HUES.len()])
 }
-
-#[doc(hidden)]
-pub use self::MigratingRange as Trip;
-#[doc(hidden)]
-pub use self::migrating_ranges as trips;
-#[doc(hidden)]
-pub use self::shard_numbers as of_shards;

@@ -4,9 +4,9 @@ use crate::app::tools::what_if::options::{
     ASSUMPTIONS, DEFAULT_CHECK, DEFAULT_DIRECTIVE, DEFAULT_SEARCH_RUNS, NO_FAULTS, OTHER, Options,
     Tool,
 };
+use crate::client::config::changed_options;
 use crate::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
 use crate::i18n::{Lang, word};
-use crate::internal::client::changed_options;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::view::partition::Choice;

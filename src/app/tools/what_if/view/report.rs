@@ -3,8 +3,8 @@
 use super::{button, link, rows};
 use crate::app::Session;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::internal::UNDO_ACTION;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::conversions::UNDO_ACTION;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::page::Topic;
 use crate::protocol::view::partition::Choice;

@@ -5,12 +5,12 @@ use super::source::{Draft, Source};
 use crate::app::simulation::run::operations::Kind;
 use crate::app::view::summary_card;
 use crate::i18n::word;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::{ControlTab, Section};
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{CardKind, Details};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::ApplicationMsg;
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::bar::{ControlTab, Section};
+use crate::protocol::view::button::Button;
+use crate::protocol::view::card::{CardKind, Details};
 use crate::protocol::view::rich;
 use crate::protocol::view::story_card::StoryCard;
 

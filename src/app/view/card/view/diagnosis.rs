@@ -3,14 +3,14 @@
 use super::sentences::join;
 use super::source::{Draft, Source, action};
 use crate::app::controls::diagnosis::view::remedy_commands;
+use crate::diagnosis::{Cause, Wording};
 use crate::i18n::{text, word};
-use crate::internal::diagnosis::{Cause, Wording};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{ActionStyle, Block, CardAction, CardKind, CardMessage};
-use crate::protocol::internal::diagnosis::{DiagnosisMessage, RemediesView, RemedyResult};
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::message::Message;
 use crate::protocol::page::Dialog;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::card::{ActionStyle, Block, CardAction, CardKind, CardMessage};
+use crate::protocol::view::diagnosis::{DiagnosisMessage, RemediesView, RemedyResult};
 use crate::protocol::view::rich::Rich;
 
 pub(super) fn draw(source: &Source<'_>) -> Option<Draft> {

@@ -3,10 +3,10 @@
 use super::source::{Draft, Source, button_of};
 use crate::app::controls::nodes;
 use crate::i18n::word;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{ActionStyle, Block, CardKind, CardMessage};
-use crate::protocol::internal::nodes::{Choice, MoveFormView, NodesMessage};
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::card::{ActionStyle, Block, CardKind, CardMessage};
+use crate::protocol::view::nodes_panel::{Choice, MoveFormView, NodesMessage};
 use crate::protocol::view::partition::PartitionNote;
 use crate::protocol::view::rich::Rich;
 

@@ -22,13 +22,11 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::view::View;
 use crate::app::view::hints;
 use crate::i18n::{text, word};
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{
-    ActionStyle, Block, Card, CardAction, CardKind, CardPlacement,
-};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::NarrationPace;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::card::{ActionStyle, Block, Card, CardAction, CardKind, CardPlacement};
 use crate::protocol::view::rich::Rich;
 use source::{Draft, Source};
 

@@ -7,8 +7,8 @@ use crate::app::simulation::narration::operation_text;
 use crate::app::simulation::narration::view::operation::warning;
 use crate::app::simulation::run::operations::{Kind, Phase};
 use crate::app::view::playground::next_message;
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::card::{ActionStyle, Block, CardKind};
+use crate::protocol::view::bar::ControlTab;
+use crate::protocol::view::card::{ActionStyle, Block, CardKind};
 use crate::protocol::view::rich::Rich;
 
 #[inline(never)]

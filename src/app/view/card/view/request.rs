@@ -4,10 +4,10 @@ use super::failure::{add_partition_controls, add_replay};
 use super::source::{Draft, Source};
 use crate::app::simulation::requests::hops::Hop;
 use crate::app::simulation::requests::wording::RequestText;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{Block, CardKind};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::requests::RequestsMsg;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::card::{Block, CardKind};
 use crate::protocol::view::rich::Rich;
 
 #[inline(never)]

@@ -3,12 +3,12 @@
 
 use super::source::{Draft, Source};
 use crate::i18n::word;
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{ActionStyle, Block, CardKind, CardMessage};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use crate::protocol::msg::message::Message;
 use crate::protocol::page::Panel;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::card::{ActionStyle, Block, CardKind, CardMessage};
 use crate::protocol::view::rich;
 
 /// The button that opens the card, in a playground whose cluster was created by a Compose service.

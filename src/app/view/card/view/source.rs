@@ -7,9 +7,9 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::view::View;
 use crate::app::view::card::subject::Status;
 use crate::i18n::{Lang, word};
-use crate::protocol::internal::Message;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{ActionStyle, Card, CardAction, CardKind};
+use crate::protocol::msg::message::Message;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::card::{ActionStyle, Card, CardAction, CardKind};
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::Rich;
 

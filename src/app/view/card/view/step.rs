@@ -7,10 +7,10 @@ use crate::app::learning::flow::design::shows_board;
 use crate::app::lessons::PartPhase;
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::view::card::subject::{Candidate, Subject};
-use crate::protocol::internal::bar::Section;
-use crate::protocol::internal::card::{ActionStyle, Block, CardKind, CardPlacement};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::StageKind;
+use crate::protocol::view::bar::Section;
+use crate::protocol::view::card::{ActionStyle, Block, CardKind, CardPlacement};
 use crate::protocol::view::rich::Rich;
 use crate::teach::part_view::{Control, Pace};
 

@@ -9,10 +9,10 @@ use crate::app::lessons::view::first_steps;
 use crate::app::view::card::subject::Status;
 use crate::app::view::playground::next_message;
 use crate::i18n::word;
-use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{ActionStyle, Block, CardAction, CardKind};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
+use crate::protocol::view::button::Button;
+use crate::protocol::view::card::{ActionStyle, Block, CardAction, CardKind};
 use crate::protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
 
 /// The tour's card, if it applies. `latest` is the card that would be shown without the tour.

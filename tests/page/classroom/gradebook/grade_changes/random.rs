@@ -7,20 +7,20 @@ use super::super::downloads::roster_message;
 use super::super::handed_out::new_exercise;
 use super::super::{Teacher, assigned, digest, file, hand};
 use crate::view;
-use slotlab::internal::page;
+use slotlab::app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
+use slotlab::app::effects::Effect;
+use slotlab::backend::session_access;
 use slotlab::model::files::Upload;
 use slotlab::primitives::{Rng, Seed};
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::classes::ClassesMsg;
-use slotlab::protocol::internal::submitters_message::SubmittersMessage;
-use slotlab::protocol::internal::teacher::TeacherTab;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
+use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::roster::RosterMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::Msg;
-use slotlab::session::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
-use slotlab::session::effect::Effect;
-use slotlab::session::page::Dialog;
+use slotlab::protocol::msg::submitters::SubmittersMessage;
+use slotlab::protocol::page::Dialog;
+use slotlab::protocol::view::classes::ClassesMsg;
+use slotlab::protocol::view::teacher::TeacherTab;
 use slotlab::teach::seed_of;
 use std::collections::BTreeMap;
 
@@ -114,7 +114,7 @@ impl Sequence {
     /// Sends a message, and holds back the request for the lessons.
     fn send(&mut self, msg: impl Into<Message>) {
         let Teacher(browser, session) = &mut self.teacher;
-        page::dispatch(session, msg.into());
+        session_access::dispatch(session, msg.into());
         for effect in session.take_effects() {
             match effect {
                 Effect::Lessons(_) => self.lessons.push(effect),

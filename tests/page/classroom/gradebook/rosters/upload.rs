@@ -2,8 +2,8 @@
 
 use super::{CANVAS, ClassroomMsg, MOODLE, Teacher, hand, message, set, uploads};
 use slotlab::model::files::zip;
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
-use slotlab::session::Msg;
 
 const ENGLISH: &str = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,\
     Last modified (submission),Last modified (grade),Feedback comments";

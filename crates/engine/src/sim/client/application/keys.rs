@@ -2,19 +2,20 @@
 
 use super::process::Process;
 use crate::client::machine::CallId;
-use crate::data::internal::KeyspaceExt;
-use crate::internal::event::LogEvent;
-use crate::internal::key_set::{KeySet, MAX_BULK_BYTES, MAX_BULK_KEYS};
-use crate::internal::key_workload::{
-    AddKeys, AddProgress, FailureCause, KeyProcess, MAX_RECORDED_KEYS,
-};
+use crate::client::machine::pipeline::FailureCause;
+use crate::data::keyspace::KeyspaceExt;
+use crate::key_set::{KeySet, MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::model::action::Place;
+use crate::model::event::LogEvent;
 use crate::primitives::{Argv, Slot};
 use crate::sim::World;
 use crate::sim::client::ClientKind;
 use crate::sim::entry::{Log, Trace, Who};
 use crate::sim::history::{self, Outcome};
 use crate::sim::ids::ClientId;
+use crate::workload::keys::KeyProcess;
+use crate::workload::keys::adding::{AddProgress, MAX_RECORDED_KEYS};
+use crate::workload::keys::spec::AddKeys;
 
 /// The clients that add keys.
 #[derive(Clone, Debug, Default)]

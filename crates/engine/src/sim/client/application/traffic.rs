@@ -7,9 +7,6 @@ use crate::client::CachedRange;
 use crate::client::NodeAddress;
 use crate::client::machine::CallId;
 use crate::data::{Keyspace, Value};
-use crate::internal::key_workload::{
-    Access, KeyProcess, MAX_SAMPLED_KEYS, SampledKey, SetTraffic, Traffic,
-};
 use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};
@@ -17,6 +14,9 @@ use crate::sim::World;
 use crate::sim::client::ClientKind;
 use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;
+use crate::workload::keys::KeyProcess;
+use crate::workload::keys::spec::{Access, SetTraffic, Traffic};
+use crate::workload::keys::traffic::{MAX_SAMPLED_KEYS, SampledKey};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The number of recent requests that are counted.

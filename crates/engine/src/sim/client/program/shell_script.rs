@@ -8,12 +8,12 @@ use crate::cli::io::{
     CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, StepOutcome,
 };
 use crate::cli::pins::CreatePins;
-use crate::internal::pins;
 use crate::manager::Process;
 use crate::model::Profile;
 use crate::model::action::Place;
 use crate::model::spec::{ContainerIx, Program};
 use crate::model::start::Start;
+use crate::pins;
 use crate::primitives::{Millis, Time};
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use crate::sim::World;

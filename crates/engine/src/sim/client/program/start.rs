@@ -4,11 +4,11 @@
 use super::shell_script::{ContainerScript, with_password};
 use super::{Command, ProgramKind};
 use crate::cli::io::CliEnv;
-use crate::internal::pins;
 use crate::manager::Process;
 use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
 use crate::model::start::Start;
+use crate::pins;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::{ClientId, EntryId};

@@ -2,8 +2,8 @@
 //! recreates, and which changes are not simulated.
 
 use super::args::Invocation;
+use crate::compose::diagnostic::{Diagnostic, DiagnosticCode, LoadedProject};
 use crate::compose::{Caller, Code, Files};
-use crate::internal::diagnostic::{Diagnostic, DiagnosticCode, LoadedProject};
 use crate::model::Profile;
 use crate::model::spec::{ContainerIx, Program};
 use crate::sim::terminal::baseline::Source;

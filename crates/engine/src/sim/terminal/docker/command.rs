@@ -125,14 +125,6 @@ impl Invocation {
             }),
         })
     }
-    #[doc(hidden)]
-    pub fn errand(
-        &self,
-        spec: &Spec,
-        scope: &[ContainerIx],
-    ) -> Option<Result<LifecycleCommand, Failure>> {
-        self.lifecycle_command(spec, scope)
-    }
 
     /// Interprets the line as `ps`, without applying its filters.
     pub fn table(&self, spec: &Spec, scope: &[ContainerIx]) -> Result<ContainerTable, Failure> {
@@ -241,6 +233,3 @@ pub(super) fn columns(by: DockerTool) -> [(&'static str, &'static str); 7] {
         }
     }
 }
-
-#[doc(hidden)]
-pub use self::LifecycleCommand as Errand;

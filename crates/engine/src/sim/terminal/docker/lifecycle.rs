@@ -191,10 +191,3 @@ fn no_such_container(world: &World, ix: ContainerIx) -> String {
     let name = world.spec().container(ix).map(|own| own.name.as_str()).unwrap_or_default();
     format!("No such container: {name}")
 }
-
-#[doc(hidden)]
-pub use self::LifecyclePlan as ErrandPlan;
-#[doc(hidden)]
-pub use self::LifecycleStep as ErrandStep;
-#[doc(hidden)]
-pub use self::StepCompletion as ErrandTime;

@@ -2,7 +2,7 @@
 
 use super::Context;
 use crate::compose::Reading;
-use crate::internal::diagnostic::LoadedProject;
+use crate::compose::diagnostic::LoadedProject;
 use crate::model::Spec;
 use crate::model::spec::{ContainerIx, Program, Server};
 use crate::shell::ShellSession;

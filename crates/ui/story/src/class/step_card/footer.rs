@@ -7,8 +7,8 @@ use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::view::class::{Button, TaskView};
-use slotlab_ui_kit::internal::ContextParts;
-use slotlab_ui_kit::internal::design::TestButton;
+use slotlab_ui_kit::design_editor::TestButton;
+use slotlab_ui_kit::view_parts::ContextParts;
 use yew::prelude::*;
 
 /// The main button comes first, so that Tab leads to it from the answers.

@@ -11,8 +11,8 @@ use crate::app::picture::diagrams::view::canvas::MAX_DETAILED_NODES;
 use crate::app::picture::diagrams::view::{frame, is_bar};
 use crate::design::project::host_address;
 use crate::i18n::word;
-use crate::protocol::internal::design::{Board, DesignView, Editing};
 use crate::protocol::page::StageKind;
+use crate::protocol::view::design::{Board, DesignView, Editing};
 use crate::protocol::view::diagram::Diagram;
 
 /// None where the preview is shown instead: in other views, as a table, and for very many nodes.

@@ -5,8 +5,8 @@ use super::slot_map;
 use crate::app::simulation::requests::hops::{Hop, HopKind};
 use crate::app::simulation::requests::text;
 use crate::client::WaitReason;
-use crate::internal::limits::MAX_RECORDED_ATTEMPTS;
 use crate::sim::World;
+use crate::sim::access::MAX_RECORDED_ATTEMPTS;
 use crate::sim::history::{Attempt, Operation, Outcome};
 use crate::teach::part_view::Detail;
 

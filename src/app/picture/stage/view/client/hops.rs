@@ -11,7 +11,7 @@ use crate::app::simulation::requests::wording::RequestText;
 use crate::app::text_width::{Typeface, fit, width};
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;
-use crate::protocol::internal::data::{ClientDrawing, DrawnHop, Travel};
+use crate::protocol::view::data::{ClientDrawing, DrawnHop, Travel};
 use crate::protocol::view::diagram::Shape;
 
 /// The diameter of a hop's number, in pixels.

@@ -19,7 +19,7 @@ use crate::app::simulation::run::Run;
 use crate::client::Library;
 use crate::i18n::{text, word};
 use crate::model::spec::ContainerIx;
-use crate::protocol::internal::data::ClientDrawing;
+use crate::protocol::view::data::ClientDrawing;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::teach::part_view::Detail;
 

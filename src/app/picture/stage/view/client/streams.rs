@@ -9,8 +9,8 @@ use crate::app::text_width::{Typeface, width};
 use crate::i18n::text;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;
-use crate::protocol::internal::data::StreamBand;
 use crate::protocol::view::curve::Point;
+use crate::protocol::view::data::StreamBand;
 use std::cmp::Reverse;
 
 /// With more shards, only the failing and the busiest streams are drawn, and this many at most.

@@ -19,7 +19,7 @@ use crate::i18n::{text, word};
 use crate::primitives::Slot;
 use crate::primitives::order::Arrange;
 use crate::primitives::slot::hash_tag;
-use crate::protocol::internal::data::{Column, DataRing, KeyMark, KeyScale, PinButton};
+use crate::protocol::view::data::{Column, DataRing, KeyMark, KeyScale, PinButton};
 
 const BADGE_HEIGHT: f64 = 24.0;
 /// The radius of the circle around a selected key.

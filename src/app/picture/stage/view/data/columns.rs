@@ -2,8 +2,8 @@
 
 use super::source::{Source, slot};
 use crate::primitives::Slot;
-use crate::protocol::internal::data::KeyMark;
-use crate::protocol::internal::key_layout::{MAX_DOTS, column_angle, crowded_slots};
+use crate::protocol::view::data::KeyMark;
+use crate::protocol::view::key_layout::{MAX_DOTS, column_angle, crowded_slots};
 
 /// The keys of a range of slots.
 #[derive(Clone, Copy, Debug)]

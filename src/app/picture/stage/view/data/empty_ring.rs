@@ -10,9 +10,9 @@ use crate::app::picture::stage::view::client_sign;
 use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
 use crate::app::text_width::{Typeface, width};
 use crate::i18n::word;
-use crate::internal::key_set::KeySet;
-use crate::protocol::internal::bar::{ControlTab, Section};
-use crate::protocol::internal::data::{AddButton, DataRing};
+use crate::key_set::KeySet;
+use crate::protocol::view::bar::{ControlTab, Section};
+use crate::protocol::view::data::{AddButton, DataRing};
 
 /// The font sizes of the two lines, each of which has a class in the style sheet. Zero omits the line.
 const SIZES: [(f64, f64); 5] =

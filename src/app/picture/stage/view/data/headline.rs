@@ -7,7 +7,7 @@ use crate::app::simulation::current_client::streams::percent;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::i18n::{Arg, text};
 use crate::primitives::Slot;
-use crate::protocol::internal::data::{DataRing, Headline, KeyScale};
+use crate::protocol::view::data::{DataRing, Headline, KeyScale};
 use crate::sim::service::SlotAnswer;
 
 type Sentence = (&'static str, Vec<(&'static str, Arg)>);

@@ -8,7 +8,7 @@ use crate::app::picture::stage::view::label_layout::{Area, LabelLayout};
 use crate::app::simulation::requests::index::is_typed;
 use crate::app::text_width::{Typeface, width};
 use crate::i18n::{text, word};
-use crate::protocol::internal::data::{DataRing, KeyMark, KeyScale};
+use crate::protocol::view::data::{DataRing, KeyMark, KeyScale};
 use crate::protocol::view::diagram::Shape;
 
 /// The width of a mark and the space after it, in pixels.

@@ -1,7 +1,7 @@
 //! The path data of dots and bars.
 
 use crate::app::picture::stage::view::geometry::Point;
-use crate::protocol::internal::data::KeyMark;
+use crate::protocol::view::data::KeyMark;
 
 /// A dot's shape, relative to its centre.
 pub(super) fn outline(mark: KeyMark, radius: f64) -> String {

@@ -4,14 +4,12 @@ use super::columns::{Bin, Columns};
 use super::marks;
 use super::source::{Source, slot};
 use crate::app::picture::stage::view::geometry::{self, Point};
-use crate::internal::key_census::{KeyState, KeyStatus};
 use crate::primitives::Slot;
 use crate::primitives::order::Arrange;
-use crate::protocol::internal::data::{
-    Column, DataRing, Dot, KeyMark, KeyPath, KeyScale, KeyTotals,
-};
-use crate::protocol::internal::key_layout::{Bars, MIN_SEGMENT, Stacks};
+use crate::protocol::view::data::{Column, DataRing, Dot, KeyMark, KeyPath, KeyScale, KeyTotals};
 use crate::protocol::view::diagram::Shape;
+use crate::protocol::view::key_layout::{Bars, MIN_SEGMENT, Stacks};
+use crate::sim::key_census::status::{KeyState, KeyStatus};
 
 struct Plot<'a> {
     source: &'a Source<'a>,

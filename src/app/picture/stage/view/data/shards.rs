@@ -9,7 +9,7 @@ use crate::app::picture::stage::view::ring;
 use crate::app::simulation::run::view::slot_owners::OwnedSlots;
 use crate::app::text_width::Typeface;
 use crate::i18n::text;
-use crate::protocol::internal::data::{Boundary, Transfer};
+use crate::protocol::view::data::{Boundary, Transfer};
 use crate::protocol::view::diagram::Shape;
 use crate::sim::service::SlotAnswer;
 

@@ -11,13 +11,14 @@ use crate::app::simulation::run::keys::MovedKeys;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::app::simulation::run::view::slot_owners::{self, OwnedSlots};
 use crate::i18n::Lang;
-use crate::internal::key_census::{KeyCensus, KeyCounts};
-use crate::internal::traffic;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::data::{KeyTotals, NodeData};
-use crate::protocol::internal::key_layout::KeyArea;
+use crate::protocol::view::bar::ControlTab;
+use crate::protocol::view::data::{KeyTotals, NodeData};
+use crate::protocol::view::key_layout::KeyArea;
+use crate::sim::client::application::traffic;
+use crate::sim::key_census::KeyCensus;
+use crate::sim::key_census::status::KeyCounts;
 use std::sync::Arc;
 
 /// The inputs for drawing keys on the ring. A node is identified by its index in the scene's members.

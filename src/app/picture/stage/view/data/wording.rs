@@ -2,7 +2,7 @@
 
 use crate::app::numbers::count_args;
 use crate::i18n::{Lang, text};
-use crate::internal::key_census::{KeyCounts, NodeKeys};
+use crate::sim::key_census::status::{KeyCounts, NodeKeys};
 
 /// A message with `$count` for its plural form and `$number` for its text.
 pub(crate) fn counted(lang: Lang, id: &str, count: impl Into<u32>) -> String {

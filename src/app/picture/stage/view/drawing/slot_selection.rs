@@ -1,8 +1,6 @@
 //! Draws the slots that the user has picked up from the ring: their outline, the drag text, and the card that asks for
 //! the target master.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::slot_selection::Hand;
 pub use slotlab_protocol::view::slot_selection::{MoveCard, SlotSelectionView};
 
 use crate::app::controls::slot_selection::{DEFAULT_SELECTION_SIZE, SlotSelection};

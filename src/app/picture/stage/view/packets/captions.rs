@@ -3,9 +3,7 @@
 //! A message gets one caption however many nodes receive it, and the caption does not move with the packet. A caption
 //! never covers anything. If there is no free position it is omitted, since the packet's tooltip has the same text.
 
-pub use slotlab_protocol::view::packets::PacketCaption;
-#[doc(hidden)]
-pub use slotlab_protocol::view::packets::Utterance;
+pub(crate) use slotlab_protocol::view::packets::PacketCaption;
 
 use super::{VisiblePacket, way};
 use crate::app::picture::stage::view::label_layout::{LabelLine, LabelWords, around};
@@ -13,7 +11,7 @@ use crate::app::picture::stage::view::packet_routes::PacketRouter;
 use crate::app::text_width::Typeface;
 
 /// Provides the texts for a packet.
-pub trait Speech {
+pub(crate) trait Speech {
     /// The packet's kind, sender and receiver.
     fn title(&self, packet: &VisiblePacket) -> String;
     /// An explanation of the packet's kind.

@@ -5,9 +5,9 @@ use crate::app::Session;
 use crate::app::picture::stage::view::node_facts::promoted_at;
 use crate::app::simulation::run::story_steps::Pace;
 use crate::app::simulation::run::{GHOST_US, Run};
-use crate::internal::traffic;
 use crate::model::message::MessageKind;
 use crate::primitives::Time;
+use crate::sim::client::application::traffic;
 use crate::sim::{PacketKind, PacketNote, Place};
 use crate::teach::part_view;
 

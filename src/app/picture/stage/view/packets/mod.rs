@@ -3,10 +3,10 @@
 //! At any moment a packet is either in flight or a ghost, never both. Positions depend only on virtual time, with no
 //! easing.
 
-pub mod captions;
+pub(crate) mod captions;
 pub(crate) mod filter;
 
-pub use slotlab_protocol::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
+pub(crate) use slotlab_protocol::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
 
 use super::geometry::Point;
 use super::packet_path::PacketPath;
@@ -18,7 +18,7 @@ use captions::Speech;
 
 /// The data needed to draw one packet.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct VisiblePacket {
+pub(crate) struct VisiblePacket {
     /// Its number.
     pub id: u64,
     /// Its shape.
@@ -48,7 +48,7 @@ const MAX_GHOSTS: usize = 28;
 
 /// Draws the packets in flight and those that have arrived. If `still` is set, nothing may move, so a packet in flight
 /// is an arrow with its symbol halfway. Captions avoid the areas that `router` marks as occupied.
-pub fn draw(
+pub(crate) fn draw(
     mut flying: Vec<VisiblePacket>,
     mut arrived: Vec<VisiblePacket>,
     router: PacketRouter<'_>,
@@ -143,9 +143,6 @@ fn ghost(packet: &VisiblePacket, router: PacketRouter<'_>) -> Ghost {
         title: String::new(),
     }
 }
-
-#[doc(hidden)]
-pub use self::VisiblePacket as PacketSight;
 
 #[cfg(test)]
 mod tests {

@@ -167,8 +167,3 @@ fn fit(text: String, room: f64) -> (String, f64) {
     let wide = width_of(&cut);
     (cut, wide)
 }
-
-#[doc(hidden)]
-pub use self::{
-    BranchChoice as LaneChoice, BranchesLabel as LanesLabel, MAX as MOST, OtherBranch as OtherLane,
-};

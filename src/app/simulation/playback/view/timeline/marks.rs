@@ -4,10 +4,6 @@
 //! Invariant: marks never overlap. Where there is no room, the most important one stays and names the others, which
 //! reappear when the user zooms in.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::marks::Lack;
-#[doc(hidden)]
-pub use slotlab_protocol::view::marks::Window;
 pub use slotlab_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
 
 use super::TimelineView;

@@ -3,8 +3,6 @@
 //! Invariant: where writes are too close to tell apart, the worst outcome is shown. The row appears once an application
 //! writes.
 
-#[doc(hidden)]
-pub use slotlab_protocol::view::writes::Fate;
 pub use slotlab_protocol::view::writes::{WriteResult, WritesRow};
 
 use super::TimelineView;
@@ -14,8 +12,8 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::{count_flags, has_flag};
 use crate::app::simulation::run::log_index::until;
 use crate::i18n::{Arg, Lang, text};
-use crate::internal::sim::lacks_writes;
 use crate::protocol::view::writes::FlaggedWrites;
+use crate::sim::access::lacks_writes;
 use crate::sim::history::{Operation, Outcome};
 
 /// The outcome of a write. `None` while the client waits, or if it was stopped before sending.
@@ -90,6 +88,3 @@ fn legend(lang: Lang, counts: [u64; WriteResult::ALL.len()]) -> Vec<(WriteResult
         .map(|(result, count)| (result, text(lang, result.id(), &[("count", Arg::from(count))])))
         .collect()
 }
-
-#[doc(hidden)]
-pub use self::WritesRow as WritesLane;

@@ -7,42 +7,9 @@ use crate::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::msg::course::CourseMsg;
 use crate::msg::feedback::FeedbackMsg;
 use crate::msg::lesson::LessonMsg;
-use crate::msg::message::{Message, Navigation, Request};
+use crate::msg::message::{Message, Navigation};
 use crate::msg::navigation::NavigationMsg;
 use crate::msg::requests::RequestsMsg;
-use crate::wire_format::{WireFormat, impl_wire_format};
-use serde::{Deserialize, Serialize};
-
-/// A request from the page to the engine, after the initial `Hello`.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum Down {
-    /// The learner did something, or the browser reports it.
-    Msg(Msg),
-    /// A key was pressed on a node.
-    NodeKey {
-        /// The node's name.
-        node: String,
-        /// The key, as `KeyboardEvent.key` names it.
-        key: String,
-    },
-    /// The embedding article opened its message channel.
-    Door,
-    /// The embedding article sent this JSON.
-    Asked(String),
-}
-
-impl_wire_format!(Down);
-
-impl From<Down> for Request {
-    fn from(down: Down) -> Request {
-        match down {
-            Down::Msg(msg) => Request::Message(msg.into()),
-            Down::NodeKey { node, key } => Request::NodeKey { node, key },
-            Down::Door => Request::ConnectArticle,
-            Down::Asked(json) => Request::Article(json),
-        }
-    }
-}
 
 /// Converts between variants of the same name: first those of `Navigation`, then those of `Message`.
 macro_rules! conversions {
@@ -90,7 +57,7 @@ macro_rules! conversions {
 
 conversions! {
     Start(query, pace), Return(lab, query), View(view), AsText(is_text), Tab(tab), Slot(slot), Event(id), Requests(msg);
-    UndoAction, CopyConf, AllTools(is_on), Application(msg), Replay(msg), Lesson(msg), Answer(question, text),
+    UndoAction, CopyConf, Application(msg), Replay(msg), Lesson(msg), Answer(question, text),
     Course(msg), Feedback(msg)
 }
 

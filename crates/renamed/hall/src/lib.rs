@@ -1,3 +1,0 @@
-//! The released name of `slotlab-context`.
-
-pub use slotlab_context::*;

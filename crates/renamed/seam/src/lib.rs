@@ -1,3 +1,0 @@
-//! The released name of `slotlab-protocol`.
-
-pub use slotlab_protocol::*;

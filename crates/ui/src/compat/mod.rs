@@ -1,3 +1,0 @@
-//! Components kept for the released API. They convert their properties for the components that the page uses.
-
-pub mod screen;
