@@ -45,7 +45,9 @@ fn a_bitnami_cluster_with_valid_variables_passes() {
             assert_eq!(code, 0, "{printed}");
         }
     }
-    let optional = "  g: {image: redis, command: [redis-server, --bind, 0.0.0.0 -10.99.0.1]}\n";
+    let optional = "  g: {image: redis, command: [redis-server, --bind, 0.0.0.0 -10.99.0.1]}\n  \
+        h: {image: redis, command: redis-server --dir /a/b --logfile /var/log/a, volumes: ['./a:/a']}\n  \
+        i: {image: redis, command: [sh, -c, 'mkdir /a; exec redis-server --dir /a']}\n";
     let (code, printed) = check("valid", &bitnami("redis", OPEN, OPEN, optional));
     assert_eq!(code, 0, "{printed}");
 }
@@ -105,6 +107,11 @@ fn a_working_cluster_does_not_pass_beside_a_server_that_does_not_start() {
     for (settings, cause) in [
         ("command: [sh, -c, 'echo no licence >&2; exit 3; redis-server']", "no licence"),
         ("command: redis-server --bind 10.99.0.1", "Cannot assign requested address"),
+        ("command: redis-server --dir /var/lib/redis", "/var/lib/redis: No such file"),
+        ("command: redis-server --logfile /var/log/redis/a.log", "/var/log/redis: No such file"),
+        ("command: redis-server --cluster-config-file conf/nodes.conf", "/data/conf: No such file"),
+        ("command: redis-server --dbfilename a/b.rdb", "dbfilename can't be a path"),
+        ("volumes: ['dat:/data']", "not declared"),
         ("command: [sh, -c, 'tune; exec redis-server --port many'], restart: always", "port"),
         ("command: [sh, -c, 'tune-kernel; exec redis-server --maxmemory much']", "maxmemory"),
         ("command: [sh, -c, 'redis-server --daemonize yes']", "exits"),

@@ -60,6 +60,10 @@ diagnostic_codes! {
     ConfigVariable = Error "config-variable";
     /// A server must listen on `{address}`, which its container does not have.
     BindForeign = Error "bind-foreign";
+    /// A real server exits because of `{directive}`, and prints `{reason}`.
+    StartFails = Error "start-fails";
+    /// The volume `{volume}` is not declared under the top-level `volumes:`.
+    VolumeUndefined = Error "volume-undefined";
     /// The containers of `{service}` exit at the start with `{code}`, after printing `{text}`.
     ContainerExits = Error "container-exits";
     /// The server of `{service}` never starts, although no container has exited.

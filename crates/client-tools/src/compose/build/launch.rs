@@ -63,6 +63,16 @@ pub(super) struct StartTemplate {
     has_own_entry_script: bool,
 }
 
+impl StartTemplate {
+    /// Whether no script of the project runs before the server.
+    pub(super) fn runs_server_directly(&self) -> bool {
+        let first = self.argv.iter().find(|it| *it != "docker-entrypoint.sh");
+        first.is_some_and(|it| {
+            it.ends_with("-server") || it.starts_with('-') || it.ends_with(".conf")
+        })
+    }
+}
+
 /// The startup inputs that depend on the individual container and its project.
 pub(super) struct ContainerContext<'a> {
     pub(super) hostname: String,

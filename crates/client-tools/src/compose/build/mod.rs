@@ -18,6 +18,7 @@ mod paths;
 mod reach;
 mod server;
 mod server_files;
+mod start_errors;
 
 use super::Configs;
 
@@ -115,6 +116,7 @@ pub(super) fn build(
     job::check(project, &routes, diagnostics);
     let pinned = create_output::read(project, files, &routes, diagnostics);
     checks::check(&planned, &spaces, diagnostics);
+    start_errors::check(&planned, diagnostics);
     check_health_dependencies(&services, diagnostics);
     if running.is_none() && planned.iter().all(|it| it.server().is_none_or(limits::is_tls_only)) {
         report_no_servers(project, &planned, diagnostics);

@@ -10,6 +10,7 @@ mod service;
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::Env;
 use super::yaml::{YamlEntry, YamlKind, YamlValue};
+use crate::compose::diagnostic::DiagnosticCode;
 use fields::{PlacedText, field, report_wrong_type};
 pub(super) use service::{Build, ComposeService, Condition, DEFAULT_CONTEXT};
 
@@ -94,6 +95,14 @@ pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -
         diagnostics.add(&at, Code::NoServices, [("format", "compose".into())]);
     }
     let volumes = root.get("volumes").and_then(YamlValue::map).into_iter().flatten();
+    for mount in services.iter().flat_map(|it| &it.mounts) {
+        if let mounts::MountSource::Volume(name) = &mount.source
+            && volumes.clone().all(|it| *it.key != **name)
+        {
+            let args = vec![("volume", name.clone())];
+            diagnostics.report(&mount.at, DiagnosticCode::VolumeUndefined, args);
+        }
+    }
     let tmpfs_volumes = volumes
         .filter_map(|entry| {
             let kind = entry.value.get("driver_opts")?.get("type")?.text()?;
