@@ -137,6 +137,13 @@ pub(crate) fn connection_error(
         .then(|| format!("Could not connect to Redis at {host}:{port}: Connection refused"))
 }
 
+/// Whether the prompt's server has stopped and is reached only from its own container, where no redis-cli can start now.
+pub(crate) fn is_stopped_with_its_client(run: &Run, target: &str) -> bool {
+    node_at(run, target).is_some_and(|node| {
+        run.world().node(node).is_none() && run.cli_invocation(node, false).0 != Place::Host
+    })
+}
+
 fn is_at_prompt_of(run: &Run, front: Option<Foreground>, node: ContainerIx) -> bool {
     matches!(front, Some(Foreground::Cli(client))
         if run.is_at_command(client) && availability::connected_server(run, client) == Some(node))

@@ -7,8 +7,8 @@ use super::later_log::{LaterLog, confirmed_exits};
 use super::{BlockCommand, BlockReply, is_fault};
 use crate::app::Session;
 use crate::app::session::block_command::{
-    connection_error, enforce_log_limit, enter, is_unknown_node, lost_server, skip_narration,
-    type_command,
+    connection_error, enforce_log_limit, enter, is_stopped_with_its_client, is_unknown_node,
+    lost_server, skip_narration, type_command,
 };
 use crate::app::simulation::console::input::PromptKey;
 use crate::app::simulation::console::pasted_lines::{Command, Reader};
@@ -106,8 +106,9 @@ fn with_lost_server(command: &BlockCommand, run: &Run) -> BlockCommand {
 
 fn refusal_at_prompt(command: &BlockCommand, run: &Run) -> Option<String> {
     let BlockCommand { target, text, refusals, is_other_host, .. } = command;
-    connection_error(run, target, text, refusals.stopped_node, *is_other_host)
-        .filter(|_| refusals.unknown_node)
+    let is_gone = is_stopped_with_its_client(run, target);
+    connection_error(run, target, text, refusals.stopped_node || is_gone, *is_other_host)
+        .filter(|_| refusals.unknown_node || is_gone)
 }
 
 fn type_at_prompt(command: &BlockCommand, session: &mut Session) {

@@ -30,6 +30,16 @@ fn a_stopped_node_never_answers() {
 }
 
 #[test]
+fn a_stopped_node_without_a_published_port_never_answers() {
+    let mut frame = Frame::open(&[("lab", "three-hosts")]);
+    let block = "# redis-cluster\n$ docker compose stop host-1a\n$ sleep 30\nhost-1a:6379> ping";
+    frame.ask(&json!({ "id": 1, "do": "article", "blocks": [block] }));
+    frame.ask(&json!({ "id": 2, "do": "block", "index": 0 }));
+    let reply = frame.replies.iter().find(|it| it["id"] == 2).expect("a reply").to_string();
+    assert!(reply.contains("Could not connect") && !reply.contains("PONG"), "{reply}");
+}
+
+#[test]
 fn a_command_is_not_taken_for_the_answer_to_an_earlier_question() {
     let blocks = ["$ redis-cli --cluster reshard 127.0.0.1:7001", "> ping"];
     assert_eq!(printed(&blocks, &[0, 1]), r#"["PONG"]"#);
