@@ -29,6 +29,7 @@ use crate::protocol::msg::figure::EmbedFormMessage;
 use crate::protocol::msg::message::{Message, Request};
 use crate::protocol::update::{EmbedWork, Update, ViewChanges};
 use crate::protocol::view::figure::ReelDetails;
+use crate::protocol::view::reel::PictureOptions;
 use crate::protocol::{FrameCadence, Packed, UnloadEffects, UnloadUpdate, pack};
 use crate::timeline::RecordingError;
 use crate::what_if::{Job, Output};
@@ -417,10 +418,7 @@ impl Backend {
 
     /// Adds the run's transcript to the effects that need it.
     fn add_transcript(&self, effect: Effect) -> Effect {
-        let text = || {
-            let run = self.session.run.as_ref();
-            run.map(|run| transcript(self.session.page.lang, run)).unwrap_or_default()
-        };
+        let text = || self.shared_transcript().unwrap_or_default();
         match effect {
             Effect::Transcript => {
                 Effect::HandOver { name: export::TRANSCRIPT.into(), text: text() }
@@ -432,6 +430,20 @@ impl Backend {
             }
             effect => effect,
         }
+    }
+
+    /// The transcript as others may get it. If the redaction changes the run, its commands are played again, because
+    /// their output may quote what was taken out.
+    #[inline(never)]
+    fn shared_transcript(&self) -> Option<String> {
+        let (session, lang) = (&self.session, self.session.page.lang);
+        let shared = session.recording()?;
+        if Some(&shared) == session.own_recording().as_ref() {
+            return Some(transcript(lang, session.run.as_ref()?));
+        }
+        let look = PictureOptions { lang, theme: session.page.theme, moves: false };
+        let replayed = animation::open(&shared.to_json(), look).ok()?;
+        Some(transcript(lang, replayed.run.as_ref()?))
     }
 
     /// The data that lets a reload restore the shown moment: a full snapshot, or only the position. The position is not

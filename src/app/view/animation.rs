@@ -84,7 +84,7 @@ pub(crate) fn still(session: &mut Session, file: String) -> Option<(PictureFrame
 }
 
 /// Opens the recording at its last moment in embed mode, which saves nothing and shows no greeting.
-fn open(recording: &str, look: PictureOptions) -> Result<Session, String> {
+pub(crate) fn open(recording: &str, look: PictureOptions) -> Result<Session, String> {
     let article = Article { lang: Some(look.lang), theme: Some(look.theme), ..Article::default() };
     let page = Page { stage: STAGE, ..article.apply_to_page(Page::default()) };
     let kept = BrowserState {

@@ -7,7 +7,6 @@ use slotlab::backend::Backend;
 use slotlab::backend::Gauges;
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::message::Request;
-use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{Dialog, Panel};
 use slotlab::protocol::update::Update;
 use slotlab::protocol::{FrameCadence, Hello, UnloadEffects, UnloadUpdate, pack, unpack};
@@ -199,4 +198,23 @@ fn marks_that_are_made_within_one_frame_are_shown() {
         start(BrowserState { always: browser.always.clone(), link, ..BrowserState::default() });
     let classroom = tell(&mut engine, &message(FRAME)).changes.desk.open().flatten();
     assert_eq!(classroom.map(|classroom| classroom.rows.len()), Some(1));
+}
+
+#[test]
+fn the_copied_transcript_has_no_password_and_no_unread_file() {
+    let compose =
+        "services:\n  a: {image: redis, command: 'redis-server --requirepass ${PASSWORD}'}\n";
+    let files = slotlab::compose::Files::new()
+        .with("compose.yaml", compose)
+        .with(".env", "PASSWORD=Zq7vK2mXw9\nAPI_KEY=bR4pLx81Qd\n");
+    let bench = slotlab::app::labs::editor::Workbench::new(files);
+    let session = Session::new(bench, Default::default());
+    let (mut engine, _) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
+    for line in ["auth Zq7vK2mXw9", "config get requirepass", "cat .env"] {
+        (0..40).for_each(|_| _ = tell(&mut engine, &message(FRAME)));
+        tell(&mut engine, &message(Msg::Say(line.into())));
+    }
+    let text = format!("{:?}", tell(&mut engine, &message(Msg::Transcript)).effects);
+    assert!(text.contains("auth password-1") && text.contains("requirepass"), "{text}");
+    assert!(!text.contains("Zq7vK2mXw9") && !text.contains("bR4pLx81Qd"), "{text}");
 }
