@@ -225,7 +225,6 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
         // A pinned key has its own Write.
         hints.write.take_if(|_| session.pins.selected().is_some());
         hints.notes.extend(is_waiting.then(|| rich::text(lang, "hint-write-now", &[])));
-        hints.notes.push(rich::text(lang, "hint-other-side", &[]));
     }
 }
 

@@ -183,7 +183,6 @@ wall-into-closed = inbound blocked
 
 ## A line between nodes
 
-line-tool = Partition the network: draw a line (Alt+L)
 line-name = Partition
 line-title = Which nodes do you want to cut off?
 line-past = You are viewing an earlier moment, so the partition starts a new branch there. Later events are saved.
@@ -258,8 +257,8 @@ beside-silent-why = { $who } has paused its clients.
 beside-refused = A side without a majority of masters cannot serve or fail over.
 beside-lost = The other side already has a new master: this write will be lost.
 beside-served = For now. If the partition lasts, this write may be lost.
-here-title = What your prompt gets for the same slots
-here-cut = The partition blocks you from { $who }.
+here-title = What a client on the host gets for the same slots
+here-cut = The partition blocks it from { $who }.
 here-new = { $new } serves its slots now.
 key-heal = heal the network
 key-line = draw a line to partition the network

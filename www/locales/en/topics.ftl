@@ -49,6 +49,5 @@ hint-removed = { $who } has left the cluster. Its process still runs, alone and 
 hint-side = The client is
 hint-side-rest = with the other nodes
 hint-side-behind = with { $who }
-hint-other-side = The status at the top is what clients on the other side get.
 hint-write-now = Time is paused. The master does not know yet that it is cut off, and still accepts writes. Write a key, then press Play.
 hint-write = Run { $command }

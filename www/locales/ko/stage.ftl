@@ -179,7 +179,6 @@ wall-into-closed = 수신 차단
 
 ## 노드 사이의 선
 
-line-tool = 네트워크 단절: 선 긋기 (Alt+L)
 line-name = 네트워크 단절
 line-title = 어느 노드의 연결을 끊을까요?
 line-past = 지난 시점을 보고 있습니다. 여기서부터 끊기며, 이후 기록은 따로 보관됩니다.
@@ -247,7 +246,7 @@ beside-silent-why = { JOSA($who, "이", "가") } 클라이언트를 기다리게
 beside-refused = 마스터 과반이 없는 쪽은 서비스도 페일오버도 할 수 없습니다.
 beside-lost = 반대쪽에 이미 새 마스터가 있습니다. 이 쓰기는 사라집니다.
 beside-served = 아직은 받습니다. 단절이 계속되면 이 쓰기는 사라질 수 있습니다.
-here-title = 같은 슬롯에 대해 아래 프롬프트가 받는 응답
+here-title = 같은 슬롯에 대해 호스트의 클라이언트가 받는 응답
 here-cut = 네트워크 단절로 { $who }에 연결할 수 없습니다.
 here-new = 이제 { JOSA($new, "이", "가") } 응답합니다.
 key-heal = 네트워크 복구

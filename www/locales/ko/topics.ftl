@@ -37,6 +37,5 @@ hint-removed = { $who } 노드를 클러스터에서 제거했습니다. 프로�
 hint-side = 클라이언트 위치
 hint-side-rest = 나머지 노드 쪽
 hint-side-behind = { $who } 쪽
-hint-other-side = 상단의 상태는 반대쪽 클라이언트 기준입니다.
 hint-write-now = 시간이 멈춰 있습니다. 마스터는 아직 단절을 모르고 쓰기를 받습니다. 키를 저장한 뒤 재생을 누르세요.
 hint-write = { $command } 실행

@@ -11,7 +11,6 @@ use crate::protocol::msg::message::Message;
 use crate::protocol::view::bar::{ControlTab, Section};
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{CardKind, Details};
-use crate::protocol::view::rich;
 use crate::protocol::view::story_card::StoryCard;
 
 #[inline(never)]
@@ -20,7 +19,7 @@ pub(super) fn draw(
     shown: &Draft,
     others: impl Iterator<Item = Draft>,
 ) -> Details {
-    let Source { session, view, lang, .. } = *source;
+    let Source { session, view, .. } = *source;
     let mut details = Details { paragraphs: shown.paragraphs.clone(), ..Details::default() };
     let mut story = shown.story;
     for Draft { card, story: other, .. } in others {
@@ -33,9 +32,6 @@ pub(super) fn draw(
         if !has_section && !is_empty {
             details.outranked.push((card.title, card.text));
         }
-    }
-    if view.hints.sides.last().is_some_and(|it| it.on) {
-        details.paragraphs.push(rich::text(lang, "hint-other-side", &[]));
     }
     details.figures = story.and_then(|it| summary_card::of(session, it));
     // The figures of a join begin with the sentence that its card has already.
