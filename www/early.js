@@ -160,6 +160,8 @@ export async function handOver() {
   restoreFocus();
   coverUntilAdded(first, app);
   first.remove();
+  // A question that was open before a reload could not take the focus while the page was inert.
+  app.querySelector('[role=alertdialog] [role=region]')?.focus();
   forwardFile(first.querySelector('[type=file]'));
   if (acts.some((act) => act.pressed)) ignoreDrumming();
   replay(acts, () => keepsFocus && restoreFocus());
