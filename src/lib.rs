@@ -54,8 +54,8 @@
 //! | Module | Use it for |
 //! |---|---|
 //! | [`sim`] | The simulated cluster ([`World`](sim::World)), actions on it, and its event log |
-//! | [`words`] | Value types: time, seeds, hash slots, commands and replies |
-//! | [`shapes`] | Plain data: a server's [`Config`](model::Config), cluster specifications, topology |
+//! | [`primitives`] | Value types: time, seeds, hash slots, commands and replies |
+//! | [`model`] | Plain data: a server's [`Config`](model::Config), cluster specifications, topology |
 //! | [`node`] | The state of one server, as returned by [`World::node`](sim::World::node) |
 //! | [`client`] | Models of client libraries, with their timeouts, retries and topology refresh |
 //! | [`compose`] | Building a cluster specification from `docker-compose.yml` and `redis.conf` |
@@ -63,8 +63,7 @@
 //! | [`what_if`] | Trying every failure on a cluster, comparing settings, and searching for a failure |
 //!
 //! The other modules serve the web page and the command line. They are public, but hidden from this
-//! documentation. A few types are listed twice, because their names from the first release remain as
-//! aliases: `sim::Line` is [`sim::DialState`], for example.
+//! documentation.
 
 pub use facade::{Cluster, ClusterBuilder, Error, ErrorKind, Plan, Shard};
 #[doc(inline)]

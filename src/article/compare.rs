@@ -19,10 +19,10 @@ mod tools;
 
 pub(crate) use inspection::is_inspection;
 pub(crate) use log_order::grouped;
-pub use notation::{ANY_TEXT, is_omission};
+pub use notation::ANY_TEXT;
+pub(crate) use notation::is_omission;
 pub(crate) use notation::{expand_ids, ids_in, is_prose, without_remark};
 pub(crate) use source::CommandInfo;
-pub use tools::without_log_prefix;
 pub(crate) use tools::{is_confirmation, is_log_event, is_v1_heading, log_text};
 
 use align::{Step, align};

@@ -89,7 +89,7 @@ fn written(name: &str, text: &str) -> Vec<String> {
 #[test]
 fn every_sample_is_written_with_the_same_bytes_and_gradebook_ids() {
     let mut lines = Vec::new();
-    for path in ["tests/released", "tests/samples"].iter().flat_map(|it| files_in(it.as_ref())) {
+    for path in ["tests/stored", "tests/samples"].iter().flat_map(|it| files_in(it.as_ref())) {
         let name = &*path.file_name().expect("a name").to_string_lossy();
         let text = fs::read_to_string(&path).expect(name);
         let path = path.to_string_lossy().replace('\\', "/");
@@ -112,8 +112,7 @@ fn every_sample_is_written_with_the_same_bytes_and_gradebook_ids() {
 #[test]
 fn every_saved_hand_in_has_the_id_that_it_would_get_now() {
     let mut count = 0;
-    for path in files_in("tests/released".as_ref()).iter().filter(|it| it.ends_with("backup.json"))
-    {
+    for path in files_in("tests/stored".as_ref()).iter().filter(|it| it.ends_with("backup.json")) {
         let mut storage =
             backup::read(&fs::read_to_string(path).expect("a file")).expect("a backup");
         for entry in storage.load::<Gradebook>().iter().flat_map(|it| &it.entries) {

@@ -38,7 +38,7 @@ impl Default for DesignSpec {
 
 impl DesignSpec {
     /// The editor's initial design, given the world in which the lesson's part begins.
-    pub fn first_draft(&self, begin: &World) -> Design {
+    pub(crate) fn first_draft(&self, begin: &World) -> Design {
         let given = self.start.clone().or_else(|| Design::of(begin));
         self.draft_of(given.unwrap_or_else(|| Design::new(0)))
     }

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 const VERSION: u32 = 3;
 /// The most exercises in an assignment without points.
-pub const MAX_EXERCISES: usize = 20;
+pub(crate) const MAX_EXERCISES: usize = 20;
 /// The most exercises in an assignment with points.
 pub(crate) const MAX_POINTS_EXERCISES: usize = 40;
 

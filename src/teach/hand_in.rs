@@ -22,7 +22,7 @@ pub const MAX_TEXT_BYTES: usize = 200_000;
 /// The maximum size of its unpacked JSON, in bytes.
 const MAX_JSON: usize = 2 << 20;
 /// The maximum length of a student's name, in characters.
-pub const MAX_NAME_CHARS: usize = 80;
+pub(crate) const MAX_NAME_CHARS: usize = 80;
 
 /// The maximum duration of a part, in simulated microseconds: six hours.
 pub const MAX_PART_US: u64 = 6 * 3_600_000_000;

@@ -95,7 +95,7 @@ pub use table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
 pub(crate) use topology::NameKind;
 
 /// The chapter names that a lesson file can use, in order.
-pub const CHAPTERS: [&str; 5] = ["build", "keys", "failures", "data", "operate"];
+pub(crate) const CHAPTERS: [&str; 5] = ["build", "keys", "failures", "data", "operate"];
 
 /// The task of a lesson's part.
 #[derive(Clone, PartialEq, Debug, Default)]

@@ -76,7 +76,7 @@ pub(super) fn formula_error(
 
 impl super::Lesson {
     /// The names and values that a student gets; empty if they cannot be drawn.
-    pub fn drawn_values(&self, name: &str, variant: &str) -> Vec<(String, String)> {
+    pub(crate) fn drawn_values(&self, name: &str, variant: &str) -> Vec<(String, String)> {
         let values = DrawnValues::of(&self.values, (name, variant)).unwrap_or_default();
         values.0.iter().map(|(name, value)| ((*name).to_owned(), value.to_plain())).collect()
     }

@@ -6,7 +6,7 @@ import { address, test } from './harness.mjs';
 import { button, ready, say, toggleDetails } from './learner.mjs';
 import { embedScript, html, serve } from './site.mjs';
 
-const released = (name) => readFileSync(new URL(`../released/d2e998d6/${name}`, import.meta.url), 'utf8').trim();
+const released = (name) => readFileSync(new URL(`../stored/d2e998d6/${name}`, import.meta.url), 'utf8').trim();
 const LINK = released('run-pins-remove-drag.link');
 
 /** Runs in the page, and reloads it as soon as it has noted that a run is being replayed. Its listeners do not exist yet. */

@@ -36,7 +36,6 @@ const PLACES = {
   "a teacher's exercise": async (open) => {
     const [page, screen] = await openEmbed(open, laptop.width, 'height="720" src="task.md"');
     await page.evaluate(() => document.querySelector('slotlab-lab').lab.begin('Ada'));
-    await screen.locator('.toast button').click();
     return [page, screen];
   },
 };

@@ -32,7 +32,7 @@ for (const viewport of [desktop, phone]) {
     await expect(firstStudent).toHaveText('Alpha One20260001a@example.org');
     await expect(page.getByLabel('Student ID', { exact: true }).locator(':checked')).toContainText('ID number');
 
-    await collect.setInputFiles(['assignment.txt', 'handins.txt'].map((name) => file(`released/b53bc98d/${name}`)));
+    await collect.setInputFiles(['assignment.txt', 'handins.txt'].map((name) => file(`stored/b53bc98d/${name}`)));
     const unmatched = page.locator('#open-prompts li', { hasText: '=1+1' });
     await unmatched.getByLabel('This is').selectOption(await unmatched.locator('option', { hasText: 'Écho Five' }).getAttribute('value'));
     await expect(save).toBeDisabled();

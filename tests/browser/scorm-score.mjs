@@ -301,7 +301,7 @@ test('work that SCORM never saved waits for its student and its package', async 
 });
 
 test('the local SCORM copy of d2e998d6 is resumed for its student', async () => {
-  const database = JSON.parse(readFileSync(new URL('../released/d2e998d6/scorm-local-copy.json', import.meta.url), 'utf8'));
+  const database = JSON.parse(readFileSync(new URL('../stored/d2e998d6/scorm-local-copy.json', import.meta.url), 'utf8'));
   const [{ key, value }] = database['slotlab-scorm'].stores.copies;
   const [student_id, run] = JSON.parse(value.owner);
   const { resumed } = await visit(attempt('', '', { student_id }), [], { browser: new Map([[key, value]]), run });

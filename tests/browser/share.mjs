@@ -97,7 +97,7 @@ test('a link brings its compose files, and the files of whoever opens it are kep
   await ready(page);
   await panel(page, 'Files');
   const editor = page.locator('.ed textarea');
-  const theirs = (await editor.inputValue()).replace(/^/, '# by Ada\n');
+  const theirs = (await editor.inputValue()).replace(/^services:/m, 'name: by-ada\nservices:');
   await editor.fill(theirs);
   await page.locator('#boot').click();
   await page.locator('.state', { hasText: 'Cluster ok' }).waitFor();
@@ -112,7 +112,7 @@ test('a link brings its compose files, and the files of whoever opens it are kep
   await other.evaluate((run) => { location.hash = run; }, run);
   await other.locator('.guest').waitFor();
   const came = await other.locator('.ed textarea').inputValue();
-  check(came.startsWith('# by Ada'), 'the files did not come with the link');
+  check(came.includes('name: by-ada'), 'the files did not come with the link');
   await button(other, 'Back to your own lab').click();
   await other.locator('.guest').waitFor({ state: 'detached' });
   check(await other.locator('.ed textarea').inputValue() === mine, 'the own files are gone');

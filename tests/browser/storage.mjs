@@ -5,7 +5,7 @@ import { expect } from '@playwright/test';
 import { address, check, phone, test } from './harness.mjs';
 import { ready, say } from './learner.mjs';
 
-const released = JSON.parse(readFileSync(new URL('../released/741d0831/storage.json', import.meta.url), 'utf8'));
+const released = JSON.parse(readFileSync(new URL('../stored/741d0831/storage.json', import.meta.url), 'utf8'));
 const stored = { ...released.localStorage, 'slotlab.lang': 'en', 'slotlab.saved.lab.7.1': '{"version":9,"data":{}}' };
 
 async function openLabs(page) {
@@ -44,7 +44,7 @@ test('released storage opens, and an export brings it to a phone', async ({ open
 
 for (const release of ['3257ff94', 'd2e998d6']) {
   test(`the storage of ${release} keeps its lab, progress, score, class, exercise and votes`, async ({ open }) => {
-    const read = (name) => JSON.parse(readFileSync(new URL(`../released/${release}/${name}`, import.meta.url), 'utf8'));
+    const read = (name) => JSON.parse(readFileSync(new URL(`../stored/${release}/${name}`, import.meta.url), 'utf8'));
     const { storage, screens } = read('expected.json');
     const localStorage = Object.entries(read(storage.file)).map(([name, value]) => ({ name, value }));
     const page = await open({ storageState: { cookies: [], origins: [{ origin: new URL(address).origin, localStorage }] } });

@@ -58,8 +58,7 @@ impl Browser {
             luck: self.loads * 1000,
             article: None,
         };
-        let mut session = Session::start(&kept, Page::default());
-        session
+        Session::start(&kept, Page::default())
     }
     pub(crate) fn send(&mut self, session: &mut Session, msg: Msg) {
         session.update(msg);

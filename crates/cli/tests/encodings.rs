@@ -27,7 +27,7 @@ fn slotlab(arguments: &[&str], path: &Path) -> Output {
 
 #[test]
 fn a_recording_in_utf16_gives_the_same_output() {
-    let run = include_str!("../../../tests/released/741d0831/recording-serve.json");
+    let run = include_str!("../../../tests/stored/741d0831/recording-serve.json");
     let (plain, wide) = (file("run", "a.json", run.as_bytes()), file("run", "b.json", &utf16(run)));
     let binary = file("run", "c.json", b"\x89PNG\0\0\0");
     for command in ["replay", "link", "picture"] {

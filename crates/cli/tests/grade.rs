@@ -220,8 +220,8 @@ fn a_roster_comes_back_with_scores_once_its_columns_are_clear() {
 #[test]
 fn wrong_answers_and_feedback_links_are_printed() {
     let files = [
-        ("in/a.txt", include_bytes!("../../../tests/released/b53bc98d/handins.txt").to_vec()),
-        ("in/b.txt", include_bytes!("../../../tests/released/b53bc98d/assignment.txt").to_vec()),
+        ("in/a.txt", include_bytes!("../../../tests/stored/b53bc98d/handins.txt").to_vec()),
+        ("in/b.txt", include_bytes!("../../../tests/stored/b53bc98d/assignment.txt").to_vec()),
         ("r.csv", include_bytes!("../../../tests/page/rosters/moodle.csv").to_vec()),
     ];
     let run = |status, words: &str| {

@@ -31,13 +31,13 @@ mod planted;
 mod protocol;
 mod redis_cli;
 mod rehearsal;
-mod released;
 mod report;
 mod secrets;
 mod setup;
 mod sockets;
 mod startup;
 mod state;
+mod stored;
 mod support;
 mod tracking;
 #[path = "../../../tests/support/transcript.rs"]

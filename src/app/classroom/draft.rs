@@ -151,7 +151,7 @@ impl ExerciseDraft {
         self.world.get_or_init(play).as_ref()
     }
     /// The moment of the author's run at which it begins.
-    pub fn begins_at(&self) -> Time {
+    pub(crate) fn begins_at(&self) -> Time {
         self.begin.at
     }
     /// The draft as the text of an exercise file.

@@ -106,7 +106,7 @@ impl Grading {
     }
 
     /// The graded answers, once [`Grading::advance`] has returned the grade.
-    pub fn take_details(&mut self) -> GradeDetails {
+    pub(crate) fn take_details(&mut self) -> GradeDetails {
         std::mem::take(&mut self.details)
     }
 

@@ -12,7 +12,7 @@ use crate::sim::ContainerState;
 
 /// The number of slots selected from a longer range: few enough to migrate in seconds, and enough to be visible on the
 /// ring.
-pub const DEFAULT_SELECTION_SIZE: u16 = 500;
+pub(crate) const DEFAULT_SELECTION_SIZE: u16 = 500;
 
 /// A partial selection starts at a multiple of this, which is easier to read.
 const SELECTION_ALIGNMENT: u16 = 100;
@@ -105,7 +105,7 @@ pub fn owner(run: &Run, slot: Slot) -> Option<ContainerIx> {
 }
 
 /// Returns the running masters that know `from` and can therefore receive its slots. Empty unless `from` is running.
-pub fn eligible_targets(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
+pub(crate) fn eligible_targets(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
     let world = run.world();
     let Some(id) = world.node(from).map(|node| node.cluster().myself()) else { return Vec::new() };
     let runs = |ix: ContainerIx| world.state(ix) == ContainerState::Running;

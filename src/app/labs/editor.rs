@@ -4,7 +4,7 @@
 
 pub use slotlab_protocol::msg::lab::FileChange;
 
-pub use crate::app::simulation::run::seed::SEED;
+pub(crate) use crate::app::simulation::run::seed::SEED;
 
 use crate::compose::diagnostic::LoadedProject;
 use crate::compose::labs::{self, LABS};
@@ -219,7 +219,7 @@ impl Workbench {
 
 /// Adds a cluster bus port beside each published client port of a Compose file. Returns the new text and the number of
 /// the first added line, or `None` if no port is missing.
-pub fn with_bus_ports(text: &str) -> Option<(String, u32)> {
+pub(crate) fn with_bus_ports(text: &str) -> Option<(String, u32)> {
     /// The offset of the cluster bus port from the client port.
     const ABOVE: u32 = 10_000;
     let (mut lines, mut first) = (Vec::new(), None);

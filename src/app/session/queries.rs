@@ -16,7 +16,7 @@ use crate::app::labs::undo::user_action::UserAction;
 use crate::app::lessons::attempt::StudentAttempt;
 use crate::app::lessons::lab_tours::Tour;
 use crate::app::lessons::resume::WorkRevision;
-use crate::app::lessons::{LessonVisit, When, lab_tours};
+use crate::app::lessons::{LessonVisit, lab_tours};
 use crate::app::picture::navigation;
 use crate::app::picture::navigation::default_view;
 use crate::app::simulation::application;
@@ -55,7 +55,7 @@ impl Session {
         self.run.as_ref().is_some_and(|run| !client_side::applications(run).is_empty())
     }
     /// The effect that saves the cursor's position. `None` without a run, and in an embed, whose saved lab has it.
-    pub fn save_cursor_effect(&self) -> Option<Effect> {
+    pub(crate) fn save_cursor_effect(&self) -> Option<Effect> {
         let run = self.original_run().filter(|_| self.article.is_none())?;
         Some(last_moment::note(run, self.shelf.open()))
     }
@@ -66,11 +66,11 @@ impl Session {
             && !self.bench.is_blank()
     }
     /// The edit of the open config file that can be copied to the other servers' files.
-    pub fn config_edit_to_copy(&self) -> Option<ConfigSync> {
+    pub(crate) fn config_edit_to_copy(&self) -> Option<ConfigSync> {
         config_sync::spread(&self.bench, &self.past)
     }
     /// The guided tour of the open lab, if it has one.
-    pub fn lab_tour(&self) -> Option<Tour> {
+    pub(crate) fn lab_tour(&self) -> Option<Tour> {
         let ready = &self.shelf.get(self.shelf.open().lab)?.ready;
         lab_tours::of(self.run.as_ref()?, ready, &self.bench)
     }
@@ -83,14 +83,14 @@ impl Session {
         self.draft.as_ref().zip(self.run.as_ref()).is_some_and(|(draft, run)| draft.is_tried(run))
     }
     /// Whether the author has not acted since the draft's starting moment, so that only time has passed.
-    pub fn only_waited(&self) -> bool {
+    pub(crate) fn only_waited(&self) -> bool {
         self.draft
             .as_ref()
             .zip(self.run.as_ref())
             .is_some_and(|(draft, run)| draft.only_waited(run))
     }
     /// The status of the draft's check `ask` in the open run.
-    pub fn draft_check_status(&self, draft: &ExerciseDraft, ask: &str) -> CheckStatus {
+    pub(crate) fn draft_check_status(&self, draft: &ExerciseDraft, ask: &str) -> CheckStatus {
         draft.check_status(self.run.as_ref(), ask)
     }
     /// The student's work, if the open lesson is a handed-out exercise.
@@ -98,7 +98,7 @@ impl Session {
         self.lesson_state().given()
     }
     /// Whether an earlier part has an exercise that was left unsolved.
-    pub fn has_skipped(&self, part: usize) -> bool {
+    pub(crate) fn has_skipped(&self, part: usize) -> bool {
         self.lesson_state().has_skipped(part)
     }
     /// The revision of the work on the open exercise, if there is one.
@@ -106,20 +106,12 @@ impl Session {
         self.lesson_state().work_revision()
     }
     /// Whether the learner is watching a prediction that was simulated ahead, so its outcome must stay hidden.
-    pub fn is_watching_prediction(&self) -> bool {
+    pub(crate) fn is_watching_prediction(&self) -> bool {
         self.lesson_state().is_watching_prediction()
     }
     /// Calls `look` with the run as the open part's checks see it.
     pub fn with_seen<T>(&self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
         self.lesson_state().with_seen(look)
-    }
-    /// Like `with_seen`, but for the moment `when`, regardless of the cursor's position.
-    pub fn with_seen_at<T>(
-        &self,
-        when: When,
-        look: impl FnOnce(&CheckContext<'_>) -> T,
-    ) -> Option<T> {
-        self.lesson_state().with_seen_at(when, look)
     }
     /// Whether each goal and each rule of the open part holds at the cursor, in that order.
     pub fn checks(&self) -> Option<(Vec<bool>, Vec<bool>)> {
@@ -142,7 +134,7 @@ impl Session {
         self.lesson_state().submission()
     }
     /// The next line of the exercise's solution that has not been run yet.
-    pub fn next_solution_line(&self) -> Option<&LessonLine> {
+    pub(crate) fn next_solution_line(&self) -> Option<&LessonLine> {
         self.lesson_state().next_solution_line()
     }
     /// The number of parts that the learner has passed. Reaching the hand-in counts as passing all of them.
@@ -166,15 +158,15 @@ impl Session {
         self.prompt().target()
     }
     /// The suggestion that the prompt shows while its input is empty.
-    pub fn prompt_suggestion(&self) -> Option<Suggestion> {
+    pub(crate) fn prompt_suggestion(&self) -> Option<Suggestion> {
         self.prompt().offer()
     }
     /// Whether typed input goes to a Redis node rather than a shell.
-    pub fn types_to_redis(&self) -> bool {
+    pub(crate) fn types_to_redis(&self) -> bool {
         self.prompt().types_to_redis()
     }
     /// The status of each check in the exercise draft.
-    pub fn draft_check_statuses(&self) -> Vec<CheckStatus> {
+    pub(crate) fn draft_check_statuses(&self) -> Vec<CheckStatus> {
         let Some(draft) = &self.draft else { return Vec::new() };
         draft.checks.iter().map(|check| self.draft_check_status(draft, &check.ask)).collect()
     }
@@ -233,12 +225,12 @@ impl Session {
     }
 
     /// Whether the shared moment is short enough for a link.
-    pub fn share_fits_in_link(&self) -> bool {
+    pub(crate) fn share_fits_in_link(&self) -> bool {
         self.share.as_ref().is_some_and(|share| share.link.len() <= LONGEST_LINK)
     }
 
     /// Whether playback is suspended without a pause by the user, because a menu, dialog or list is open.
-    pub fn is_held(&self) -> bool {
+    pub(crate) fn is_held(&self) -> bool {
         let has_dialog = self.page.dialog.is_some() || self.question.is_some();
         // The builder shows its preview instead of the cluster.
         let is_hidden = self.navigation.topic == Topic::Build;
@@ -311,7 +303,7 @@ impl Session {
     }
 
     /// Whether the run on the page is a student's.
-    pub fn shows_hand_in(&self) -> bool {
+    pub(crate) fn shows_hand_in(&self) -> bool {
         self.guest.as_ref().is_some_and(|guest| guest.student.is_some())
     }
 

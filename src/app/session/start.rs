@@ -380,7 +380,7 @@ impl Session {
 
     /// The session that a reader of `article` would see, with the run of `link`. `None` if it takes too long to
     /// prepare.
-    pub fn for_reader(
+    pub(crate) fn for_reader(
         &self,
         article: &Article,
         link: Option<&str>,

@@ -2,7 +2,6 @@
 
 use crate::app::Session;
 use crate::app::address::TEACHERS;
-use crate::app::lessons::PartPhase;
 use crate::app::picture::navigation::panel_layout;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{Dialog, Topic};
@@ -13,7 +12,6 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
     let (tabs, front) = session.side_tabs();
     let is_untouched =
         session.run.as_ref().is_none_or(|run| run.timeline().horizon() <= run.zero());
-    let reads_lesson = session.class.at.as_ref().is_some_and(|at| at.stage != PartPhase::Work);
     NavigationView {
         topic: state.topic,
         view: session.stage_kind(),
@@ -27,7 +25,6 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
             Topic::WhatIf => !session.what_if.lacks_cluster(),
             _ => is_untouched && !session.playback.playing,
         },
-        hides_tools: reads_lesson && session.page.is_tight(),
         query: query(session),
         pace: (session.playback.tempo == PlaybackSpeed::Auto).then_some(session.playback.pace),
         panel_layout: panel_layout(&session.page, &session.side_panels()),

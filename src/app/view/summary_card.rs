@@ -2,7 +2,7 @@
 //! and losses. Clicking a number seeks to its moment and keeps the card open. The headline always describes the moment
 //! on the screen.
 
-pub use slotlab_protocol::view::story_card::{FigureRow, RelatedFailure, StoryCard};
+pub use slotlab_protocol::view::story_card::{FigureRow, StoryCard};
 
 use crate::app::Session;
 use crate::app::picture::stage::view::last_command::{
@@ -76,43 +76,11 @@ pub(crate) fn of(session: &Session, place: usize) -> Option<StoryCard> {
             returned: teller.returned(story),
             stuck: outage::status(teller, run).unwrap_or_else(|| outage::aborted(teller, story)),
             help: help(session, run, story),
-            besides: overlapping_failures(run, teller, place),
             plain: outage::summary(&Teller { now: until, ..*teller }, run, story)
                 + &outcomes::summary_text(teller.lang, run, story),
             key: key_in(run, story),
         })
     })
-}
-
-/// The other failures that overlapped with this one, as they are known at the cursor.
-fn overlapping_failures(run: &Run, teller: &Teller<'_>, place: usize) -> Vec<RelatedFailure> {
-    // Skip nodes that failed at the same moment and need no replacement: the first sentence already names them.
-    let own = run.stories().all().nth(place).and_then(|story| story.until(teller.now));
-    let Some(own) = own else { return Vec::new() };
-    let named =
-        |other: &Story| other.outcome == StoryOutcome::Spare && own.with.contains(&other.of);
-    let lasted = |story: &Story| (story.began, story.settled().unwrap_or(teller.now));
-    let (from, to) = lasted(&own);
-    let others = run.stories().all().enumerate().filter(|(nth, _)| *nth != place);
-    let known = others.filter_map(|(nth, story)| Some((nth, story.until(teller.now)?)));
-    let meanwhile = known.filter(|(_, other)| {
-        let (began, settled) = lasted(other);
-        began <= to && from <= settled && !named(other)
-    });
-    let own = teller.title(&own);
-    // Nodes that failed together share a headline until more is known. Name the node, or the link would seem to lead
-    // nowhere.
-    let title = |other: &Story| match teller.title(other) {
-        same if same == own => {
-            text(teller.lang, "card-besides-of", &[("of", run.name_of(other.of).into())])
-        }
-        title => title,
-    };
-    let mut all: Vec<RelatedFailure> =
-        meanwhile.map(|(story, other)| RelatedFailure { story, title: title(&other) }).collect();
-    // List other nodes that failed together only once.
-    all.dedup_by(|next, first| next.title == first.title);
-    all
 }
 
 fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Number) -> FigureRow {

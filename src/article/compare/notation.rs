@@ -13,7 +13,7 @@ const REMARK_MARKS: [&str; 8] = ["#", "//", "/* ", "<-", "<=", "<<", "←", "-- 
 const ID_LENGTH: usize = 40;
 
 /// Whether a line is an omission mark, such as `...`, which matches any number of lines.
-pub fn is_omission(line: &str) -> bool {
+pub(crate) fn is_omission(line: &str) -> bool {
     let line = split_numbering(without_remark(line)).1.trim();
     let inner = line.trim_matches(|it| BRACKETS.contains(it));
     let words = inner.trim_matches(|it| BRACKETS.contains(it) || DOTS.contains(&it));

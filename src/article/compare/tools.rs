@@ -22,7 +22,7 @@ pub(crate) fn is_confirmation(line: &str) -> bool {
 }
 
 /// A line without the container's name and the timestamp that Docker puts before it.
-pub fn without_log_prefix(line: &str) -> &str {
+pub(crate) fn without_log_prefix(line: &str) -> &str {
     without_timestamp(split_container(without_timestamp(line)).1)
 }
 

@@ -79,7 +79,7 @@ fn solved(grade: &Grade) -> Vec<bool> {
 
 #[test]
 fn the_released_hand_in_with_a_long_part_is_solved() {
-    let text = include_str!("../../released/741d0831/handin-crossslot-long.txt");
+    let text = include_str!("../../stored/741d0831/handin-crossslot-long.txt");
     let hand = HandIn::read(text).expect("it can be read");
     let grade = grade_for(&built_in("crossslot"), hand).expect("it can be played");
     assert_eq!(grade.hand.name, "<b>Kim</b>");

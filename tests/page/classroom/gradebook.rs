@@ -356,7 +356,7 @@ fn a_version_1_gradebook_keeps_its_scores_even_without_its_exercise() {
     assert_eq!((&*book.title, &*book.columns[0].title), ("Class A", "Bring 7001 back"));
     assert_eq!(book.problems.len(), 4);
     assert_eq!(teacher.rows(), ["Student C,100,100,", "Dee,,0,Nothing handed in."]);
-    teacher.paste(include_str!("../../released/741d0831/own-exercise.md"));
+    teacher.paste(include_str!("../../stored/741d0831/own-exercise.md"));
     assert!(teacher.view().rows.iter().any(|it| it.name == "Student C" && it.result == "solved"));
 }
 
@@ -364,7 +364,7 @@ fn a_version_1_gradebook_keeps_its_scores_even_without_its_exercise() {
 fn an_exercise_made_on_an_english_page_leaves_a_korean_page_korean() {
     let mut browser = Browser::new();
     let mut session =
-        browser.load_at(Some(include_str!("../../released/741d0831/own-exercise.txt").into()));
+        browser.load_at(Some(include_str!("../../stored/741d0831/own-exercise.txt").into()));
     // The language comes from the browser; the student has not chosen one.
     session.page.lang = Lang::Ko;
     browser.send(&mut session, Msg::Class(ClassMsg::Accept("Mina".into())));

@@ -11,7 +11,7 @@ use slotlab::protocol::view::teacher::TeacherTab;
 
 const ASSIGNMENT: &str = include_str!("../../cases/moodle/assignment.txt");
 const EXPORT: &str = include_str!("../../cases/moodle/grade-export.csv");
-const HAND_IN: &str = include_str!("../../released/741d0831/handin-crossslot-long.txt");
+const HAND_IN: &str = include_str!("../../stored/741d0831/handin-crossslot-long.txt");
 
 fn open_tab(window: &Tab) -> Option<TeacherTab> {
     slotlab::app::view::of(&window.session).teacher.map(|it| it.tab)

@@ -3,7 +3,6 @@
 use crate::tab::Tab;
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::message::Message;
-use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::partition::PartitionMsg;
 use slotlab::protocol::page::Panel;
 use slotlab::protocol::view::bar::ControlTab::{Failures, Keys, Nodes};

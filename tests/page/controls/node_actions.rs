@@ -6,7 +6,6 @@ use slotlab::app::controls::view::inspector::TabView;
 use slotlab::app::controls::view::node_actions;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::app::lessons::first_steps::StepsProgress;
-use slotlab::app::simulation::run::view::server_state::Members;
 use slotlab::backend::session_access::dispatch;
 use slotlab::compose::labs;
 use slotlab::model::spec::ContainerIx;

@@ -17,8 +17,8 @@ use slotlab::timeline::link::{pack, pack_version};
 use slotlab::timeline::{Recording, RecordingError};
 use std::path::Path;
 
-const RECORDING: &str = include_str!("../../released/741d0831/recording-page.json");
-const OWN: &str = include_str!("../../released/741d0831/own-exercise.md");
+const RECORDING: &str = include_str!("../../stored/741d0831/recording-page.json");
+const OWN: &str = include_str!("../../stored/741d0831/own-exercise.md");
 const SMALL: &str = "---\ntitle: One\nseed: 4\n---\n\n## Part\n\nDo it.\n\n```check\n- Two are left => masters == 2\n```\n";
 
 fn list(session: &mut Session) -> LabListing {

@@ -180,7 +180,7 @@ fn undo_right_after_a_reload_waits_for_the_run_it_needs() {
     assert!(is_up(&session, 1) && !is_up(&session, 0));
 }
 
-/// The last lab that was used in `tests/released/741d0831/storage.json`.
+/// The last lab that was used in `tests/stored/741d0831/storage.json`.
 const RELEASED_LAB: &str = "lab.14c44c4c77c8eb";
 
 /// Opens that lab. Each field is compared, because one that was renamed would read as its default.

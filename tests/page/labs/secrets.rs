@@ -6,7 +6,6 @@ use crate::seeds;
 use crate::tab::{Tab, assert_has};
 use slotlab::app::labs::sharing::view::share_dialog;
 use slotlab::app::view;
-use slotlab::backend::session_access;
 use slotlab::compose::{self, Files, labs};
 use slotlab::model::files::Upload;
 use slotlab::protocol::msg::Msg;

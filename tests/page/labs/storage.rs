@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 /// A browser with the `localStorage` that Slotlab 0.1.0 wrote.
 pub(crate) fn released() -> Browser {
-    let text = include_str!("../../released/741d0831/storage.json");
+    let text = include_str!("../../stored/741d0831/storage.json");
     let json: serde_json::Value = serde_json::from_str(text).expect("JSON");
     let mut browser = Browser::new();
     for (key, value) in json["localStorage"].as_object().expect("keys") {

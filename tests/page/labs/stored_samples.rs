@@ -1,8 +1,8 @@
-//! Committed samples of the stored formats keep opening. `crates/cli/tests/released.rs` checks their grades.
+//! Committed samples of the stored formats keep opening. `crates/cli/tests/stored.rs` checks their grades.
 
 use crate::browser::Browser;
 use crate::classroom::hand_ins::student;
-use crate::labs::released;
+use crate::labs::stored;
 use crate::tab::Tab;
 use crate::view;
 use slotlab::action::{ScriptMode, SimAction};
@@ -24,7 +24,7 @@ use std::path::PathBuf;
 const WITH_A_WRONG_RESULT: &str = "recording-3.json";
 
 const C3AE1202_TESTS: [&str; 3] = [
-    include_str!("../learning/course/released.rs"),
+    include_str!("../learning/course/stored.rs"),
     include_str!("../learning/course/rearranged.rs"),
     include_str!("../lessons/resume.rs"),
 ];
@@ -81,16 +81,16 @@ fn check_storage() {
 
 #[test]
 fn every_sample_opens() {
-    for path in ["tests/released", "tests/samples"].into_iter().flat_map(files_in) {
+    for path in ["tests/stored", "tests/samples"].into_iter().flat_map(files_in) {
         let name = &*path.file_name().expect("a name").to_string_lossy();
         let text = &fs::read_to_string(&path).expect(name);
         match (name.split(['-', '.']).next(), name.rsplit('.').next()) {
             // Descriptions, expected results, and what the next test reads.
             (Some("README" | "actions" | "expected"), _) | (_, Some("csv" | "expected")) => {}
-            _ if path.starts_with(released::FOLDER) => {
-                assert!(released::FILES.split(' ').any(|it| it == name), "no test opens {name}");
+            _ if path.starts_with(stored::FOLDER) => {
+                assert!(stored::FILES.split(' ').any(|it| it == name), "no test opens {name}");
             }
-            _ if path.starts_with("tests/released/c3ae1202") => {
+            _ if path.starts_with("tests/stored/c3ae1202") => {
                 assert!(C3AE1202_TESTS.iter().any(|it| it.contains(name)), "no test opens {name}");
             }
             _ if name == "scorm-local-copy.json" => {
@@ -98,13 +98,13 @@ fn every_sample_opens() {
             }
             _ if ["3257ff94", "d2e998d6"]
                 .iter()
-                .any(|it| path.starts_with(format!("tests/released/{it}"))) =>
+                .any(|it| path.starts_with(format!("tests/stored/{it}"))) =>
             {
-                let tests = include_str!("../learning/course/released_files.rs");
+                let tests = include_str!("../learning/course/stored_files.rs");
                 assert!(tests.contains(&format!("{name:?}")), "no test opens {name}");
             }
             (Some("run" | "recording"), _) => check_run(name, text),
-            _ if path.starts_with("tests/released/e68c1992") => {
+            _ if path.starts_with("tests/stored/e68c1992") => {
                 assert!(include_str!("stored_undo.rs").contains(name), "no test opens {name}");
             }
             (Some("handin"), _) => check_hand_in(name, text),
@@ -138,7 +138,7 @@ fn every_sample_opens() {
 
 /// The name and text of each sample whose name matches.
 fn samples(matches: impl Fn(&str) -> bool) -> Vec<(String, String)> {
-    let paths = ["tests/released", "tests/samples"].into_iter().flat_map(files_in);
+    let paths = ["tests/stored", "tests/samples"].into_iter().flat_map(files_in);
     let read = |path: PathBuf| {
         let name = path.file_name()?.to_str().filter(|name| matches(name))?;
         Some((name.to_owned(), fs::read_to_string(&path).expect(name)))
@@ -181,7 +181,7 @@ fn every_exercise_link_can_be_started() {
 
 #[test]
 fn every_hand_in_is_listed_with_its_student() {
-    let exercise = fs::read_to_string("tests/released/741d0831/own-exercise.txt").expect("a link");
+    let exercise = fs::read_to_string("tests/stored/741d0831/own-exercise.txt").expect("a link");
     for (name, text) in samples(|name| name.starts_with("handin-") && name.ends_with(".txt")) {
         let student = match name.as_str() {
             "handin-two-masters-korean.txt" => "학생 나",

@@ -1,7 +1,7 @@
-//! The files in `tests/released/e68c1992`, which have every kind of action and of undo step, open as their README
+//! The files in `tests/stored/e68c1992`, which have every kind of action and of undo step, open as their README
 //! describes.
 
-use super::released::{assert_value, scores, with_storage};
+use super::stored::{assert_value, scores, with_storage};
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
@@ -12,7 +12,7 @@ use slotlab::protocol::msg::lab_store::LabStoreMsg;
 use slotlab::protocol::page::Dialog;
 
 fn read(name: &str) -> String {
-    std::fs::read_to_string(format!("tests/released/e68c1992/{name}")).expect(name)
+    std::fs::read_to_string(format!("tests/stored/e68c1992/{name}")).expect(name)
 }
 
 /// The saved data from the browser's storage, and from the backup.

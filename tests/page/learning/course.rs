@@ -4,11 +4,11 @@ mod assigned;
 mod commands;
 mod learn;
 mod rearranged;
-mod released;
-mod released_files;
-mod released_progress;
 mod restored;
 mod steps;
+mod stored;
+mod stored_files;
+mod stored_progress;
 
 use crate::browser::{Browser, lessons};
 use crate::view;

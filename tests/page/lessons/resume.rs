@@ -136,7 +136,7 @@ fn a_hand_in_that_cannot_be_resumed_is_refused_and_nothing_is_saved_over_it() {
 fn released_suspend_data_resumes_with_its_first_part_solved() {
     let frame = Frame::resume(
         "exercise-hash-tags",
-        include_str!("../../released/c3ae1202/scorm-suspend-data.txt"),
+        include_str!("../../stored/c3ae1202/scorm-suspend-data.txt"),
     );
     let attempt = frame.session.open_attempt().expect("it has begun");
     assert_eq!(

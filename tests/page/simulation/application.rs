@@ -148,7 +148,10 @@ fn a_summary_leads_to_the_same_failure_with_a_library() {
     tab.kill("7002");
     tab.say("set b 1");
     tab.play(25);
-    tab.choose_entry(&tab.view().offers.in_summary, "Try your client library");
+    let details =
+        slotlab::backend::session_access::card_with_details(&tab.session).and_then(|it| it.details);
+    assert_has(&format!("{details:?}"), "Try your client library");
+    tab.send(ApplicationMsg::Show(true).into());
     tab.choose_entry(&tab.panel().libraries, "Lettuce 6.8");
     assert_eq!((tab.panel().title, tab.panel().notes), (STUCK.into(), vec![]));
     assert_has(&tab.rows().concat(), "to send RPUSH");

@@ -63,7 +63,6 @@ card-lost = Acknowledged writes lost
 card-lost-unknown = not known yet
 card-keys = Typed keys in these slots: still there
 card-keys-found = { $found } of { $all }
-card-besides-of = What happened to { $of }
 card-start = Start { $who } again
 card-resume = Resume { $who }
 card-client = Try your client library

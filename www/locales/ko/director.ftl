@@ -63,7 +63,6 @@ card-lost = 응답 후 유실된 쓰기
 card-lost-unknown = 아직 알 수 없음
 card-keys = 이 슬롯 범위에 명령어로 쓴 키
 card-keys-found = { $all }개 중 { $found }개 보존
-card-besides-of = { $of }의 경우
 card-start = { $who } 다시 시작
 card-resume = { $who } 계속 실행
 card-client = 내 클라이언트 라이브러리로 실험

@@ -8,7 +8,7 @@ import { teacherTab } from '../../../tests/browser/learner.mjs';
 const STUDENTS = 300;
 
 /** @param {string} name */
-const sample = (name) => readFileSync(`tests/released/741d0831/${name}`, 'utf8').trim();
+const sample = (name) => readFileSync(`tests/stored/741d0831/${name}`, 'utf8').trim();
 
 /**
  * A recorded hand-in under another name, with its own seed and times, so that no two replays are equal.

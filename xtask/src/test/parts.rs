@@ -90,7 +90,7 @@ const SERVE: &str = "serve";
 
 /// The modules of the `serve` test target that need no socket and no other program, and so run on every system.
 const CLI_MODULES: &str = "articles:: diagnosis:: encodings:: findings:: gaps:: grade:: inputs:: pasted_settings:: \
-    picture:: rehearsal:: released:: report:: usage:: verdicts:: what_if:: what_if_clients::";
+    picture:: rehearsal:: stored:: report:: usage:: verdicts:: what_if:: what_if_clients::";
 
 /// The thread count for tests that mostly wait for real clocks.
 const WAITING_THREADS: &str = "--test-threads=6";

@@ -176,10 +176,6 @@ impl<T: Serialize + DeserializeOwned> Json<'_, T> {
 }
 
 impl Container {
-    /// The variable that holds the listed `host:port`.
-    #[doc(hidden)]
-    pub const LISTED_ADDRESS: &str = ADDRESS;
-
     /// The host and port as listed; `None` if the server was not pasted.
     #[doc(hidden)]
     pub fn listed_address(&self) -> Option<(&str, u16)> {

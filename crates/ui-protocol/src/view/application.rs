@@ -68,8 +68,6 @@ pub struct SnippetView {
 pub struct ApplicationOffers {
     /// The libraries, while an application writes and the panel is closed.
     pub libraries: Vec<Choice>,
-    /// The buttons of a failure's summary.
-    pub in_summary: Vec<Choice>,
     /// The next step of a project without a cluster, below its editor.
     pub in_files: Vec<Choice>,
     /// After a switch of the server version: replays the previous run's incident on it.

@@ -20,8 +20,6 @@ pub struct LessonScreenView {
     pub moments: Vec<MomentLink>,
     /// Lets time go on in an exercise without a timeline.
     pub time_button: Option<Button>,
-    /// Whether some slots cannot be written, which the caption then says.
-    pub has_outage: bool,
     /// Whether the part offers the prompt.
     pub has_prompt: bool,
     /// Whether it offers the timeline.
@@ -34,10 +32,6 @@ pub struct LessonScreenView {
     pub has_nodes: bool,
     /// Whether its slots can be dragged.
     pub has_slots: bool,
-    /// Whether it offers partitions.
-    pub has_partition: bool,
-    /// Whether it offers every control, as an exercise does that declares none.
-    pub has_all_controls: bool,
     /// Whether the open lab is a copy from which the learner can return to a lesson.
     pub can_return: bool,
 }

@@ -1,25 +1,7 @@
 //! The view data of the narration for the current chapter of a failure.
 
 use crate::msg::Msg;
-use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
-
-/// The text of one chapter.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Narration {
-    /// `Chapter 4 of 6`
-    pub place: String,
-    /// `7004 asks for votes`
-    pub title: String,
-    /// The explanation.
-    pub says: Rich,
-    /// Why no replica can take over, if that is known.
-    pub stuck: String,
-    /// A button that resolves that.
-    pub help: Option<RecoveryButton>,
-    /// The masters that can vote, during an election.
-    pub voters: Vec<Voter>,
-}
 
 /// A button that brings a master back.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

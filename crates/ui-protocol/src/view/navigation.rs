@@ -65,8 +65,6 @@ pub struct NavigationView {
     pub has_views: bool,
     /// Whether the timeline is hidden.
     pub hides_time: bool,
-    /// Whether a lesson is being read in a narrow window. Slotlab's page does not use it.
-    pub hides_tools: bool,
     /// The address from its `?` on; empty for the first topic and view.
     pub query: String,
     /// The pace of the narration, while the speed is Auto.

@@ -24,21 +24,10 @@ pub struct StoryCard {
     pub stuck: String,
     /// A button that brings back the failed node.
     pub help: Option<RecoveryButton>,
-    /// Other failures during the same time, each of which has its own card.
-    pub besides: Vec<RelatedFailure>,
     /// All of it as text, to be copied.
     pub plain: String,
     /// A key that was in the affected slots, for checking whether it still exists.
     pub key: Option<String>,
-}
-
-/// A link to another failure during the same time.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct RelatedFailure {
-    /// The index of its story in the run.
-    pub story: usize,
-    /// `Nobody can replace 7002`
-    pub title: String,
 }
 
 /// One figure on the card.

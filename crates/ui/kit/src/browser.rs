@@ -332,15 +332,6 @@ pub fn is_touch(event: &web_sys::MouseEvent) -> bool {
     pointer.is_some_and(|pointer| pointer.pointer_type() == "touch")
 }
 
-/// Removes the focus from the focused element.
-pub fn leave_field() {
-    let active = document().and_then(|document| document.active_element());
-    if let Some(active) = active.and_then(|active| active.dyn_into::<HtmlElement>().ok()) {
-        // A failure is harmless: the element then has no focus to lose.
-        let _ = active.blur();
-    }
-}
-
 /// Whether the focus is in a form field, so that key events belong to it rather than to the page.
 pub fn is_typing() -> bool {
     let active = document().and_then(|document| document.active_element());

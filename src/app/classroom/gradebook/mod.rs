@@ -90,7 +90,7 @@ impl Grader {
         self.catalog.insert(exercise);
     }
     /// Sets the expected students: a table with a header, or one name a line.
-    pub fn set_roster(&mut self, roster: String) {
+    pub(crate) fn set_roster(&mut self, roster: String) {
         self.edit_roster(roster);
     }
     /// Whether any hand-in was added, readable or not.

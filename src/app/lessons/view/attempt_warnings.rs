@@ -8,7 +8,7 @@ use crate::teach::limits::{MAX_PART_ACTIONS, MAX_PART_DATA, MAX_PART_EVENTS, MAX
 use crate::teach::{Lesson, PartError};
 
 /// Why a part cannot be graded, in a sentence for the student or the teacher.
-pub fn part_error(lang: Lang, error: PartError) -> String {
+pub(crate) fn part_error(lang: Lang, error: PartError) -> String {
     const HOUR_US: u64 = 3_600_000_000;
     let id = match error {
         PartError::TooLong => "part-too-long",

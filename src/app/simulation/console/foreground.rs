@@ -62,7 +62,7 @@ impl Run {
         clients.find(|view| view.id == client).is_none_or(|view| view.prompt.is_some())
     }
     /// Whether a terminal waits for a command, not for the answer to a question.
-    pub fn is_at_command(&self, client: ClientId) -> bool {
+    pub(crate) fn is_at_command(&self, client: ClientId) -> bool {
         let mut clients = self.world().clients();
         let view = clients.find(|view| view.id == client);
         view.and_then(|view| view.prompt).is_some_and(|prompt| prompt.ends_with("> "))
@@ -70,7 +70,7 @@ impl Run {
 
     /// The place and the arguments for starting a new `redis-cli` for a node. If the user has entered a container
     /// because the host cannot resolve the servers' names, it runs in the node's container.
-    pub fn cli_invocation(&self, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
+    pub(crate) fn cli_invocation(&self, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
         let spec = self.world().spec();
         let (at, mut argv) = command(spec, node, follow);
         let is_inside = |(_, action): &(_, Action)| {

@@ -30,7 +30,7 @@ use crate::protocol::page::{ConsoleTab, Panel};
 use crate::sim::{Action, ClientId, EntryId, Place, What};
 
 /// The number of lines that fit above the prompt, including the typed one.
-pub const LINES_ABOVE_PROMPT: usize = 3;
+pub(crate) const LINES_ABOVE_PROMPT: usize = 3;
 
 /// The smallest window width and height, in pixels, at which the panel opens automatically.
 const MIN_WINDOW_FOR_PANEL: (f64, f64) = (900.0, 700.0);

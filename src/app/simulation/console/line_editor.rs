@@ -92,7 +92,7 @@ impl LineEditor {
         self.search = None;
     }
     /// Whether a history search is active.
-    pub fn is_searching(&self) -> bool {
+    pub(crate) fn is_searching(&self) -> bool {
         self.search.is_some()
     }
     /// The line that the search has found.

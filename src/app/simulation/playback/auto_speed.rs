@@ -133,7 +133,7 @@ impl Director {
         self.beat.as_ref()
     }
     /// Whether the beat on the screen has been shown for its minimum time.
-    pub fn has_stood(&self) -> bool {
+    pub(crate) fn has_stood(&self) -> bool {
         self.since + self.min_duration() <= self.clock
     }
     /// Whether the beat on the screen has had its minimum time, and no other is known to follow.
@@ -142,7 +142,7 @@ impl Director {
     }
     /// Whether the minimum time of the beat on the screen ended at least `long` wall microseconds ago, and no other is
     /// known to follow.
-    pub fn rests_since(&self, long: u64) -> bool {
+    pub(crate) fn rests_since(&self, long: u64) -> bool {
         self.segment.is_none() && self.since + self.min_duration() + long <= self.clock
     }
     /// The elapsed and the total time of the beat on the screen, in wall microseconds. `None` if it stays until

@@ -12,7 +12,7 @@ pub fn address(world: &World, node: ContainerIx) -> String {
 }
 
 /// The `redis-cli` command line that connects from the host to a server.
-pub fn shell_to(world: &World, node: ContainerIx) -> String {
+pub(crate) fn shell_to(world: &World, node: ContainerIx) -> String {
     let at: SocketAddrV4 = world.door_from(Place::Host, node);
     match (at.ip(), at.port()) {
         (ip, port) if ip.is_loopback() => format!("redis-cli -p {port}"),

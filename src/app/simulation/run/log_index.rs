@@ -122,7 +122,7 @@ impl Index {
         &self.typed
     }
     /// The steps that `docker compose up -d` performed.
-    pub fn up_steps(&self) -> &[usize] {
+    pub(crate) fn up_steps(&self) -> &[usize] {
         &self.up_steps
     }
     /// The container output that Docker showed afterwards.

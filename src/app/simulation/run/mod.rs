@@ -183,7 +183,7 @@ impl Run {
         self.timeline.branch_views().filter(|branch| !self.undone_branches.contains(&branch.id))
     }
     /// The number of a branch, from 1.
-    pub fn number_of(&self, branch: BranchId) -> usize {
+    pub(crate) fn number_of(&self, branch: BranchId) -> usize {
         self.numbers.get(branch.0).copied().unwrap_or_default()
     }
     /// The log entries up to the cursor.
@@ -203,7 +203,7 @@ impl Run {
         self.zero = zero;
     }
     /// The number of user actions in this run.
-    pub fn user_actions(&self) -> usize {
+    pub(crate) fn user_actions(&self) -> usize {
         self.user_action_count
     }
     /// The unique ID of this run. A `RunMark` is valid only in the run with the same ID.
@@ -229,7 +229,7 @@ impl Run {
         &self.servers
     }
     /// Whether this server was added to the running lab, rather than declared in its files.
-    pub fn is_added(&self, ix: ContainerIx) -> bool {
+    pub(crate) fn is_added(&self, ix: ContainerIx) -> bool {
         self.initial_container_count <= usize::from(ix.0)
     }
     /// The layout position and shard of each server.
@@ -253,7 +253,7 @@ impl Run {
         &self.branch_data().stories
     }
     /// The stories of another branch.
-    pub fn stories_of(&self, branch: BranchId) -> Option<&Stories> {
+    pub(crate) fn stories_of(&self, branch: BranchId) -> Option<&Stories> {
         self.all_branch_data.get(branch.0).map(|data| &data.stories)
     }
     /// The beats (narrated steps of stories and operations) of this branch, up to its horizon.
@@ -274,7 +274,7 @@ impl Run {
         self.ids.get(&ix).copied()
     }
     /// The name of the node with this id.
-    pub fn node_name(&self, id: NodeId) -> String {
+    pub(crate) fn node_name(&self, id: NodeId) -> String {
         match self.ids.iter().find(|&(_, &known)| known == id) {
             Some((&ix, _)) => self.name_of(ix),
             None => id.to_string()[..8].to_owned(),

@@ -67,7 +67,7 @@ impl ServerPlacement {
         since[..since.partition_point(|(at, _)| *at <= now)].last().map(|&(_, shard)| shard)
     }
     /// If a server has moved to another shard, the index of that shard's first member.
-    pub fn moved_to(&self, place: usize, now: Time) -> Option<usize> {
+    pub(crate) fn moved_to(&self, place: usize, now: Time) -> Option<usize> {
         let shard = self.shard(place, now)?;
         if self.shards[place].first() == Some(&(Time::default(), shard)) {
             return None;
@@ -80,7 +80,7 @@ impl ServerPlacement {
         (first != place).then_some(first)
     }
     /// Whether the roles have been fixed, which requires a cluster.
-    pub fn are_settled(&self) -> bool {
+    pub(crate) fn are_settled(&self) -> bool {
         !matches!(self.settled, Settled::No { .. })
     }
 

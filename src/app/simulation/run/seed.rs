@@ -2,4 +2,4 @@
 
 /// The seed of a run unless its address or its lesson sets one. It is fixed, so that the same files produce
 /// the same run.
-pub const SEED: u64 = 0x0005_1075;
+pub(crate) const SEED: u64 = 0x0005_1075;

@@ -74,7 +74,7 @@ pub(crate) fn beats(stories: &Stories, operations: &Operations) -> Vec<Beat> {
 const IN_FLIGHT_DELAY_US: u64 = 20;
 
 /// The cursor time for showing the beat at index `place`: slightly after it, if its packets should be in flight.
-pub fn view_of(beats: &[Beat], place: usize) -> Time {
+pub(crate) fn view_of(beats: &[Beat], place: usize) -> Time {
     let beat = beats[place];
     let next = beats.get(place + 1).map_or(u64::MAX, |next| next.at.micros_since(beat.at));
     match beat.pace {
@@ -84,7 +84,7 @@ pub fn view_of(beats: &[Beat], place: usize) -> Time {
 }
 
 /// The cursor time for showing what happened at `at`: that of the beat at this time, if there is one.
-pub fn view_at(beats: &[Beat], at: Time) -> Time {
+pub(crate) fn view_at(beats: &[Beat], at: Time) -> Time {
     beats.iter().rposition(|beat| beat.at == at).map_or(at, |place| view_of(beats, place))
 }
 

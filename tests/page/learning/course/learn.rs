@@ -4,7 +4,6 @@ use super::{Tab, steps};
 use crate::tab::assert_has;
 use crate::view;
 use slotlab::app::lessons::ClassMsg;
-use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;

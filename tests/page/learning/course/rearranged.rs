@@ -1,9 +1,9 @@
 //! Inserting, reordering and removing steps moves nobody's progress, links or grades.
 
-use super::released::{first_edition, read, stored};
+use super::stored::{first_edition, read, stored};
 use super::{Tab, course, library, pairs};
 use crate::browser::{Browser, lessons};
-use crate::labs::released::scores;
+use crate::labs::stored::scores;
 use crate::view;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
@@ -95,7 +95,7 @@ fn progress_in_the_course_stays_with_its_steps() {
 
 #[test]
 fn progress_in_a_lesson_stays_with_its_parts() {
-    for file in ["tests/released/741d0831/progress.json", "tests/samples/progress-2.json"] {
+    for file in ["tests/stored/741d0831/progress.json", "tests/samples/progress-2.json"] {
         let mut tab = Tab::at("");
         tab.import(&std::fs::read_to_string(file).expect(file));
         let tab = later_build(tab.browser.window(), "lesson=moved");

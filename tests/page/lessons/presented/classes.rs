@@ -358,10 +358,10 @@ fn an_own_class_shows_a_lone_question_hides_a_skipped_answer_and_continues_from_
 #[test]
 fn a_released_presentation_resumes_with_its_votes() {
     for (storage, votes) in [
-        (include_str!("../../../released/3257ff94/local-storage.json"), [17, 9]),
-        (include_str!("../../../released/d2e998d6/local-storage.json"), [23, 8]),
+        (include_str!("../../../stored/3257ff94/local-storage.json"), [17, 9]),
+        (include_str!("../../../stored/d2e998d6/local-storage.json"), [23, 8]),
     ] {
-        let mut teacher = Teacher::open(crate::labs::released::with_storage(storage));
+        let mut teacher = Teacher::open(crate::labs::stored::with_storage(storage));
         teacher.send(Msg::Dialog(Some(Dialog::Desk)));
         teacher.control(PresentationMessage::Resume);
         let hands = teacher.vote().choices.into_iter().flat_map(|choice| choice.counts);

@@ -191,7 +191,7 @@ fn a_single_exercise_is_packaged_without_solutions_and_resumes_released_data() {
     let mut tab = teacher();
     tab.send(Msg::Desk(ClassroomMsg::Take("#exercise=exercise-hash-tags".into())));
     let link = view::of(&tab.session).scorm.withheld_link.expect("a link");
-    let released = include_str!("../../../released/c3ae1202/scorm-suspend-data.txt");
+    let released = include_str!("../../../stored/c3ae1202/scorm-suspend-data.txt");
     for (state, score) in [("", Value::Null), (released, json!(50))] {
         let mut frame = Frame::launch(&link, LIMIT, state, "");
         frame.class([ClassMsg::Hint, ClassMsg::Hint, ClassMsg::Hint]);
@@ -233,7 +233,7 @@ fn the_course_reaches_100_across_browsers_within_the_limit() {
 fn a_released_package_of_challenges_resumes_with_its_score() {
     for (release, score) in [("3257ff94", 33), ("d2e998d6", 50)] {
         let read =
-            |name| std::fs::read_to_string(format!("tests/released/{release}/{name}")).expect(name);
+            |name| std::fs::read_to_string(format!("tests/stored/{release}/{name}")).expect(name);
         let (link, state) = (read("challenges-assignment.txt"), read("scorm-suspend-data.txt"));
         let mut frame = Frame::launch(link.trim(), LIMIT, state.trim(), "");
         frame.run("get a");
@@ -243,8 +243,8 @@ fn a_released_package_of_challenges_resumes_with_its_score() {
 
 #[test]
 fn a_released_local_copy_resumes_with_its_score() {
-    let link = include_str!("../../../released/d2e998d6/challenges-assignment.txt");
-    let database = include_str!("../../../released/d2e998d6/scorm-local-copy.json");
+    let link = include_str!("../../../stored/d2e998d6/challenges-assignment.txt");
+    let database = include_str!("../../../stored/d2e998d6/scorm-local-copy.json");
     let database: serde_json::Value = database.parse().expect("JSON");
     let work = &database["slotlab-scorm"]["stores"]["copies"][0]["value"]["work"];
     let mut frame = Frame::launch(link.trim(), LIMIT, "", work.as_str().expect("a text"));

@@ -25,7 +25,7 @@ fn open(browser: &mut Browser, request: &Value) -> Frame {
         luck: browser.loads * 1000,
         ..BrowserState::default()
     };
-    let mut session = Session::start(&kept, Page::default());
+    let session = Session::start(&kept, Page::default());
     let mut frame = Frame { session, door: ArticleConnection::default(), told: Vec::new() };
     frame.door.receive(&request.to_string(), &mut frame.session);
     frame.class([ClassMsg::Book(Lang::En, Some(lessons("en")))]);

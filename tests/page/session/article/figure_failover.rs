@@ -6,7 +6,6 @@ use crate::view;
 use serde_json::json;
 use slotlab::api::ArticleConnection;
 use slotlab::app::Session;
-use slotlab::backend::session_access;
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::figure::FigureMessage;
 use slotlab::protocol::view::packets::Glyph;

@@ -7,7 +7,7 @@ use slotlab::backend::session_access;
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::view::bar::ControlTab::{Failures, Keys, Nodes};
-use slotlab::protocol::view::bar::{BarMessage, ControlTab, PanelPlacement, Section};
+use slotlab::protocol::view::bar::{BarMessage, ControlTab, Section};
 
 fn press(session: &mut Session, tab: ControlTab) {
     session_access::dispatch(session, Message::Bar(BarMessage::Open(tab)));

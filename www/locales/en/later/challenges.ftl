@@ -1,6 +1,5 @@
 # The list of challenges.
 
-challenges-offer = Challenges: build, repair and break clusters
 challenges-all = All challenges
 challenges-next = Next challenge: { $title }
 challenges-continue = Continue

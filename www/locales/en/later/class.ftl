@@ -64,8 +64,6 @@ lesson-yes = Yes.
 lesson-no = Not quite.
 lesson-nobody = none
 
-map-what = What are you looking for?
-map-paste = You can paste an error message.
 map-none = No lesson matches. Try the error message, or one word from it.
 map-loading = Loading the lessons…
 map-failed = The lessons could not be loaded. Check your connection.
@@ -78,9 +76,7 @@ map-came = { $count ->
     [one] Imported progress for 1 lesson
    *[other] Imported progress for { $count } lessons
 }
-map-done = { $done } of { $of } lessons done
 map-begin = Begin
-map-go-on = Continue
 map-new = { $minutes } min
 map-open = { $minutes } min, part { $part } of { $of }
 map-over = { $minutes } min, done

@@ -1,6 +1,5 @@
 # The list of challenges.
 
-challenges-offer = 챌린지: 설계하고, 고치고, 고장 내기
 challenges-all = 챌린지 목록
 challenges-next = 다음 챌린지: { $title }
 challenges-continue = 이어서 하기

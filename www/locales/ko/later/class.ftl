@@ -64,8 +64,6 @@ lesson-yes = 맞습니다.
 lesson-no = 그렇지는 않습니다.
 lesson-nobody = 없음
 
-map-what = 무엇이 궁금한가요?
-map-paste = 오류 메시지를 그대로 붙여 넣어도 됩니다.
 map-none = 이 단어를 다루는 학습이 없습니다. 오류 메시지나 그중 한 단어로 찾아 보세요.
 map-loading = 학습 목록을 불러오는 중입니다.
 map-failed = 학습 목록을 불러오지 못했습니다. 인터넷 연결을 확인해 주세요.
@@ -77,9 +75,7 @@ map-came = { $count ->
     [0] 이 파일에는 새로운 진도가 없습니다
    *[other] 학습 { $count }개의 진도를 불러왔습니다
 }
-map-done = { $of }개 중 { $done }개 완료
 map-begin = 시작하기
-map-go-on = 이어서 하기
 map-new = { $minutes }분
 map-open = { $minutes }분 · { $of }단계 중 { $part }단계
 map-over = { $minutes }분 · 완료

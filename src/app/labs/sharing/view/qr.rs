@@ -31,7 +31,7 @@ pub fn of(address: &str) -> Option<QrCodeView> {
 }
 
 /// Why an address has no code, to show in its place; None if it has one.
-pub fn why_missing(lang: Lang, address: &str) -> Option<String> {
+pub(crate) fn why_missing(lang: Lang, address: &str) -> Option<String> {
     let args = [("count", address.len().into()), ("most", LONGEST.into())];
     (LONGEST < address.len()).then(|| text(lang, "qr-too-long", &args))
 }

@@ -142,7 +142,7 @@ impl UndoHistory {
         self.toast.map(|(toast, _)| toast)
     }
     /// Whether the user has sent a command in the past, and done nothing since.
-    pub fn sent_command_in_past(&self) -> bool {
+    pub(crate) fn sent_command_in_past(&self) -> bool {
         matches!(self.toast(), Some(UndoToast::Parted(_)))
     }
     /// Shows the toast for a finished slot move.
@@ -159,7 +159,7 @@ impl UndoHistory {
         self.toast = None;
     }
     /// Whether the last action or command has no effect until time advances.
-    pub fn needs_time(&self) -> bool {
+    pub(crate) fn needs_time(&self) -> bool {
         match self.toast() {
             Some(UndoToast::Asked) => true,
             Some(UndoToast::Done) => {

@@ -7,7 +7,6 @@ use crate::app::lessons::view::steps;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::narration::view::chapter_text;
-use crate::app::simulation::run::view::cluster_status::has_outage;
 use crate::i18n::text;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
@@ -93,15 +92,12 @@ impl PanelBuilder<'_> {
             shows_follow_up: state.shows_follow_up(),
             moments: strip(&class.body),
             time_button: self.time_button().filter(|_| !part.offers(Control::Timeline)),
-            has_outage: self.session.run.as_ref().is_some_and(has_outage),
             has_prompt: part.offers(Control::Prompt),
             has_timeline: part.offers(Control::Timeline),
             has_files: part.offers(Control::Files),
             has_views: part.offers(Control::Views) && has_views,
             has_nodes: part.offers(Control::Nodes),
             has_slots: part.offers(Control::Slots),
-            has_partition: part.offers(Control::Partition),
-            has_all_controls: state.allows_all(),
         })
     }
 

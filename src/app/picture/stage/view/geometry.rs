@@ -5,9 +5,6 @@
 
 pub use slotlab_protocol::view::curve::Point;
 
-use crate::primitives::order::Arrange;
-use std::fmt::Write;
-
 /// An arc around `center` from one angle clockwise to another (a whole circle takes two).
 pub fn arc(center: Point, radius: f64, from: f64, to: f64) -> String {
     if to - from >= 359.9 {
@@ -26,7 +23,7 @@ pub fn arc(center: Point, radius: f64, from: f64, to: f64) -> String {
 }
 
 /// Like `arc`, but drawn counterclockwise, so that text along it is upright in the lower half of the ring.
-pub fn arc_back(center: Point, radius: f64, from: f64, to: f64) -> String {
+pub(crate) fn arc_back(center: Point, radius: f64, from: f64, to: f64) -> String {
     let large = u8::from(to - from > 180.0);
     let (start, end) = (center.polar(to, radius), center.polar(from, radius));
     format!("M{}A{radius:.1} {radius:.1} 0 {large} 0 {}", start.svg(), end.svg())
@@ -106,70 +103,6 @@ impl Chord {
     }
 }
 
-/// An SVG outline around discs: their convex hull, widened by `margin`, with round corners.
-pub fn hull(discs: &[(Point, f64)], margin: f64) -> String {
-    let corners = convex(discs);
-    let n = corners.len();
-    if n == 0 {
-        return String::new();
-    }
-    if n == 1 {
-        let (center, radius) = corners[0];
-        return arc(center, radius + margin, 0.0, 360.0) + "Z";
-    }
-    let mut path = String::new();
-    for i in 0..n {
-        let (before, (here, radius), after) =
-            (corners[(i + n - 1) % n].0, corners[i], corners[(i + 1) % n].0);
-        let radius = radius + margin;
-        let (start, end) = (outward(before, here, radius), outward(here, after, radius));
-        let command = if i == 0 { 'M' } else { 'L' };
-        let _ = write!(
-            path,
-            "{command}{}A{radius:.1} {radius:.1} 0 0 1 {}",
-            (Point { x: here.x + start.x, y: here.y + start.y }).svg(),
-            (Point { x: here.x + end.x, y: here.y + end.y }).svg()
-        );
-    }
-    path + "Z"
-}
-
-/// The offset to the left of the way from `a` to `b` on screen: outwards, clockwise round a hull.
-fn outward(a: Point, b: Point, distance: f64) -> Point {
-    let length = a.distance(b).max(f64::MIN_POSITIVE);
-    Point { x: (b.y - a.y) / length * distance, y: (a.x - b.x) / length * distance }
-}
-
-/// The corners of the convex hull of the discs' middles, clockwise on screen.
-fn convex(discs: &[(Point, f64)]) -> Vec<(Point, f64)> {
-    let mut sorted = discs.to_vec();
-    sorted.arrange(|a, b| a.0.x.total_cmp(&b.0.x).then(a.0.y.total_cmp(&b.0.y)));
-    sorted.dedup_by(|a, b| a.0 == b.0);
-    if sorted.len() < 3 {
-        return sorted;
-    }
-    let half = |points: &mut dyn Iterator<Item = &(Point, f64)>| {
-        let mut chain: Vec<(Point, f64)> = Vec::new();
-        for &point in points {
-            while let [.., a, b] = chain[..]
-                && cross(a.0, b.0, point.0) <= 0.0
-            {
-                chain.pop();
-            }
-            chain.push(point);
-        }
-        chain.pop();
-        chain
-    };
-    let mut corners = half(&mut sorted.iter());
-    corners.extend(half(&mut sorted.iter().rev()));
-    corners
-}
-
-fn cross(a: Point, b: Point, c: Point) -> f64 {
-    (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -189,15 +122,5 @@ mod tests {
         let there = Chord::new(a, b, center).at(0.5);
         let back = Chord::new(b, a, center).at(0.5);
         assert!(there.distance(back) > 5.0, "{there:?} {back:?}");
-    }
-
-    #[test]
-    fn a_hull_leaves_out_what_lies_inside() {
-        let disc = |x, y| (Point { x, y }, 10.0);
-        let square = [disc(0.0, 0.0), disc(100.0, 0.0), disc(100.0, 100.0), disc(0.0, 100.0)];
-        let mut with_inner = square.to_vec();
-        with_inner.push(disc(50.0, 50.0));
-        assert_eq!(hull(&square, 5.0), hull(&with_inner, 5.0));
-        assert_eq!(hull(&square, 5.0).matches('A').count(), 4);
     }
 }

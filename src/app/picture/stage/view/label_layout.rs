@@ -44,7 +44,7 @@ impl LabelLayout {
         LabelLayout { size: (width, height), ..LabelLayout::default() }
     }
     /// Reserves a disc that no label may cover.
-    pub fn keep_disc(&mut self, at: Point, radius: f64) {
+    pub(crate) fn keep_disc(&mut self, at: Point, radius: f64) {
         self.obstacles.push(Obstacle::Disc(at, radius));
     }
     /// Reserves an area that no label may cover.
@@ -56,7 +56,7 @@ impl LabelLayout {
         self.lines.push((from, to));
     }
     /// Sets the ring, which labels cover only if no other position is free.
-    pub fn avoid_ring(&mut self, center: Point, inner: f64, outer: f64) {
+    pub(crate) fn avoid_ring(&mut self, center: Point, inner: f64, outer: f64) {
         self.ring = (center, inner, outer);
     }
     /// Whether the area is inside the stage and covers no node and no other label.
@@ -222,17 +222,17 @@ impl LabelWords {
         }
     }
     /// Whether it is a word in a pill.
-    pub fn is_pill(&self) -> bool {
+    pub(crate) fn is_pill(&self) -> bool {
         self.pill.is_some()
     }
     /// Omits the label rather than let it cover a line or the ring.
     #[must_use]
-    pub fn without_overlap(self) -> LabelWords {
+    pub(crate) fn without_overlap(self) -> LabelWords {
         LabelWords { max_cost: 0, ..self }
     }
     /// A copy that may not cover the ring.
     #[must_use]
-    pub fn off_ring(&self) -> LabelWords {
+    pub(crate) fn off_ring(&self) -> LabelWords {
         LabelWords { max_cost: self.max_cost.min(RING_COST - 1), ..self.clone() }
     }
     /// Attaches the label to the disc with this centre.
@@ -242,7 +242,7 @@ impl LabelWords {
     }
     /// Sets a fallback word to show if the full text does not fit.
     #[must_use]
-    pub fn or_only(self, word: &'static str) -> LabelWords {
+    pub(crate) fn or_only(self, word: &'static str) -> LabelWords {
         LabelWords { brief: Some(word), ..self }
     }
     /// A shorter variant: the fallback word if there is one, or else the text without its last line. `None` if neither

@@ -62,7 +62,7 @@ impl Scene<'_> {
     }
     /// The PFAIL and FAIL flags for a server. Observers that are cut off are ignored, and so are flags for a running
     /// server that is only cut off by a partition.
-    pub fn opinions(&self, about: usize) -> Opinions {
+    pub(crate) fn opinions(&self, about: usize) -> Opinions {
         self.observers().opinions(about)
     }
     pub(crate) fn observers(&self) -> Observers<'_> {

@@ -51,14 +51,6 @@ pub(crate) fn offers(session: &Session) -> ApplicationOffers {
     if session.is_writing() {
         offers.libraries = libraries(session);
     }
-    if session.summarized_incident().is_some() {
-        offers.in_summary.push(choice(
-            word(lang, "card-client"),
-            ApplicationMsg::Show(true),
-            false,
-        ));
-        offers.in_summary.extend(replay_button(session));
-    }
     offers
 }
 

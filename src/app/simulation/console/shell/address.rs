@@ -111,7 +111,7 @@ fn namespace(spec: &Spec, ix: ContainerIx) -> Option<&Namespace> {
 
 /// The addresses at which all servers reach each other, as needed for `--cluster create`. They are loopback addresses
 /// only where the servers share a network namespace.
-pub fn for_a_cluster(spec: &Spec) -> Vec<String> {
+pub(crate) fn for_a_cluster(spec: &Spec) -> Vec<String> {
     let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
     let homes = servers.iter().filter_map(|&ix| spec.container(ix)).map(|own| own.namespace);
     let homes: Vec<NamespaceIx> = homes.collect();

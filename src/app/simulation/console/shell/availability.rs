@@ -14,7 +14,7 @@ use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, Life, Place, Verdict, What};
 
 /// The reason why a client in `at` gets no answer from a server, and will get none unless something changes.
-pub fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<Silence> {
+pub(crate) fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<Silence> {
     match run.world().answer_from(at, node) {
         SlotAnswer::Silent(Silence::Held | Silence::Busy) => None,
         SlotAnswer::Silent(why) => Some(why),
@@ -23,7 +23,7 @@ pub fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<Silence
 }
 
 /// The reason why a newly started `redis-cli` would get no answer from this server.
-pub fn silence_reason_for_new_cli(run: &Run, node: ContainerIx) -> Option<Silence> {
+pub(crate) fn silence_reason_for_new_cli(run: &Run, node: ContainerIx) -> Option<Silence> {
     silence_reason(run, command(run.world().spec(), node, false).0, node)
 }
 
@@ -58,7 +58,7 @@ pub fn since(run: &Run, at: Place, node: ContainerIx, why: Silence) -> Time {
 }
 
 /// The server that a `redis-cli` is connected to, or was.
-pub fn connected_server(run: &Run, client: ClientId) -> Option<ContainerIx> {
+pub(crate) fn connected_server(run: &Run, client: ClientId) -> Option<ContainerIx> {
     let world = run.world();
     let view = world.clients().find(|view| view.id == client)?;
     let (host, port) = view.address?;

@@ -55,7 +55,7 @@ pub enum LineEffect {
 }
 
 /// Ctrl-C, as a terminal sends it.
-pub const INTERRUPT: &str = "\u{3}";
+pub(crate) const INTERRUPT: &str = "\u{3}";
 
 /// The place where a shell line runs: that of the foreground shell. Without one, a `redis-cli` line runs where the
 /// prompt's `redis-cli` does, and everything else on the host.

@@ -100,7 +100,7 @@ fn is_asked(run: &Run, client: ClientId) -> bool {
 }
 
 /// The default server for the console: the first that answers, or else the first.
-pub fn default_server(run: &Run) -> Option<ContainerIx> {
+pub(crate) fn default_server(run: &Run) -> Option<ContainerIx> {
     let answers = |ix: &&ContainerIx| availability::silence_reason_for_new_cli(run, **ix).is_none();
     run.shown_servers().iter().find(answers).or(run.shown_servers().first()).copied()
 }
@@ -148,7 +148,11 @@ fn suggest_fallback(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggest
 }
 
 /// The `docker exec` line for a server that is unreachable from outside but answers inside its container.
-pub fn exec_line_for_unreachable(run: &Run, node: ContainerIx, follow: bool) -> Option<String> {
+pub(crate) fn exec_line_for_unreachable(
+    run: &Run,
+    node: ContainerIx,
+    follow: bool,
+) -> Option<String> {
     let (world, spec) = (run.world(), run.world().spec());
     let outside = availability::silence_reason(run, command(spec, node, follow).0, node);
     let shut = matches!(outside, Some(Silence::Cut | Silence::NoPort)) && !spec.is_plain();
@@ -159,7 +163,7 @@ pub fn exec_line_for_unreachable(run: &Run, node: ContainerIx, follow: bool) -> 
 }
 
 /// The line for reconnecting after a missing password, or a redirection to a name that only containers can resolve.
-pub fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
+pub(crate) fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let (log, spec) = (run.log(), run.world().spec());
     let &typed = until(run.index().typed(), log.len()).last()?;
     let &shown = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
@@ -193,7 +197,7 @@ pub fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
 }
 
 /// The master that serves the key of the last GET or SET, which is where the user expects to be sent.
-pub fn last_key_owner(run: &Run) -> Option<ContainerIx> {
+pub(crate) fn last_key_owner(run: &Run) -> Option<ContainerIx> {
     let mut words = last_typed(run)?.0.split_whitespace();
     let name = words.next()?.to_lowercase();
     let key = words.next().filter(|_| ["get", "set"].contains(&name.as_str()))?;
@@ -202,7 +206,7 @@ pub fn last_key_owner(run: &Run) -> Option<ContainerIx> {
 }
 
 /// Whether the last line failed for a key that `silent` still owns, so that no other node can answer it yet.
-pub fn last_key_is_still_on(run: &Run, silent: ContainerIx) -> bool {
+pub(crate) fn last_key_is_still_on(run: &Run, silent: ContainerIx) -> bool {
     let unanswered = last_typed(run).filter(|(_, failed)| *failed || was_connection_closed(run));
     let slot = unanswered.and_then(|(line, _)| slot_of(line));
     slot.is_some_and(|slot| run.world().service().of(slot).owner == Some(silent))
@@ -239,7 +243,7 @@ fn last_typed(run: &Run) -> Option<(&str, bool)> {
 }
 
 /// Whether the last line failed because the server had closed the prompt's connection.
-pub fn was_connection_closed(run: &Run) -> bool {
+pub(crate) fn was_connection_closed(run: &Run) -> bool {
     let log = run.log();
     let shown = until(run.index().terminals(), log.len());
     shown.last().is_some_and(|&place| match &log[place].what {

@@ -60,7 +60,6 @@ pub(crate) fn summary(lang: Lang, run: &Run, story: usize) -> Option<StoryCard> 
         returned: Vec::new(),
         stuck,
         help: None,
-        besides: Vec::new(),
         plain: lines.join("\n"),
         key: None,
     })

@@ -5,7 +5,7 @@
 
 use crate::app::simulation::current_client::Obstacle;
 use crate::app::simulation::run::Run;
-use crate::app::simulation::run::formation::{has_cluster, is_forming};
+use crate::app::simulation::run::formation::is_forming;
 use crate::diagnosis::has_never_synced;
 use crate::i18n::{Arg, Lang, text, word};
 use crate::model::spec::{Container, ContainerIx, Program};
@@ -62,11 +62,6 @@ pub(crate) fn for_client(
         text(lang, "state-for-this-client", &[("count", u64::from(missing).into())])
     };
     PillState { tone: plain.tone, title: word(lang, id), detail }
-}
-
-/// Whether the cluster has slots that cannot be written.
-pub(crate) fn has_outage(run: &Run) -> bool {
-    has_cluster(run) && run.world().service().up() < u32::from(Slot::COUNT)
 }
 
 fn describe(

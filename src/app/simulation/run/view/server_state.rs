@@ -133,7 +133,7 @@ impl Member<'_> {
         }
     }
     /// Whether it knows any other node.
-    pub fn has_met(&self) -> bool {
+    pub(crate) fn has_met(&self) -> bool {
         match &self.belief {
             Belief::None => false,
             Belief::Of(node, _) => {
@@ -222,7 +222,7 @@ impl<'a> Members<'a> {
         members
     }
     /// Whether any server flags this node as PFAIL or FAIL.
-    pub fn is_doubted(&self, id: NodeId) -> bool {
+    pub(crate) fn is_doubted(&self, id: NodeId) -> bool {
         self.1.contains(&id)
     }
     /// The entry with the highest config epoch that a responding server has for this one.

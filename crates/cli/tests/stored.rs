@@ -20,7 +20,7 @@ fn read(path: &str) -> String {
 
 #[test]
 fn released_runs_keep_their_fingerprints() {
-    let first = read("tests/released/1f724b2/run-1.expected");
+    let first = read("tests/stored/1f724b2/run-1.expected");
     for (file, fingerprint) in [
         ("1f724b2/run-1.json", first.trim()),
         ("1f724b2/run-1.link", first.trim()),
@@ -32,7 +32,7 @@ fn released_runs_keep_their_fingerprints() {
         ("741d0831/recording-page.json", "f53b8a55a4a72d2f"),
         ("741d0831/recording-serve.json", "7ee1b1b7ec0b6de3"),
     ] {
-        let printed = slotlab(&["replay", &format!("tests/released/{file}")]);
+        let printed = slotlab(&["replay", &format!("tests/stored/{file}")]);
         assert!(printed.trim_end().ends_with(fingerprint), "{file}: {printed}");
     }
 }
@@ -74,7 +74,7 @@ fn released_runs_print_their_expected_lines() {
         "e68c1992/run-rare.link",
         "e68c1992/run-rehearsal.link",
     ] {
-        let path = format!("tests/released/{file}");
+        let path = format!("tests/stored/{file}");
         let (stem, _) = path.rsplit_once('.').expect("an extension");
         let printed = slotlab(&["replay", &path]);
         assert!(printed.ends_with(&read(&format!("{stem}.expected"))), "{file}: {printed}");
@@ -89,7 +89,7 @@ fn scores(csv: &str) -> Vec<(&str, bool)> {
 
 #[test]
 fn a_released_class_keeps_its_scores() {
-    let path = |name| format!("tests/released/b53bc98d/{name}");
+    let path = |name| format!("tests/stored/b53bc98d/{name}");
     let [hand_ins, assignment, roster] = ["handins.txt", "assignment.txt", "roster.csv"].map(path);
     for (options, expected) in [(&[][..], "handins.csv"), (&["--roster", &roster], "gradebook.csv")]
     {
@@ -104,7 +104,7 @@ fn a_released_class_keeps_its_scores() {
 
 #[test]
 fn released_individual_exercises_and_the_course_keep_their_scores() {
-    let path = |name: &str| format!("tests/released/c3ae1202/{name}");
+    let path = |name: &str| format!("tests/stored/c3ae1202/{name}");
     let grade = |hand_ins, assignment, option| {
         slotlab(&["grade", &path(hand_ins), &path(assignment), "--csv", option])
     };
@@ -138,7 +138,7 @@ fn released_points_and_challenges_keep_their_scores() {
 }
 
 fn assert_points_and_challenges(release: &str) {
-    let path = |name: &str, extension| format!("tests/released/{release}/{name}.{extension}");
+    let path = |name: &str, extension| format!("tests/stored/{release}/{name}.{extension}");
     let grade = |work, assignment, option| {
         slotlab(&["grade", &path(work, "txt"), &path(assignment, "txt"), "--csv", option])
     };
@@ -167,9 +167,9 @@ fn released_hand_ins_keep_their_grades() {
         ("two-masters-korean", "two-masters"),
         ("two-masters-unsolved", "two-masters"),
         ("crossslot", "crossslot"),
-        ("own", "tests/released/741d0831/own-exercise.md"),
+        ("own", "tests/stored/741d0831/own-exercise.md"),
     ] {
-        let path = format!("tests/released/741d0831/handin-{name}");
+        let path = format!("tests/stored/741d0831/handin-{name}");
         let table = slotlab(&["grade", &format!("{path}.txt"), "--exercise", exercise, "--csv"]);
         let released = read(&format!("{path}.csv"));
         assert_eq!(table.lines().count(), released.lines().count(), "{name}");
@@ -183,7 +183,7 @@ fn released_hand_ins_keep_their_grades() {
 
 #[test]
 fn a_replay_that_reaches_another_fingerprint_fails_and_names_both() {
-    let json = read("tests/released/741d0831/recording-page.json");
+    let json = read("tests/stored/741d0831/recording-page.json");
     let link = format!("#run={}", pack(&json.replace("17670869663357545775", "255")));
     let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
     let output = command.args(["replay", &link]).output().expect("it starts");

@@ -1,4 +1,4 @@
-// The run links in tests/released and tests/samples reach their fingerprints in wasm, and one file of each other kind
+// The run links in tests/stored and tests/samples reach their fingerprints in wasm, and one file of each other kind
 // opens in the page. tests/page/labs/stored_samples.rs opens every file in a session.
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -54,7 +54,7 @@ async function beginsExercise(page) {
   await page.getByText('7001 runs again').first().waitFor();
 }
 
-for (const folder of ['released/1f724b2', 'released/741d0831', 'released/b53bc98d', 'released/c3ae1202', 'released/3257ff94', 'released/d2e998d6', 'released/e68c1992', 'samples']) {
+for (const folder of ['stored/1f724b2', 'stored/741d0831', 'stored/b53bc98d', 'stored/c3ae1202', 'stored/3257ff94', 'stored/d2e998d6', 'stored/e68c1992', 'samples']) {
   test(`the links in ${folder} open at their recorded moments`, async ({ open }) => {
     const [first, ...others] = readdirSync(file(folder)).filter((name) => /^run-.*\.(txt|link)$/.test(name));
     check(first, 'the folder has no link');
@@ -73,12 +73,12 @@ for (const folder of ['released/1f724b2', 'released/741d0831', 'released/b53bc98
 
 test('a released recording opens at its recorded moment', async ({ open }) => {
   const page = await open();
-  await choose(page, 'released/b53bc98d/recording-what-if.json');
+  await choose(page, 'stored/b53bc98d/recording-what-if.json');
   await reachesRecordedMoment(page);
 });
 
 test('a released exercise link opens', async ({ open }) => {
-  await beginsExercise(await open({ path: text('released/741d0831/own-exercise.txt') }));
+  await beginsExercise(await open({ path: text('stored/741d0831/own-exercise.txt') }));
 });
 
 test('released progress, a hand-in and an exercise file open', async ({ open }) => {
@@ -87,7 +87,7 @@ test('released progress, a hand-in and an exercise file open', async ({ open }) 
 
   await test.step('a released progress file is loaded', async () => {
     await button(page, 'Learn').click();
-    await page.locator('label', { hasText: 'Load progress' }).locator('input').setInputFiles(file('released/741d0831/progress.json'));
+    await page.locator('label', { hasText: 'Load progress' }).locator('input').setInputFiles(file('stored/741d0831/progress.json'));
     await page.getByText('Imported progress for 2 lessons').waitFor();
     for (const [error, progress] of [['CROSSSLOT', /min, done/], ['MOVED', /part 2 of 3/]]) {
       await page.locator('#learn-search').fill(error);
@@ -98,14 +98,14 @@ test('released progress, a hand-in and an exercise file open', async ({ open }) 
 
   await test.step('a released hand-in is listed, with markup in its name as text', async () => {
     await teacherTab(page, 'grade');
-    await page.getByLabel(/^Hand-ins/).fill(text('released/741d0831/handin-crossslot-long.txt'));
+    await page.getByLabel(/^Hand-ins/).fill(text('stored/741d0831/handin-crossslot-long.txt'));
     await button(page, 'Add').click();
     await page.locator('.desk tbody tr', { hasText: '<b>Kim</b>' }).first().waitFor();
     await page.keyboard.press('Escape');
   });
 
   await test.step('a released exercise file opens', async () => {
-    await choose(page, 'released/741d0831/own-exercise.md');
+    await choose(page, 'stored/741d0831/own-exercise.md');
     await beginsExercise(page);
   });
 });

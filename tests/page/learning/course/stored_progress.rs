@@ -2,7 +2,7 @@
 
 use super::Tab;
 use crate::browser::Browser;
-use crate::labs::released::with_storage;
+use crate::labs::stored::with_storage;
 use crate::view;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::protocol::msg::Msg;
@@ -14,7 +14,7 @@ fn outline_of(browser: &Browser) -> Tab {
 }
 
 fn opened(file: &str) -> Tab {
-    let text = std::fs::read_to_string(format!("tests/released/{file}")).expect(file);
+    let text = std::fs::read_to_string(format!("tests/stored/{file}")).expect(file);
     let mut tab = Tab::at("");
     match file.split_once('/').expect("a folder").1 {
         "local-storage.json" => return outline_of(&with_storage(&text)),

@@ -1,4 +1,4 @@
-//! Tests that the files saved by an earlier release, in `tests/released/b53bc98d`, still open as their README
+//! Tests that the files saved by an earlier release, in `tests/stored/b53bc98d`, still open as their README
 //! describes.
 
 use crate::browser::Browser;
@@ -17,9 +17,9 @@ use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::teach::{Handout, Homework, parse_exercise};
 use std::collections::BTreeMap;
 
-pub(crate) const FOLDER: &str = "tests/released/b53bc98d";
+pub(crate) const FOLDER: &str = "tests/stored/b53bc98d";
 
-/// The files that the tests below open. `crates/cli/tests/released.rs` compares the expected outputs.
+/// The files that the tests below open. `crates/cli/tests/stored.rs` compares the expected outputs.
 pub(crate) const FILES: &str = "assignment.txt backup.json builder.link handins.txt local-storage.json \
     own-exercise.md recording-valkey.json recording-what-if.json run-redis-7.0.link run-redis-8.8.link \
     run-valkey-9.1.link what-if.link";

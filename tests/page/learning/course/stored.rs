@@ -1,9 +1,9 @@
-//! Tests that the files saved by an earlier release, in `tests/released/c3ae1202`, still open as their README
-//! describes. `crates/cli/tests/released.rs` checks the outputs.
+//! Tests that the files saved by an earlier release, in `tests/stored/c3ae1202`, still open as their README
+//! describes. `crates/cli/tests/stored.rs` checks the outputs.
 
 use super::{Tab, pairs};
 use crate::browser::{Browser, lessons};
-use crate::labs::released::{assert_value, scores, with_storage};
+use crate::labs::stored::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
 use crate::view;
 use slotlab::app::labs::store::LabStoreMsg;
@@ -19,7 +19,7 @@ use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::teach::{Handout, Homework, LessonLine, parse_exercise};
 
 pub(super) fn read(name: &str) -> String {
-    std::fs::read_to_string(format!("tests/released/c3ae1202/{name}")).expect(name)
+    std::fs::read_to_string(format!("tests/stored/c3ae1202/{name}")).expect(name)
 }
 
 pub(super) fn stored() -> Browser {

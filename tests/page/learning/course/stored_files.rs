@@ -1,14 +1,13 @@
-//! Tests that the files saved by the releases in `tests/released/3257ff94` and `d2e998d6` still open as their READMEs
-//! describe. `crates/cli/tests/released.rs` checks the outputs.
+//! Tests that the files saved by the releases in `tests/stored/3257ff94` and `d2e998d6` still open as their READMEs
+//! describe. `crates/cli/tests/stored.rs` checks the outputs.
 
 use super::Tab;
 use crate::browser::Browser;
-use crate::labs::released::{assert_value, scores, with_storage};
+use crate::labs::stored::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
 use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::app::view;
-use slotlab::backend::session_access;
 use slotlab::model::files::Upload;
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
@@ -89,7 +88,7 @@ const RELEASES: [Release; 2] = [
 
 impl Release {
     fn read(&self, name: &str) -> String {
-        std::fs::read_to_string(format!("tests/released/{}/{name}", self.commit)).expect(name)
+        std::fs::read_to_string(format!("tests/stored/{}/{name}", self.commit)).expect(name)
     }
 
     fn open(&self, browser: Browser, name: &str) -> Tab {
