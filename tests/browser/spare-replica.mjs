@@ -1,5 +1,7 @@
 // A replica migration, caused with the controls alone, in English. The build traces it too.
 
+import { expect } from '@playwright/test';
+import { patience } from './harness.mjs';
 import { button, node, nodeIs, press } from './learner.mjs';
 
 /**
@@ -10,7 +12,10 @@ export async function migrateReplica(page) {
   await node(page, '7001').click();
   await button(page, 'Add a replica').last().click();
   await nodeIs(page, '7007', 'replica');
-  await press(page, '7005', 'k');
-  await nodeIs(page, '7005', 'off');
+  // The end of the join moves the focus, which can take the key away from the node.
+  await expect(async () => {
+    await press(page, '7005', 'k');
+    await page.locator('[data-node="7005"].off').waitFor({ timeout: 5000 });
+  }).toPass({ timeout: patience });
   await button(page, /^Replica 700[47] of 7002/).waitFor();
 }

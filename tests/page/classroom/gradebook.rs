@@ -244,7 +244,7 @@ fn two_tabs_that_collect_without_hearing_each_other_lose_nothing() {
 fn gradebooks_are_separate_and_what_is_removed_can_be_restored() {
     let mut teacher = Teacher::new();
     teacher.paste(&[set("Ada", &[true, true]), set("Test", &[true])].join("\n"));
-    session_access::dispatch(&mut teacher.1, Message::Submitters(SubmittersMessage::RemoveRow(0)));
+    teacher.deliver(Message::Submitters(SubmittersMessage::RemoveRow(0)));
     assert_eq!(teacher.rows(), ["Test,100,100,"]);
     teacher.classroom(ClassroomMsg::Restore);
     let both = teacher.rows();

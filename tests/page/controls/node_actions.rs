@@ -9,6 +9,7 @@ use slotlab::app::lessons::first_steps::StepsProgress;
 use slotlab::backend::session_access::dispatch;
 use slotlab::compose::labs;
 use slotlab::model::spec::ContainerIx;
+use slotlab::protocol::article::{Article, Control};
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::keys::KeysMsg;
 use slotlab::protocol::page::{InspectorTab, Page};
@@ -35,8 +36,20 @@ fn server(session: &Session, nth: usize) -> ContainerIx {
     session.run.as_ref().expect("it runs").servers()[nth]
 }
 
-fn named(session: &Session, label: &str) -> Option<Button> {
-    view::card_buttons(session).into_iter().find(|it| it.label == label)
+/// An embed without panels, where the node menu has the steps of joining, after a node has been added.
+fn with_added_node() -> Session {
+    let mut session = lab("tutorial-6");
+    session.article = Some(Article { without: vec![Control::Tools], ..Article::default() });
+    session.update(Msg::AddServer);
+    session
+}
+
+/// A button in the menu of the added node.
+fn named(session: &mut Session, label: &str) -> Option<Button> {
+    session.update(Msg::Menu(server(session, 6)));
+    let button = view::menu_buttons(session).into_iter().find(|it| it.label == label);
+    session.update(Msg::CloseMenu);
+    button
 }
 
 fn state(session: &Session, ix: ContainerIx) -> ContainerState {
@@ -92,8 +105,7 @@ fn a_fault_names_the_other_servers_that_it_stops() {
 
 #[test]
 fn a_node_is_added_joins_gets_its_part_and_is_undone() {
-    let mut session = lab("tutorial-6");
-    session.update(Msg::AddServer);
+    let mut session = with_added_node();
     let count = |session: &Session| session.run.as_ref().expect("it runs").servers().len();
     assert_eq!(count(&session), 7);
     let added = server(&session, 6);
@@ -101,14 +113,14 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     assert_ne!(session.asked(), Some(added), "the prompt stays with who can answer");
     pass(&mut session, 2);
     assert!(view::of(&session).stage.discs.iter().any(|disc| disc.name == "7007"));
-    let master = named(&session, "Add to the cluster as a master").expect("a button");
+    let master = named(&mut session, "Add to the cluster as a master").expect("a button");
     assert_eq!(master.commands, ["redis-cli --cluster add-node 127.0.0.1:7007 127.0.0.1:7001"]);
     dispatch(&mut session, master.message.expect("it works"));
 
     // Even when pressed as soon as it is enabled, the button gives the node its full share of the slots.
     let slots = (0..1000).find_map(|_| {
         session.update(Msg::Frame { elapsed: 50_000 });
-        named(&session, "Rebalance slots").filter(|it| it.message.is_some())
+        named(&mut session, "Rebalance slots").filter(|it| it.message.is_some())
     });
     let slots = slots.expect("it is enabled");
     assert!(slots.commands[0].ends_with("--cluster-use-empty-masters"), "{slots:?}");
@@ -117,7 +129,7 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     let run = session.run.as_ref().expect("it runs");
     let node = run.world().node(added).expect("it runs");
     assert_eq!(node.cluster().me().slots().len(), 4096);
-    assert_eq!(named(&session, "Rebalance slots"), None);
+    assert_eq!(named(&mut session, "Rebalance slots"), None);
     for _ in 0..3 {
         session.update(Msg::Undo);
     }
@@ -126,11 +138,11 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
 
 #[test]
 fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
-    let mut session = lab("tutorial-6");
-    session.update(Msg::AddServer);
+    let mut session = with_added_node();
     pass(&mut session, 2);
     let press = |session: &mut Session, label: &str| {
-        dispatch(session, named(session, label).and_then(|it| it.message).expect(label));
+        let message = named(session, label).and_then(|it| it.message).expect(label);
+        dispatch(session, message);
     };
     press(&mut session, "Add to the cluster as a master");
     pass(&mut session, 10);
@@ -148,7 +160,7 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
     pass(&mut session, 10);
     press(&mut session, "Rebalance slots");
     pass(&mut session, 60);
-    assert_eq!(named(&session, "Rebalance slots"), None);
+    assert_eq!(named(&mut session, "Rebalance slots"), None);
 }
 
 #[test]

@@ -7,7 +7,6 @@ pub(crate) mod lab_list;
 pub(crate) mod links;
 pub(crate) mod newer_links;
 pub(crate) mod paste;
-pub(crate) mod plain_driver;
 pub(crate) mod redaction;
 pub(crate) mod restored;
 pub(crate) mod secrets;

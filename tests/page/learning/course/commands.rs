@@ -16,7 +16,7 @@ fn commands(step: &str) -> Vec<String> {
 
 #[test]
 fn every_real_command_runs_on_the_cluster_of_its_step() {
-    let mut count = 0;
+    let (mut count, mut failures) = (0, Vec::new());
     for step in steps() {
         let (commands, mut tab) = (commands(&step), Tab::at(&step));
         tab.session.page.console = ConsoleTab::Cli;
@@ -38,15 +38,14 @@ fn every_real_command_runs_on_the_cluster_of_its_step() {
                     .iter()
                     .any(|word| it.contains(word))
             };
-            let is_assignment = line.starts_with("id=");
-            assert!(
-                !printed.iter().any(is_error) && printed.is_empty() == is_assignment,
-                "{step}: {line}: {printed:?}"
-            );
+            let is_silent = line.starts_with("id=") || line == "redis-cli -c -p 7001";
+            if printed.iter().any(is_error) || printed.is_empty() != is_silent {
+                failures.push(format!("{step}: {line}: {printed:?}"));
+            }
             count += 1;
         }
     }
-    assert!(20 < count, "{count}");
+    assert!(failures.is_empty() && 20 < count, "{count} lines:\n{}", failures.join("\n"));
 }
 
 #[test]
