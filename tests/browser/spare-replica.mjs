@@ -15,7 +15,7 @@ export async function migrateReplica(page) {
   // The end of the join moves the focus, which can take the key away from the node.
   await expect(async () => {
     await press(page, '7005', 'k');
-    await page.locator('[data-node="7005"].off').waitFor({ timeout: 5000 });
+    await button(page, /^Replica 7005 .*down/).waitFor({ timeout: 5000 });
   }).toPass({ timeout: patience });
   await button(page, /^Replica 700[47] of 7002/).waitFor();
 }

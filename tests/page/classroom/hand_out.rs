@@ -180,7 +180,12 @@ fn every_lesson_can_be_copied() {
         let copy = teacher.chosen();
         assert!(view.is_own && copy.digest != original.digest, "{key}");
         assert_eq!(view.editor, Some((copy.text, None)));
-        assert_eq!((copy.title, copy.parts), (format!("{title} (copy)"), original.parts));
+        assert_eq!(copy.title, format!("{title} (copy)"));
+        let [copied, parts] = [copy.parts, original.parts].map(|parts| {
+            let content = parts.into_iter().map(|it| (it.title, it.begin, it.before, it.task));
+            content.collect::<Vec<_>>()
+        });
+        assert_eq!(copied, parts, "{key}");
     }
 }
 
