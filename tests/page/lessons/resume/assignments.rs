@@ -187,10 +187,12 @@ fn work_on_anything_else_is_neither_resumed_nor_saved() {
 }
 
 #[test]
-fn a_single_exercise_is_packaged_without_solutions_and_resumes_released_data() {
+fn a_released_package_of_one_exercise_resumes_without_solutions() {
     let mut tab = teacher();
     tab.send(Msg::Desk(ClassroomMsg::Take("#exercise=exercise-hash-tags".into())));
-    let link = view::of(&tab.session).scorm.withheld_link.expect("a link");
+    let exercise = tab.session.desk.chosen.as_ref().expect("it is chosen");
+    let alone = Homework::new(&exercise.title, vec![Handout::Known(exercise.id.clone())]);
+    let link = Homework { withholds_solutions: true, ..alone }.to_link();
     let released = include_str!("../../../stored/c3ae1202/scorm-suspend-data.txt");
     for (state, score) in [("", Value::Null), (released, json!(50))] {
         let mut frame = Frame::launch(&link, LIMIT, state, "");
