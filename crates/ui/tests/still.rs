@@ -33,7 +33,7 @@ fn a_moment_is_drawn_with_its_colours_and_words() {
     let drawn =
         picture(&link(true), PictureOptions { theme: Theme::Light, ..PictureOptions::default() });
     let drawn = drawn.expect("it opens");
-    for part in [">7004</text>", "keytick", "#F5F6F2", "class=\"arc", ".arc{"] {
+    for part in [">7004</text>", "key-dots", "#F5F6F2", "class=\"arc", ".arc{"] {
         assert!(drawn.contains(part), "no {part}");
     }
     for live in ["tabindex", "aria-", "<button", "animation:f"] {

@@ -191,8 +191,9 @@ fn a_released_package_of_one_exercise_resumes_without_solutions() {
     let mut tab = teacher();
     tab.send(Msg::Desk(ClassroomMsg::Take("#exercise=exercise-hash-tags".into())));
     let exercise = tab.session.desk.chosen.as_ref().expect("it is chosen");
-    let alone = Homework::new(&exercise.title, vec![Handout::Known(exercise.id.clone())]);
-    let link = Homework { withholds_solutions: true, ..alone }.to_link();
+    let mut alone = Homework::new(&exercise.title, vec![Handout::Known(exercise.key().into())]);
+    alone.withholds_solutions = true;
+    let link = alone.to_link();
     let released = include_str!("../../../stored/c3ae1202/scorm-suspend-data.txt");
     for (state, score) in [("", Value::Null), (released, json!(50))] {
         let mut frame = Frame::launch(&link, LIMIT, state, "");
