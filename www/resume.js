@@ -151,6 +151,29 @@ function takeSavedText() {
   }
 }
 
+/**
+ * Presses the button once it is drawn, unless the user has done something else by then.
+ * @param {HTMLElement} app
+ * @param {Press} pressed
+ */
+function repeatPress(app, { label, index }) {
+  let isDue = true;
+  const cancel = () => {
+    isDue = false;
+    observer.disconnect();
+  };
+  const attempt = () => {
+    const button = /** @type {HTMLElement | undefined} */ (buttonsWith(label)[index]);
+    if (!isDue || !button) return;
+    cancel();
+    button.click();
+  };
+  const observer = new MutationObserver(() => inTurn([attempt]));
+  observer.observe(app, { subtree: true, childList: true });
+  for (const type of ['pointerdown', 'keydown']) app.addEventListener(type, cancel, { once: true });
+  inTurn([attempt]);
+}
+
 /** Puts the saved text back. A field appears only when its lab or lesson has opened, so this waits until the user types. */
 export function restoreText() {
   const app = /** @type {HTMLElement} */ (document.getElementById('app'));
@@ -158,7 +181,7 @@ export function restoreText() {
   if (wasUpdated) loader.announceUpdate();
   // An embed's saved lab has no panels, and the waiting press may be in the console.
   if (isEmbed && hadConsole) inTurn([() => hasConsole() || /** @type {HTMLElement | null} */ (app.querySelector('.type > .ib'))?.click()]);
-  if (pressed) inTurn([() => /** @type {HTMLElement | undefined} */ (buttonsWith(pressed.label)[pressed.index])?.click()]);
+  if (pressed) repeatPress(app, pressed);
   const saved = new Set(texts);
   if (saved.size === 0) return;
   const fill = () => {
