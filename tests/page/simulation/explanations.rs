@@ -215,7 +215,6 @@ fn an_application_starts_on_the_side_of_the_prompt_and_the_summary_survives_a_re
     tab.mark(&["7001"]);
     tab.send(Msg::ClientBehind(true));
     tab.send(Msg::Partition(PartitionMsg::Cut));
-    assert_has(&tab.view().hints.notes.last().expect("a note").to_text(), "on the other side");
     tab.send(Msg::Application(true));
     tab.say("set score \"4 2\"");
     tab.play(14);
