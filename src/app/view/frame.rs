@@ -40,7 +40,6 @@ pub(crate) fn draw(
         loupe: magnifier::draw(session),
         head: timeline.x(run.world().now()),
         packets: packets(session, run, stage, taken),
-        ..Moment::default()
     }
 }
 

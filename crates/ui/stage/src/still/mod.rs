@@ -82,8 +82,7 @@ pub(crate) fn ShotView(ShotProps { stage, packets, data, diagram, lang }: &ShotP
     if let Some(diagram) = diagram {
         return crate::diagram::exported(diagram, (stage.width, stage.height));
     }
-    let mut context = ContextParts::default();
-    context.data = data.clone();
+    let context = ContextParts { data: data.clone(), ..ContextParts::default() };
     html! {
         <ContextProvider<ContextParts> {context}>
             <StageView {stage} {packets} acts=0 lang={*lang} on_msg={Callback::noop()} />
