@@ -5,7 +5,7 @@
 //! lists the one exception.
 //!
 //! Each feature's folder holds its state and logic, and in `view/` the data that the page shows of it. A feature's
-//! logic receives its own state and a [`Context`](context::Context). `session/` routes messages to the features. It and
+//! logic receives its own state and a `Context`. `session/` routes messages to the features. It and
 //! `learning/flow/` hold the operations that involve several. There is no clock and no browser here: a frame message
 //! brings the elapsed time, and whatever the browser has to do is returned as an effect.
 

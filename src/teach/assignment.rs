@@ -47,7 +47,7 @@ pub enum AssignmentError {
     Damaged,
     /// It was made by a newer version of Slotlab.
     Newer,
-    /// It has more than [`MAX_EXERCISES`] exercises, or twice as many with points.
+    /// It has more than `MAX_EXERCISES` exercises, or twice as many with points.
     TooLarge,
 }
 

@@ -292,7 +292,7 @@ pub(crate) fn graded_csv(
     csv(lang, exercise, marks, &grader.task_scores(exercise), &grader.row_scores(exercise))
 }
 
-/// The table for a spreadsheet: [`COLUMNS`], then the exercise and the score.
+/// The table for a spreadsheet: `COLUMNS`, then the exercise and the score.
 pub fn csv(
     lang: Lang,
     exercise: &Lesson,

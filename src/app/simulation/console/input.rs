@@ -1,6 +1,6 @@
 //! Handles console input: special keys, and sending a typed line to a `redis-cli` or the shell.
 //!
-//! [`Foreground`] determines which program gets the line, and `shell` interprets shell lines. While playback is paused,
+//! `Foreground` determines which program gets the line, and `shell` interprets shell lines. While playback is paused,
 //! a command advances the simulation just until its reply arrives. The console is drawn in `view`.
 
 pub use slotlab_protocol::msg::console::{HEIGHT, PromptKey};
