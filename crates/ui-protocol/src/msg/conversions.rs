@@ -1,4 +1,4 @@
-//! The released forms of a [`Request`] and a [`Message`].
+//! The released forms of a `Request` and a [`Message`].
 //!
 //! Released view types and component properties hold a [`Msg`], so the messages that were released convert both ways.
 
