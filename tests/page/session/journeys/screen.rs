@@ -73,7 +73,7 @@ pub(super) fn check_console(before: &View, view: &View, findings: &mut Findings)
     let printed: Vec<_> = lines[at..].iter().map(|it| it.text()).collect();
     let is_redirection =
         |it: &str| ["MOVED", "ASK ", "-> Redirected"].iter().any(|word| it.contains(word));
-    let holds = hops.iter().any(|it| is_redirection(&it.text))
+    let holds = hops.iter().any(|it| it.text == "ASK" || is_redirection(&it.text))
         == printed.iter().any(|it| is_redirection(it));
     findings.require(holds, "console: redirection", printed, hops);
 }
