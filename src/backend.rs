@@ -24,9 +24,8 @@ use crate::app::view::{embed_figure, frame};
 use crate::app::{Session, view};
 use crate::export;
 use crate::i18n::Lang;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::figure::EmbedFormMessage;
-use crate::protocol::msg::message::{Message, Request};
+use crate::protocol::msg::{Message, Request, ShareMessage};
 use crate::protocol::update::{EmbedWork, Update, ViewChanges};
 use crate::protocol::view::figure::ReelDetails;
 use crate::protocol::view::reel::PictureOptions;
@@ -177,7 +176,7 @@ impl Backend {
     /// Handles a request from the page and returns the resulting update.
     pub fn handle(&mut self, request: Request) -> Update {
         match request {
-            Request::Message(Message::Basic(Msg::Frame { elapsed })) => {
+            Request::Message(Message::Frame { elapsed }) => {
                 let began = (self.gauges.wall)();
                 let anew = self.frame(elapsed) | self.try_remedies(began);
                 if anew {
@@ -189,16 +188,18 @@ impl Backend {
                 }
                 return self.build_update(anew);
             }
-            Request::Message(Message::Basic(Msg::Shoot { moves })) => {
+            Request::Message(Message::Share(ShareMessage::Shoot { moves })) => {
                 return self.send_frames(animation::session_with_data(&self.session, moves));
             }
-            Request::Message(Message::EmbedForm(EmbedFormMessage::SaveStill)) => {
+            Request::Message(Message::Share(ShareMessage::EmbedForm(
+                EmbedFormMessage::SaveStill,
+            ))) => {
                 return self.send_frames(embed_figure::still(&self.session));
             }
-            Request::Message(msg) => self.session.dispatch(msg),
+            Request::Message(msg) => self.session.update(msg),
             Request::NodeKey { node, key } => {
                 if let Some(message) = node_actions::for_key(&self.session, &node, &key) {
-                    self.session.dispatch(message);
+                    self.session.update(message);
                 }
             }
             Request::ConnectArticle => self.article = Some(ArticleConnection::default()),
@@ -212,7 +213,7 @@ impl Backend {
         // Run an empty frame, so that the reply includes what the action starts. The state in between would flash for
         // one frame.
         if self.is_playing() {
-            self.session.update(Msg::Frame { elapsed: 0 });
+            self.session.update(Message::Frame { elapsed: 0 });
         }
         self.unsaved = UnsavedChange::Act;
         self.build_update(true)
@@ -238,9 +239,9 @@ impl Backend {
         self.advance_playback(elapsed);
         let until = (self.gauges.wall)() + WORK_US;
         while self.has_background_work() && (self.gauges.wall)() < until {
-            self.session.update(Msg::Frame { elapsed: 0 });
+            self.session.update(Message::Frame { elapsed: 0 });
             if MAX_MEMORY < (self.gauges.memory)() {
-                self.session.update(Msg::Fail(RecordingError::TooMuch));
+                self.session.update(ShareMessage::Fail(RecordingError::TooMuch));
             }
         }
         let Session { playback, past, page, .. } = &self.session;
@@ -283,7 +284,7 @@ impl Backend {
             world.map_or((0, 0), |world| (world.now().0, world.events_handled()))
         };
         let (then, handled) = read(&self.session);
-        self.session.update(Msg::Frame { elapsed });
+        self.session.update(Message::Frame { elapsed });
         let (now, events) = read(&self.session);
         let plain = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(then));
         let is_crowd =

@@ -5,7 +5,7 @@ use crate::{memory_mib, seconds};
 use slotlab::app::labs::editor::Workbench;
 use slotlab::app::labs::pasted_cluster::PasteMsg;
 use slotlab::app::{Session, view};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PlaybackMessage, ProjectMessage};
 use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::Action;
 use std::hint::black_box;
@@ -16,12 +16,12 @@ fn an_hour() -> Session {
     let run = session.run.as_ref().expect("the tutorial boots");
     let (start, first) = (run.start(), run.servers()[0]);
     for second in 1..=3600 {
-        session.update(Msg::Seek(start.plus_micros(second * 1_000_000)));
-        session.update(Msg::Input(format!("set key:{} {second}", second % 100)));
-        session.update(Msg::Submit);
+        session.update(PlaybackMessage::Seek(start.plus_micros(second * 1_000_000)));
+        session.update(ConsoleMessage::Input(format!("set key:{} {second}", second % 100)));
+        session.update(ConsoleMessage::Submit);
         match second % 600 {
-            300 => session.update(Msg::Act(Action::KillProcess(first))),
-            400 => session.update(Msg::Act(Action::Start(first))),
+            300 => session.update(Message::Act(Action::KillProcess(first))),
+            400 => session.update(Message::Act(Action::Start(first))),
             _ => {}
         }
     }
@@ -33,7 +33,7 @@ pub(crate) fn refresh() -> String {
     let mut session = an_hour();
     let entries = session.run.as_ref().map_or(0, |run| run.log().len());
     let tabs = [ConsoleTab::Cli, ConsoleTab::Log, ConsoleTab::Compose].map(|tab| {
-        session.update(Msg::Console(tab));
+        session.update(ConsoleMessage::Console(tab));
         let took = best(5, || {
             for _ in 0..REFRESHES {
                 black_box(view::of(black_box(&session)));
@@ -68,14 +68,14 @@ fn nodes(count: usize) -> String {
 pub(crate) fn pasted(count: usize) -> String {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let began = seconds();
-    session.update(Msg::Cluster(PasteMsg::Text(nodes(count))));
+    session.update(ProjectMessage::Cluster(PasteMsg::Text(nodes(count))));
     let read = seconds() - began;
-    session.update(Msg::Cluster(PasteMsg::Open));
+    session.update(ProjectMessage::Cluster(PasteMsg::Open));
     while session.is_opening() {
-        session.update(Msg::Frame { elapsed: 16_000 });
+        session.update(Message::Frame { elapsed: 16_000 });
     }
     let opened = seconds() - began;
-    session.update(Msg::Nudge(5_000_000));
+    session.update(PlaybackMessage::Nudge(5_000_000));
     let speed = 5.0 / (seconds() - began - opened);
     let memory = memory_mib().unwrap_or_default();
     let refresh = best(12, || {

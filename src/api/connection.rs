@@ -23,8 +23,7 @@ use crate::app::simulation::console;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::{Session, view};
 use crate::primitives::{Millis, Time, from_json};
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use crate::protocol::update::EmbedWork;
 use crate::script::ScriptRequest;
 use crate::sim::access::lacks_writes;
@@ -214,7 +213,7 @@ impl ArticleConnection {
             Order::FigureWork => return self.send(&WorkReply::of(id, session)),
             Order::Press(request) => request.apply(session).map(|()| ApiOutcome::Done {}),
             Order::Api(ApiCommand::Run { line }) => {
-                session.update(Msg::Say(line));
+                session.update(ConsoleMessage::Say(line));
                 return self.console_request = Some((id, session.playback.wall));
             }
             Order::Api(order) => execute_order(order, session),
@@ -382,14 +381,14 @@ fn execute_order(order: ApiCommand, session: &mut Session) -> Result<ApiOutcome,
         ApiCommand::Act { what } => return act(&what, session),
         ApiCommand::Seek { to } => {
             let to = moment(session, to).ok_or_else(nothing)?;
-            session.update(Msg::Seek(to));
+            session.update(PlaybackMessage::Seek(to));
         }
         ApiCommand::Play | ApiCommand::Pause => {
             if session.playback.playing != (order == ApiCommand::Play) {
-                session.update(Msg::TogglePlay);
+                session.update(PlaybackMessage::TogglePlay);
             }
         }
-        ApiCommand::Undo => session.dispatch(Message::UndoAction),
+        ApiCommand::Undo => session.update(Message::Undo(UndoMessage::UndoAction)),
         ApiCommand::Begin { name } => {
             ResumeRequest { name, ..ResumeRequest::default() }.apply(session, false)?;
         }
@@ -437,7 +436,7 @@ fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {
         }
         ScriptRequest::Act(actions) => {
             for action in actions {
-                session.update(Msg::Act(action));
+                session.update(Message::Act(action));
             }
         }
     }

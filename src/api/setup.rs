@@ -3,7 +3,7 @@
 use super::source::{LoadError, LoadRequest, MAX_REQUEST_BYTES};
 use crate::app::Session;
 use crate::primitives::from_json;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::PageMessage;
 use crate::protocol::page::Theme;
 use serde::{Deserialize, Serialize};
 
@@ -39,7 +39,7 @@ pub(super) fn handle(request: &str, session: &mut Session) -> Option<SetupReply>
     let mut reply = SetupReply { id, ..SetupReply::default() };
     match action.as_str() {
         "theme" => match Theme::named(&theme) {
-            Some(theme) => session.update(Msg::Theme(theme)),
+            Some(theme) => session.update(PageMessage::Theme(theme)),
             None => reply.error = Some("the theme must be light or dark".to_owned()),
         },
         "load" => match load(request, session) {

@@ -35,7 +35,7 @@ use crate::compose::Files;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Seed;
 use crate::protocol::article::Article;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::why::Question;
 use crate::protocol::page::Page;
 use crate::protocol::view::bar::Tabs;

@@ -15,16 +15,10 @@ use crate::app::view::animation::{self, PictureFrames, PictureOptions};
 use crate::app::view::frame::Moment;
 use crate::app::view::{self, View};
 use crate::client::CachedRange;
-use crate::protocol::msg::message::Message;
 use crate::protocol::view::card::Card;
 use crate::protocol::view::figure::ReelDetails;
 use crate::protocol::view::nodes_panel::MigrationView;
 use crate::sim::Place;
-
-/// Handles any message.
-pub fn dispatch(session: &mut Session, message: Message) {
-    session.dispatch(message);
-}
 
 /// Does what `Backend::set_partial` does, for the first view of a session.
 pub fn set_partial(session: &mut Session, is_partial: bool) {

@@ -7,8 +7,7 @@ use crate::app::labs::store::LabStore;
 use crate::app::lessons::{ClassMsg, PartPhase, StudentAttempt};
 use crate::app::simulation::console::failure::{Failure, failures};
 use crate::i18n::Lang;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::page::Page;
 use crate::teach::condition::Condition;
 use crate::teach::{Exercise, HandIn, Lesson, LessonLine, NameKind, OWN, TEST_LINE, Task};
@@ -85,7 +84,7 @@ impl ExerciseRun {
     /// Returns to the start of the open part.
     pub fn restart(&mut self) {
         (self.earlier_names, self.score, self.failure) = (self.names(), None, None);
-        self.send(Msg::Class(ClassMsg::Part(self.part)));
+        self.send(Message::Class(ClassMsg::Part(self.part)));
     }
 
     /// Plays lines until all checks hold, and returns whether they did. A scored task can improve, so all lines are
@@ -98,7 +97,7 @@ impl ExerciseRun {
             if has_failures && *line == test {
                 self.test_failures();
             } else if !matches!(line, LessonLine::Wait(_)) {
-                self.send(Msg::Class(ClassMsg::Do(line.clone())));
+                self.send(Message::Class(ClassMsg::Do(line.clone())));
                 self.take_error().map_or(Ok(()), Err)?;
             }
             let mut left = duration(line);
@@ -146,7 +145,7 @@ impl ExerciseRun {
                 break;
             }
         }
-        self.send(Msg::Class(ClassMsg::Do(LessonLine::Wait(0))));
+        self.send(Message::Class(ClassMsg::Do(LessonLine::Wait(0))));
         passed
     }
 
@@ -210,7 +209,7 @@ impl ExerciseRun {
 
     pub(super) fn answer(&mut self, typed: &[String]) {
         for (question, text) in typed.iter().enumerate() {
-            self.session.dispatch(Message::Answer(question, text.clone()));
+            self.session.update(Message::Answer(question, text.clone()));
         }
     }
 
@@ -286,7 +285,7 @@ impl ExerciseRun {
         self.is_solved() || has_questions && self.unmet().is_empty()
     }
 
-    fn send(&mut self, msg: Msg) {
+    fn send(&mut self, msg: impl Into<Message>) {
         self.session.update(msg);
         self.score = self.score.into_iter().chain(self.session.lesson_state().solved_score()).min();
     }

@@ -61,8 +61,8 @@ export async function fastForward(page, wait) {
  * presses give the same run on every machine.
  */
 export function useManualFrames() {
-  // How postcard begins `Msg::Frame`, and 39,000 microseconds as a varint. From 40 ms, the engine would take the machine for a slow one.
-  const [FRAME, LENGTH] = [[0, 0, 0], [216, 176, 2]];
+  // How postcard begins `Message::Frame`, and 39,000 microseconds as a varint. From 40 ms, the engine would take the machine for a slow one.
+  const [FRAME, LENGTH] = [[0, 0], [216, 176, 2]];
   const { postMessage } = Worker.prototype;
   /** @type {(() => void) | undefined} */
   let onAnswer;

@@ -8,7 +8,7 @@ use slotlab::app::effects::BrowserState;
 use slotlab::compose::{Files, labs};
 use slotlab::export;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message};
 use slotlab::protocol::page::Page;
 
 #[test]
@@ -43,9 +43,9 @@ fn typed_lines_are_typed_again() {
         "docker kill redis-master-3",
         "docker start redis-master-3",
     ] {
-        session.update(Msg::Input(line.into()));
-        session.update(Msg::Submit);
-        (0..40).for_each(|_| session.update(Msg::Frame { elapsed: 50_000 }));
+        session.update(ConsoleMessage::Input(line.into()));
+        session.update(ConsoleMessage::Submit);
+        (0..40).for_each(|_| session.update(Message::Frame { elapsed: 50_000 }));
     }
     let run = session.run.as_ref().expect("it runs");
     let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);

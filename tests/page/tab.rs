@@ -4,11 +4,10 @@ use crate::browser::Browser;
 use crate::view::{self, View};
 use slotlab::app::Session;
 use slotlab::app::controls::partition_draft::PartitionMsg;
-use slotlab::backend::session_access;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage,
+};
 use slotlab::protocol::page::{NarrationPace, StageKind};
 use slotlab::protocol::view::diagram::{Diagram, Table};
 use slotlab::sim::{Action, World};
@@ -31,43 +30,39 @@ impl Tab {
         let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
         let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         let mut tab = Tab::new();
-        tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+        tab.navigate(Navigation::Start(pairs, NarrationPace::Quick));
         tab
     }
     /// The page after it was closed and opened again.
     pub(crate) fn reopened(mut self) -> Tab {
-        self.send(Msg::Leave);
+        self.send(BrowserMessage::Leave);
         let mut tab = Tab::of(self.browser);
         tab.browser.settle(&mut tab.session);
         tab
     }
-    pub(crate) fn send(&mut self, msg: Msg) {
+    pub(crate) fn send(&mut self, msg: impl Into<Message>) {
         self.browser.send(&mut self.session, msg);
     }
-    pub(crate) fn dispatch(&mut self, message: Message) {
-        session_access::dispatch(&mut self.session, message);
-        self.browser.serve(&mut self.session);
-    }
-    pub(crate) fn navigate(&mut self, msg: NavigationMsg) {
-        self.send(Msg::Navigate(msg));
+    pub(crate) fn navigate(&mut self, msg: Navigation) {
+        self.send(Message::Navigate(msg));
     }
     /// Plays for `seconds` of wall clock time.
     pub(crate) fn play(&mut self, seconds: u64) {
         if !self.view().transport.playing {
-            self.send(Msg::TogglePlay);
+            self.send(PlaybackMessage::TogglePlay);
         }
         self.browser.wait(&mut self.session, seconds);
     }
     /// Seeks forward by `millis` of simulated time.
     pub(crate) fn skip(&mut self, millis: u64) {
-        self.send(Msg::Seek(self.world().now().plus_micros(millis * 1000)));
+        self.send(PlaybackMessage::Seek(self.world().now().plus_micros(millis * 1000)));
     }
     /// The lines of text on the ring.
     pub(crate) fn labels(&self) -> Vec<String> {
         self.view().stage.labels.into_iter().flat_map(|it| it.lines).map(|it| it.text).collect()
     }
     pub(crate) fn say(&mut self, line: &str) {
-        self.send(Msg::Say(line.into()));
+        self.send(ConsoleMessage::Say(line.into()));
         self.play(1);
     }
     pub(crate) fn view(&self) -> View {
@@ -81,16 +76,16 @@ impl Tab {
         *run.servers().iter().find(|ix| run.name_of(**ix) == name).expect(name)
     }
     pub(crate) fn kill(&mut self, name: &str) {
-        self.send(Msg::Act(Action::KillProcess(self.node(name))));
+        self.send(Message::Act(Action::KillProcess(self.node(name))));
     }
     /// Begins a partition around these nodes.
     pub(crate) fn mark(&mut self, names: &[&str]) {
-        self.send(Msg::Partition(PartitionMsg::Draw));
+        self.send(Message::Partition(PartitionMsg::Draw));
         let nodes = names.iter().map(|name| self.node(name)).collect();
-        self.send(Msg::Partition(PartitionMsg::Around(nodes)));
+        self.send(Message::Partition(PartitionMsg::Around(nodes)));
     }
     pub(crate) fn show(&mut self, view: StageKind) -> Diagram {
-        self.navigate(NavigationMsg::View(view));
+        self.navigate(Navigation::View(view));
         self.diagram()
     }
     pub(crate) fn diagram(&self) -> Diagram {
@@ -98,9 +93,9 @@ impl Tab {
     }
     /// The text equivalent of the open view.
     pub(crate) fn tables(&mut self) -> Vec<Table> {
-        self.navigate(NavigationMsg::AsText(true));
+        self.navigate(Navigation::AsText(true));
         let tables = self.diagram().tables;
-        self.navigate(NavigationMsg::AsText(false));
+        self.navigate(Navigation::AsText(false));
         tables
     }
     /// The rows of its first table, with bars between the cells.

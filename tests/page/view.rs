@@ -6,8 +6,7 @@ pub(crate) use slotlab::backend::session_access::moment;
 use slotlab::app::Session;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::backend::session_access::card_with_details;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::msg::requests::RequestsMsg;
 use slotlab::protocol::view::button::Button;
 use slotlab::protocol::view::card::{Block, Card, CardKind};
@@ -85,16 +84,16 @@ pub(crate) fn learn(session: &Session) -> LearnView {
 /// The lesson that a link of the Learn page opens.
 fn lesson_id(link: &LearnLink) -> Option<String> {
     match &link.open {
-        Message::Basic(Msg::Class(ClassMsg::Enter(id))) => Some(id.clone()),
+        Message::Class(ClassMsg::Enter(id)) => Some(id.clone()),
         _ => None,
     }
 }
 
 /// The progress that the Learn page shows for a lesson, which is found by searching for its id.
 pub(crate) fn lesson_state(session: &mut Session, id: &str) -> Option<LinkState> {
-    session.update(Msg::Class(ClassMsg::Search(id.into())));
+    session.update(Message::Class(ClassMsg::Search(id.into())));
     let found = learn(session).found?;
-    session.update(Msg::Class(ClassMsg::Search(String::new())));
+    session.update(Message::Class(ClassMsg::Search(String::new())));
     found.into_iter().find(|it| lesson_id(it).is_some_and(|it| it == id)).map(|it| it.state)
 }
 
@@ -115,6 +114,6 @@ pub(crate) fn hops(session: &Session) -> String {
 }
 
 /// The message that ends the drawing of a request at once.
-pub(crate) fn finish_hops() -> Msg {
+pub(crate) fn finish_hops() -> Message {
     RequestsMsg::Present.into()
 }

@@ -5,9 +5,9 @@
 use slotlab::app::Session;
 use slotlab::app::effects::{BrowserState, Effect, HistoryUpdate};
 use slotlab::app::lessons::ClassMsg;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{BrowserMessage, Message};
 use slotlab::protocol::page::Page;
 use slotlab::protocol::storage::StorageBackend;
 use std::collections::BTreeMap;
@@ -60,24 +60,24 @@ impl Browser {
         };
         Session::start(&kept, Page::default())
     }
-    pub(crate) fn send(&mut self, session: &mut Session, msg: Msg) {
+    pub(crate) fn send(&mut self, session: &mut Session, msg: impl Into<Message>) {
         session.update(msg);
         self.serve(session);
     }
     /// Runs frames for `seconds` of wall clock time.
     pub(crate) fn wait(&mut self, session: &mut Session, seconds: u64) {
         for _ in 0..seconds * 20 {
-            self.send(session, Msg::Frame { elapsed: 50_000 });
+            self.send(session, Message::Frame { elapsed: 50_000 });
         }
     }
     /// Runs frames until a run that is being replayed has opened.
     pub(crate) fn settle(&mut self, session: &mut Session) {
         while session.is_opening() {
-            self.send(session, Msg::Frame { elapsed: 0 });
+            self.send(session, Message::Frame { elapsed: 0 });
         }
     }
     pub(crate) fn reload(&mut self, mut session: Session) -> Session {
-        self.send(&mut session, Msg::Leave);
+        self.send(&mut session, BrowserMessage::Leave);
         self.load()
     }
     pub(crate) fn serve(&mut self, session: &mut Session) {
@@ -94,17 +94,23 @@ impl Browser {
         match effect {
             Effect::Keep { ref key, ref value } => {
                 if !self.set(key, value) {
-                    session.update(Msg::NotKept { wish: effect, full: self.quota.is_some() });
+                    session.update(BrowserMessage::NotKept {
+                        wish: effect,
+                        full: self.quota.is_some(),
+                    });
                     // The page's backend also calls this after every response.
                     session.last_effects();
                 }
             }
             Effect::Store(ref write) => {
                 if !write.apply(self) {
-                    session.update(Msg::NotKept { wish: effect, full: self.quota.is_some() });
+                    session.update(BrowserMessage::NotKept {
+                        wish: effect,
+                        full: self.quota.is_some(),
+                    });
                     session.last_effects();
                 } else if write.confirm {
-                    session.update(Msg::Storage(StorageMsg::Saved(write.key.clone())));
+                    session.update(Message::Storage(StorageMsg::Saved(write.key.clone())));
                 }
             }
             Effect::Forget(key) => {
@@ -123,7 +129,7 @@ impl Browser {
             Effect::Address(_, lab) => self.steps.push(lab),
             Effect::Lessons(lang) => {
                 let text = lessons(lang.tag());
-                session.update(Msg::Class(ClassMsg::Book(lang, Some(text))));
+                session.update(Message::Class(ClassMsg::Book(lang, Some(text))));
             }
             Effect::Save { name, text } => {
                 self.files.insert(name, text);

@@ -6,7 +6,7 @@ use resvg::usvg::fontdb::Database;
 use slotlab::app::Session;
 use slotlab::app::effects::BrowserState;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab::protocol::page::Page;
 use slotlab::sim::Action;
 use std::process::{Command, Output};
@@ -25,8 +25,8 @@ fn skipped_without_font() -> bool {
 /// Runs `slotlab picture` on a run in which 7005 was killed.
 fn picture(flags: &[&str]) -> Output {
     let mut session = Session::start(&BrowserState::default(), Page::default());
-    session.update(Msg::Act(Action::KillProcess(ContainerIx(4))));
-    session.update(Msg::Nudge(10_000_000));
+    session.update(Message::Act(Action::KillProcess(ContainerIx(4))));
+    session.update(PlaybackMessage::Nudge(10_000_000));
     let link = session.recording().expect("it runs").to_link();
     Command::new(env!("CARGO_BIN_EXE_slotlab"))
         .args(["picture", &link])
@@ -65,8 +65,8 @@ fn a_gif_moves_and_a_png_cannot() {
 #[test]
 fn a_picture_has_the_finished_hops_of_the_last_request() {
     let mut session = Session::start(&BrowserState::default(), Page::default());
-    session.update(Msg::Say("set order:hat paid".into()));
-    session.update(Msg::Nudge(1_000_000));
+    session.update(ConsoleMessage::Say("set order:hat paid".into()));
+    session.update(PlaybackMessage::Nudge(1_000_000));
     let link = session.recording().expect("it runs").to_link();
     let output = Command::new(env!("CARGO_BIN_EXE_slotlab")).args(["picture", &link]).output();
     let svg = String::from_utf8(output.expect("it runs").stdout).expect("SVG is text");

@@ -441,7 +441,28 @@ impl Page {
     fn free_height(&self) -> f64 {
         self.window.1 - if self.window.1 < LOW { FLAT_BARS } else { BARS }
     }
-    pub(crate) fn show(&mut self, panel: Panel, open: bool) {
+    /// Takes the sizes of the window and the stage, and the timeline's width, in pixels.
+    pub fn resize(&mut self, window: (f64, f64), stage: (f64, f64), track: f64) {
+        self.window = window;
+        // A stage that is hidden behind a panel keeps its size.
+        if 0.0 < stage.0 && 40.0 < stage.1 {
+            self.stage = (stage.0.max(160.0), stage.1.max(120.0));
+        }
+        if 0.0 < track {
+            self.track = track.max(80.0);
+        }
+    }
+    /// Opens the console at this tab.
+    pub fn show_console(&mut self, tab: ConsoleTab) {
+        self.console = tab;
+        self.show(Panel::Console, true);
+    }
+    /// Opens a closed panel, or closes an open one.
+    pub fn toggle(&mut self, panel: Panel) {
+        self.show(panel, !self.open.has(panel));
+    }
+    /// Opens or closes a panel. Opening closes those that would share its place.
+    pub fn show(&mut self, panel: Panel, open: bool) {
         if open && self.window.0 < ONE_PANEL {
             self.open = Panels::default();
         }

@@ -1,7 +1,7 @@
 //! What the backend sends to the page: the parts of the view that changed, and effects.
 
 use crate::effect::Effect;
-use crate::wire_format::{WireFormat, impl_wire_format};
+use crate::wire_format::impl_wire_format;
 use crate::{FrameCadence, Packed, UnloadUpdate, view};
 use serde::{Deserialize, Serialize};
 

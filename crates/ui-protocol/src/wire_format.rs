@@ -15,7 +15,7 @@ pub trait WireFormat {
 
 macro_rules! impl_wire_format {
     ($($type:ty),*) => {$(
-        impl WireFormat for $type {
+        impl $crate::WireFormat for $type {
             fn to_bytes(&self) -> Vec<u8> {
                 $crate::pack(self)
             }

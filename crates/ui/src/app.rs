@@ -7,9 +7,10 @@ use crate::traffic::Painter;
 use crate::{browser, keyboard, transfer};
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::effect::{BrowserState, Effect};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::{Message, Navigation, Request};
 use slotlab_protocol::msg::storage::StorageMsg;
+use slotlab_protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, Navigation, Request, ShareMessage,
+};
 use slotlab_protocol::page::NarrationPace;
 use slotlab_protocol::update::{EmbedWork, Update};
 use slotlab_protocol::view::bar::{ControlTab, Section};
@@ -33,8 +34,8 @@ pub(super) struct App {
     unload_effects: UnloadEffects,
     /// Created once, so that components whose view is unchanged get equal properties and are not rendered again.
     dispatch: Callback<Message>,
-    /// Like `dispatch`, for released components whose properties take a `Msg` callback.
-    on_msg: Callback<Msg>,
+    /// Like `dispatch`, for released components whose properties take a `Message` callback.
+    on_msg: Callback<Message>,
     places: ScreenRefs,
     sizes: crate::sizes::SizeWatcher,
     painter: Painter,
@@ -136,7 +137,7 @@ impl Component for App {
             PageEvent::Message(msg) => self.handle_message(msg),
             PageEvent::BeforeUnload(event) => {
                 // The last changes are saved only now, and may not fit.
-                self.handle_message(Msg::Leave.into());
+                self.handle_message(Message::Browser(BrowserMessage::Leave).into());
                 if self.has_unsaved_work {
                     event.prevent_default();
                 }
@@ -253,13 +254,13 @@ impl App {
     fn handle_message(&mut self, msg: Message) {
         match &msg {
             // Safari opens the clipboard and the keyboard only while the press is being handled.
-            Message::Basic(Msg::Copy(text)) => return transfer::copy_text(text),
+            Message::Share(ShareMessage::Copy(text)) => return transfer::copy_text(text),
             Message::Navigate(Navigation::Return(..)) => self.is_returning = true,
-            Message::Basic(Msg::Prompt) => browser::focus("cli"),
-            Message::Basic(Msg::Leave) => {
+            Message::Console(ConsoleMessage::Prompt) => browser::focus("cli"),
+            Message::Browser(BrowserMessage::Leave) => {
                 self.unload_effects.take().into_iter().for_each(|effect| self.run_effect(effect))
             }
-            Message::Basic(Msg::Elsewhere { key, value }) => {
+            Message::Browser(BrowserMessage::Elsewhere { key, value }) => {
                 let key = key.clone();
                 self.record_storage_change(&match value.clone() {
                     Some(value) => Effect::Keep { key, value },
@@ -313,7 +314,7 @@ impl App {
         self.storage.noted.insert(EmbedWork::RESUMED_KEY.into(), text.into());
         let is_saved = resume::remember_lab(text, is_scripted);
         if std::mem::replace(&mut self.is_embed_saved, is_saved) != is_saved {
-            self.handle_message(Msg::Storage(StorageMsg::FrameSaved(is_saved)).into());
+            self.handle_message(Message::Storage(StorageMsg::FrameSaved(is_saved)).into());
         }
     }
 
@@ -383,7 +384,10 @@ impl App {
             Effect::Keep { .. } | Effect::Forget(_) | Effect::Note { .. } | Effect::Store(_) => {
                 if let Some(answer) = browser::store(effect) {
                     // A closing page cannot wait for the engine's reply.
-                    if matches!(answer, Msg::NotKept { wish: Effect::Store(_), .. }) {
+                    if matches!(
+                        answer,
+                        Message::Browser(BrowserMessage::NotKept { wish: Effect::Store(_), .. })
+                    ) {
                         self.set_unsaved(true);
                     }
                     self.handle_message(answer.into());

@@ -4,9 +4,8 @@
 use crate::port::ArticlePort;
 use crate::{browser, transfer};
 use slotlab_protocol::links::{has_link, split_fragment, with_plain_separators};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab_store::LabId;
-use slotlab_protocol::msg::message::{Message, Navigation};
+use slotlab_protocol::msg::{BrowserMessage, Message, Navigation, ProjectMessage, ShareMessage};
 use slotlab_protocol::update::Update;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -38,8 +37,8 @@ pub(super) enum PageEvent {
     NewEngine,
 }
 
-impl From<Msg> for PageEvent {
-    fn from(msg: Msg) -> PageEvent {
+impl From<Message> for PageEvent {
+    fn from(msg: Message) -> PageEvent {
         PageEvent::Message(msg.into())
     }
 }
@@ -60,11 +59,13 @@ const EVENTS: [(&str, EventMapper); 10] = [
         } else if browser::is_typing() {
             return None;
         }
-        Some(PageEvent::from(Msg::Paste(text)))
+        Some(PageEvent::from(Message::Project(ProjectMessage::Paste(text))))
     }),
     ("beforeunload", |event| Some(PageEvent::BeforeUnload(event))),
-    ("pagehide", |_| Some(PageEvent::from(Msg::Leave))),
-    ("visibilitychange", |_| browser::is_hidden().then_some(PageEvent::from(Msg::Leave))),
+    ("pagehide", |_| Some(PageEvent::from(Message::Browser(BrowserMessage::Leave)))),
+    ("visibilitychange", |_| {
+        browser::is_hidden().then_some(PageEvent::from(Message::Browser(BrowserMessage::Leave)))
+    }),
     ("popstate", |_| {
         let entry = Navigation::Return(LabId(transfer::lab()?), transfer::query_parameters());
         Some(PageEvent::Message(Message::Navigate(entry)))
@@ -77,11 +78,11 @@ const EVENTS: [(&str, EventMapper); 10] = [
             // Options are read when the page loads, as they would be in the query.
             return location.reload().ok().and(None);
         }
-        Some(PageEvent::from(Msg::Open(transfer::link()?)))
+        Some(PageEvent::from(Message::Share(ShareMessage::Open(transfer::link()?))))
     }),
     ("storage", |event| browser::storage_event_message(event.unchecked_ref()).map(PageEvent::from)),
     // `www/wire.js` dispatches these two events.
-    ("slotlab:engine-stopped", |_| Some(PageEvent::from(Msg::Leave))),
+    ("slotlab:engine-stopped", |_| Some(PageEvent::from(Message::Browser(BrowserMessage::Leave)))),
     ("slotlab:new-engine", |_| Some(PageEvent::NewEngine)),
 ];
 
@@ -122,7 +123,7 @@ fn on(name: &str, hear: impl Fn(Event) + 'static) {
 }
 
 /// Handles files that are dragged over the page or dropped on it. Other drags are ignored.
-fn on_file_drag(event: &DragEvent, on_msg: &Callback<Msg>) {
+fn on_file_drag(event: &DragEvent, on_msg: &Callback<Message>) {
     let Some(held) = event.data_transfer() else { return };
     if !held.types().includes(&"Files".into(), 0) {
         return;

@@ -26,7 +26,7 @@ use crate::stage::StageView;
 use crate::status::Notice;
 use crate::term::{self, Glossary};
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::page::{Dialog, Panels, Topic};
 use slotlab_protocol::view::bar::PanelPlacement;
 use slotlab_protocol::view::card::CardKind;
@@ -68,7 +68,7 @@ pub struct ScreenProps {
     pub places: ScreenRefs,
     /// Receives the user's actions.
     #[prop_or_default]
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The screen.
@@ -138,7 +138,12 @@ fn has_board(parts: &Parts) -> bool {
 }
 
 /// The ring, a diagram or the design editor.
-pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn stage(
+    parts: &Parts,
+    acts: u64,
+    places: &ScreenRefs,
+    on_msg: &Callback<Message>,
+) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     html! {
         <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>

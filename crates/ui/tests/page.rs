@@ -11,7 +11,9 @@ use slotlab::backend::{Backend, Gauges, session_access};
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
 use slotlab::protocol::Hello;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage,
+};
 use slotlab::protocol::page::Page;
 use slotlab::protocol::view::console::ConsoleLine;
 use slotlab::sim::Action;
@@ -47,7 +49,7 @@ fn after(seconds: u64) -> Session {
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
 }
 
@@ -60,7 +62,9 @@ fn names(view: &View) -> Vec<&str> {
 #[test]
 fn the_first_screen_is_alive_without_a_click() {
     let mut session = after(10);
-    session.update(Msg::Console(slotlab::protocol::page::ConsoleTab::Compose));
+    session.update(Message::Console(ConsoleMessage::Console(
+        slotlab::protocol::page::ConsoleTab::Compose,
+    )));
     let view = view::of(&session);
     assert_eq!(names(&view), ["7001", "7002", "7003", "7004", "7005", "7006"]);
     assert_eq!(view.top.state, "Cluster ok");
@@ -124,7 +128,7 @@ fn typed_text_is_never_markup() {
 fn the_inspector_says_what_the_node_itself_would_print() {
     let mut session = after(10);
     let second = session.run.as_ref().expect("it runs").servers()[1];
-    session.update(Msg::Select(second));
+    session.update(Message::Selection(SelectionMessage::Select(second)));
     let inspector = view::of(&session).inspector.expect("one is selected");
     let TabView::Nodes { rows, text } = inspector.body else { panic!("the nodes come first") };
     assert_eq!(rows.len(), 6);
@@ -137,8 +141,9 @@ fn the_inspector_says_what_the_node_itself_would_print() {
 fn the_inspector_shows_the_servers_own_log() {
     let mut session = after(10);
     let second = session.run.as_ref().expect("it runs").servers()[1];
-    session.update(Msg::Select(second));
-    session.update(Msg::Inspector(slotlab::protocol::page::InspectorTab::Log));
+    session.update(Message::Selection(SelectionMessage::Select(second)));
+    session
+        .update(Message::Page(PageMessage::Inspector(slotlab::protocol::page::InspectorTab::Log)));
     let inspector = view::of(&session).inspector.expect("one is selected");
     let TabView::Log { lines, text } = inspector.body else { panic!("the log is open") };
     assert!(lines.iter().all(|(_, said)| !said.contains("Ready to accept")), "{lines:?}");
@@ -157,8 +162,8 @@ fn the_inspector_shows_the_servers_own_log() {
 fn a_dead_master_is_seen_suspected_and_replaced() {
     let mut session = after(10);
     let ix = session.run.as_ref().expect("it runs").servers()[0];
-    session.update(Msg::Select(ix));
-    session.update(Msg::Act(Action::KillProcess(ix)));
+    session.update(Message::Selection(SelectionMessage::Select(ix)));
+    session.update(Message::Act(Action::KillProcess(ix)));
     let disc = |session: &Session| {
         let view = view::of(session);
         let disc = view.stage.discs.into_iter().find(|disc| disc.ix == ix);
@@ -178,7 +183,7 @@ fn only_the_old_and_the_new_master_change_places() {
     };
     let before = places(&session);
     let ix = session.run.as_ref().expect("it runs").servers()[0];
-    session.update(Msg::Act(Action::KillProcess(ix)));
+    session.update(Message::Act(Action::KillProcess(ix)));
     pass(&mut session, 15);
     let after = places(&session);
     assert_eq!((after[0].0, after[1].0), (before[1].0, before[0].0));
@@ -189,13 +194,15 @@ fn only_the_old_and_the_new_master_change_places() {
 #[test]
 fn a_redirection_is_shown_as_the_terminal_shows_it() {
     let mut session = after(10);
-    session.update(Msg::Follow(true));
-    session.update(Msg::Console(slotlab::protocol::page::ConsoleTab::Cli));
+    session.update(Message::Console(ConsoleMessage::Follow(true)));
+    session.update(Message::Console(ConsoleMessage::Console(
+        slotlab::protocol::page::ConsoleTab::Cli,
+    )));
     let second = session.run.as_ref().expect("it runs").servers()[1];
-    session.update(Msg::OpenTerminal(second));
+    session.update(Message::Console(ConsoleMessage::OpenTerminal(second)));
     for line in ["set hello world", "get hello"] {
-        session.update(Msg::Input(line.into()));
-        session.update(Msg::Submit);
+        session.update(Message::Console(ConsoleMessage::Input(line.into())));
+        session.update(Message::Console(ConsoleMessage::Submit));
         pass(&mut session, 1);
     }
     let console = view::of(&session).console;
@@ -231,7 +238,7 @@ fn without_tags(html: &str) -> String {
 fn a_lost_packet_is_a_cross_between_its_nodes() {
     let mut session = after(10);
     let ix = session.run.as_ref().expect("it runs").servers()[0];
-    session.update(Msg::Isolate(ix));
+    session.update(Message::Operation(OperationMessage::Isolate(ix)));
     pass(&mut session, 1);
     let view = view::of(&session);
     let ghosts = session_access::moment(&session, &view).packets.ghosts;
@@ -252,11 +259,11 @@ fn a_lost_packet_is_a_cross_between_its_nodes() {
 fn the_menu_of_a_node_offers_what_can_be_done_and_stops_time_meanwhile() {
     let mut session = after(10);
     let ix = session.run.as_ref().expect("it runs").servers()[1];
-    session.update(Msg::Menu(ix));
+    session.update(Message::Selection(SelectionMessage::Menu(ix)));
     assert!(!session.playback.playing, "time runs under an open menu");
     let menu = format!("{:?}", view::of(&session).node_menu.expect("it is open").items);
     assert!(["Kill", "Freeze", "Cut off"].iter().all(|it| menu.contains(it)), "{menu}");
-    session.update(Msg::CloseMenu);
+    session.update(Message::Selection(SelectionMessage::CloseMenu));
     assert!(session.playback.playing, "it goes on where it was");
     assert!(view::of(&session).node_menu.is_none());
 }
@@ -265,9 +272,9 @@ fn the_menu_of_a_node_offers_what_can_be_done_and_stops_time_meanwhile() {
 fn a_packet_is_named_with_its_ends() {
     let mut session = after(10);
     let ix = session.run.as_ref().expect("it runs").servers()[0];
-    session.update(Msg::Isolate(ix));
+    session.update(Message::Operation(OperationMessage::Isolate(ix)));
     let gossip = (0..400).find_map(|_| {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
         let ghosts = session_access::moment(&session, &view::of(&session)).packets.ghosts;
         let mut titles = ghosts.into_iter().map(|ghost| ghost.title);
         titles.find(|title| title.starts_with("PING ") || title.starts_with("PONG "))

@@ -7,7 +7,7 @@ use slotlab::app::view::{self, View, keymap};
 use slotlab::i18n::Lang;
 use slotlab::model::{Config, Spec};
 use slotlab::primitives::{Millis, Rng, Seed, Time};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PageMessage, ShareMessage};
 use slotlab::protocol::page::{Dialog, Page};
 use slotlab::sim::{Action, World};
 use slotlab::timeline::{Recording, Timeline};
@@ -18,15 +18,15 @@ fn page(lang: Lang, seconds: u64) -> Session {
     let page = Page { lang, address: "https://here/".into(), ..Page::default() };
     let mut session = Session::new(Workbench::tutorial(), page);
     for _ in 0..seconds * 20 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
     session
 }
 
 fn open(session: &mut Session, text: String) -> View {
-    session.update(Msg::Open(text));
+    session.update(Message::Share(ShareMessage::Open(text)));
     while session.is_opening() {
-        session.update(Msg::Frame { elapsed: 0 });
+        session.update(Message::Frame { elapsed: 0 });
     }
     view::of(session)
 }
@@ -36,15 +36,15 @@ fn playback_pauses_while_share_is_open() {
     let mut session = page(Lang::En, 2);
     let now = |session: &Session| session.run.as_ref().expect("it runs").world().now();
     let before = now(&session);
-    session.update(Msg::Dialog(Some(Dialog::Share)));
-    session.update(Msg::Frame { elapsed: 50_000 });
+    session.update(Message::Page(PageMessage::Dialog(Some(Dialog::Share))));
+    session.update(Message::Frame { elapsed: 50_000 });
     assert_eq!(now(&session), before);
     let share = view::of(&session).share.expect("it is open");
     let link = share.link.expect("it is short");
     assert!(link.starts_with("https://here/#run=2."), "{link}");
     assert_eq!(share.says, format!("{} characters", link.len()));
     session.update(keymap::message(&session, "Escape").expect("it closes"));
-    session.update(Msg::Frame { elapsed: 50_000 });
+    session.update(Message::Frame { elapsed: 50_000 });
     assert!(before < now(&session) && view::of(&session).share.is_none());
 }
 
@@ -52,11 +52,11 @@ fn playback_pauses_while_share_is_open() {
 fn a_link_opens_the_chapter_that_was_shared() {
     let mut mine = Session::start(&BrowserState::default(), Page::default());
     let first = mine.run.as_ref().expect("it runs").servers()[0];
-    mine.update(Msg::Act(Action::KillProcess(first)));
+    mine.update(Message::Act(Action::KillProcess(first)));
     let chapter = |session: &Session| view::of(session).main_card.map(|card| card.title);
     let dead = chapter(&mine);
     while chapter(&mine) == dead {
-        mine.update(Msg::Frame { elapsed: 50_000 });
+        mine.update(Message::Frame { elapsed: 50_000 });
     }
     let link = mine.recording().expect("it runs").to_link();
     let mut theirs = Session::start(&BrowserState::default(), Page::default());
@@ -69,7 +69,7 @@ fn the_rail_says_whose_run_it_is_and_leads_back() {
     for lang in Lang::ALL {
         let link = {
             let mut session = page(lang, 4);
-            session.update(Msg::Dialog(Some(Dialog::Share)));
+            session.update(Message::Page(PageMessage::Dialog(Some(Dialog::Share))));
             view::of(&session).share.and_then(|share| share.link).expect("a link")
         };
         let mut session = page(lang, 0);
@@ -92,9 +92,9 @@ fn a_run_too_long_for_a_link_is_offered_as_a_file() {
     for _ in 0..40 {
         let noise: String = (0..300).map(|_| format!("{:04x}", rng.below(65_536))).collect();
         let node = session.run.as_ref().expect("it runs").servers()[0];
-        session.update(Msg::Act(Action::Command { node, argv: vec!["ECHO".into(), noise] }));
+        session.update(Message::Act(Action::Command { node, argv: vec!["ECHO".into(), noise] }));
     }
-    session.update(Msg::Dialog(Some(Dialog::Share)));
+    session.update(Message::Page(PageMessage::Dialog(Some(Dialog::Share))));
     let share = view::of(&session).share.expect("it is open");
     assert_eq!(share.link, None);
     assert!(share.works && share.says.contains("32000"), "{}", share.says);
@@ -104,7 +104,7 @@ fn a_run_too_long_for_a_link_is_offered_as_a_file() {
 fn a_lab_without_a_run_cannot_be_shared() {
     let files = slotlab::compose::Files::new().with("docker-compose.yml", "services: {}\n");
     let mut session = Session::new(Workbench::new(files), Page::default());
-    session.update(Msg::Dialog(Some(Dialog::Share)));
+    session.update(Message::Page(PageMessage::Dialog(Some(Dialog::Share))));
     let share = view::of(&session).share.expect("it is open");
     assert!(share.link.is_none() && !share.works);
 }
@@ -142,7 +142,9 @@ fn served() -> Recording {
 fn the_console_shows_what_programs_outside_said_and_heard() {
     let mut session = page(Lang::En, 0);
     open(&mut session, served().to_json());
-    session.update(Msg::Console(slotlab::protocol::page::ConsoleTab::Cli));
+    session.update(Message::Console(ConsoleMessage::Console(
+        slotlab::protocol::page::ConsoleTab::Cli,
+    )));
     let console = view::of(&session).console;
     let lines: Vec<String> =
         console.lines.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect();

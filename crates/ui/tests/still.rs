@@ -3,7 +3,7 @@
 use slotlab::app::Session;
 use slotlab::app::effects::BrowserState;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message};
 use slotlab::protocol::page::{Page, Theme};
 use slotlab::protocol::view::reel::PictureOptions;
 use slotlab::sim::Action;
@@ -17,13 +17,13 @@ fn picture(link: &str, look: PictureOptions) -> Result<String, String> {
 /// The page's share link to a moment some seconds after 7001 was killed.
 fn link(kills: bool) -> String {
     let mut session = Session::start(&BrowserState::default(), Page::default());
-    session.update(Msg::Say("set score 42".into()));
+    session.update(Message::Console(ConsoleMessage::Say("set score 42".into())));
     if kills {
         let first = session.run.as_ref().expect("it runs").servers()[0];
-        session.update(Msg::Act(Action::KillProcess(first)));
+        session.update(Message::Act(Action::KillProcess(first)));
     }
     for _ in 0..600 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
     session.recording().expect("it runs").to_link()
 }

@@ -8,8 +8,7 @@ use std::cell::{Cell, RefCell};
 use slotlab::app::Session;
 use slotlab::app::classroom::grading_job::GradingJob;
 use slotlab::backend::{Backend, session_access};
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::{Message, Request};
+use slotlab::protocol::msg::{Message, Request};
 use slotlab::protocol::{Hello, WireFormat, pack, unpack};
 use slotlab::script;
 use slotlab::what_if::{Job, Runner};
@@ -32,7 +31,7 @@ extern "C" fn hear() {
     let said = read_buffer();
     let update = BACKEND.with_borrow_mut(|backend| match backend {
         Some(backend) if said.is_empty() => {
-            backend.handle(Request::Message(Message::Basic(Msg::Frame { elapsed: 0 })))
+            backend.handle(Request::Message(Message::Frame { elapsed: 0 }))
         }
         Some(backend) => backend.handle(Request::from_bytes(&said)),
         None => {

@@ -6,7 +6,7 @@ use slotlab::api::{ApiRequest, ArticleConnection};
 use slotlab::app::Session;
 use slotlab::app::effects::BrowserState;
 use slotlab::primitives::Millis;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::page::Page;
 use slotlab::sim::World;
 use slotlab::teach::{self, HandIn, hand_in::HAND_IN};
@@ -43,7 +43,7 @@ pub(super) fn page(input: &[u8]) {
     let mut connection = ArticleConnection::default();
     connection.receive(&text, &mut session);
     if serde_json::from_str::<ApiRequest>(&text).is_ok() {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
         connection.take_outgoing(&mut session);
         heard += 1;
     }

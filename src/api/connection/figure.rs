@@ -3,8 +3,8 @@
 use crate::app::effects::Effect;
 use crate::app::session::figure;
 use crate::app::{Session, view};
+use crate::protocol::msg::Message;
 use crate::protocol::msg::figure::FigureMessage;
-use crate::protocol::msg::message::Message;
 use crate::protocol::view::figure::{BUTTON_IDS, PLAY_ID};
 use serde::{Deserialize, Serialize};
 
@@ -43,7 +43,7 @@ impl PressRequest {
         };
         // A script is told of a refusal even while the last press still plays.
         figure::skip_to_end(session);
-        session.dispatch(Message::Figure(message));
+        session.update(Message::Figure(message));
         if self.focus {
             session.context().effects.push(Effect::Focus(id));
         }

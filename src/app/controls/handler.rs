@@ -11,7 +11,7 @@ use crate::app::simulation::playback::state::Interaction;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
 use crate::primitives::order::Gather;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::OperationMessage;
 use crate::sim::{Action, Group, Rule};
 use slotlab_protocol::msg::partition::PartitionMsg;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
@@ -78,7 +78,7 @@ impl ControlsHandler<'_> {
     }
 
     /// Updates the slot selection. Returns the message that starts the migration when slots are dropped on a master.
-    pub(crate) fn handle_slots(&mut self, step: SlotsMsg) -> Option<Msg> {
+    pub(crate) fn handle_slots(&mut self, step: SlotsMsg) -> Option<OperationMessage> {
         match step {
             SlotsMsg::Take { at, key, carried } => {
                 self.close_menu();
@@ -104,7 +104,7 @@ impl ControlsHandler<'_> {
             }
             SlotsMsg::Drop => {
                 let SlotSelection { slots: (first, last), over, .. } = self.end_slot_selection()?;
-                return over.map(|to| Msg::MoveSlots { first, last, to });
+                return over.map(|to| OperationMessage::MoveSlots { first, last, to });
             }
             SlotsMsg::Leave => _ = self.end_slot_selection(),
         }

@@ -14,29 +14,20 @@ use crate::app::simulation::client_side::{self, applications};
 use crate::app::simulation::console::terminal::Foreground;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::keys::KeysMsg;
 use crate::protocol::page::InspectorTab;
 use crate::sim::{Action, Place};
 
 impl ControlsHandler<'_> {
-    pub(crate) fn control(&mut self, msg: Msg) -> Option<ControlsRequest> {
-        match msg {
-            Msg::AddServer => self.add_server(),
-            Msg::LoseDisk(ix) => self.lose_disk(ix),
-            Msg::MoveSlots { first, last, to } => {
-                *self.migration =
-                    self.cx.run.as_ref().and_then(|run| SlotMigration::plan(run, first, last, to));
-            }
-            Msg::Keys(action) => return self.keys_action(action).map(ControlsRequest::Type),
-            _ => {}
-        }
-        None
+    /// Starts to migrate these slots to another master, step by step.
+    pub(crate) fn move_slots(&mut self, first: u16, last: u16, to: ContainerIx) {
+        *self.migration =
+            self.cx.run.as_ref().and_then(|run| SlotMigration::plan(run, first, last, to));
     }
 
     /// Adds a server modelled on the selected one, or on the first. The prompt stays connected where it is, because the
     /// new server cannot serve anything yet. The actions that join it to the cluster are offered beside the stage.
-    fn add_server(&mut self) {
+    pub(crate) fn add_server(&mut self) {
         let Some(run) = &self.cx.run else { return };
         let like = self.selected.or(run.shown_servers().first().copied());
         let Some(like) = like else { return };
@@ -49,7 +40,7 @@ impl ControlsHandler<'_> {
     }
 
     /// Deletes the server's files. A running server is killed first, and restarted empty afterwards.
-    fn lose_disk(&mut self, ix: ContainerIx) {
+    pub(crate) fn lose_disk(&mut self, ix: ContainerIx) {
         let Some(run) = &self.cx.run else { return };
         let runs = run.world().is_up(ix);
         if runs && self.cx.act(Action::KillProcess(ix)).is_none() {
@@ -127,7 +118,7 @@ impl ControlsHandler<'_> {
     }
 
     /// Returns the command to type into the console, if there is one.
-    fn keys_action(&mut self, action: KeysMsg) -> Option<String> {
+    pub(crate) fn keys_action(&mut self, action: KeysMsg) -> Option<String> {
         match action {
             KeysMsg::Delete(key) => {
                 self.open_key.take_if(|open| *open == key);

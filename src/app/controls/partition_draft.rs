@@ -9,7 +9,7 @@ use super::slot_selection;
 use crate::app::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
 use crate::app::simulation::run::Run;
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, SelectionMessage};
 use std::collections::BTreeSet;
 
 /// A partition that is being drawn and has not been applied yet.
@@ -59,13 +59,19 @@ pub(super) fn shard(run: &Run, of: ContainerIx) -> Vec<ContainerIx> {
 impl PartitionDraft {
     /// Translates a stage message into an edit of this draft. This is decided here and not in the input handler,
     /// because the view on the screen may lag behind the session.
-    pub(crate) fn intercept(&self, msg: &Msg) -> Option<PartitionMsg> {
+    pub(crate) fn intercept(&self, msg: &Message) -> Option<PartitionMsg> {
         Some(match msg {
-            Msg::Pick(ix) | Msg::Menu(ix) => PartitionMsg::Mark(*ix),
-            Msg::Unfold(Some(ix)) => PartitionMsg::Shard(*ix),
-            Msg::EnterShard(ix) if !self.marked.contains(ix) => PartitionMsg::Shard(*ix),
-            Msg::Enter(_) | Msg::EnterShard(_) => PartitionMsg::Cut,
-            Msg::Slots(slot_selection::SlotsMsg::Take { at, .. }) => PartitionMsg::Slot(*at),
+            Message::Selection(SelectionMessage::Pick(ix) | SelectionMessage::Menu(ix)) => {
+                PartitionMsg::Mark(*ix)
+            }
+            Message::Selection(SelectionMessage::Unfold(Some(ix))) => PartitionMsg::Shard(*ix),
+            Message::Selection(SelectionMessage::EnterShard(ix)) if !self.marked.contains(ix) => {
+                PartitionMsg::Shard(*ix)
+            }
+            Message::Selection(SelectionMessage::Enter(_) | SelectionMessage::EnterShard(_)) => {
+                PartitionMsg::Cut
+            }
+            Message::Slots(slot_selection::SlotsMsg::Take { at, .. }) => PartitionMsg::Slot(*at),
             _ => return None,
         })
     }

@@ -12,7 +12,7 @@ use crate::compose::{HOME, stored_path};
 use crate::model::files::clean;
 use crate::model::spec::ContainerIx;
 use crate::node::commands;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::ConsoleMessage;
 use crate::sim::{Action, Place, What};
 
 pub(crate) fn is_redis(name: &str) -> bool {
@@ -87,7 +87,7 @@ pub(crate) fn type_command(
         if in_shell && is_command {
             session.asked = suggest::default_server(run);
         }
-        return session.update(Msg::Say(text));
+        return session.update(ConsoleMessage::Say(text));
     };
     // A redis-cli that the article has started keeps its options, such as a password or the lack of -c.
     let is_connected = is_at_prompt_of(run, session.foreground(), node);

@@ -3,8 +3,10 @@
 use crate::app::Session;
 use crate::app::controls::playground::CardState;
 use crate::app::simulation::run::Run;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, ProjectMessage,
+    ShareMessage,
+};
 use crate::protocol::page::ConsoleTab;
 use crate::protocol::view::card::CardMessage;
 use crate::protocol::view::diagnosis::DiagnosisMessage;
@@ -23,7 +25,7 @@ pub(super) fn update(session: &mut Session, message: CardMessage) {
         }
         CardMessage::ShowCreateLog => {
             session.page.logs_of = session.run.as_ref().and_then(Run::create_service);
-            session.route_basic(Msg::Console(ConsoleTab::Compose));
+            session.route(ConsoleMessage::Console(ConsoleTab::Compose).into());
         }
         CardMessage::CloseList => {
             session.failures_panel.lists_nodes = false;
@@ -37,7 +39,7 @@ pub(super) fn update(session: &mut Session, message: CardMessage) {
 pub(super) fn before(session: &mut Session, message: &Message) {
     let is_press = match message {
         Message::Nodes(NodesMessage::Sort(_)) => false,
-        Message::Pins(_) | Message::Basic(Msg::Submit | Msg::Say(_)) => {
+        Message::Pins(_) | Message::Console(ConsoleMessage::Submit | ConsoleMessage::Say(_)) => {
             session.card_state.shows_setup = false;
             false
         }
@@ -45,33 +47,30 @@ pub(super) fn before(session: &mut Session, message: &Message) {
             matches!(it, DiagnosisMessage::Apply(_) | DiagnosisMessage::Watch(_))
         }
         Message::Bar(_) | Message::Keys(_) | Message::Nodes(_) | Message::Failures(_) => true,
-        Message::Replay(_) | Message::Application(_) | Message::Course(_) | Message::UndoAction => {
-            true
-        }
-        Message::Basic(it) => matches!(
-            it,
-            Msg::Act(_)
-                | Msg::Isolate(_)
-                | Msg::Drain(_)
-                | Msg::MoveSlots { .. }
-                | Msg::Slots(_)
-                | Msg::Partition(_)
-                | Msg::Watch(_)
-                | Msg::Undo
-                | Msg::Redo
-                | Msg::Boot
-                | Msg::OpenLab(_)
-                | Msg::Open(_)
-                | Msg::Shelf(_)
-                | Msg::Topic(_)
-                | Msg::Steps(_)
-        ),
+        Message::Replay(_)
+        | Message::Application(_)
+        | Message::Course(_)
+        | Message::Undo(_)
+        | Message::Act(_)
+        | Message::Operation(
+            OperationMessage::Isolate(_)
+            | OperationMessage::Drain(_)
+            | OperationMessage::MoveSlots { .. },
+        )
+        | Message::Slots(_)
+        | Message::Partition(_)
+        | Message::Playback(PlaybackMessage::Watch(_))
+        | Message::Project(ProjectMessage::Boot | ProjectMessage::OpenLab(_))
+        | Message::Share(ShareMessage::Open(_))
+        | Message::Shelf(_)
+        | Message::Topic(_)
+        | Message::Page(PageMessage::Steps(_)) => true,
         _ => false,
     };
     if is_press {
         session.navigation.requests.finish_drawing();
         session.notice.take_if(|it| it.is_refusal());
-        let is_tour_requested = matches!(message, Message::Basic(Msg::Steps(true)));
+        let is_tour_requested = matches!(message, Message::Page(PageMessage::Steps(true)));
         session.card_state = CardState { is_tour_requested, ..CardState::default() };
     }
 }

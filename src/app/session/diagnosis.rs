@@ -12,7 +12,7 @@ use crate::app::simulation::run::Run;
 use crate::diagnosis::{Cause, Waiting};
 use crate::i18n::Lang;
 use crate::primitives::Millis;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::page::Topic;
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::card::CARD_ID;
@@ -90,7 +90,7 @@ pub(crate) fn advance(session: &mut Session) -> bool {
         let found = card.selected.and_then(|id| verdict(trials.listed().get(id)?));
         let is_watch = matches!(message, DiagnosisMessage::Watch(_));
         if found.is_some() && (is_watch || found == expected) {
-            session.dispatch(Message::Diagnosis(message));
+            session.update(Message::Diagnosis(message));
         } else {
             card.press = Some(Press::Refused);
         }

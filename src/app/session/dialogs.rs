@@ -3,7 +3,6 @@
 use crate::app::Session;
 use crate::app::labs::pasted_cluster::PasteMsg;
 use crate::app::labs::sharing::embed_options::{EmbedMsg, Embedding};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::figure::EmbedFormMessage;
 use crate::protocol::page::Dialog;
 
@@ -25,7 +24,8 @@ impl Session {
         }
         self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed))
             .then(|| self.shared_moment().unwrap_or_default());
-        self.page.update(Msg::Dialog(dialog));
+        self.page.dialog = dialog;
+        self.page.asked = None;
         (self.pasted, self.question) = (None, None);
         self.shelf.listed &= dialog.is_none();
         if dialog == Some(Dialog::Paste) {

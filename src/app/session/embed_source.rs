@@ -6,7 +6,7 @@ use crate::app::{Notice, Session};
 use crate::compose::Files;
 use crate::compose::server_choice;
 use crate::protocol::article::Article;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::page::Topic;
 
 /// A file that has been read and validated.
@@ -55,7 +55,7 @@ impl EmbedSource {
         session.pending_article =
             session.article.clone().map(|article| Article { script, at, ..article });
         super::figure::follow_source(session, is_replay);
-        session.update(Msg::Frame { elapsed: 0 });
+        session.update(Message::Frame { elapsed: 0 });
         session.notice = session.notice.take().or(address_error);
     }
 }

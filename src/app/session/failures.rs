@@ -4,9 +4,8 @@ use crate::app::Session;
 use crate::app::controls::failures::active;
 use crate::app::effects::Effect;
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
 use crate::protocol::msg::partition::PartitionMsg;
+use crate::protocol::msg::{Message, SelectionMessage};
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::failures_panel::FailuresMessage;
 use crate::sim::{Action, Group};
@@ -17,7 +16,7 @@ const PANEL_ID: &str = "failures-panel";
 pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
     session.controls().close_menu();
     if session.drawing.is_some() || msg == FailuresMessage::TogglePartition {
-        session.route_basic(Msg::Partition(PartitionMsg::Draw));
+        session.route(Message::Partition(PartitionMsg::Draw));
     }
     let (panel, mut cx) = session.failures_panel();
     match msg {
@@ -28,11 +27,11 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
             panel.lists_nodes = false;
             let servers = cx.run.iter().flat_map(|run| run.servers_beside(node)).collect();
             cx.effects.push(Effect::Focus(PANEL_ID));
-            session.route_basic(Msg::Act(Action::LosePower(servers)));
+            session.route(Message::Act(Action::LosePower(servers)));
         }
         FailuresMessage::AddRule(rule) => {
             if cx.run.as_ref().is_some_and(|run| run.world().rules().all(|it| *it != rule)) {
-                session.route_basic(Msg::Act(Action::Rule(rule)));
+                session.route(Message::Act(Action::Rule(rule)));
             }
         }
         FailuresMessage::Restore(actions) => {
@@ -46,7 +45,12 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
 
 /// Closes the list of nodes when a message opens a node's menu, which replaces it.
 pub(super) fn close_list_on_menu(session: &mut Session, message: &Message) {
-    if matches!(message, Message::Basic(Msg::Menu(_) | Msg::Pick(_) | Msg::Enter(_))) {
+    if matches!(
+        message,
+        Message::Selection(
+            SelectionMessage::Menu(_) | SelectionMessage::Pick(_) | SelectionMessage::Enter(_)
+        )
+    ) {
         session.failures_panel.lists_nodes = false;
     }
 }

@@ -22,7 +22,7 @@ use crate::app::tools::what_if::source::finish_creation;
 use crate::compose::Files;
 use crate::i18n::word;
 use crate::primitives::Millis;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::PlaybackMessage;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::page::{Dialog, Topic};
 
@@ -174,7 +174,7 @@ impl Session {
 
     fn wait_for_cluster(&mut self) {
         let Some(run) = &self.run else { return };
-        self.route_basic(Msg::Seek(run.world().now() + WAIT));
+        self.route(PlaybackMessage::Seek(run.world().now() + WAIT).into());
         self.what_if.refresh();
         self.effects.push(Effect::Focus("what-if-title"));
     }

@@ -28,10 +28,10 @@ use crate::model::Profile;
 use crate::model::files::Upload;
 use crate::primitives::Millis;
 use crate::protocol::links::has_link;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
 use crate::protocol::msg::feedback::FEEDBACK;
 use crate::protocol::msg::why::CREATE_LINES;
+use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::StageKind;
 use crate::protocol::page::{Dialog, Panel, Topic};
 use crate::protocol::view::challenges::CHALLENGE;
@@ -120,7 +120,7 @@ impl Session {
         let before = self.bench.clone();
         let (done, action) = match change {
             FileChange::New(path) => {
-                self.route_basic(Msg::Show(Panel::Files));
+                self.route(PageMessage::Show(Panel::Files).into());
                 self.effects.push(Effect::Focus("file-text"));
                 (self.bench.create_file(&compose::stored_path(&path)), UserAction::Made(path))
             }
@@ -206,7 +206,7 @@ impl Session {
         self.write(&path, text);
         self.bench.show(&path, line);
         if self.page.has_room_beside() {
-            self.page.update(Msg::Show(Panel::Files));
+            self.page.show(Panel::Files, true);
         }
     }
 
@@ -248,7 +248,7 @@ impl Session {
             && self.is_create_output(text)
         {
             return self
-                .route_basic(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.clone()))));
+                .route(Message::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.clone()))));
         }
         let (files, skipped) = project_files(uploads);
         if files.is_empty() {
@@ -321,7 +321,7 @@ impl Session {
         let mut diagnostics = self.bench.project().diagnostics.iter();
         let fails = diagnostics.any(|diagnostic| diagnostic.code.severity() == Severity::Error);
         if fails && self.page.has_room_beside() {
-            self.page.update(Msg::Show(Panel::Files));
+            self.page.show(Panel::Files, true);
         }
     }
 
@@ -363,7 +363,7 @@ impl Session {
         if has_link(text) || is_compose(text) {
             self.open_recording(text);
         } else if self.is_create_output(text) {
-            self.route_basic(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.to_owned()))));
+            self.route(Message::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.to_owned()))));
         } else if is_cluster(text) {
             self.offer_cluster(text);
         } else if let Some(hosts) = self.hosts_from_pods(text) {

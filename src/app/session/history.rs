@@ -10,13 +10,12 @@ use crate::app::learning::flow::design;
 use crate::app::picture::navigation::default_view;
 use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::tools::builder::Builder;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::msg::lab_store::LabStoreMsg;
-use crate::protocol::msg::message::{Message, Navigation};
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::msg::why::Question;
+use crate::protocol::msg::{BrowserMessage, Message, Navigation, UndoMessage};
 use crate::protocol::page::{StageKind, Topic};
 
 /// The origin of a change to the page's state.
@@ -56,33 +55,34 @@ pub(super) fn record(session: &mut Session, msg: Message, handle: fn(&mut Sessio
 
 fn before(session: &mut Session, msg: &Message) -> Option<Before> {
     let cause = match msg {
-        Message::Basic(
-            Msg::Frame { .. } | Msg::Resized { .. } | Msg::Elsewhere { .. } | Msg::Class(_),
-        ) => {
+        Message::Frame { .. }
+        | Message::Browser(BrowserMessage::Resized { .. } | BrowserMessage::Elsewhere { .. })
+        | Message::Class(_) => {
             return None;
         }
-        Message::Basic(Msg::Undo | Msg::Redo) => Cause::UndoOrRedo,
+        Message::Undo(UndoMessage::Undo | UndoMessage::Redo) => Cause::UndoOrRedo,
         Message::Navigate(Navigation::Start(..)) => Cause::PageLoad,
-        Message::Navigate(Navigation::Return(..))
-        | Message::Basic(Msg::Shelf(LabStoreMsg::Return(_))) => Cause::BackOrForward,
+        Message::Navigate(Navigation::Return(..)) | Message::Shelf(LabStoreMsg::Return(_)) => {
+            Cause::BackOrForward
+        }
         _ => Cause::User,
     };
     if session.builder.steps().is_none() {
         match msg {
-            Message::Basic(Msg::Build(BuildMsg::Steps(msg))) => {
+            Message::Build(BuildMsg::Steps(msg)) => {
                 session.recorder.create_steps = Some(msg.clone())
             }
-            Message::Basic(Msg::Why(Some(Question::Line(line, _)))) => {
+            Message::Why(Some(Question::Line(line, _))) => {
                 session.recorder.create_steps = Some(CreateStepsMsg::OfLab(line.clone()));
             }
             _ => {}
         }
     }
     let field = match msg {
-        Message::Basic(Msg::Build(BuildMsg::Set(field, _))) => Some(Field::Layout(*field)),
-        Message::Basic(Msg::Hash(HashMsg::Key(index, _))) => Some(Field::Key(*index)),
-        Message::Basic(Msg::Hash(HashMsg::List(_))) => Some(Field::KeyList),
-        Message::Basic(Msg::WhatIf(WhatIfMsg::Type(name, _))) => Some(Field::Option(name.clone())),
+        Message::Build(BuildMsg::Set(field, _)) => Some(Field::Layout(*field)),
+        Message::Hash(HashMsg::Key(index, _)) => Some(Field::Key(*index)),
+        Message::Hash(HashMsg::List(_)) => Some(Field::KeyList),
+        Message::WhatIf(WhatIfMsg::Type(name, _)) => Some(Field::Option(name.clone())),
         _ => None,
     };
     Some(Before {

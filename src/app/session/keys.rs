@@ -9,7 +9,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::branch_switch::RunMark;
 use crate::primitives::Millis;
 use crate::protocol::article::Article;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::card::CARD_ID;
 use crate::protocol::view::keys_panel::{KeysMessage, TrafficMode};
@@ -100,12 +100,12 @@ pub(super) fn follow_address(session: &mut Session) {
     let notice = session.notice.take();
     let is_awaited = article.as_ref().is_some_and(needs_keys);
     if let Some(keys) = keys.or_else(|| is_empty.then(|| DEFAULT_PATTERN.into())) {
-        session.dispatch(Message::Keys(KeysMessage::AddPattern(keys)));
+        session.update(Message::Keys(KeysMessage::AddPattern(keys)));
         // Traffic only needs the first key, which it uses as its hot key.
         wait_for_keys(session, if is_awaited { KEYS_PER_FRAME } else { 1 });
     }
     if traffic != TrafficMode::Off {
-        session.dispatch(Message::Keys(KeysMessage::Traffic(traffic)));
+        session.update(Message::Keys(KeysMessage::Traffic(traffic)));
     }
     session.past.hide_toast();
     session.notice = notice.or(session.notice.take());

@@ -5,7 +5,7 @@ use crate::app::Session;
 use crate::app::effects::HistoryUpdate;
 use crate::app::learning::flow::{course_steps, screen};
 use crate::primitives::Slot;
-use crate::protocol::msg::message::Navigation;
+use crate::protocol::msg::Navigation;
 use crate::sim::EntryId;
 
 pub(super) fn update(session: &mut Session, msg: Navigation) {

@@ -18,9 +18,9 @@ use crate::app::simulation::run::host_access::is_reachable;
 use crate::app::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Slot};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::slot_selection::SlotsMsg;
 use crate::protocol::msg::speed::PlaybackSpeed;
+use crate::protocol::msg::{Message, SelectionMessage};
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::card::CARD_ID;
 use crate::protocol::view::nodes_panel::{NodesMessage, Role};
@@ -81,17 +81,20 @@ pub(super) fn update(session: &mut Session, msg: NodesMessage) {
 }
 
 /// While a replica is held, a press on a node chooses its master. Returns whether the message was used for that.
-pub(super) fn intercept(session: &mut Session, msg: &Msg) -> bool {
+pub(super) fn intercept(session: &mut Session, msg: &Message) -> bool {
     if session.nodes_panel.held.is_none() {
         return false;
     }
     match msg {
-        Msg::Pick(node)
-        | Msg::Enter(node)
-        | Msg::Menu(node)
-        | Msg::EnterShard(node)
-        | Msg::Unfold(Some(node)) => drop_replica(session, Some(*node)),
-        Msg::Slots(_) | Msg::Unfold(None) => drop_replica(session, None),
+        Message::Selection(SelectionMessage::Pick(node) | SelectionMessage::Enter(node))
+        | Message::Selection(
+            SelectionMessage::Menu(node)
+            | SelectionMessage::EnterShard(node)
+            | SelectionMessage::Unfold(Some(node)),
+        ) => drop_replica(session, Some(*node)),
+        Message::Slots(_) | Message::Selection(SelectionMessage::Unfold(None)) => {
+            drop_replica(session, None)
+        }
         _ => return false,
     }
     true
@@ -242,7 +245,7 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
         session.effects.push(Effect::Focus(CARD_ID));
         return record(session, None, result.is_some());
     }
-    session.controls().control(Msg::MoveSlots { first, last, to });
+    session.controls().move_slots(first, last, to);
     session.advance_migration();
     if session.class.part_view().is_some_and(|it| it.offers(Control::Pins)) {
         finish_move(session);

@@ -30,7 +30,6 @@ use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, hosts, labs, print};
 use crate::i18n::Lang;
 use crate::model::{Config, Spec};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::protocol::page::{ConsoleTab, Panel, StageKind, Topic};
 use crate::script::fingerprint;
@@ -102,7 +101,7 @@ impl Session {
         let before = self.begin_empty(ServerChoice::Image);
         self.navigation.open(Topic::Failover);
         if self.page.has_room_beside() {
-            self.page.update(Msg::Show(Panel::Files));
+            self.page.show(Panel::Files, true);
         }
         self.effects.push(Effect::Focus("cli"));
         self.record_lab_opened(before);

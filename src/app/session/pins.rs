@@ -10,8 +10,8 @@ use crate::app::simulation::requests::text::argument;
 use crate::app::{Notice, Session};
 use crate::i18n::word;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::slot_selection::SlotsMsg;
+use crate::protocol::msg::{Message, OperationMessage};
 use crate::protocol::page::StageKind;
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::pins::{PinsMessage, SELECTED_KEY_ID};
@@ -41,7 +41,7 @@ pub(super) fn update(session: &mut Session, msg: PinsMessage) {
         PinsMessage::Move(key) => {
             session.navigation.set_view(StageKind::Ring);
             let (at, key) = (Slot::of(&key).number(), Some(argument(&key)));
-            session.route_basic(Msg::Slots(SlotsMsg::Take { at, key, carried: false }));
+            session.route(Message::Slots(SlotsMsg::Take { at, key, carried: false }));
         }
         PinsMessage::Unpin(key) => {
             session.pins.unpin(&key);
@@ -106,7 +106,7 @@ pub(super) fn follow_cut_off(session: &mut Session) -> bool {
         client_side::open_prompt_behind(&mut session.context());
         session.asked = None;
     } else {
-        session.route_basic(Msg::ClientBehind(true));
+        session.route(OperationMessage::ClientBehind(true).into());
     }
     true
 }

@@ -16,11 +16,10 @@ use crate::client::ClientConfig;
 use crate::compose::server_choice;
 use crate::i18n::word;
 use crate::primitives::Time;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::{ApplicationMsg, ReplayMsg};
-use crate::protocol::msg::message::Message;
 use crate::protocol::msg::requests::RequestsMsg;
 use crate::protocol::msg::speed::PlaybackSpeed;
+use crate::protocol::msg::{BrowserMessage, Message, PlaybackMessage};
 use crate::protocol::page::{StageKind, Topic};
 use crate::sim::Entry;
 use crate::sim::entry::kind::EntryExt;
@@ -165,7 +164,8 @@ fn compute(session: &mut Session, change: Change) {
 fn seek(session: &mut Session, thousandths: u32) {
     let Some(comparison) = &session.replays.comparison else { return };
     let offset = comparison.span() * u64::from(thousandths.min(1000)) / 1000;
-    session.route_basic(Msg::Seek(comparison.staged_incident().at.plus_micros(offset)));
+    session
+        .route(PlaybackMessage::Seek(comparison.staged_incident().at.plus_micros(offset)).into());
 }
 
 /// Puts the replay on the stage if `is_replay`, and otherwise the original run.
@@ -218,7 +218,7 @@ fn compare(session: &mut Session) {
         close(session);
     }
     // "What if" copies the cluster at the cursor, so seek to just before the fault.
-    session.route_basic(Msg::Seek(before_fault));
+    session.route(PlaybackMessage::Seek(before_fault).into());
     session.what_if.follow_address(&options);
     session.navigation.open(Topic::WhatIf);
     session.effects.push(Effect::Focus("what-if-title"));
@@ -290,8 +290,12 @@ pub(super) fn advance(session: &mut Session) {
 
 /// Completes a new branch before a message that could act on it or save it.
 pub(super) fn before(session: &mut Session, msg: &Message) {
-    let can_wait =
-        matches!(msg, Message::Basic(Msg::Frame { .. } | Msg::Resized { .. } | Msg::Storage(_)));
+    let can_wait = matches!(
+        msg,
+        Message::Frame { .. }
+            | Message::Browser(BrowserMessage::Resized { .. })
+            | Message::Storage(_)
+    );
     while !can_wait && session.replays.branch.is_some() {
         advance(session);
     }
@@ -328,7 +332,7 @@ pub(super) fn follow_address(session: &mut Session) {
     };
     if let Some(msg) = msg.filter(|_| session.offers_replay()) {
         let view = session.navigation.view();
-        session.dispatch(msg);
+        session.update(msg);
         if session.application.keeps_view {
             session.navigation.set_view(view);
         }

@@ -1,37 +1,24 @@
 //! Sends each message to the feature that handles it.
 
 use super::{
-    bar, card, diagnosis, failures, figure, history, keys, navigation, nodes, pins, replay, teacher,
+    bar, card, diagnosis, failures, figure, history, keys, navigation, nodes, pins, replay,
 };
 use crate::app::Session;
-use crate::app::controls::handler::ControlsRequest;
-use crate::app::effects::Effect;
-use crate::app::labs::editor::FileChange;
-use crate::app::labs::opening::Opening;
 use crate::app::learning::flow::{challenges, controls, design, input as lesson_input};
 use crate::app::learning::flow::{course_steps, feedback, screen};
-use crate::app::simulation::client_side;
-use crate::app::simulation::console::input;
-use crate::app::simulation::console::queue::CommandQueue;
 use crate::app::simulation::explanation;
 use crate::app::simulation::run::pending_branches;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::msg::hashing::HashMsg;
-use crate::protocol::msg::message::Message;
-use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::msg::why::Question;
-use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
+use crate::protocol::msg::{Message, OperationMessage, PlaybackMessage, UndoMessage};
+use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
 
 impl Session {
-    /// Applies a message to the session.
-    pub fn update(&mut self, msg: Msg) {
-        self.dispatch(msg.into());
-    }
-
     /// Handles a message, and records it for Undo and the browser's history.
-    pub(crate) fn dispatch(&mut self, msg: Message) {
+    pub fn update(&mut self, msg: impl Into<Message>) {
+        let msg = msg.into();
         if !super::screen::leaves_hosted_work(self, &msg) {
             history::record(self, msg, Session::handle);
         }
@@ -40,12 +27,11 @@ impl Session {
     fn handle(&mut self, msg: Message) {
         replay::before(self, &msg);
         controls::before(self, &msg);
-        let (before, is_frame) =
-            (self.mark(&msg), matches!(msg, Message::Basic(Msg::Frame { .. })));
+        let (before, is_frame) = (self.mark(&msg), matches!(msg, Message::Frame { .. }));
         // A refusal concerns the previous press, so a new press dismisses it.
         self.notice.take_if(|it| before.is_some() && it.is_refusal());
-        let seeks = matches!(msg, Message::Basic(Msg::Seek(_)));
-        let moves_client = matches!(msg, Message::Basic(Msg::ClientBehind(_)));
+        let seeks = matches!(msg, Message::Playback(PlaybackMessage::Seek(_)));
+        let moves_client = matches!(msg, Message::Operation(OperationMessage::ClientBehind(_)));
         let (panels, files) = (self.side_panels(), self.bench.revision());
         failures::close_list_on_menu(self, &msg);
         card::before(self, &msg);
@@ -110,21 +96,51 @@ impl Session {
         }
     }
 
+    /// Passes a message to its feature.
+    #[expect(clippy::too_many_lines, reason = "a table: one line for each feature")]
     pub(crate) fn route(&mut self, msg: Message) {
-        if self.must_wait(&msg) {
+        if self.must_wait(&msg) || self.intercept(&msg) {
             return;
         }
         match msg {
-            Message::Basic(msg) => self.route_basic(msg),
+            Message::Frame { elapsed } => {
+                self.advance_frame(elapsed);
+                self.advance_migration();
+                nodes::advance(self);
+            }
+            Message::Playback(msg) => self.on_playback(msg),
+            Message::Undo(UndoMessage::Undo) => self.undo_step(),
+            Message::Undo(UndoMessage::Redo) => history::redo(self),
+            Message::Undo(UndoMessage::UndoAction) => history::undo_action(self),
+            Message::Project(msg) => self.on_project(msg),
+            Message::Browser(msg) => self.on_browser(msg),
+            Message::Share(msg) => self.on_share(msg),
+            Message::Operation(msg) => self.on_operation(msg),
+            Message::Selection(msg) => self.on_selection(msg),
+            Message::Console(msg) => self.on_console(msg),
+            Message::Page(msg) => self.on_page(msg),
+            Message::Shelf(msg) => self.on_lab_store_message(msg),
+            Message::Storage(msg) => self.on_storage(msg),
+            Message::Act(action) => _ = self.context().act(action),
+            Message::Slots(step) => {
+                if let Some(migration) = self.controls().handle_slots(step) {
+                    self.on_operation(migration);
+                }
+            }
+            Message::Partition(step) => self.on_partition(step),
+            Message::Topic(topic) => self.navigation.open(topic),
             Message::Navigate(msg) => navigation::update(self, msg),
-            Message::UndoAction => history::undo_action(self),
-            Message::CopyConf => self.copy_conf(),
+            Message::Hash(msg) => self.on_hash(msg),
+            Message::Build(msg) => self.on_build(msg),
+            Message::WhatIf(msg) => self.on_what_if(msg),
+            Message::Host(msg) => self.on_host(msg),
+            Message::Why(question) => self.ask_why(question),
+            Message::Class(msg) => self.on_lesson_message(msg),
+            Message::Desk(msg) => self.update_classroom(msg),
+            Message::Drill(msg) => self.practise(msg),
+            Message::Author(msg) => self.update_exercise_draft(msg),
             Message::Bar(msg) => bar::update(self, msg),
             Message::Card(msg) => card::update(self, msg),
-            Message::ToggleEmbedTab(tab) => {
-                self.omitted_embed_tabs = self.omitted_embed_tabs.toggled(tab)
-            }
-            Message::EmbedForm(msg) => self.on_embed_form(msg),
             Message::Figure(msg) => figure::update(self, msg),
             Message::Keys(msg) => keys::update(self, msg),
             Message::Pins(msg) => pins::update(self, msg),
@@ -152,183 +168,13 @@ impl Session {
         }
     }
 
-    /// Routes a basic message to its handler.
-    #[expect(clippy::too_many_lines, reason = "a table: one line says what a message does")]
-    pub(crate) fn route_basic(&mut self, msg: Msg) {
-        if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(&msg)) {
-            return self.on_partition(step);
+    /// While a partition is drawn or a replica is held, a press on the ring continues that. Returns whether it did.
+    fn intercept(&mut self, msg: &Message) -> bool {
+        if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(msg)) {
+            self.on_partition(step);
+            return true;
         }
-        if nodes::intercept(self, &msg) {
-            return;
-        }
-        // These show the running cluster, which the builder's preview hides.
-        if matches!(msg, Msg::Console(_) | Msg::Submit | Msg::Say(_) | Msg::Panel(Panel::Node)) {
-            self.leave_builder();
-        }
-        match msg {
-            Msg::Frame { elapsed } => {
-                self.advance_frame(elapsed);
-                self.advance_migration();
-                nodes::advance(self);
-            }
-            Msg::TogglePlay => {
-                self.waits = false;
-                self.playback.set_playing(!self.playback.playing);
-            }
-            Msg::Next
-            | Msg::Continue
-            | Msg::Pace(_)
-            | Msg::Back
-            | Msg::Chapter(..)
-            | Msg::Event(_)
-            | Msg::Watch(_)
-            | Msg::Hold(_)
-            | Msg::Zoom(_)
-            | Msg::Start
-            | Msg::Now
-            | Msg::Seek(_)
-            | Msg::Nudge(_)
-            | Msg::Tempo(_)
-            | Msg::Faster(_) => self.on_playback_message(msg),
-            Msg::Copy(text) => self.effects.push(Effect::Copy(text)),
-            Msg::Lane(branch) => self.switch(branch),
-            Msg::Boot => self.boot(),
-            Msg::Server(name) => self.choose_server(&name),
-            Msg::Files(FileChange::Take(files)) if self.page.dialog == Some(Dialog::Desk) => {
-                self.upload_to_classroom(&files);
-            }
-            Msg::Files(change) => self.change(change),
-            Msg::Shelf(ask) => self.on_lab_store_message(ask),
-            Msg::Leave => self.save_open_lab(),
-            Msg::Window => self.open_in_new_window(),
-            Msg::Elsewhere { key, value } => {
-                self.on_external_storage_change(&key, value.as_deref())
-            }
-            Msg::Storage(msg) => self.on_storage(msg),
-            Msg::NotKept { wish: effect, full } => self.on_save_failed(&effect, full),
-            Msg::OpenFile(file) => self.bench.open(&file),
-            Msg::ShowRemark { file, line } => self.bench.show(&file, line),
-            Msg::Edit { file, text } => self.write(&file, text),
-            Msg::OpenLab(name) => self.open_lab(&name),
-            Msg::Open(text) => self.open_recording(&text),
-            Msg::Paste(text) => teacher::paste(self, text),
-            Msg::PasteInPrompt { text, before } => self.paste_in_prompt(&text, before),
-            Msg::Cluster(step) => self.paste_cluster(step),
-            Msg::Fail(error) => self.opening = Some(Opening::Failed(error)),
-            Msg::CloseOpening => self.close_opening(),
-            Msg::Dialog(dialog) => self.show_dialog(dialog),
-            Msg::Embed(pick) => self.choose_for_embed(pick),
-            // Nothing to do here: a separate session renders the animation (`app::view::animation`).
-            Msg::Shoot { .. } => {}
-            Msg::Save => self.save(),
-            Msg::Export => self.export(),
-            Msg::Transcript => self.effects.push(Effect::Transcript),
-            Msg::Undo => self.undo_step(),
-            Msg::Redo => history::redo(self),
-            Msg::Act(action) => {
-                self.context().act(action);
-            }
-            Msg::Application(on) => {
-                let front = self.foreground();
-                self.controls().run_application(on, front);
-            }
-            Msg::AddServer | Msg::LoseDisk(_) | Msg::Keys(_) => {
-                let request = self.controls().control(msg);
-                self.on_controls(request);
-            }
-            Msg::MoveSlots { first, last, to } => nodes::move_slots(self, first, last, to),
-            Msg::Slots(step) => {
-                if let Some(migration) = self.controls().handle_slots(step) {
-                    self.route_basic(migration);
-                }
-            }
-            Msg::Isolate(ix) => self.controls().isolate(ix),
-            Msg::Select(ix) => self.selected = Some(ix),
-            Msg::Enter(ix) => self.route_basic(Msg::Pick(ix)),
-            Msg::EnterShard(ix) => self.route_basic(Msg::Unfold(Some(ix))),
-            Msg::Pick(ix) if self.page.open.has(Panel::Node) => {
-                self.navigation.front = SideTab::Node;
-                self.controls().open_menu(ix);
-            }
-            Msg::Pick(ix) => self.controls().open_menu(ix),
-            Msg::Unfold(shard) => {
-                (self.unfolded, self.selected) = (shard, shard.or(self.selected));
-            }
-            Msg::Deselect => self.selected = None,
-            Msg::Menu(ix) => self.controls().open_menu(ix),
-            Msg::CloseMenu => self.controls().close_menu(),
-            Msg::OpenTerminal(ix) => {
-                self.controls().close_menu();
-                self.console().talk_to(ix);
-            }
-            Msg::Prompt => self.effects.push(Effect::Focus("cli")),
-            Msg::Nodes => self.effects.push(Effect::Nodes),
-            Msg::Partition(step) => self.on_partition(step),
-            Msg::ClientBehind(is_behind) => self.move_client(is_behind),
-            Msg::Drain(node) => nodes::drain(self, node),
-            Msg::Input(line) => self.typing.set(line),
-            Msg::Submit => {
-                self.ensure_run();
-                self.console().submit();
-            }
-            Msg::Steps(shown) => {
-                let is_first_tour = self.lab_tour().is_none() && self.article.is_none();
-                self.steps.show(shown, is_first_tour, &mut self.effects);
-                self.navigation.open(Topic::Failover);
-            }
-            Msg::Topic(topic) => self.navigation.open(topic),
-            Msg::Navigate(_) => self.route(msg.into()),
-            Msg::Build(msg) => self.on_build(msg),
-            Msg::WhatIf(msg) => self.on_what_if(msg),
-            Msg::Host(msg) => self.on_host(msg),
-            Msg::Why(question) => self.ask_why(question),
-            Msg::Hash(msg) => self.on_hash(msg),
-            Msg::Class(step) => self.on_lesson_message(step),
-            Msg::Desk(step) => self.update_classroom(step),
-            Msg::Drill(step) => self.practise(step),
-            Msg::Author(draw) => self.update_exercise_draft(draw),
-            Msg::Say(line) => self.console().run_line(&line),
-            Msg::Press(press) => self.console().press(press),
-            Msg::WatchBoot => self.console().watch_boot(),
-            Msg::Follow(follow) => {
-                (self.asked, self.follow) = (self.asked(), follow);
-            }
-            Msg::Dismiss => self.dismiss_warnings(),
-            Msg::Uploads(uploads) => self.take_uploads(uploads),
-            Msg::Greeted => self.guest.iter_mut().for_each(|guest| guest.greets = false),
-            Msg::Lang(lang) => {
-                self.has_chosen_language = true;
-                self.page.lang = lang;
-                self.bench.translate(lang);
-                self.effects.persist("lang", lang.tag());
-                self.effects.push(Effect::Dress);
-            }
-            Msg::Theme(theme) => {
-                self.page.theme = theme;
-                self.effects.persist("theme", theme.name());
-                self.effects.push(Effect::Dress);
-            }
-            Msg::Panel(Panel::Node) | Msg::Show(Panel::Node)
-                if self.is_behind_tab(SideTab::Node) =>
-            {
-                self.navigation.front = SideTab::Node;
-            }
-            Msg::Panel(Panel::Console) => self.console().toggle_panel(),
-            Msg::ConsoleHeight(height) => {
-                self.page.resize_console(height);
-                self.effects.persist(input::HEIGHT, format!("{:.0}", self.page.console_height));
-            }
-            Msg::Console(tab) => self.console().show_tab(tab),
-            Msg::LogsOf(_)
-            | Msg::Inspector(_)
-            | Msg::Panel(_)
-            | Msg::Show(_)
-            | Msg::LedgerWords(_)
-            | Msg::LedgerState(_)
-            | Msg::Explain(_)
-            | Msg::CloseTerm(_)
-            | Msg::Resized { .. } => self.page.update(msg),
-        }
+        nodes::intercept(self, msg)
     }
 
     /// Handles a frame of `elapsed` wall-clock microseconds. While a recording opens, only that advances.
@@ -366,69 +212,6 @@ impl Session {
         } else {
             self.playback_handler().frame(elapsed, can_wait);
             screen::hurry_command(self, elapsed);
-        }
-    }
-
-    /// Handles a playback message, such as a seek or a change of speed.
-    fn on_playback_message(&mut self, msg: Msg) {
-        self.past.on_cursor_moved();
-        let now = |session: &Session| session.run.as_ref().map(|run| run.world().now());
-        let before = now(self);
-        self.playback_handler().handle(msg);
-        // After a rewind, the undo toast and the queued commands refer to the future, so drop them.
-        if now(self) < before {
-            self.past.hide_toast();
-            self.queue = CommandQueue::default();
-        }
-    }
-
-    fn on_controls(&mut self, request: Option<ControlsRequest>) {
-        match request {
-            Some(ControlsRequest::Type(line)) => self.console().run_line(&line),
-            Some(ControlsRequest::Arrived(arrival)) => {
-                self.past.arrived(arrival, self.shelf.date())
-            }
-            None => {}
-        }
-    }
-
-    pub(super) fn advance_migration(&mut self) {
-        let request = self.controls().advance_migration();
-        self.on_controls(request);
-        if let (Some(moving), Some(run)) = (&mut self.moving, &self.run) {
-            moving.record_branch(run);
-        }
-    }
-
-    fn on_partition(&mut self, step: PartitionMsg) {
-        let has_client = self.drawing.as_ref().is_some_and(|draft| draft.has_client);
-        let is_made = step == PartitionMsg::Cut;
-        if matches!(step, PartitionMsg::Draw | PartitionMsg::Key) {
-            // The controls that complete the partition are in the text column.
-            self.leave_builder();
-            self.navigation.front = SideTab::Text;
-        }
-        self.controls().partition(step);
-        if has_client && is_made && self.drawing.is_none() {
-            self.move_client(true);
-        }
-    }
-
-    fn move_client(&mut self, is_behind: bool) {
-        if let Some(draft) = &mut self.drawing {
-            draft.has_client = is_behind;
-            return;
-        }
-        let node = client_side::move_client(&mut self.context(), is_behind);
-        self.asked = None;
-        if let Some(node) = node.filter(|_| !is_behind) {
-            // The prompt carries the client's side into links and saved runs.
-            self.console().open(node);
-        } else if is_behind {
-            // The master accepts writes only until its node timeout ends.
-            self.waits = false;
-            self.playback.pause();
-            self.console().await_prompt();
         }
     }
 
@@ -473,11 +256,5 @@ impl Session {
             }
             question => self.question = question,
         }
-    }
-
-    /// Dismisses the notice and the warnings that are shown with it.
-    fn dismiss_warnings(&mut self) {
-        self.warnings.hides_unsaved |= self.warns_unsaved();
-        (self.notice, self.warnings.skipped) = (None, None);
     }
 }

@@ -376,7 +376,7 @@ impl Session {
         self.storage.has_unsaved() || self.article.is_none() && self.has_unsaved_run()
     }
 
-    /// The effects that [`Msg::Leave`](crate::protocol::msg::Msg::Leave) would produce at this moment.
+    /// The effects that [`BrowserMessage::Leave`](crate::protocol::msg::BrowserMessage::Leave) would produce at this moment.
     pub fn last_effects(&mut self) -> Vec<Effect> {
         let before = self.effects.0.len();
         self.storage.is_preview = true;

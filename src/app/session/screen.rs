@@ -3,10 +3,9 @@
 use crate::app::Session;
 use crate::app::lessons::PartPhase;
 use crate::i18n::{Lang, text};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::class::{AssignmentMsg, ClassMsg};
 use crate::protocol::msg::lesson::LessonMsg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, PageMessage, ProjectMessage, ShareMessage};
 use crate::protocol::page::{Dialog, StageKind, Topic};
 use crate::protocol::view::bar::{ControlTab, PanelPlacement, Section, Tabs};
 use crate::protocol::view::screen::ScreenOptions;
@@ -82,23 +81,19 @@ pub(super) fn leaves_hosted_work(session: &Session, msg: &Message) -> bool {
         && matches!(
             msg,
             Message::Lesson(LessonMsg::OpenInPlayground)
-                | Message::Basic(
-                    Msg::Window
-                        | Msg::Open(_)
-                        | Msg::Paste(_)
-                        | Msg::Uploads(_)
-                        | Msg::Author(_)
-                        | Msg::Dialog(Some(
-                            Dialog::Lessons
-                                | Dialog::Desk
-                                | Dialog::Share
-                                | Dialog::Embed
-                                | Dialog::Author
-                                | Dialog::Paste
-                                | Dialog::Drill
-                        ))
-                        | Msg::Class(ClassMsg::Leave | ClassMsg::Assignment(AssignmentMsg::Leave))
-                )
+                | Message::Share(ShareMessage::Window | ShareMessage::Open(_))
+                | Message::Project(ProjectMessage::Paste(_) | ProjectMessage::Uploads(_))
+                | Message::Author(_)
+                | Message::Page(PageMessage::Dialog(Some(
+                    Dialog::Lessons
+                        | Dialog::Desk
+                        | Dialog::Share
+                        | Dialog::Embed
+                        | Dialog::Author
+                        | Dialog::Paste
+                        | Dialog::Drill
+                )))
+                | Message::Class(ClassMsg::Leave | ClassMsg::Assignment(AssignmentMsg::Leave))
         )
 }
 

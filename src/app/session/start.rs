@@ -40,11 +40,10 @@ use crate::compose::{Files, labs};
 use crate::i18n::text;
 use crate::primitives::{Seed, from_json};
 use crate::protocol::article::Article;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::msg::lab::EMPTY_LAB;
-use crate::protocol::msg::message::{Message, Navigation};
 use crate::protocol::msg::speed::PlaybackSpeed;
+use crate::protocol::msg::{Message, Navigation};
 use crate::protocol::page::{NarrationPace, Page, StageKind, Topic};
 use crate::protocol::view::figure::STILL_SIZES;
 use std::collections::BTreeMap;
@@ -222,9 +221,7 @@ impl Session {
         let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
         self.navigation.topic = topic.unwrap_or(self.navigation.topic);
         match (topic, value("key")) {
-            (Some(Topic::Hash), Some(key)) => {
-                self.route_basic(Msg::Hash(HashMsg::Show(key.into())))
-            }
+            (Some(Topic::Hash), Some(key)) => self.route(Message::Hash(HashMsg::Show(key.into()))),
             (Some(Topic::Build), _) => {
                 if has_layout(pairs) || value("server").is_some() {
                     self.builder = Builder::of_pairs(pairs);
@@ -420,13 +417,13 @@ impl Session {
         session.class.loaded_library.clone_from(&self.class.loaded_library);
         if let Some(pairs) = address {
             session.page.lang = article.lang.unwrap_or(session.page.lang);
-            session.dispatch(Message::Navigate(Navigation::Start(pairs, NarrationPace::default())));
+            session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::default())));
         }
         for _ in 0..MAX_PIECES {
             if session.pending_article.is_none() && !session.is_preparing_article() {
                 return Some(session);
             }
-            session.update(Msg::Frame { elapsed: 0 });
+            session.update(Message::Frame { elapsed: 0 });
         }
         None
     }

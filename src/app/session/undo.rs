@@ -9,21 +9,21 @@ use crate::app::labs::undo::user_action::UserAction;
 use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::simulation::run::branch_switch::RunMark;
 use crate::compose::labs::LABS;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
-use crate::protocol::msg::message::{Message, Navigation};
+use crate::protocol::msg::{BrowserMessage, Message, Navigation, PlaybackMessage, UndoMessage};
 use crate::timeline::BranchId;
 
 impl Session {
     /// Marks the run's position before a message. `None` for messages that are not user actions, such as frames.
     pub(crate) fn mark(&self, msg: &Message) -> Option<RunMark> {
         let may = match msg {
-            Message::Basic(Msg::Frame { .. } | Msg::Resized { .. } | Msg::Undo | Msg::Redo)
-            | Message::UndoAction
+            Message::Frame { .. }
+            | Message::Browser(BrowserMessage::Resized { .. })
+            | Message::Undo(_)
             | Message::Presentation(_)
             | Message::Lesson(LessonMsg::PresentNext | LessonMsg::PresentBack)
             | Message::Navigate(Navigation::Return(..)) => false,
-            Message::Basic(Msg::Class(step)) => step.is_user_action(),
+            Message::Class(step) => step.is_user_action(),
             _ => true,
         };
         self.run.as_ref().filter(|_| may).map(|run| run.mark())
@@ -229,18 +229,18 @@ impl Session {
             run.catch_up(events);
         }
         if let Some(msg) = self.deferred_message.take() {
-            self.dispatch(msg);
+            self.update(msg);
         }
     }
 
     /// Defers a message that leads to a branch that is not restored yet. Returns whether it was deferred.
     pub(super) fn must_wait(&mut self, msg: &Message) -> bool {
         let branch = match msg {
-            Message::Basic(Msg::Lane(branch)) => Some(*branch),
-            Message::Basic(Msg::Undo) | Message::UndoAction => {
+            Message::Playback(PlaybackMessage::Lane(branch)) => Some(*branch),
+            Message::Undo(UndoMessage::Undo | UndoMessage::UndoAction) => {
                 self.past.undo_transition().and_then(Transition::branch_id)
             }
-            Message::Basic(Msg::Redo) => {
+            Message::Undo(UndoMessage::Redo) => {
                 self.past.redo_transition().and_then(Transition::branch_id)
             }
             _ => return false,

@@ -4,7 +4,7 @@ use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Caller, Files};
 use crate::i18n::{Lang, text};
 use crate::model::Profile;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, ProjectMessage};
 use crate::protocol::view::partition::Choice;
 
 /// The display name of a version, such as `Redis 8.8`.
@@ -16,7 +16,7 @@ pub(crate) fn label(profile: Profile) -> String {
 pub(crate) fn choices(selected: Option<Profile>) -> Vec<Choice> {
     let choice = |&profile: &Profile| Choice {
         label: label(profile),
-        msg: Some(Msg::Server(profile.name().into())),
+        msg: Some(Message::Project(ProjectMessage::Server(profile.name().into()))),
         on: Some(profile) == selected,
     };
     Profile::ALL.iter().map(choice).collect()

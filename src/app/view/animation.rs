@@ -13,7 +13,7 @@ use crate::app::simulation::narration::view::chapter_text;
 use crate::app::view::summary_card;
 use crate::app::{Session, view};
 use crate::protocol::article::Article;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{BrowserMessage, Message, PlaybackMessage};
 use crate::protocol::page::{Page, Theme};
 use crate::protocol::view::figure::{ReelDetails, STILL_SIZES, Scene, Still};
 use crate::teach::part_view::parse_pins;
@@ -54,7 +54,7 @@ pub(crate) fn session_with_data(
     if !moves {
         copy.navigation.set_view(session.stage_kind());
         copy.pins.requested = session.pins.address().and_then(|(_, names)| parse_pins(&names));
-        copy.update(Msg::Frame { elapsed: 0 });
+        copy.update(Message::Frame { elapsed: 0 });
     }
     capture(copy, look).ok()
 }
@@ -68,7 +68,7 @@ pub(crate) fn still(session: &mut Session, file: String) -> Option<(PictureFrame
     let (shots, scenes) = STILL_SIZES
         .into_iter()
         .map(|size| {
-            session.update(Msg::Resized { window: size, stage: size, track: size.0 });
+            session.update(BrowserMessage::Resized { window: size, stage: size, track: size.0 });
             shot(session)
         })
         .unzip();
@@ -94,13 +94,13 @@ pub(crate) fn open(recording: &str, look: PictureOptions) -> Result<Session, Str
     };
     let mut session = Session::start(&kept, page);
     while session.is_opening() {
-        session.update(Msg::Frame { elapsed: 0 });
+        session.update(Message::Frame { elapsed: 0 });
     }
     if let Some(trouble) = view::of(&session).opening {
         return Err(format!("{} {}", trouble.says, trouble.mend));
     }
     if let Some(at) = session.guest.as_ref().map(|guest| guest.at) {
-        session.update(Msg::Seek(at));
+        session.update(PlaybackMessage::Seek(at));
     }
     Ok(session)
 }
@@ -109,25 +109,25 @@ pub(crate) fn open(recording: &str, look: PictureOptions) -> Result<Session, Str
 fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, Scene)>, String> {
     let story =
         last_story(session).ok_or("nothing failed in this run, so there is nothing that moves")?;
-    session.update(Msg::Chapter(story, 0));
+    session.update(PlaybackMessage::Chapter(story, 0));
     // Start with a frame of the cluster before the failure.
-    session.update(Msg::Nudge(-1_000));
+    session.update(PlaybackMessage::Nudge(-1_000));
     let title = view::of(session).top.state;
     let (before, data) = shot(session);
     let mut frames = vec![(
         PictureFrame { title, says: String::new(), lasts: LAST_FRAME_MS / 2, ..before },
         data,
     )];
-    session.update(Msg::Chapter(story, 0));
+    session.update(PlaybackMessage::Chapter(story, 0));
     if !session.playback.playing {
-        session.update(Msg::TogglePlay);
+        session.update(PlaybackMessage::TogglePlay);
     }
     while frames.len() < MAX_FRAMES {
         frames.push(shot(session));
         if session.playback.director.is_done() {
             break;
         }
-        session.update(Msg::Frame { elapsed: STEP });
+        session.update(Message::Frame { elapsed: STEP });
     }
     if let Some((last, _)) = frames.last_mut() {
         last.lasts = LAST_FRAME_MS;

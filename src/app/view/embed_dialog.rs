@@ -12,9 +12,8 @@ use crate::app::session::block_command::is_redis;
 use crate::app::simulation::console::shell::command::is_for_a_shell;
 use crate::i18n::{Lang, text, word};
 use crate::protocol::article::{Article, Control};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::figure::EmbedFormMessage;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, ShareMessage};
 use crate::protocol::page::{Dialog, Theme, Topic};
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::button::Button;
@@ -72,7 +71,7 @@ pub(crate) fn tabs(session: &Session) -> Vec<Button> {
         let (lang, is_last) = (session.page.lang, shown == [tab]);
         Button {
             label: word(lang, tab.label()),
-            message: (!is_last).then_some(Message::ToggleEmbedTab(tab)),
+            message: (!is_last).then_some(Message::Share(ShareMessage::ToggleEmbedTab(tab))),
             is_on: shown.contains(&tab),
             reason: if is_last { word(lang, "embed-last-tab") } else { String::new() },
             ..Button::default()
@@ -91,7 +90,10 @@ pub(crate) fn form(session: &Session) -> EmbedFormView {
     let (lang, is_compact) = (session.page.lang, !session.embed_form.is_playground);
     let button = |id: &str, own: bool| Button {
         is_on: own == is_compact,
-        ..Button::new(word(lang, id), Message::EmbedForm(EmbedFormMessage::Compact(own)))
+        ..Button::new(
+            word(lang, id),
+            Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Compact(own))),
+        )
     };
     let is_figure = compact == EmbedKind::Figure;
     let buttons = (is_figure && is_compact).then(|| session.embed_form.buttons.clone());
@@ -121,7 +123,7 @@ fn buttons_error(option: &str, lang: Lang) -> Option<String> {
 }
 
 fn choice(label: String, pick: EmbedMsg, on: bool) -> Choice {
-    Choice { label, msg: Some(Msg::Embed(pick)), on }
+    Choice { label, msg: Some(Message::Share(ShareMessage::Embed(pick))), on }
 }
 
 fn rows(

@@ -21,8 +21,8 @@ use crate::model::{Fact, Profile};
 use crate::node::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
 use crate::primitives::Slot;
 use crate::primitives::{Millis, Time};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::partition::{PartitionEffect, Scope};
+use crate::protocol::msg::{ConsoleMessage, Message, OperationMessage};
 use crate::protocol::view::hints::Hints;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
@@ -214,7 +214,8 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
     );
     let side = |label: String, side: bool| Choice {
         label,
-        msg: (side != is_behind).then_some(Msg::ClientBehind(side)),
+        msg: (side != is_behind)
+            .then_some(Message::Operation(OperationMessage::ClientBehind(side))),
         on: side == is_behind,
     };
     hints.sides = vec![side(word(lang, "hint-side-rest"), false), side(with, true)];
@@ -237,5 +238,5 @@ fn write_button(lang: Lang, run: &Run, master: ContainerIx) -> Option<Choice> {
         std::iter::once("score".to_owned()).chain((1..10_000).map(|nth| format!("key:{nth}")));
     let command = format!("set {} 99", keys.find(|key| slots.contains(Slot::of(key.as_bytes())))?);
     let label = text(lang, "hint-write", &[("command", command.as_str().into())]);
-    Some(Choice { label, msg: Some(Msg::Say(command)), on: false })
+    Some(Choice { label, msg: Some(Message::Console(ConsoleMessage::Say(command))), on: false })
 }

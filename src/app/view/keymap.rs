@@ -12,11 +12,12 @@ use crate::app::labs::store::LabStoreMsg;
 use crate::app::lessons::view::lesson_panel::{presentation, screen};
 use crate::app::simulation::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::msg::hashing::HashMsg;
-use crate::protocol::msg::message::Navigation;
 use crate::protocol::msg::partition::PartitionMsg;
+use crate::protocol::msg::{
+    Message, Navigation, PageMessage, PlaybackMessage, SelectionMessage, ShareMessage,
+};
 use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
 
 /// The shortcuts that are active in the current state.
@@ -34,29 +35,29 @@ pub fn draw(session: &Session) -> Keymap {
 }
 
 /// The message for a key; `None` if it is not bound.
-pub fn message(session: &Session, key: &str) -> Option<Msg> {
+pub fn message(session: &Session, key: &str) -> Option<Message> {
     if session.desk.change.question().is_some() {
-        return (key == "Escape").then_some(Msg::Desk(ClassroomMsg::CancelChange));
+        return (key == "Escape").then_some(Message::Desk(ClassroomMsg::CancelChange));
     }
     if session.opening.is_some() {
-        return (key == "Escape").then_some(Msg::CloseOpening);
+        return (key == "Escape").then_some(Message::Share(ShareMessage::CloseOpening));
     }
     if let Some(asked) = session.page.asked
         && key == "Escape"
     {
-        return Some(Msg::CloseTerm(asked.place));
+        return Some(Message::Page(PageMessage::CloseTerm(asked.place)));
     }
     if session.shelf.listed {
-        return (key == "Escape").then_some(Msg::Shelf(LabStoreMsg::List(false)));
+        return (key == "Escape").then_some(Message::Shelf(LabStoreMsg::List(false)));
     }
     if session.page.dialog.is_some() || session.question.is_some() {
-        return (key == "Escape").then_some(Msg::Dialog(None));
+        return (key == "Escape").then_some(Message::Page(PageMessage::Dialog(None)));
     }
     page_message(session, key)
 }
 
 /// The message for a key while nothing covers the page.
-fn page_message(session: &Session, key: &str) -> Option<Msg> {
+fn page_message(session: &Session, key: &str) -> Option<Message> {
     if session.navigation.topic == Topic::Build && !matches!(key, "?" | "[" | "Escape") {
         return create_step(session, key).or_else(|| view(session, key));
     }
@@ -67,47 +68,51 @@ fn page_message(session: &Session, key: &str) -> Option<Msg> {
     }
     Some(match key {
         // Time is paused while a partition line is being drawn, so Space and Enter act on the line.
-        " " if session.drawing.is_some() => Msg::Nodes,
-        "Enter" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Cut),
-        " " => Msg::TogglePlay,
-        "," => Msg::Back,
-        "." => Msg::Next,
-        "<" => Msg::Event(false),
-        ">" => Msg::Event(true),
-        "Home" => Msg::Start,
-        "End" => Msg::Now,
+        " " if session.drawing.is_some() => Message::Selection(SelectionMessage::Nodes),
+        "Enter" if session.drawing.is_some() => Message::Partition(PartitionMsg::Cut),
+        " " => Message::Playback(PlaybackMessage::TogglePlay),
+        "," => Message::Playback(PlaybackMessage::Back),
+        "." => Message::Playback(PlaybackMessage::Next),
+        "<" => Message::Playback(PlaybackMessage::Event(false)),
+        ">" => Message::Playback(PlaybackMessage::Event(true)),
+        "Home" => Message::Playback(PlaybackMessage::Start),
+        "End" => Message::Playback(PlaybackMessage::Now),
         "b" | "B" => return next_branch(session),
-        "-" => Msg::Faster(false),
-        "=" | "+" => Msg::Faster(true),
-        "[" => Msg::Panel(Panel::Files),
-        "]" => Msg::Panel(Panel::Node),
-        "l" | "L" => Msg::Partition(PartitionMsg::Key),
-        "h" | "H" => return session.active_partition().map(|_| Msg::Partition(PartitionMsg::Heal)),
-        "?" => Msg::Dialog(Some(Dialog::Help)),
-        "Escape" if session.hand.is_some() || session.nodes_panel.held_replica().is_some() => {
-            Msg::Slots(slot_selection::SlotsMsg::Leave)
+        "-" => Message::Playback(PlaybackMessage::Faster(false)),
+        "=" | "+" => Message::Playback(PlaybackMessage::Faster(true)),
+        "[" => Message::Page(PageMessage::Panel(Panel::Files)),
+        "]" => Message::Page(PageMessage::Panel(Panel::Node)),
+        "l" | "L" => Message::Partition(PartitionMsg::Key),
+        "h" | "H" => {
+            return session.active_partition().map(|_| Message::Partition(PartitionMsg::Heal));
         }
-        "Escape" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Key),
-        "Escape" if session.has_warning() => Msg::Dismiss,
-        "Escape" if session.shows_key_list() => Msg::Hash(HashMsg::OpenList(false)),
+        "?" => Message::Page(PageMessage::Dialog(Some(Dialog::Help))),
+        "Escape" if session.hand.is_some() || session.nodes_panel.held_replica().is_some() => {
+            Message::Slots(slot_selection::SlotsMsg::Leave)
+        }
+        "Escape" if session.drawing.is_some() => Message::Partition(PartitionMsg::Key),
+        "Escape" if session.has_warning() => Message::Page(PageMessage::Dismiss),
+        "Escape" if session.shows_key_list() => Message::Hash(HashMsg::OpenList(false)),
         "Escape" => match session.page.covering() {
-            Some(panel) => Msg::Panel(panel),
-            None if session.unfolded.is_some() => Msg::Unfold(None),
+            Some(panel) => Message::Page(PageMessage::Panel(panel)),
+            None if session.unfolded.is_some() => {
+                Message::Selection(SelectionMessage::Unfold(None))
+            }
             None if session.what_if.watching.is_some() => {
-                leave_copy(session).unwrap_or(Msg::Topic(Topic::WhatIf))
+                leave_copy(session).unwrap_or(Message::Topic(Topic::WhatIf))
             }
             // The first Escape deselects the node, and the next closes its panel.
             None if session.selected.is_none() && session.page.open.has(Panel::Node) => {
-                Msg::Panel(Panel::Node)
+                Message::Page(PageMessage::Panel(Panel::Node))
             }
-            None => Msg::Deselect,
+            None => Message::Selection(SelectionMessage::Deselect),
         },
         _ => return answer_key(session, key).or_else(|| view(session, key)),
     })
 }
 
 /// The message for a presenter remote's Page Up or Page Down while a lesson is presented, regardless of the focus.
-fn presenter_key(session: &Session, key: &str) -> Option<Msg> {
+fn presenter_key(session: &Session, key: &str) -> Option<Message> {
     let forward = match key {
         "PageDown" => true,
         "PageUp" => false,
@@ -118,25 +123,25 @@ fn presenter_key(session: &Session, key: &str) -> Option<Msg> {
 }
 
 /// A digit selects that answer to the current question, wherever the focus is.
-fn answer_key(session: &Session, key: &str) -> Option<Msg> {
+fn answer_key(session: &Session, key: &str) -> Option<Message> {
     screen::select_answer(session, key.parse::<usize>().ok()?.checked_sub(1)?)
 }
 
 /// The number of a view opens it.
-fn view(session: &Session, key: &str) -> Option<Msg> {
+fn view(session: &Session, key: &str) -> Option<Message> {
     let view = StageKind::ALL.get(key.parse::<usize>().ok()?.checked_sub(1)?)?;
     let asks = session
         .class
         .at
         .as_ref()
         .is_some_and(|at| matches!(at.stage, lessons::PartPhase::Ask { .. }));
-    (session.screen().has_views && !asks).then_some(Msg::from(Navigation::View(*view)))
+    (session.screen().has_views && !asks).then_some(Message::Navigate(Navigation::View(*view)))
 }
 
 /// While the steps of cluster creation are shown, the playback keys move through them.
-fn create_step(session: &Session, key: &str) -> Option<Msg> {
+fn create_step(session: &Session, key: &str) -> Option<Message> {
     let steps = session.builder.steps()?;
-    Some(Msg::Build(BuildMsg::Steps(match key {
+    Some(Message::Build(BuildMsg::Steps(match key {
         "," => CreateStepsMsg::Go((steps.step as usize).checked_sub(1)?),
         "." => CreateStepsMsg::Go(steps.step as usize + 1),
         " " => CreateStepsMsg::Play(steps.playing.is_none()),
@@ -144,7 +149,7 @@ fn create_step(session: &Session, key: &str) -> Option<Msg> {
     })))
 }
 
-fn next_branch(session: &Session) -> Option<Msg> {
+fn next_branch(session: &Session) -> Option<Message> {
     let run = session.run.as_ref()?;
-    branches::label(session, run).next.map(Msg::Lane)
+    branches::label(session, run).next.map(|it| Message::Playback(PlaybackMessage::Lane(it)))
 }

@@ -3,17 +3,21 @@
 use crate::app::Session;
 use crate::app::session::screen::{controls_give_way, panel_placement};
 use crate::app::simulation::run::Run;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::PlaybackSpeed;
+use crate::protocol::msg::{Message, PlaybackMessage};
 use crate::protocol::page::Page;
 use crate::protocol::view::bar::BarView;
 
 /// The message that Next sends. At a fixed speed chapters do not wait, so it skips to the following one. After the last
 /// chapter it resumes playback.
-pub(crate) fn next_message(session: &Session) -> Msg {
+pub(crate) fn next_message(session: &Session) -> Message {
     let skips = session.playback.tempo != PlaybackSpeed::Auto
         && session.run.iter().any(Run::has_open_failure);
-    if skips { Msg::Next } else { Msg::Continue }
+    if skips {
+        Message::Playback(PlaybackMessage::Next)
+    } else {
+        Message::Playback(PlaybackMessage::Continue)
+    }
 }
 
 pub(crate) fn bar(session: &Session) -> BarView {

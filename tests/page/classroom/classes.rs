@@ -5,12 +5,11 @@ use crate::tab::{Tab, assert_has};
 use slotlab::app::lessons::PartPhase;
 use slotlab::i18n::Lang;
 use slotlab::model::files::Upload;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg};
 use slotlab::protocol::msg::course::CourseMsg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::button::Button;
 use slotlab::protocol::view::classes::{
@@ -39,8 +38,8 @@ struct Teacher(Tab);
 impl Teacher {
     fn of(browser: Browser) -> Teacher {
         let mut tab = Tab::of(browser);
-        tab.send(Msg::Dialog(Some(Dialog::Desk)));
-        tab.dispatch(Message::TeacherTab(TeacherTab::Teach));
+        tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        tab.send(Message::TeacherTab(TeacherTab::Teach));
         Teacher(tab)
     }
     /// Drops files on the playground.
@@ -52,7 +51,7 @@ impl Teacher {
     fn drop_files(&mut self, texts: &[&str]) {
         let upload =
             |text: &&str| Upload { path: "a.md".into(), text: Ok((*text).into()), modified: None };
-        self.0.send(Msg::Uploads(texts.iter().map(upload).collect()));
+        self.0.send(ProjectMessage::Uploads(texts.iter().map(upload).collect()));
     }
     fn list(&self) -> ClassList {
         let Some(ClassesView::List(list)) = self.0.view().classes else { panic!("no list") };
@@ -66,7 +65,7 @@ impl Teacher {
         *editor
     }
     fn plan(&mut self, id: &str) -> ClassPlan {
-        self.0.dispatch(Message::Classes(ClassesMsg::Plan(Some(id.into()))));
+        self.0.send(Message::Classes(ClassesMsg::Plan(Some(id.into()))));
         let Some(ClassesView::Plan(plan)) = self.0.view().classes else {
             panic!("{:?}", self.list())
         };
@@ -81,7 +80,7 @@ impl Teacher {
             ClassesView::Plan(plan) => plan.buttons,
             ClassesView::Editor(editor) => editor.buttons,
         };
-        self.0.dispatch(
+        self.0.send(
             buttons
                 .into_iter()
                 .find(|it| it.label == label)
@@ -91,14 +90,14 @@ impl Teacher {
     }
     fn write(&mut self, text: &str) {
         let msg = ClassesMsg::Editor(self.editor().id, ExerciseEditorMsg::Text(text.into()));
-        self.0.dispatch(Message::Classes(msg));
+        self.0.send(Message::Classes(msg));
     }
     /// Opens every slide of the first card's class, and reads the link on the last.
     fn presented_homework(&mut self) -> Homework {
         self.press("Present");
         let shown = |tab: &Tab| tab.view().presentation.expect("a presentation");
         for slide in 1..shown(&self.0).slides.len() {
-            self.0.dispatch(Message::Presentation(PresentationMessage::GoTo(slide)));
+            self.0.send(Message::Presentation(PresentationMessage::GoTo(slide)));
         }
         let SlideContent::Text(last) = shown(&self.0).content else { panic!("a step") };
         Homework::read(&last.link.expect("a link").address).expect("a link").expect("an assignment")
@@ -108,7 +107,7 @@ impl Teacher {
         self.press("Homework");
         let link = self.0.view().desk.expect("the dialog").handout;
         assert!(link.starts_with("#assignment=3."), "{link}");
-        self.0.dispatch(Message::TeacherTab(TeacherTab::Teach));
+        self.0.send(Message::TeacherTab(TeacherTab::Teach));
         Homework::read(&link).expect("a link").expect("an assignment")
     }
 }
@@ -264,7 +263,7 @@ fn a_backup_restores_a_class_beside_a_later_version() {
     let stored = r##"{"version":1,"date":1,"data":{"text":"# Old"}}"##;
     browser.always.insert("saved.class.a.1".into(), stored.into());
     let mut teacher = Teacher::of(browser);
-    teacher.0.send(Msg::Storage(StorageMsg::Export));
+    teacher.0.send(Message::Storage(StorageMsg::Export));
     let backup = teacher.0.browser.files["slotlab-backup.json"].clone();
     teacher.press("Edit");
     teacher.write(SHORT);
@@ -282,11 +281,11 @@ fn a_class_uses_an_own_exercise_also_after_a_correction() {
     let mut teacher = Teacher::with(&[&class, EXERCISE]);
     let id = teacher.homework().id;
     teacher.press("Edit");
-    teacher.0.dispatch(Message::Classes(ClassesMsg::FindSteps("MINE exercise".into())));
+    teacher.0.send(Message::Classes(ClassesMsg::FindSteps("MINE exercise".into())));
     let names: Vec<_> = teacher.editor().names.into_iter().map(|it| it.0).collect();
     assert_eq!(names, [format!("{name}.1"), name]);
     teacher.press("Done");
-    teacher.0.send(Msg::Desk(ClassroomMsg::Take(EXERCISE.replace("== 2", "== 4"))));
+    teacher.0.send(Message::Desk(ClassroomMsg::Take(EXERCISE.replace("== 2", "== 4"))));
     let corrected = Teacher::of(teacher.0.browser.window()).presented_homework();
     assert!(matches!(&corrected.exercises[..], [Handout::File(text)] if text.contains("== 4")));
     assert_eq!(corrected.id, id);

@@ -9,7 +9,7 @@ use slotlab::app::Session;
 use slotlab::app::classroom::grading::{Grade, TaskResult};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab::sim::{Action, Place};
 use slotlab::teach::hand_in::MAX_PART_US;
 use slotlab::teach::{HandIn, Lesson, LessonLine, PartError, bundle, parse_exercise};
@@ -65,7 +65,7 @@ fn warning(session: &Session) -> String {
 
 /// Opens the hand-in, and returns which tasks it shows as solved and its grade.
 fn hand_in(browser: &mut Browser, session: &mut Session, file: &str) -> (Vec<bool>, Grade) {
-    browser.send(session, Msg::Class(ClassMsg::HandIn));
+    browser.send(session, Message::Class(ClassMsg::HandIn));
     let shown = view::of(session).hand_in.expect("it is shown");
     let hand = HandIn::read(&shown.code).expect("it can be read");
     let grade =
@@ -91,7 +91,7 @@ fn a_refused_part_names_its_reason_and_the_others_are_graded() {
     let (mut browser, mut session) = student(THREE_KEYS, "Ada", Lang::En);
     for line in ["$ set a 1", "$ set b 1", "$ set c 1"] {
         does(&mut browser, &mut session, &["$ SETBIT k 1000000 1", line]);
-        browser.send(&mut session, Msg::Class(ClassMsg::Next));
+        browser.send(&mut session, Message::Class(ClassMsg::Next));
     }
     let (_, honest) = hand_in(&mut browser, &mut session, THREE_KEYS);
     assert_eq!(solved(&honest), [true; 3]);
@@ -128,7 +128,7 @@ fn a_heavy_command_is_warned_of_at_once_and_undo_makes_the_part_gradable() {
     assert!(said.contains("64 MB") && said.contains("Undo"), "{said}");
     does(&mut browser, &mut session, &["$ set a 1"]);
     assert_eq!(stage(&session), PartPhase::Work);
-    (0..2).for_each(|_| browser.send(&mut session, Msg::Undo));
+    (0..2).for_each(|_| browser.send(&mut session, UndoMessage::Undo));
     assert_eq!(warning(&session), "");
     does(&mut browser, &mut session, &["$ set a 1"]);
     let (shown, grade) = hand_in(&mut browser, &mut session, RESTORE);
@@ -140,16 +140,16 @@ fn going_back_to_before_the_part_or_booting_again_solves_nothing() {
     for boots in [false, true] {
         let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
         if boots {
-            browser.send(&mut session, Msg::Boot);
-            browser.send(&mut session, Msg::Nudge(30_000_000));
+            browser.send(&mut session, ProjectMessage::Boot);
+            browser.send(&mut session, PlaybackMessage::Nudge(30_000_000));
             does(&mut browser, &mut session, &["$ set a 1"]);
         } else {
-            browser.send(&mut session, Msg::Nudge(-2_000_000));
+            browser.send(&mut session, PlaybackMessage::Nudge(-2_000_000));
         }
         assert_eq!(session.checks(), Some((vec![true], vec![])), "boots: {boots}");
         assert_eq!(stage(&session), PartPhase::Work);
         assert!(warning(&session).contains("does not follow from the start"));
-        browser.send(&mut session, Msg::Class(ClassMsg::Part(0)));
+        browser.send(&mut session, Message::Class(ClassMsg::Part(0)));
         assert_eq!(warning(&session), "");
         does(&mut browser, &mut session, &["$ set a 1"]);
         let (_, grade) = hand_in(&mut browser, &mut session, RESTORE);
@@ -165,22 +165,22 @@ fn whatever_a_student_does_the_hand_in_shows_what_the_grader_finds() {
         let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
         for _ in 0..12 {
             let part = session.class.at.as_ref().expect("it is open").part;
-            let line = |line: &str| Msg::Class(ClassMsg::Do(LessonLine::Type(line.into())));
+            let line = |line: &str| Message::Class(ClassMsg::Do(LessonLine::Type(line.into())));
             let msg = match random.below(14) {
                 0..=3 => line(["set a 1", "set b 1"][part]),
                 4 => line(&HEAVY[2..]),
                 5 => line("setbit k 1000000 1"),
-                6 => Msg::Nudge(-1_500_000),
-                7 => Msg::Nudge(20_000_000),
-                8 => Msg::Undo,
-                9 => Msg::Redo,
-                10 => Msg::Boot,
-                11 => Msg::Class(ClassMsg::Part(part)),
-                _ => Msg::Class(ClassMsg::Part(1 - part)),
+                6 => Message::Playback(PlaybackMessage::Nudge(-1_500_000)),
+                7 => Message::Playback(PlaybackMessage::Nudge(20_000_000)),
+                8 => Message::Undo(UndoMessage::Undo),
+                9 => Message::Undo(UndoMessage::Redo),
+                10 => Message::Project(ProjectMessage::Boot),
+                11 => Message::Class(ClassMsg::Part(part)),
+                _ => Message::Class(ClassMsg::Part(1 - part)),
             };
             browser.send(&mut session, msg);
             browser.settle(&mut session);
-            browser.send(&mut session, Msg::Nudge(50_000));
+            browser.send(&mut session, PlaybackMessage::Nudge(50_000));
             warned += usize::from(!warning(&session).is_empty());
         }
         let (shown, grade) = hand_in(&mut browser, &mut session, RESTORE);
@@ -194,13 +194,13 @@ fn whatever_a_student_does_the_hand_in_shows_what_the_grader_finds() {
 #[test]
 fn a_part_that_runs_too_long_is_warned_of_and_can_be_rewound() {
     let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
-    browser.send(&mut session, Msg::Nudge(MAX_PART_US as i64 - 1_000_000));
+    browser.send(&mut session, PlaybackMessage::Nudge(MAX_PART_US as i64 - 1_000_000));
     assert_eq!(warning(&session), "");
-    browser.send(&mut session, Msg::Nudge(2_000_000));
+    browser.send(&mut session, PlaybackMessage::Nudge(2_000_000));
     assert!(warning(&session).contains("more than 6 hours"), "{}", warning(&session));
     does(&mut browser, &mut session, &["$ set a 1"]);
     assert_eq!(stage(&session), PartPhase::Work);
-    browser.send(&mut session, Msg::Nudge(-60_000_000));
+    browser.send(&mut session, PlaybackMessage::Nudge(-60_000_000));
     does(&mut browser, &mut session, &["$ set a 1"]);
     let (shown, grade) = hand_in(&mut browser, &mut session, RESTORE);
     assert_eq!((shown, solved(&grade)), (vec![true, false], vec![true, false]));
@@ -209,7 +209,7 @@ fn a_part_that_runs_too_long_is_warned_of_and_can_be_rewound() {
 #[test]
 fn the_event_budget_ends_one_part_and_the_next_is_graded() {
     let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     does(&mut browser, &mut session, &["$ set b 1"]);
     let like = session.run.as_ref().expect("it runs").servers()[0];
     let mut hand = hand_in(&mut browser, &mut session, RESTORE).1.hand;

@@ -15,14 +15,12 @@ use slotlab::app::Session;
 use slotlab::app::classroom::view::teacher_dialog::ClassroomView;
 use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 use slotlab::app::lessons::ClassMsg;
-use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
 use slotlab::model::files::{Upload, UploadError};
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::msg::submitters::SubmittersMessage;
+use slotlab::protocol::msg::{BrowserMessage, Message, PageMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::sim::Action;
 use slotlab::teach::{
@@ -70,8 +68,8 @@ impl Teacher {
     fn of(mut browser: Browser) -> Teacher {
         let session = browser.load();
         let mut teacher = Teacher(browser, session);
-        teacher.send(Msg::Storage(StorageMsg::Persistent(true)));
-        teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+        teacher.send(Message::Storage(StorageMsg::Persistent(true)));
+        teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
         teacher
     }
     /// A teacher who has added their own exercises 1 to 3.
@@ -80,16 +78,16 @@ impl Teacher {
         (1..=3).for_each(|n| teacher.paste(&file(n)));
         teacher
     }
-    fn send(&mut self, msg: Msg) {
+    fn send(&mut self, msg: impl Into<Message>) {
         self.0.send(&mut self.1, msg);
     }
     fn classroom(&mut self, msg: ClassroomMsg) {
-        self.send(Msg::Desk(msg));
+        self.send(Message::Desk(msg));
         self.settle();
     }
     fn finish_replays(&mut self) {
         while self.1.desk.is_busy() {
-            self.send(Msg::Frame { elapsed: 0 });
+            self.send(Message::Frame { elapsed: 0 });
         }
     }
     fn settle(&mut self) {
@@ -112,7 +110,7 @@ impl Teacher {
         self.view().gradebook.csv.replace('"', "").lines().skip(1).map(str::to_owned).collect()
     }
     fn deliver(&mut self, message: Message) {
-        session_access::dispatch(&mut self.1, message);
+        self.1.update(message);
         self.0.serve(&mut self.1);
         self.settle();
     }
@@ -129,7 +127,7 @@ impl Teacher {
     fn leave_out_unmatched(&mut self) {
         self.deliver(Message::Submitters(SubmittersMessage::LeaveOutUnmatched));
     }
-    fn download(&mut self, msg: Msg) -> String {
+    fn download(&mut self, msg: Message) -> String {
         self.send(msg);
         self.0.files.pop_first().expect("a file").1
     }
@@ -268,11 +266,11 @@ fn gradebooks_are_separate_and_what_is_removed_can_be_restored() {
 fn export_and_import_move_a_gradebook_with_its_exercises() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("Ada", &[true, false]));
-    let backup = teacher.download(Msg::Storage(StorageMsg::Export));
+    let backup = teacher.download(Message::Storage(StorageMsg::Export));
     let mut other = Teacher::of(Browser::new());
     for _ in 0..2 {
         other.paste(&backup);
-        other.send(Msg::Dialog(Some(Dialog::Desk)));
+        other.send(PageMessage::Dialog(Some(Dialog::Desk)));
         assert_eq!((other.rows(), other.view().gradebook.books.len()), (teacher.rows(), 1));
     }
 }
@@ -290,7 +288,8 @@ fn a_corrected_check_regrades_earlier_hand_ins_here_and_wherever_the_file_goes()
     teacher.paste(&old_link);
     assert_eq!(teacher.rows(), corrected, "an old link in a chat undoes nothing");
 
-    let download = teacher.download(Msg::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Download)));
+    let download =
+        teacher.download(Message::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Download)));
     let mut other = Teacher::of(Browser::new());
     other.paste(&hand_ins);
     assert!(other.view().gradebook.account.ends_with("2 with an unknown exercise"));
@@ -316,7 +315,7 @@ fn another_start_is_a_new_exercise_and_a_wrong_file_is_not_saved() {
     teacher.edit("role(", "rolle(");
     let session = teacher.0.reload(teacher.1);
     let mut teacher = Teacher(teacher.0, session);
-    teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
     let (text, error) = teacher.view().editor.expect("the text is still there");
     assert!(text.contains("rolle(") && error.is_some_and(|it| it.starts_with("line 9")));
 }
@@ -329,9 +328,9 @@ fn watching_a_run_leaves_no_lab_and_no_name() {
     teacher.0.settle(&mut teacher.1);
     teacher.0.wait(&mut teacher.1, 2);
     assert_eq!(view::of(&teacher.1).shelf.name, "Ada: Start 1");
-    teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
     teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Delete));
-    teacher.send(Msg::Leave);
+    teacher.send(BrowserMessage::Leave);
     assert!(teacher.0.always.values().all(|value| !value.contains("Ada")));
     assert!(teacher.0.window().load().shelf.used().is_empty());
 }
@@ -367,7 +366,7 @@ fn an_exercise_made_on_an_english_page_leaves_a_korean_page_korean() {
         browser.load_at(Some(include_str!("../../stored/741d0831/own-exercise.txt").into()));
     // The language comes from the browser; the student has not chosen one.
     session.page.lang = Lang::Ko;
-    browser.send(&mut session, Msg::Class(ClassMsg::Accept("Mina".into())));
+    browser.send(&mut session, Message::Class(ClassMsg::Accept("Mina".into())));
     assert!(session.open_attempt().is_some());
     assert_eq!(session.page.lang, Lang::Ko);
 }
@@ -380,7 +379,7 @@ fn student_numbers_get_a_column_and_the_file_is_named_after_the_class() {
     teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(roster.into())));
     assert_eq!(teacher.rows(), ["Ada,2026001,100,100,", "Bob,,,0,Nothing handed in."]);
     teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Rename("DB 1/A".into())));
-    teacher.send(Msg::Desk(ClassroomMsg::Gradebook(GradebookMsg::Download(String::new()))));
+    teacher.send(Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Download(String::new()))));
     assert!(teacher.0.files.contains_key("slotlab-gradebook-DB-1-A.csv"));
 }
 

@@ -13,7 +13,10 @@ use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::app::{Session, classroom};
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
-use slotlab::protocol::{self, msg::Msg, page::Dialog};
+use slotlab::protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+};
+use slotlab::protocol::{self, page::Dialog};
 use slotlab::sim::Action;
 use slotlab::teach::hand_in::HandInError;
 use slotlab::teach::{HandIn, Handout, Lesson, LessonLine, PartError, Task, parse_exercise};
@@ -63,7 +66,7 @@ pub(crate) fn student(text: &str, name: &str, lang: Lang) -> (Browser, Session) 
     let mut session = browser.load_at(Some(text.into()));
     // Wait for the built-in lessons to be fetched.
     browser.wait(&mut session, 1);
-    browser.send(&mut session, Msg::Class(ClassMsg::Accept(name.into())));
+    browser.send(&mut session, Message::Class(ClassMsg::Accept(name.into())));
     (browser, session)
 }
 
@@ -73,7 +76,7 @@ pub(crate) fn does(browser: &mut Browser, session: &mut Session, lines: &[&str])
             Some(typed) => LessonLine::Type(typed.into()),
             None => LessonLine::Do((*line).into()),
         };
-        browser.send(session, Msg::Class(ClassMsg::Do(line)));
+        browser.send(session, Message::Class(ClassMsg::Do(line)));
         assert_eq!(session.class.trouble, None);
         browser.wait(session, 1);
     }
@@ -82,15 +85,15 @@ pub(crate) fn does(browser: &mut Browser, session: &mut Session, lines: &[&str])
 /// The hand-in of a student who makes a prediction, runs `lines` and waits `seconds`.
 pub(crate) fn hand_in(name: &str, lang: Lang, lines: &[&str], seconds: u64) -> HandIn {
     let (mut browser, mut session) = student(BACK, name, lang);
-    browser.send(&mut session, Msg::Class(ClassMsg::Guess(1)));
-    browser.send(&mut session, Msg::Class(ClassMsg::Lock));
-    browser.send(&mut session, Msg::Class(ClassMsg::End));
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Guess(1)));
+    browser.send(&mut session, Message::Class(ClassMsg::Lock));
+    browser.send(&mut session, Message::Class(ClassMsg::End));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     assert_eq!(stage(&session), PartPhase::Work);
     does(&mut browser, &mut session, lines);
-    browser.send(&mut session, Msg::Class(ClassMsg::Do(LessonLine::Wait(100_000))));
+    browser.send(&mut session, Message::Class(ClassMsg::Do(LessonLine::Wait(100_000))));
     browser.wait(&mut session, seconds);
-    browser.send(&mut session, Msg::Class(ClassMsg::HandIn));
+    browser.send(&mut session, Message::Class(ClassMsg::HandIn));
     let text = session.open_attempt().expect("it was handed out").hand.to_text();
     HandIn::read(&text).expect("the page writes what it reads")
 }
@@ -204,9 +207,9 @@ fn what_is_damaged_or_hostile_is_refused_in_a_sentence() {
 #[test]
 fn a_reload_keeps_the_solved_parts() {
     let (mut browser, mut session) = student(BACK, "Ada", Lang::En);
-    browser.send(&mut session, Msg::Class(ClassMsg::Lock));
-    browser.send(&mut session, Msg::Class(ClassMsg::End));
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Lock));
+    browser.send(&mut session, Message::Class(ClassMsg::End));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     does(&mut browser, &mut session, &["start 7001"]);
     browser.wait(&mut session, 30);
     assert_eq!(stage(&session), PartPhase::Solved);
@@ -240,18 +243,19 @@ fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
     let hands = ["Ada", "Grace"].map(|name| hand_in(name, Lang::En, &["start 7001"], 30).to_text());
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Say("set mine 1".into()));
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
-    browser.send(&mut session, Msg::Desk(classroom::ClassroomMsg::Take("Ada: I did it!".into())));
+    browser.send(&mut session, ConsoleMessage::Say("set mine 1".into()));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Desk)));
+    browser
+        .send(&mut session, Message::Desk(classroom::ClassroomMsg::Take("Ada: I did it!".into())));
     let says = |session: &Session| view::of(session).desk.expect("it is open").says;
     assert!(says(&session).starts_with("There is no hand-in"), "{}", says(&session));
     let chat = format!("Ada\n{}\nGrace\n{} thanks\n handin=1.lost", hands[0], hands[1]);
-    browser.send(&mut session, Msg::Desk(classroom::ClassroomMsg::Take(chat)));
+    browser.send(&mut session, Message::Desk(classroom::ClassroomMsg::Take(chat)));
     assert!(says(&session).starts_with("Some hand-ins are for an exercise"), "{}", says(&session));
     let file = Files::new().with("back.md", BACK);
-    browser.send(&mut session, Msg::Files(FileChange::Take(file)));
+    browser.send(&mut session, ProjectMessage::Files(FileChange::Take(file)));
     while session.desk.is_busy() {
-        browser.send(&mut session, Msg::Frame { elapsed: 0 });
+        browser.send(&mut session, Message::Frame { elapsed: 0 });
     }
     assert_eq!(says(&session), "Bring it back: 2 of 3 solved");
     let table = view::of(&session).desk.expect("it is open");
@@ -262,7 +266,7 @@ fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
     let link = table.rows[0].link.clone().expect("it has a run");
     let own = session.shelf.open().lab;
     for link in table.rows[1].link.clone().into_iter().chain([link]) {
-        browser.send(&mut session, Msg::Desk(classroom::ClassroomMsg::Watch(link)));
+        browser.send(&mut session, Message::Desk(classroom::ClassroomMsg::Watch(link)));
         browser.settle(&mut session);
     }
     let guest = session.guest.as_ref().expect("it is somebody's");
@@ -287,13 +291,13 @@ fn grades_do_not_depend_on_workers_or_lost_jobs() {
     ada.works[0].at = 30_000_000;
     let fill = |session: &mut Session, first: u64| {
         let hands = (first..first + 10).map(|seed| HandIn { seed, ..ada.clone() }.to_text() + "\n");
-        session.update(Msg::Desk(classroom::ClassroomMsg::Clear));
-        session.update(Msg::Desk(classroom::ClassroomMsg::Take(BACK.into())));
-        session.update(Msg::Desk(classroom::ClassroomMsg::Take(hands.collect())));
+        session.update(Message::Desk(classroom::ClassroomMsg::Clear));
+        session.update(Message::Desk(classroom::ClassroomMsg::Take(BACK.into())));
+        session.update(Message::Desk(classroom::ClassroomMsg::Take(hands.collect())));
     };
     let marks = |session: &mut Session| {
         while session.desk.is_busy() {
-            session.update(Msg::Frame { elapsed: 0 });
+            session.update(Message::Frame { elapsed: 0 });
         }
         session.desk.marks.clone()
     };
@@ -314,14 +318,14 @@ fn grades_do_not_depend_on_workers_or_lost_jobs() {
     for graded in [third, first, of_another_class] {
         session.desk.finish_grading_job(protocol::unpack(&graded));
     }
-    session.update(Msg::Frame { elapsed: 0 });
+    session.update(Message::Frame { elapsed: 0 });
     assert_eq!(session.desk.marks.0.len(), 1, "the first is not played once more");
     assert_eq!(marks(&mut session), alone);
 }
 
 fn play(browser: &mut Browser, session: &mut Session, seconds: u64) {
     if !session.playback.playing {
-        browser.send(session, Msg::TogglePlay);
+        browser.send(session, PlaybackMessage::TogglePlay);
     }
     browser.wait(session, seconds);
 }
@@ -332,10 +336,10 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     let mut session = browser.load();
     let servers = session.run.as_ref().expect("it runs").servers().to_vec();
     for ix in &servers[..2] {
-        browser.send(&mut session, Msg::Act(Action::KillProcess(*ix)));
+        browser.send(&mut session, Message::Act(Action::KillProcess(*ix)));
     }
     play(&mut browser, &mut session, 20);
-    browser.send(&mut session, Msg::Author(AuthorMsg::Open));
+    browser.send(&mut session, Message::Author(AuthorMsg::Open));
     let author = |session: &Session| view::of(session).author.expect("it is open");
     let lights = |session: &Session| -> Vec<bool> {
         author(session).lights.iter().map(|(good, _)| *good).collect()
@@ -343,15 +347,15 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     assert_eq!(lights(&session), [false, false]);
     let offers = author(&session).offers;
     let served = offers.iter().find(|own| own.ask == "state == ok").expect("it is not so now");
-    browser.send(&mut session, Msg::Author(AuthorMsg::Add(served.clone())));
-    browser.send(&mut session, Msg::Author(AuthorMsg::Title("Restore it".into())));
+    browser.send(&mut session, Message::Author(AuthorMsg::Add(served.clone())));
+    browser.send(&mut session, Message::Author(AuthorMsg::Title("Restore it".into())));
     assert_eq!(lights(&session), [true, false], "{:?}", author(&session));
-    browser.send(&mut session, Msg::Dialog(None));
-    browser.send(&mut session, Msg::Act(Action::Start(servers[0])));
+    browser.send(&mut session, PageMessage::Dialog(None));
+    browser.send(&mut session, Message::Act(Action::Start(servers[0])));
     play(&mut browser, &mut session, 30);
-    browser.send(&mut session, Msg::Author(AuthorMsg::Open));
+    browser.send(&mut session, Message::Author(AuthorMsg::Open));
     assert_eq!(lights(&session), [true, true], "{:?}", author(&session));
-    browser.send(&mut session, Msg::Author(AuthorMsg::HandOut));
+    browser.send(&mut session, Message::Author(AuthorMsg::HandOut));
     let link = view::of(&session).desk.and_then(|classroom| classroom.link).expect("it has a link");
 
     let (mut browser, mut session) = student(&link, "Ada", Lang::Ko);
@@ -382,10 +386,10 @@ fn lessons_can_be_solved_under_any_name() {
             for part in &lesson.parts {
                 if let Task::Exercise(own) = &part.task {
                     for line in &own.solution {
-                        browser.send(&mut session, Msg::Class(ClassMsg::Do(line.clone())));
+                        browser.send(&mut session, Message::Class(ClassMsg::Do(line.clone())));
                         browser.send(
                             &mut session,
-                            Msg::Class(ClassMsg::Do(LessonLine::Wait(400_000))),
+                            Message::Class(ClassMsg::Do(LessonLine::Wait(400_000))),
                         );
                     }
                     assert_eq!(
@@ -395,7 +399,7 @@ fn lessons_can_be_solved_under_any_name() {
                         session.checks()
                     );
                 }
-                browser.send(&mut session, Msg::Class(ClassMsg::Next));
+                browser.send(&mut session, Message::Class(ClassMsg::Next));
             }
             let hand = session.open_attempt().expect("it was handed out").hand.clone();
             let grade = grade_for(&lesson, hand).expect("it can be played");
@@ -416,12 +420,12 @@ fn a_goal_that_was_missed_says_by_how_much() {
         other => panic!("{other:?}"),
     };
     for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
     assert!(misses(&session).starts_with("0 of 1 replica promoted"), "{}", misses(&session));
     assert!(!misses(&session).contains("too long"));
     does(&mut browser, &mut session, &["kill 7002"]);
-    browser.send(&mut session, Msg::Class(ClassMsg::Do(LessonLine::Wait(15_000_000))));
+    browser.send(&mut session, Message::Class(ClassMsg::Do(LessonLine::Wait(15_000_000))));
     assert!(misses(&session).contains("s, which is too long"), "{}", misses(&session));
 }
 
@@ -431,11 +435,11 @@ fn a_master_that_only_believes_it_is_one_solves_nothing() {
         ```check\n- It leads => role(\"7001\") == master\n```\n\n```hint\nAsk it.\n```\n";
     let (mut browser, mut session) = student(file, "Mina", Lang::En);
     does(&mut browser, &mut session, &["start 7001"]);
-    (0..3000).for_each(|_| session.update(Msg::Nudge(1_000)));
+    (0..3000).for_each(|_| session.update(PlaybackMessage::Nudge(1_000)));
     assert_eq!(stage(&session), PartPhase::Work);
 
-    session.update(Msg::Class(ClassMsg::Hint));
-    session.update(Msg::Class(ClassMsg::Part(0)));
+    session.update(Message::Class(ClassMsg::Hint));
+    session.update(Message::Class(ClassMsg::Part(0)));
     assert_eq!(
         session.class.at.as_ref().map(|at| at.hints),
         Some(1),
@@ -443,7 +447,7 @@ fn a_master_that_only_believes_it_is_one_solves_nothing() {
     );
     for line in ["start 7001", "$ redis-cli -p 7001 cluster failover"] {
         does(&mut browser, &mut session, &[line]);
-        session.update(Msg::Nudge(15_000_000));
+        session.update(PlaybackMessage::Nudge(15_000_000));
     }
     assert_eq!(stage(&session), PartPhase::Solved);
 }
@@ -465,25 +469,25 @@ fn a_teacher_can_try_their_own_link_and_return() {
         AuthorMsg::Add(check),
         AuthorMsg::HandOut,
     ]
-    .map(Msg::Author);
+    .map(Message::Author);
     let failure = [
-        Msg::Say("set score 1".into()),
-        Msg::Act(Action::KillProcess(first)),
-        Msg::Nudge(15_000_000),
+        Message::Console(ConsoleMessage::Say("set score 1".into())),
+        Message::Act(Action::KillProcess(first)),
+        Message::Playback(PlaybackMessage::Nudge(15_000_000)),
     ];
     failure
         .into_iter()
         .chain(draft)
-        .chain([Msg::Leave])
+        .chain([Message::Browser(BrowserMessage::Leave)])
         .for_each(|msg| browser.send(&mut session, msg));
 
     let mut other = browser.window();
     let mut session = other.load_at(view::of(&session).desk.map(|classroom| classroom.handout));
-    other.send(&mut session, Msg::Class(ClassMsg::Accept("Ann".into())));
+    other.send(&mut session, Message::Class(ClassMsg::Accept("Ann".into())));
     crate::learning::challenge_format::begin(&mut other, &mut session);
     assert_eq!(stage(&session), PartPhase::Work);
     assert_ne!(session.asked(), Some(first));
-    other.send(&mut session, Msg::Class(ClassMsg::Leave));
+    other.send(&mut session, Message::Class(ClassMsg::Leave));
     other.settle(&mut session);
     assert_eq!(session.shelf.open().lab, own);
 }

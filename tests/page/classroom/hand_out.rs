@@ -9,9 +9,8 @@ use slotlab::app::classroom::view::teacher_dialog::ClassroomView;
 use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::class::PieceView;
 use slotlab::teach::{HandIn, Handout, Homework, Lesson, parse_exercise};
@@ -25,30 +24,30 @@ impl Tab {
     fn teacher(mut browser: Browser) -> Tab {
         let session = browser.load();
         let mut tab = Tab(browser, session);
-        tab.send(Msg::Dialog(Some(Dialog::Desk)));
+        tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
         tab
     }
     /// A student in the first exercise of a link.
     fn student(link: &str, name: &str, lang: Lang) -> Tab {
         let (browser, session) = student(link, name, lang);
         let mut tab = Tab(browser, session);
-        tab.send(Msg::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
+        tab.send(Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
         tab
     }
     fn author(lab: &str, task: &str) -> Tab {
         let mut tab = Tab::teacher(Browser::new());
-        tab.send(Msg::OpenLab(lab.into()));
-        tab.send(Msg::Author(AuthorMsg::Open));
-        tab.send(Msg::Author(AuthorMsg::Task(task.into())));
+        tab.send(ProjectMessage::OpenLab(lab.into()));
+        tab.send(Message::Author(AuthorMsg::Open));
+        tab.send(Message::Author(AuthorMsg::Task(task.into())));
         tab
     }
-    fn send(&mut self, msg: Msg) {
+    fn send(&mut self, msg: impl Into<Message>) {
         self.0.send(&mut self.1, msg);
     }
     fn classroom(&mut self, msg: ClassroomMsg) -> ClassroomView {
-        self.send(Msg::Desk(msg));
+        self.send(Message::Desk(msg));
         while self.1.desk.is_busy() {
-            self.send(Msg::Frame { elapsed: 0 });
+            self.send(Message::Frame { elapsed: 0 });
         }
         view::of(&self.1).desk.expect("it is open")
     }
@@ -67,7 +66,7 @@ impl Tab {
         does(&mut self.0, &mut self.1, &[line]);
     }
     fn hand_in(&mut self) -> String {
-        self.send(Msg::Class(ClassMsg::HandIn));
+        self.send(Message::Class(ClassMsg::HandIn));
         view::of(&self.1).hand_in.expect("it is shown").code
     }
     /// Grades a hand-in, and returns the student's row of the CSV without quotes.
@@ -122,10 +121,10 @@ fn the_solution_of_a_built_in_lesson_is_withheld_too() {
         let mut ada = Tab::student(&link, "Ada", Lang::En);
         for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next, ClassMsg::Hint, ClassMsg::Hint]
         {
-            ada.send(Msg::Class(step));
+            ada.send(Message::Class(step));
         }
         let main = view::of(&ada.1).class.and_then(|it| it.main).expect("a button");
-        assert_eq!(main.msg != Msg::Class(ClassMsg::Hint), withholds);
+        assert_eq!(main.msg != Message::Class(ClassMsg::Hint), withholds);
     }
 }
 
@@ -155,7 +154,7 @@ fn an_assigned_practice_question_is_graded_in_any_language_and_a_copied_answer_f
     let answer = Tab::student(&link, "Ada", Lang::En).1.class.expected_answers()[0].to_string();
     for (name, score) in [("Ada", ",100,"), ("Bob", ",0,")] {
         let mut tab = Tab::student(&link, name, Lang::Ko);
-        tab.send(Msg::Navigate(NavigationMsg::Answer(0, answer.clone())));
+        tab.send(Message::Answer(0, answer.clone()));
         let row = teacher.grade(&tab.hand_in(), name);
         assert!(row.contains(score), "{row}");
     }
@@ -174,7 +173,7 @@ fn every_lesson_can_be_copied() {
         replaced.into()
     );
     for (key, title, _) in listed {
-        teacher.send(Msg::Desk(ClassroomMsg::Choose(key.clone())));
+        teacher.send(Message::Desk(ClassroomMsg::Choose(key.clone())));
         let original = teacher.chosen();
         let view = teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Copy));
         let copy = teacher.chosen();
@@ -210,10 +209,10 @@ fn editing_a_copy_leaves_the_original_and_other_copies_alone() {
 fn braces_in_a_draft_are_text_and_a_key_in_it_gets_a_check() {
     let task = "`{a}` is a tag. Write {user}:1.\n\nA lone { or {masters} is text.";
     let mut author = Tab::author("tutorial-6", task);
-    author.send(Msg::Author(AuthorMsg::Title("{user} tags".into())));
-    author.send(Msg::Author(AuthorMsg::Add(author.suggestion("The key {user}:1 exists"))));
+    author.send(Message::Author(AuthorMsg::Title("{user} tags".into())));
+    author.send(Message::Author(AuthorMsg::Add(author.suggestion("The key {user}:1 exists"))));
     assert_eq!(author.draft_error(), "");
-    author.send(Msg::Author(AuthorMsg::HandOut));
+    author.send(Message::Author(AuthorMsg::HandOut));
     let link = view::of(&author.1).desk.expect("it is open").handout;
 
     let mut ada = Tab::student(&link, "Ada", Lang::En);
@@ -233,8 +232,8 @@ fn checks_on_hosts_are_suggested_only_where_there_are_several() {
     let mut author = Tab::author("three-hosts", "");
     let offers = view::of(&author.1).author.expect("it is open").offers;
     let check = offers.into_iter().find(|it| it.ask.contains("host(")).expect("one is suggested");
-    author.send(Msg::Author(AuthorMsg::Title("Hosts".into())));
-    author.send(Msg::Author(AuthorMsg::Add(check)));
+    author.send(Message::Author(AuthorMsg::Title("Hosts".into())));
+    author.send(Message::Author(AuthorMsg::Add(check)));
     assert_eq!(author.draft_error(), "");
     let on_one_host = view::of(&Tab::author("tutorial-6", "").1).author.expect("it is open");
     assert!(on_one_host.offers.iter().all(|it| !it.says.contains("host")));
@@ -250,7 +249,7 @@ fn a_draft_that_cannot_be_handed_out_says_why() {
         (AuthorMsg::Asks(0, "masters == 3".into()), "Already true"),
         (AuthorMsg::Asks(0, r#"value("a") == "=>""#.into()), ""),
     ] {
-        author.send(Msg::Author(step));
+        author.send(Message::Author(step));
         let error = author.draft_error();
         assert!(
             error.starts_with(reason) && error.is_empty() == reason.is_empty(),

@@ -16,9 +16,8 @@ use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
 use slotlab::primitives::Slot;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{BrowserMessage, Message};
 use slotlab::protocol::page::Page;
 use slotlab::teach::AnswerValue::{Prediction, Typed, Why};
 use slotlab::teach::{ExerciseAttempt, Handout, Homework, RecordedAnswer, parse_exercise};
@@ -44,19 +43,19 @@ impl Student {
         old
     }
     fn reload(&mut self) {
-        self.send(Msg::Leave);
+        self.send(BrowserMessage::Leave);
         self.session = self.browser.load_at(None);
         self.browser.settle(&mut self.session);
         self.browser.wait(&mut self.session, 1);
     }
-    fn send(&mut self, msg: Msg) {
+    fn send(&mut self, msg: impl Into<Message>) {
         self.browser.send(&mut self.session, msg);
     }
     fn press(&mut self, steps: impl IntoIterator<Item = ClassMsg>) {
-        steps.into_iter().for_each(|step| self.send(Msg::Class(step)));
+        steps.into_iter().for_each(|step| self.send(Message::Class(step)));
     }
     fn answer(&mut self, question: usize, text: &str) -> String {
-        self.send(Msg::Navigate(NavigationMsg::Answer(question, text.into())));
+        self.send(Message::Answer(question, text.into()));
         status(&self.session, question)
     }
     fn run(&mut self, line: &str) {
@@ -261,9 +260,10 @@ fn a_learning_system_saves_each_answer_and_resumes_with_it() {
         );
         let request = json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": saved });
         door.receive(&request.to_string(), &mut session);
-        session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
+        session
+            .update(Message::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
         door.take_outgoing(&mut session);
-        session.update(Msg::Navigate(NavigationMsg::Answer(0, answer.into())));
+        session.update(Message::Answer(0, answer.into()));
         assert_eq!(status(&session, 0), format!("Not correct: {answer}. {left}"));
         let mut events =
             door.take_outgoing(&mut session).into_iter().flat_map(|it| it.parse::<Value>());

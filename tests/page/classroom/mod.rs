@@ -11,12 +11,12 @@ pub(crate) mod teacher_dialog;
 
 use crate::browser::Browser;
 use slotlab::app::Session;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 
 /// Waits for the replays, and confirms any lower grades.
 pub(crate) fn confirm_grades(browser: &mut Browser, session: &mut Session) {
     while session.desk.is_busy() {
-        browser.send(session, Msg::Frame { elapsed: 0 });
+        browser.send(session, Message::Frame { elapsed: 0 });
     }
     if session.desk.has_unsaved_change()
         && let Some(question) = crate::view::of(session).grade_changes

@@ -8,14 +8,16 @@ use slotlab::app::classroom::ClassroomMsg;
 use slotlab::app::classroom::draft::{AuthorMsg, DraftCheck};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+};
 use slotlab::protocol::page::Dialog;
 use slotlab::sim::Action;
 
 fn reload(browser: &mut Browser, session: Session) -> Session {
     let mut session = browser.reload(session);
     browser.settle(&mut session);
-    (0..200).for_each(|_| browser.send(&mut session, Msg::Frame { elapsed: 0 }));
+    (0..200).for_each(|_| browser.send(&mut session, Message::Frame { elapsed: 0 }));
     session
 }
 
@@ -24,8 +26,8 @@ fn a_lesson_looks_the_same_after_a_reload_at_any_point() {
     for id in ["create-output", "two-masters", "moved"] {
         let mut browser = Browser::new();
         let mut session = browser.load();
-        browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
-        browser.send(&mut session, Msg::Class(ClassMsg::Enter(id.into())));
+        browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
+        browser.send(&mut session, Message::Class(ClassMsg::Enter(id.into())));
         while session.page.dialog.is_none() {
             let step = match stage(&session) {
                 PartPhase::Ask { guess: None } => ClassMsg::Guess(1),
@@ -33,7 +35,7 @@ fn a_lesson_looks_the_same_after_a_reload_at_any_point() {
                 PartPhase::Watch(_) => ClassMsg::End,
                 PartPhase::Work => {
                     does(&mut browser, &mut session, &["$ set name minsu"]);
-                    browser.send(&mut session, Msg::Class(ClassMsg::Hint));
+                    browser.send(&mut session, Message::Class(ClassMsg::Hint));
                     ClassMsg::Next
                 }
                 _ => ClassMsg::Next,
@@ -41,9 +43,9 @@ fn a_lesson_looks_the_same_after_a_reload_at_any_point() {
             let before = view::of(&session).class;
             session = reload(&mut browser, session);
             assert_eq!(view::of(&session).class, before, "{id}");
-            browser.send(&mut session, Msg::Class(step));
+            browser.send(&mut session, Message::Class(step));
         }
-        browser.send(&mut session, Msg::Class(ClassMsg::Part(0)));
+        browser.send(&mut session, Message::Class(ClassMsg::Part(0)));
         assert_eq!(session.class.at.map(|at| at.part), Some(0));
     }
 }
@@ -52,7 +54,7 @@ fn a_lesson_looks_the_same_after_a_reload_at_any_point() {
 fn what_was_done_before_a_reload_counts_in_the_hand_in() {
     let (mut browser, mut session) = student(BACK, "Ada", Lang::En);
     for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
     does(&mut browser, &mut session, &["start 7001"]);
     let mut session = reload(&mut browser, session);
@@ -68,15 +70,15 @@ fn a_teacher_has_their_exercise_in_every_window_and_replays_only_where_the_class
     let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
     let mut first = Browser::new();
     let mut session = first.load();
-    first.send(&mut session, Msg::Desk(ClassroomMsg::Take(BACK.into())));
+    first.send(&mut session, Message::Desk(ClassroomMsg::Take(BACK.into())));
     let mut second = first.window();
     let session = second.load_at(Some(hand.clone()));
     let mut session = reload(&mut second, session);
     assert_eq!((session.desk.marks.solved(), session.desk.count()), (1, 1));
     assert_eq!(second.window().load().desk.count(), 0);
-    second.send(&mut session, Msg::Paste(hand));
+    second.send(&mut session, ProjectMessage::Paste(hand));
     assert_eq!(session.desk.count(), 1, "the same address once more is the same hand-in");
-    second.send(&mut session, Msg::Desk(ClassroomMsg::Clear));
+    second.send(&mut session, Message::Desk(ClassroomMsg::Clear));
     super::confirm_grades(&mut second, &mut session);
     assert_eq!(reload(&mut second, session).desk.count(), 0);
 }
@@ -86,10 +88,10 @@ fn the_words_of_a_draft_outlast_another_beginning_and_a_reload() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     for msg in [AuthorMsg::Open, AuthorMsg::Title("Mine".into()), AuthorMsg::Anew] {
-        browser.send(&mut session, Msg::Author(msg));
+        browser.send(&mut session, Message::Author(msg));
     }
     let mut session = reload(&mut browser, session);
-    browser.send(&mut session, Msg::Author(AuthorMsg::Open));
+    browser.send(&mut session, Message::Author(AuthorMsg::Open));
     assert_eq!(view::of(&session).author.expect("it is open").title, "Mine");
 }
 
@@ -102,21 +104,21 @@ fn an_authors_actions_after_a_reload_do_not_change_the_exercise() {
         let mut session = browser.load();
         let servers = session.run.as_ref().expect("it runs").servers().to_vec();
         for ix in &servers[..victims] {
-            browser.send(&mut session, Msg::Act(Action::KillProcess(*ix)));
+            browser.send(&mut session, Message::Act(Action::KillProcess(*ix)));
         }
-        browser.send(&mut session, Msg::Nudge(1_000_000));
+        browser.send(&mut session, PlaybackMessage::Nudge(1_000_000));
         let check = DraftCheck { says: "Served".into(), ask: "state == ok".into(), stays: false };
         for msg in [AuthorMsg::Open, AuthorMsg::Add(check)] {
-            browser.send(&mut session, Msg::Author(msg));
+            browser.send(&mut session, Message::Author(msg));
         }
         let text = session.draft.as_ref().map(|draft| draft.text());
         let mut session = reload(&mut browser, session);
         assert!(session.tries_draft(), "the way back to it is shown");
         if repair {
-            browser.send(&mut session, Msg::Act(Action::Start(servers[0])));
+            browser.send(&mut session, Message::Act(Action::Start(servers[0])));
         }
-        browser.send(&mut session, Msg::Nudge(40_000_000));
-        browser.send(&mut session, Msg::Author(AuthorMsg::Open));
+        browser.send(&mut session, PlaybackMessage::Nudge(40_000_000));
+        browser.send(&mut session, Message::Author(AuthorMsg::Open));
         assert_eq!(session.draft.as_ref().map(|draft| draft.text()), text);
         let lights = view::of(&session).author.expect("it is open").lights;
         assert!(lights[0].0 && lights[1].1.starts_with(says), "{lights:?}");
@@ -128,17 +130,18 @@ fn a_students_run_leads_back_to_the_class_and_to_ones_own_lab_after_a_reload() {
     let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Input("set mine 1".into()));
-    browser.send(&mut session, Msg::Submit);
+    browser.send(&mut session, ConsoleMessage::Input("set mine 1".into()));
+    browser.send(&mut session, ConsoleMessage::Submit);
     let own = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Desk(ClassroomMsg::Take(BACK.into())));
-    browser.send(&mut session, Msg::Paste(hand));
+    browser.send(&mut session, Message::Desk(ClassroomMsg::Take(BACK.into())));
+    browser.send(&mut session, ProjectMessage::Paste(hand));
     // Each time from the run that was watched before.
     for _ in 0..2 {
         session = reload(&mut browser, session);
-        browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
+        browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Desk)));
         let link = view::of(&session).desk.expect("it is open").rows[0].link.clone();
-        browser.send(&mut session, Msg::Desk(ClassroomMsg::Watch(link.expect("it was played"))));
+        browser
+            .send(&mut session, Message::Desk(ClassroomMsg::Watch(link.expect("it was played"))));
         browser.settle(&mut session);
         let before = view::of(&session).guest.expect("it is Ada's");
         assert!(before.is_hand_in && before.greeting.is_some());
@@ -154,19 +157,19 @@ fn removed_hand_ins_can_be_restored() {
     for away in [ClassroomMsg::Clear, ClassroomMsg::Remove] {
         let mut browser = Browser::new();
         let mut session = browser.load();
-        browser.send(&mut session, Msg::Desk(ClassroomMsg::Take(BACK.into())));
-        browser.send(&mut session, Msg::Paste(hand.clone()));
-        browser.send(&mut session, Msg::Desk(away.clone()));
+        browser.send(&mut session, Message::Desk(ClassroomMsg::Take(BACK.into())));
+        browser.send(&mut session, ProjectMessage::Paste(hand.clone()));
+        browser.send(&mut session, Message::Desk(away.clone()));
         super::confirm_grades(&mut browser, &mut session);
         assert_eq!(session.desk.count(), 0);
         let kept = browser.window().load().desk.drawer.exercises.len();
         assert_eq!(kept, usize::from(away != ClassroomMsg::Remove));
         let mut session = reload(&mut browser, session);
-        browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
+        browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Desk)));
         let taken =
             view::of(&session).desk.and_then(|classroom| classroom.taken).expect("it says what");
         assert!(taken.contains("Bring it back (1 hand-in)"), "{taken}");
-        browser.send(&mut session, Msg::Desk(ClassroomMsg::Restore));
+        browser.send(&mut session, Message::Desk(ClassroomMsg::Restore));
         assert_eq!(reload(&mut browser, session).desk.marks.solved(), 1, "{away:?}");
     }
 }
@@ -176,10 +179,10 @@ fn an_author_is_offered_the_dead_server_first_and_told_what_can_be_asked() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let second = session.run.as_ref().expect("it runs").servers()[1];
-    browser.send(&mut session, Msg::Act(slotlab::sim::Action::KillProcess(second)));
+    browser.send(&mut session, Message::Act(slotlab::sim::Action::KillProcess(second)));
     let check = DraftCheck { ask: "alive(\"7002\")".into(), ..DraftCheck::default() };
     for msg in [AuthorMsg::Open, AuthorMsg::Add(check)] {
-        browser.send(&mut session, Msg::Author(msg));
+        browser.send(&mut session, Message::Author(msg));
     }
     let author = view::of(&session).author.expect("it is open");
     assert_eq!(author.offers[0].says, "7002 is running again");

@@ -3,9 +3,7 @@
 use crate::learning::course::Tab;
 use slotlab::app::classroom::view::teacher_dialog::ClassroomView;
 use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab::backend::session_access;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{BrowserMessage, Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::teacher::TeacherTab;
 
@@ -18,7 +16,7 @@ fn open_tab(window: &Tab) -> Option<TeacherTab> {
 }
 
 fn select(window: &mut Tab, tab: TeacherTab) {
-    session_access::dispatch(&mut window.session, Message::TeacherTab(tab));
+    window.session.update(Message::TeacherTab(tab));
     window.browser.serve(&mut window.session);
 }
 
@@ -28,7 +26,7 @@ fn view(window: &Tab) -> ClassroomView {
 
 fn reloaded(mut window: Tab) -> Tab {
     let query = slotlab::app::view::of(&window.session).navigation.query;
-    window.send(Msg::Leave);
+    window.send(BrowserMessage::Leave);
     Tab::open(window.browser, query.trim_start_matches('?'))
 }
 
@@ -37,16 +35,16 @@ fn a_reload_keeps_the_dialog_its_tab_and_unsaved_text() {
     let mut window = Tab::at("teachers");
     assert_eq!(open_tab(&window), Some(TeacherTab::Teach));
     select(&mut window, TeacherTab::HandOut);
-    window.send(Msg::Desk(ClassroomMsg::Choose("crossslot".into())));
+    window.send(Message::Desk(ClassroomMsg::Choose("crossslot".into())));
     for msg in [ExerciseEditorMsg::Copy, ExerciseEditorMsg::Text("unsaved".into())] {
-        window.send(Msg::Desk(ClassroomMsg::Editor(msg)));
+        window.send(Message::Desk(ClassroomMsg::Editor(msg)));
     }
     let mut window = reloaded(window);
     assert_eq!(open_tab(&window), Some(TeacherTab::HandOut));
-    window.send(Msg::Dialog(None));
+    window.send(PageMessage::Dialog(None));
     let mut window = reloaded(window);
     assert_eq!(open_tab(&window), None);
-    window.send(Msg::Dialog(Some(Dialog::Desk)));
+    window.send(PageMessage::Dialog(Some(Dialog::Desk)));
     assert_eq!(view(&window).editor.expect("it is open").0, "unsaved");
 }
 
@@ -55,7 +53,7 @@ fn a_pasted_export_or_hand_in_leads_to_grade_from_any_tab() {
     let mut window = Tab::at("teachers");
     for (tab, text, rows) in [(TeacherTab::Teach, EXPORT, 6), (TeacherTab::HandOut, HAND_IN, 7)] {
         select(&mut window, tab);
-        window.send(Msg::Paste(text.into()));
+        window.send(ProjectMessage::Paste(text.into()));
         assert_eq!(open_tab(&window), Some(TeacherTab::Grade));
         assert_eq!(view(&window).gradebook.rows.len(), rows);
     }
@@ -64,11 +62,11 @@ fn a_pasted_export_or_hand_in_leads_to_grade_from_any_tab() {
 #[test]
 fn a_later_visit_finds_the_gradebook_and_the_assignment() {
     let mut window = Tab::at("teachers");
-    window.send(Msg::Paste(ASSIGNMENT.into()));
+    window.send(ProjectMessage::Paste(ASSIGNMENT.into()));
     assert_eq!(open_tab(&window), Some(TeacherTab::HandOut));
     let link = view(&window).handout;
     assert!(link.starts_with("#assignment="), "{link}");
-    window.send(Msg::Paste(EXPORT.into()));
+    window.send(ProjectMessage::Paste(EXPORT.into()));
 
     let mut later = Tab::open(window.browser.window(), "teachers");
     assert_eq!(open_tab(&later), Some(TeacherTab::Grade));
@@ -81,12 +79,12 @@ fn a_later_visit_finds_the_gradebook_and_the_assignment() {
 fn the_assigned_course_is_one_entry() {
     let mut window = Tab::at("teachers");
     let exercises = view(&window).exercises;
-    window.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
+    window.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
     assert_eq!(open_tab(&window), Some(TeacherTab::HandOut));
     let course = view(&window);
     assert!(course.code.is_some());
     assert_eq!(course.exercises, exercises);
     assert!(course.assignment.expect("it is open").summary.starts_with("The course"));
-    window.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Assignment(1))));
+    window.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Assignment(1))));
     assert_eq!(view(&window).assignment.expect("a new one").exercises, exercises);
 }

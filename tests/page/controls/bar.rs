@@ -1,15 +1,17 @@
 //! The bar Nodes | Keys | Failures, and the first screen.
 
 use crate::tab::Tab;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::partition::PartitionMsg;
+use slotlab::protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage,
+    ProjectMessage, UndoMessage,
+};
 use slotlab::protocol::page::Panel;
 use slotlab::protocol::view::bar::ControlTab::{Failures, Keys, Nodes};
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 
 fn open(tab: &mut Tab, control: ControlTab) {
-    tab.dispatch(Message::Bar(BarMessage::Open(control)));
+    tab.send(Message::Bar(BarMessage::Open(control)));
 }
 
 /// The selected tab, whose panel must be the only one.
@@ -45,10 +47,10 @@ fn a_fault_opens_failures_once_and_a_reload_keeps_the_chosen_tab() {
 fn a_new_server_opens_nodes_and_a_partition_failures() {
     let mut tab = Tab::new();
     open(&mut tab, Keys);
-    tab.send(Msg::AddServer);
+    tab.send(OperationMessage::AddServer);
     tab.play(1);
     assert_eq!(selected(&tab), Some(Nodes));
-    tab.send(Msg::Partition(PartitionMsg::Draw));
+    tab.send(Message::Partition(PartitionMsg::Draw));
     assert_eq!(selected(&tab), Some(Failures));
     open(&mut tab, Keys);
     assert_eq!((selected(&tab), tab.view().partition), (Some(Keys), None));
@@ -68,20 +70,28 @@ fn the_bar_leads_back_from_what_an_address_opens() {
 #[test]
 fn the_bar_closes_node_details_that_cover_its_panel() {
     let mut tab = Tab::new();
-    tab.send(Msg::Resized { window: (1280.0, 720.0), stage: (880.0, 516.0), track: 400.0 });
-    tab.send(Msg::Panel(Panel::Node));
+    tab.send(BrowserMessage::Resized {
+        window: (1280.0, 720.0),
+        stage: (880.0, 516.0),
+        track: 400.0,
+    });
+    tab.send(PageMessage::Panel(Panel::Node));
     open(&mut tab, Keys);
     assert!(!tab.view().outline.open.node);
 }
 
 #[test]
 fn the_first_screen_lasts_until_something_is_done() {
-    for msg in [Msg::TogglePlay, Msg::Say("set a 1".into()), Msg::Panel(Panel::Files)] {
+    for msg in [
+        Message::Playback(PlaybackMessage::TogglePlay),
+        Message::Console(ConsoleMessage::Say("set a 1".into())),
+        Message::Page(PageMessage::Panel(Panel::Files)),
+    ] {
         let mut tab = Tab::new();
-        tab.send(Msg::Frame { elapsed: 50_000 });
+        tab.send(Message::Frame { elapsed: 50_000 });
         assert!(is_first_screen(&tab));
         tab.send(msg.clone());
-        tab.send(Msg::Undo);
+        tab.send(UndoMessage::Undo);
         assert!(!is_first_screen(&tab), "{msg:?}");
     }
 }
@@ -92,9 +102,9 @@ fn returning_to_a_lab_with_a_failure_keeps_the_tab() {
     tab.kill("7001");
     tab.play(1);
     open(&mut tab, Keys);
-    tab.send(Msg::OpenLab("three-hosts".into()));
+    tab.send(ProjectMessage::OpenLab("three-hosts".into()));
     assert!(tab.view().timeline.marks.is_empty());
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert!(!tab.view().timeline.marks.is_empty());
     assert_eq!(selected(&tab), Some(Keys));
 }

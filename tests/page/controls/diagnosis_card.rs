@@ -5,11 +5,12 @@ use slotlab::app::labs::pasted_cluster::PasteMsg;
 use slotlab::backend::{Backend, Gauges, session_access};
 use slotlab::i18n::Lang;
 use slotlab::protocol::FrameCadence;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab::protocol::msg::lesson::LessonMsg;
-use slotlab::protocol::msg::message::{Message, Request};
 use slotlab::protocol::msg::speed::PlaybackSpeed;
+use slotlab::protocol::msg::{
+    Message, PageMessage, PlaybackMessage, ProjectMessage, Request, ShareMessage, UndoMessage,
+};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::protocol::view::diagnosis::{
@@ -25,10 +26,10 @@ fn without_majority(seconds: u64) -> Tab {
     let mut tab = Tab::new();
     for name in ["7001", "7002"] {
         let argv = ["config", "set", "appendonly", "no", "save", ""].map(str::to_owned).to_vec();
-        tab.send(Msg::Act(Action::Command { node: tab.node(name), argv }));
+        tab.send(Message::Act(Action::Command { node: tab.node(name), argv }));
     }
     tab.skip(100);
-    tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
+    tab.send(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
     tab.skip(5000);
     tab.kill("7001");
     tab.kill("7002");
@@ -37,7 +38,7 @@ fn without_majority(seconds: u64) -> Tab {
 }
 
 fn send(tab: &mut Tab, message: DiagnosisMessage) {
-    tab.dispatch(Message::Diagnosis(message));
+    tab.send(Message::Diagnosis(message));
 }
 
 #[track_caller]
@@ -88,12 +89,12 @@ fn after_75_seconds_without_a_majority_each_remedy_does_what_the_card_says() {
         send(&mut tab, DiagnosisMessage::Apply(remedy.id));
         assert_eq!(keys_later(&mut tab), keys, "{title}");
         assert_has(&tab.view().undo.undo.expect("it can be undone"), undo);
-        tab.send(Msg::Undo);
+        tab.send(UndoMessage::Undo);
         assert_eq!(tab.view().data.totals.unavailable, 300, "one Undo takes back {title}");
     }
-    tab.send(Msg::Redo);
+    tab.send(UndoMessage::Redo);
     let mut other = Tab::new();
-    other.send(Msg::Open(tab.session.recording().expect("it runs").to_link()));
+    other.send(ShareMessage::Open(tab.session.recording().expect("it runs").to_link()));
     other.browser.settle(&mut other.session);
     assert_eq!((other.view().data.totals.served, other.view().diagnosis), (300, None));
 }
@@ -104,7 +105,7 @@ fn next_does_not_deny_a_recovery_that_is_under_way() {
     let id = row(&tried(&mut tab), "Start both masters").id;
     send(&mut tab, DiagnosisMessage::Apply(id));
     for _ in 0..100 {
-        tab.send(Msg::Next);
+        tab.send(PlaybackMessage::Next);
         if tab.world().service().served() == 16384 {
             return;
         }
@@ -130,8 +131,8 @@ fn an_ordinary_failover_opens_the_card_only_on_request() {
 #[test]
 fn every_tab_has_the_diagnosis_and_show_changes_nothing() {
     let mut tab = without_majority(10);
-    tab.send(Msg::Lang(Lang::Ko));
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    tab.send(PageMessage::Lang(Lang::Ko));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Keys)));
     assert!(
         tab.view().diagnosis.is_some_and(|it| it.card.is_some() && it.title == "왜 멈췄을까요?")
     );
@@ -169,7 +170,7 @@ fn results_follow_time_and_changes_and_keep_the_selection() {
 fn a_press_while_time_runs_takes_effect_once_this_moment_was_tried() {
     let mut tab = without_majority(10);
     let best = tried(&mut tab)[0].id;
-    tab.send(Msg::Tempo(PlaybackSpeed::Auto.step(true)));
+    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto.step(true)));
     tab.play(1);
     send(&mut tab, DiagnosisMessage::Apply(best));
     assert_has(&remedies(&tab).notice, "Trying");
@@ -206,7 +207,7 @@ fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
     let (mut backend, mut update) = Backend::new(without_majority(10).session, gauges);
     let mut frames = 0;
     while update.cadence == FrameCadence::Works && frames < 10_000 {
-        update = backend.handle(Request::Message(Msg::Frame { elapsed: 1000 }.into()));
+        update = backend.handle(Request::Message(Message::Frame { elapsed: 1000 }.into()));
         frames += 1;
     }
     assert!(1 < frames && update.cadence == FrameCadence::Rests);
@@ -225,7 +226,7 @@ fn remedies_wait_for_the_rest_of_the_program_and_start_without_a_press() {
     assert!(!backend.set_partial(false));
     for _ in 0..10 {
         if update.cadence != FrameCadence::Rests {
-            update = backend.handle(Request::Message(Msg::Frame { elapsed: 1000 }.into()));
+            update = backend.handle(Request::Message(Message::Frame { elapsed: 1000 }.into()));
         }
     }
     let sent = update.changes.diagnosis.open().flatten().and_then(|it| it.card?.remedies);
@@ -234,8 +235,8 @@ fn remedies_wait_for_the_rest_of_the_program_and_start_without_a_press() {
 
 fn pasted(listing: &str) -> Tab {
     let mut tab = Tab::new();
-    tab.send(Msg::Cluster(PasteMsg::Text(listing.into())));
-    tab.send(Msg::Cluster(PasteMsg::Open));
+    tab.send(ProjectMessage::Cluster(PasteMsg::Text(listing.into())));
+    tab.send(ProjectMessage::Cluster(PasteMsg::Open));
     tab
 }
 
@@ -298,10 +299,10 @@ fn a_broken_listing_opens_with_the_card_in_its_own_addresses() {
 #[test]
 fn an_exercise_has_the_cause_and_no_remedies() {
     let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
-    tab.send(Msg::Class(ClassMsg::Enter("exercise-planned-failover".into())));
+    tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
+    tab.send(Message::Class(ClassMsg::Enter("exercise-planned-failover".into())));
     for master in tab.world().service().owners().into_iter().take(2) {
-        tab.send(Msg::Act(Action::KillProcess(master)));
+        tab.send(Message::Act(Action::KillProcess(master)));
     }
     tab.skip(10_000);
     assert!(tab.session.class.at.is_some());
@@ -309,7 +310,7 @@ fn an_exercise_has_the_cause_and_no_remedies() {
     send(&mut tab, DiagnosisMessage::Open);
     assert_has(&card(&tab).findings[0].cause, "2 of 3 masters");
     assert_eq!(card(&tab).remedies, None);
-    tab.send(LessonMsg::OpenInPlayground.into());
+    tab.send(LessonMsg::OpenInPlayground);
     send(&mut tab, DiagnosisMessage::Open);
     assert!(tab.session.class.at.is_none() && card(&tab).remedies.is_none());
 }
@@ -321,20 +322,20 @@ fn a_withheld_solution_is_no_remedy_in_a_reloaded_copy() {
     let (browser, session) =
         crate::classroom::hand_ins::student(&homework.to_link(), "Ada", Lang::En);
     let mut tab = Tab { browser, session };
-    tab.send(Msg::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
-    tab.send(LessonMsg::OpenInPlayground.into());
+    tab.send(Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
+    tab.send(LessonMsg::OpenInPlayground);
     let mut tab = tab.reopened();
     send(&mut tab, DiagnosisMessage::Open);
     assert_eq!(card(&tab).remedies, None);
     assert_has(&card(&tab).notes.concat(), "withholds solutions");
-    tab.send(Msg::Class(ClassMsg::Assignment(AssignmentMsg::Leave)));
+    tab.send(Message::Class(ClassMsg::Assignment(AssignmentMsg::Leave)));
     assert!(card(&tab).remedies.is_some());
 }
 
 #[test]
 fn reassigning_a_dead_shard_is_no_migration() {
     let mut tab = Tab::new();
-    tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..30".into())));
+    tab.send(Message::Keys(KeysMessage::AddPattern("user:1..30".into())));
     tab.skip(5000);
     tab.kill("7004");
     tab.kill("7001");

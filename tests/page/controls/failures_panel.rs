@@ -3,10 +3,12 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::primitives::Slot;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::partition::{PartitionEffect, PartitionMsg};
 use slotlab::protocol::msg::speed::PlaybackSpeed;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, SelectionMessage,
+    UndoMessage,
+};
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::protocol::view::button::Button;
 use slotlab::protocol::view::failures_panel::FailuresPanelView;
@@ -17,7 +19,7 @@ use slotlab::protocol::view::pins::PinsMessage;
 /// The default lab, after one press on Failures.
 fn lab() -> Tab {
     let mut tab = Tab::new();
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Failures)));
     tab
 }
 
@@ -39,7 +41,7 @@ fn button(tab: &Tab, label: &str) -> Button {
 pub(crate) fn press(tab: &mut Tab, labels: &[&str]) {
     for label in labels {
         let button = button(tab, label);
-        tab.dispatch(button.message.expect(&button.reason));
+        tab.send(button.message.expect(&button.reason));
     }
 }
 
@@ -48,17 +50,17 @@ fn faults(tab: &Tab) -> Vec<String> {
 }
 
 fn menu(tab: &mut Tab, node: &str) -> Vec<MenuItem> {
-    tab.send(Msg::Menu(tab.node(node)));
+    tab.send(SelectionMessage::Menu(tab.node(node)));
     let items = tab.view().node_menu.expect("it is open").items;
-    tab.send(Msg::CloseMenu);
+    tab.send(SelectionMessage::CloseMenu);
     items
 }
 
 /// The buttons on all pages of a node's menu.
 pub(crate) fn buttons(tab: &mut Tab, node: &str) -> Vec<Button> {
-    tab.send(Msg::Menu(tab.node(node)));
+    tab.send(SelectionMessage::Menu(tab.node(node)));
     let buttons = view::menu_buttons(&tab.session);
-    tab.send(Msg::CloseMenu);
+    tab.send(SelectionMessage::CloseMenu);
     buttons
 }
 
@@ -66,7 +68,7 @@ pub(crate) fn buttons(tab: &mut Tab, node: &str) -> Vec<Button> {
 pub(crate) fn choose(tab: &mut Tab, node: &str, label: &str) -> Message {
     let button = buttons(tab, node).into_iter().find(|it| it.label == label).expect(label);
     let message = button.message.expect(&button.reason);
-    tab.dispatch(message.clone());
+    tab.send(message.clone());
     message
 }
 
@@ -98,17 +100,17 @@ fn restore_all_ends_all_faults_in_one_undo_step() {
     press(&mut tab, &["Restore all"]);
     tab.skip(20_000);
     assert!(is_served(&tab) && faults(&tab).is_empty());
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(faults(&tab), ["7001 is down", "7002 is down"]);
 }
 
 #[test]
 fn a_write_is_lost_in_a_partition_in_five_presses() {
     let mut tab = lab();
-    tab.send(Msg::Tempo(PlaybackSpeed::Auto));
+    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto));
     press(&mut tab, &["Cut network…", "7001"]);
     assert!(tab.session.is_paused(), "the node timeout waits for the write");
-    tab.dispatch(Message::Pins(PinsMessage::Write));
+    tab.send(Message::Pins(PinsMessage::Write));
     assert!(!tab.session.is_paused());
     tab.skip(20_000);
     press(&mut tab, &["Restore all"]);
@@ -146,8 +148,8 @@ fn every_lasting_fault_ends_with_one_press() {
 fn an_older_partition_is_healed_alone() {
     let mut tab = lab();
     tab.mark(&["7004", "7005"]);
-    tab.send(Msg::Partition(PartitionMsg::Cut));
-    tab.send(Msg::Isolate(tab.node("7006")));
+    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(OperationMessage::Isolate(tab.node("7006")));
     assert_has(&faults(&tab)[1], "Blocked: 7004, 7005");
     press(&mut tab, &["Heal"]);
     assert_eq!(faults(&tab), ["7006 is cut off"]);
@@ -158,7 +160,7 @@ fn a_double_press_does_not_end_the_fault() {
     for kind in ["Freeze", "Cut off", "Cut replication"] {
         let mut tab = lab();
         let message = choose(&mut tab, "7004", kind);
-        tab.dispatch(message);
+        tab.send(message);
         assert_eq!(faults(&tab).len(), 1);
     }
 }
@@ -192,7 +194,7 @@ fn the_menu_has_at_most_six_verbs() {
             "Details"
         ]
     );
-    tab.send(Msg::Isolate(tab.node("7002")));
+    tab.send(OperationMessage::Isolate(tab.node("7002")));
     tab.kill("7002");
     assert_eq!(labels(&mut tab, "7002"), ["Remove", "Start", "Reconnect", "More…", "Details"]);
 }
@@ -221,7 +223,7 @@ fn each_promotion_needs_what_its_description_says() {
                 panic!("no Promote")
             };
             let MenuItem::Action(button) = kinds.remove(kind) else { panic!("no button") };
-            button.message.into_iter().for_each(|message| tab.dispatch(message));
+            button.message.into_iter().for_each(|message| tab.send(message));
             tab.skip(2_000);
             is_master(&tab, "7004")
         });
@@ -241,14 +243,14 @@ fn starting_one_killed_node_leaves_the_other_down() {
 /// The buttons that act on the cluster, in the three panels and in every node's menu.
 fn controls(tab: &mut Tab) -> Vec<Button> {
     let mut all = Vec::new();
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Keys)));
     let keys = tab.view().keys_panel.expect("it is open");
     all.extend(keys.add.samples.into_iter().chain([keys.add.button]));
     all.extend(keys.traffic.modes);
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
     let nodes = tab.view().nodes_panel.expect("it is open");
     all.extend([nodes.add_master, nodes.add_replica, nodes.rebalance]);
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Failures)));
     all.extend(panel(tab).faults.into_iter().map(|it| it.restore));
     all.extend(tab.view().stage.discs.iter().flat_map(|it| buttons(tab, &it.name)));
     let only_opens = |it: &str| it.ends_with('…') || ["Details", "Open a terminal"].contains(&it);
@@ -261,13 +263,13 @@ fn every_control_previews_commands_or_a_comment() {
     let programs = "# SLOTLAB redis-cli docker kill pkill nsenter poweroff date chronyc printf for";
     for (name, node) in [("tutorial-6", "7001"), ("three-hosts", "host-1a")] {
         let mut tab = Tab::new();
-        tab.send(Msg::OpenLab(name.into()));
+        tab.send(ProjectMessage::OpenLab(name.into()));
         tab.skip(5_000);
-        tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..9".into())));
+        tab.send(Message::Keys(KeysMessage::AddPattern("user:1..9".into())));
         tab.skip(2_000);
         let mut all = controls(&mut tab);
         for fault in ["partition", "one-way", "reject", "reset", "slow 5ms", "lossy 10"] {
-            tab.send(Msg::Say(format!("SLOTLAB {fault} {node} | rest")));
+            tab.send(ConsoleMessage::Say(format!("SLOTLAB {fault} {node} | rest")));
         }
         tab.kill(node);
         all.extend(controls(&mut tab));
@@ -285,7 +287,7 @@ fn every_control_previews_commands_or_a_comment() {
 fn a_partition_previews_the_addresses_of_its_other_side() {
     let commands = |tab: &Tab| tab.view().partition_commands.concat();
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab("three-hosts".into()));
+    tab.send(ProjectMessage::OpenLab("three-hosts".into()));
     tab.skip(5_000);
     tab.mark(&["host-1a", "host-1b"]);
     let cut = commands(&tab);
@@ -294,10 +296,10 @@ fn a_partition_previews_the_addresses_of_its_other_side() {
         "host-1b-1) -n iptables -I INPUT -s 10.10.2.11,10.10.2.12,10.10.3.11,10.10.3.12,",
     );
     assert_eq!(cut.lines().count(), 4);
-    tab.send(Msg::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMsg::Cut));
     assert_eq!(commands(&tab), cut.replace(" -I ", " -D "));
     tab.mark(&["host-2a"]);
-    tab.send(Msg::Partition(PartitionMsg::Harm(PartitionEffect::Slow)));
+    tab.send(Message::Partition(PartitionMsg::Harm(PartitionEffect::Slow)));
     assert_eq!(commands(&tab).matches("netem delay 300000us").count(), 6);
     let mut tab = lab();
     tab.mark(&["7001"]);

@@ -8,8 +8,8 @@ use slotlab::i18n::Lang;
 use slotlab::model::files::{Upload, UploadError};
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Slot;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::hashing::HashMsg;
+use slotlab::protocol::msg::{Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab::protocol::page::{Dialog, Topic};
 use slotlab::protocol::view::hashing::{HashView, KeyListView};
 use slotlab::sim::Action;
@@ -24,11 +24,11 @@ impl Tab {
         let session = browser.load();
         Tab(browser, session)
     }
-    fn send(&mut self, msg: Msg) {
+    fn send(&mut self, msg: impl Into<Message>) {
         self.0.send(&mut self.1, msg);
     }
     fn hash(&mut self, msg: HashMsg) -> HashView {
-        self.send(Msg::Hash(msg));
+        self.send(Message::Hash(msg));
         view::of(&self.1).hashing.expect("the topic is open")
     }
     fn show(&mut self, key: &str) -> HashView {
@@ -86,7 +86,7 @@ fn odd_braces_the_empty_key_and_hangul_are_explained() {
         assert_eq!((steps.parts[1].as_str(), steps.slot), (hashed, slot), "{key}");
         assert!(steps.tag_note.contains(note), "{key}: {}", steps.tag_note);
     }
-    tab.send(Msg::Lang(Lang::Ko));
+    tab.send(PageMessage::Lang(Lang::Ko));
     let steps = tab.show("키{사용자}");
     assert_eq!((steps.parts[1].as_str(), steps.bytes.len()), ("사용자", 9));
     assert_eq!([0, 1].map(|index| steps.bytes[index].character), [Some('사'), None]);
@@ -111,12 +111,12 @@ fn keys_may_be_used_together_only_in_one_slot() {
 fn the_master_follows_a_failover_and_the_slot_stays() {
     let mut tab = Tab::new();
     tab.show("bar");
-    tab.send(Msg::Act(Action::KillProcess(ContainerIx(0))));
+    tab.send(Message::Act(Action::KillProcess(ContainerIx(0))));
     assert!(tab.show("bar").master_note.contains("not serving"));
     let later = tab.1.run.as_ref().expect("it runs").world().now().plus_micros(30_000_000);
-    tab.send(Msg::Seek(later));
+    tab.send(PlaybackMessage::Seek(later));
     assert_eq!(tab.show("bar").spoken, "slot 5061: 7004 serves slots 0–5460");
-    tab.send(Msg::OpenLab("by-hand".into()));
+    tab.send(ProjectMessage::OpenLab("by-hand".into()));
     assert_eq!(tab.show("bar").master_note, "No master serves this slot.");
     let list = tab.list(HashMsg::Sample);
     assert_eq!(
@@ -212,7 +212,7 @@ fn a_dropped_list_survives_the_tab_and_stays_out_of_links() {
     let file = |path: &str, text| Upload { path: path.into(), text, modified: None };
     let files =
         vec![file("keys.txt", Ok("foo\nbar".into())), file("a.png", Err(UploadError::NotText))];
-    tab.send(Msg::Uploads(files));
+    tab.send(ProjectMessage::Uploads(files));
     assert!(view::of(&tab.1).notice.is_some_and(|notice| notice.contains("a.png")));
     assert_eq!(link(&tab), before);
     let list = Tab::of(tab.0.window()).list(HashMsg::OpenList(true));
@@ -222,9 +222,9 @@ fn a_dropped_list_survives_the_tab_and_stays_out_of_links() {
 #[test]
 fn a_lesson_opens_in_its_own_topic() {
     let mut tab = Tab::new();
-    tab.send(Msg::Topic(Topic::Hash));
-    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
-    tab.send(Msg::Class(ClassMsg::Enter("crossslot".into())));
+    tab.send(Message::Topic(Topic::Hash));
+    tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
+    tab.send(Message::Class(ClassMsg::Enter("crossslot".into())));
     let view = view::of(&tab.1);
     assert!(view.class.is_some() && view.hashing.is_none());
 }

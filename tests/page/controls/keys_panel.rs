@@ -7,20 +7,18 @@ use crate::tab::{Tab, assert_has};
 use slotlab::app::Session;
 use slotlab::compose::Files;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::lab::FileChange;
-use slotlab::protocol::msg::message::Message;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{Message, Navigation, ProjectMessage, UndoMessage};
 use slotlab::protocol::page::{NarrationPace, Page};
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::protocol::view::keys_panel::{KeysMessage, KeysPanelView, TrafficMode};
 
 fn send(tab: &mut Tab, message: KeysMessage) {
-    tab.dispatch(Message::Keys(message));
+    tab.send(Message::Keys(message));
 }
 
 fn panel(tab: &mut Tab) -> KeysPanelView {
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Keys)));
     tab.view().keys_panel.expect("the tab is open")
 }
 
@@ -29,7 +27,7 @@ fn enter(tab: &mut Tab, text: &str, label: &str) {
     send(tab, KeysMessage::Type(text.into()));
     let button = panel(tab).add.button;
     assert_eq!(button.label, label, "{text}");
-    tab.dispatch(button.message.expect("it is enabled"));
+    tab.send(button.message.expect("it is enabled"));
     tab.skip(1_000);
 }
 
@@ -37,7 +35,7 @@ fn enter(tab: &mut Tab, text: &str, label: &str) {
 fn delete(tab: &mut Tab) -> String {
     let selected = pins::strip(tab).keys.into_iter().filter(|it| it.is_selected);
     let button = selected.flat_map(|it| it.menu).find(|it| it.label == "Delete").expect("Delete");
-    tab.dispatch(button.message.expect("it is enabled"));
+    tab.send(button.message.expect("it is enabled"));
     tab.send(crate::view::finish_hops());
     button.commands.concat()
 }
@@ -99,7 +97,7 @@ fn the_preview_says_where_the_keys_then_go_and_undo_removes_them() {
     tab.skip(2_000);
     assert_eq!(dbsizes(&tab), [95, 101, 104]);
     assert_eq!(card(&tab).title, "Added 300 keys");
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(dbsizes(&tab), [0; 3]);
 }
 
@@ -133,7 +131,7 @@ fn the_field_suggests_samples_and_traffic_keeps_writing() {
     }
     for label in ["Traffic: writes", "Traffic off"] {
         let toggle = panel(&mut tab).traffic.keep_writing.and_then(|it| it.message);
-        tab.dispatch(toggle.expect("it is offered"));
+        tab.send(toggle.expect("it is offered"));
         assert_eq!(panel(&mut tab).traffic.label, label);
     }
 }
@@ -216,7 +214,7 @@ pub(crate) fn embed(options: &[(&str, &str)]) -> Tab {
         ..Default::default()
     };
     let mut tab = Tab { browser: Browser::new(), session: Session::start(&kept, Page::default()) };
-    tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+    tab.navigate(Navigation::Start(pairs, NarrationPace::Quick));
     tab
 }
 
@@ -267,7 +265,7 @@ fn the_controls_log_in_only_where_the_servers_ask_for_it() {
         let files =
             [("compose.yaml", compose), ("r.conf", format!("cluster-enabled yes\n{conf}\n"))];
         let files = files.iter().fold(Files::new(), |all, (name, text)| all.with(name, text));
-        tab.send(Msg::Files(FileChange::Take(files)));
+        tab.send(ProjectMessage::Files(FileChange::Take(files)));
         tab.skip(5_000);
         tab.say(&format!(
             "docker compose exec n1 redis-cli {login} --cluster create n1:6379 n2:6379 n3:6379 --cluster-yes"

@@ -5,7 +5,7 @@ use crate::view;
 use slotlab::compose::Files;
 use slotlab::export;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, SelectionMessage};
 use slotlab::script::fingerprint;
 
 #[test]
@@ -16,12 +16,12 @@ fn each_menu_item_does_what_its_command_does_and_survives_a_reload() {
         ("Restart all nodes at new addresses", "You restarted 6 nodes at new addresses"),
     ] {
         let (mut clicked, mut typed) = (Tab::new(), Tab::new());
-        clicked.send(Msg::Pick(clicked.node("7001")));
+        clicked.send(SelectionMessage::Pick(clicked.node("7001")));
         let items = view::menu_buttons(&clicked.session);
         let item = items.into_iter().find(|it| it.label == label).expect(label);
-        clicked.dispatch(item.message.expect("it is enabled"));
+        clicked.send(item.message.expect("it is enabled"));
         assert_ne!(clicked.world().spec(), typed.world().spec());
-        typed.send(Msg::Say(item.commands.concat()));
+        typed.send(ConsoleMessage::Say(item.commands.concat()));
         assert_eq!(clicked.world().spec(), typed.world().spec());
         for tab in [&clicked, &typed] {
             let shown = format!("{:?}", tab.view());

@@ -6,12 +6,13 @@ use slotlab::app::controls::view::inspector::TabView;
 use slotlab::app::controls::view::node_actions;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::app::lessons::first_steps::StepsProgress;
-use slotlab::backend::session_access::dispatch;
 use slotlab::compose::labs;
 use slotlab::model::spec::ContainerIx;
 use slotlab::protocol::article::{Article, Control};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::keys::KeysMsg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage, UndoMessage,
+};
 use slotlab::protocol::page::{InspectorTab, Page};
 use slotlab::protocol::view::button::Button;
 use slotlab::sim::{Action, ContainerState, What, WriteOutcome};
@@ -20,7 +21,7 @@ use slotlab::primitives::Slot;
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
 }
 
@@ -40,15 +41,15 @@ fn server(session: &Session, nth: usize) -> ContainerIx {
 fn with_added_node() -> Session {
     let mut session = lab("tutorial-6");
     session.article = Some(Article { without: vec![Control::Tools], ..Article::default() });
-    session.update(Msg::AddServer);
+    session.update(OperationMessage::AddServer);
     session
 }
 
 /// A button in the menu of the added node.
 fn named(session: &mut Session, label: &str) -> Option<Button> {
-    session.update(Msg::Menu(server(session, 6)));
+    session.update(SelectionMessage::Menu(server(session, 6)));
     let button = view::menu_buttons(session).into_iter().find(|it| it.label == label);
-    session.update(Msg::CloseMenu);
+    session.update(SelectionMessage::CloseMenu);
     button
 }
 
@@ -61,7 +62,7 @@ fn a_click_selects_exactly_what_was_clicked_also_the_second_time() {
     let mut session = lab("tutorial-6");
     let first = server(&session, 0);
     for _ in 0..2 {
-        session.update(Msg::Pick(first));
+        session.update(SelectionMessage::Pick(first));
         assert_eq!(session.selected, Some(first));
         assert_eq!(view::of(&session).node_menu.expect("its menu opens").title, "7001");
     }
@@ -71,9 +72,9 @@ fn a_click_selects_exactly_what_was_clicked_also_the_second_time() {
 fn a_key_acts_on_the_node_with_the_focus_and_on_no_other() {
     let mut session = lab("tutorial-6");
     let [first, second] = [0, 1].map(|nth| server(&session, nth));
-    session.update(Msg::Select(first));
+    session.update(SelectionMessage::Select(first));
     let msg = node_actions::for_key(&session, "7002", "k").expect("K kills");
-    dispatch(&mut session, msg);
+    session.update(msg);
     assert_eq!(state(&session, first), ContainerState::Running);
     assert_eq!(state(&session, second), ContainerState::Exited(137));
     assert_eq!(node_actions::for_key(&session, "7002", "k"), None, "what is dead cannot be killed");
@@ -83,7 +84,7 @@ fn a_key_acts_on_the_node_with_the_focus_and_on_no_other() {
 /// A button of a node's menu.
 fn menu_item(lab_name: &str, nth: usize, label: &str) -> Button {
     let mut session = lab(lab_name);
-    session.update(Msg::Menu(server(&session, nth)));
+    session.update(SelectionMessage::Menu(server(&session, nth)));
     view::menu_buttons(&session).into_iter().find(|it| it.label == label).expect(label)
 }
 
@@ -115,23 +116,23 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     assert!(view::of(&session).stage.discs.iter().any(|disc| disc.name == "7007"));
     let master = named(&mut session, "Add to the cluster as a master").expect("a button");
     assert_eq!(master.commands, ["redis-cli --cluster add-node 127.0.0.1:7007 127.0.0.1:7001"]);
-    dispatch(&mut session, master.message.expect("it works"));
+    session.update(master.message.expect("it works"));
 
     // Even when pressed as soon as it is enabled, the button gives the node its full share of the slots.
     let slots = (0..1000).find_map(|_| {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
         named(&mut session, "Rebalance slots").filter(|it| it.message.is_some())
     });
     let slots = slots.expect("it is enabled");
     assert!(slots.commands[0].ends_with("--cluster-use-empty-masters"), "{slots:?}");
-    dispatch(&mut session, slots.message.expect("it works"));
+    session.update(slots.message.expect("it works"));
     pass(&mut session, 60);
     let run = session.run.as_ref().expect("it runs");
     let node = run.world().node(added).expect("it runs");
     assert_eq!(node.cluster().me().slots().len(), 4096);
     assert_eq!(named(&mut session, "Rebalance slots"), None);
     for _ in 0..3 {
-        session.update(Msg::Undo);
+        session.update(UndoMessage::Undo);
     }
     assert_eq!(count(&session), 6, "a past without it has it not");
 }
@@ -142,7 +143,7 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
     pass(&mut session, 2);
     let press = |session: &mut Session, label: &str| {
         let message = named(session, label).and_then(|it| it.message).expect(label);
-        dispatch(session, message);
+        session.update(message);
     };
     press(&mut session, "Add to the cluster as a master");
     pass(&mut session, 10);
@@ -153,7 +154,7 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
         format!("redis-cli -p 7001 cluster setslot 100 migrating {}", id(6)),
     ];
     for line in half {
-        session.update(Msg::Say(line));
+        session.update(ConsoleMessage::Say(line));
         pass(&mut session, 1);
     }
     press(&mut session, "Fix the open slot");
@@ -171,11 +172,11 @@ fn a_replica_that_is_killed_right_after_boot_is_still_a_replica() {
         world.node(server(session, 3)).is_some_and(|node| node.cluster().is_replica())
     };
     while !is_replica(&session) {
-        session.update(Msg::Frame { elapsed: 10_000 });
+        session.update(Message::Frame { elapsed: 10_000 });
     }
     let ix = server(&session, 3);
-    session.update(Msg::Act(Action::KillProcess(ix)));
-    session.update(Msg::Menu(ix));
+    session.update(Message::Act(Action::KillProcess(ix)));
+    session.update(SelectionMessage::Menu(ix));
     let menu = view::of(&session).node_menu.expect("it is open");
     assert_eq!(menu.summary, "replica of 7001 · down");
 }
@@ -183,8 +184,8 @@ fn a_replica_that_is_killed_right_after_boot_is_still_a_replica() {
 #[test]
 fn the_log_of_a_node_is_read_from_top_to_bottom() {
     let mut session = lab("tutorial-6");
-    session.update(Msg::Select(server(&session, 1)));
-    session.update(Msg::Inspector(InspectorTab::Log));
+    session.update(SelectionMessage::Select(server(&session, 1)));
+    session.update(PageMessage::Inspector(InspectorTab::Log));
     let Some(TabView::Log { lines, .. }) = view::of(&session).inspector.map(|panel| panel.body)
     else {
         panic!("the log is open")
@@ -203,11 +204,11 @@ fn keys(view: View) -> slotlab::protocol::view::keys::KeysListing {
 #[test]
 fn an_open_key_shows_its_value_and_where_it_can_move() {
     let mut session = lab("tutorial-6");
-    session.update(Msg::Select(server(&session, 0)));
-    session.update(Msg::Inspector(InspectorTab::Keys));
-    session.update(Msg::Say("set score 42".into()));
+    session.update(SelectionMessage::Select(server(&session, 0)));
+    session.update(PageMessage::Inspector(InspectorTab::Keys));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     pass(&mut session, 1);
-    session.update(Msg::Keys(KeysMsg::Open(Some("score".into()))));
+    session.update(OperationMessage::Keys(KeysMsg::Open(Some("score".into()))));
     let open = keys(view::of(&session)).open.expect("it is there");
     assert_eq!(open.lines, [(String::new(), "42".to_owned())]);
     assert!(open.facts.starts_with("string"), "{}", open.facts);
@@ -220,11 +221,11 @@ fn an_open_key_shows_its_value_and_where_it_can_move() {
 #[test]
 fn a_keys_slot_moves_step_by_step_and_asks_on_the_way() {
     let mut session = lab("tutorial-6");
-    session.update(Msg::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     pass(&mut session, 1);
     let [from, to] = [0, 1].map(|nth| server(&session, nth));
     let slot = Slot::of(b"score").number();
-    session.update(Msg::MoveSlots { first: slot, last: slot, to });
+    session.update(OperationMessage::MoveSlots { first: slot, last: slot, to });
     let has = |session: &Session, ix: ContainerIx| {
         let world = session.run.as_ref().expect("it runs").world();
         let node = world.node(ix).expect("it runs");
@@ -233,7 +234,7 @@ fn a_keys_slot_moves_step_by_step_and_asks_on_the_way() {
     };
     let mut seen = vec![has(&session, from)];
     for _ in 0..200 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
         if seen.last() != Some(&has(&session, from)) {
             seen.push(has(&session, from));
         }
@@ -252,7 +253,7 @@ fn a_keys_slot_moves_step_by_step_and_asks_on_the_way() {
 #[test]
 fn an_application_writes_until_it_is_stopped() {
     let mut session = lab("three-hosts");
-    session.update(Msg::Application(true));
+    session.update(OperationMessage::Application(true));
     assert!(session.is_writing());
     pass(&mut session, 4);
     let fine = |session: &Session| {
@@ -262,7 +263,7 @@ fn an_application_writes_until_it_is_stopped() {
     };
     let written = fine(&session);
     assert!(12 <= written, "{written} in four seconds");
-    session.update(Msg::Application(false));
+    session.update(OperationMessage::Application(false));
     pass(&mut session, 2);
     assert!(!session.is_writing());
     assert!(fine(&session) <= written + 1);
@@ -274,7 +275,7 @@ fn a_lost_disk_comes_back_empty_under_a_new_id() {
     let ix = server(&session, 1);
     let id = |session: &Session| session.run.as_ref().expect("it runs").world().node_id(ix);
     let before = id(&session);
-    session.update(Msg::LoseDisk(ix));
+    session.update(OperationMessage::LoseDisk(ix));
     pass(&mut session, 2);
     assert_eq!(state(&session, ix), ContainerState::Running);
     assert_ne!(id(&session), before);

@@ -6,7 +6,9 @@ use crate::lessons::controls::{UNSOLVED, enter};
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::app::simulation::run::Run;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    Message, OperationMessage, PlaybackMessage, ProjectMessage, ShareMessage, UndoMessage,
+};
 use slotlab::protocol::page::{StageKind, Topic};
 use slotlab::sim::Action;
 
@@ -61,7 +63,7 @@ fn a_failed_master_is_replaced_with_the_controls_alone() {
         let mut tab = lab(names());
         tab.skip(10_000);
         choose(&mut tab, "7001", fault);
-        tab.send(Msg::Drain(tab.node("7001")));
+        tab.send(OperationMessage::Drain(tab.node("7001")));
         tab.skip(20_000);
         choose(&mut tab, "7001", "Remove");
         tab.play(2);
@@ -97,14 +99,17 @@ fn rewind_undo_reload_and_a_link_agree_on_a_removal() {
     let mut tab = lab(names());
     choose(&mut tab, "7005", "Remove");
     tab.skip(500);
-    for (msg, is_back) in
-        [(Msg::Nudge(-1_500_000), true), (Msg::Now, false), (Msg::Undo, true), (Msg::Redo, false)]
-    {
+    for (msg, is_back) in [
+        (Message::Playback(PlaybackMessage::Nudge(-1_500_000)), true),
+        (Message::Playback(PlaybackMessage::Now), false),
+        (Message::Undo(UndoMessage::Undo), true),
+        (Message::Undo(UndoMessage::Redo), false),
+    ] {
         tab.send(msg);
         assert_eq!(is_drawn(&tab, "7005"), is_back);
     }
     let mut other = Tab::new();
-    other.send(Msg::Open(tab.session.recording().expect("a run").to_short_link()));
+    other.send(ShareMessage::Open(tab.session.recording().expect("a run").to_short_link()));
     other.browser.settle(&mut other.session);
     assert_gone(&mut other, "7005");
     assert_gone(&mut reloaded(tab), "7005");
@@ -115,7 +120,7 @@ fn only_the_removed_server_is_hidden_when_all_are_down() {
     let mut tab = lab(names());
     let removed = tab.node("7005");
     choose(&mut tab, "7005", "Remove");
-    tab.send(Msg::Act(Action::Start(removed)));
+    tab.send(Message::Act(Action::Start(removed)));
     tab.skip(2_000);
     choose(&mut tab, "7005", "Remove");
     choose(&mut tab, "7001", "Power off the host");
@@ -125,14 +130,14 @@ fn only_the_removed_server_is_hidden_when_all_are_down() {
 #[test]
 fn a_lost_host_leaves_the_picture_and_what_if_with_its_last_server() {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab("three-hosts".into()));
+    tab.send(ProjectMessage::OpenLab("three-hosts".into()));
     tab.skip(15_000);
     choose(&mut tab, "host-1a", "Power off the host");
     tab.skip(30_000);
     ["host-1a", "host-1b"].into_iter().for_each(|name| _ = choose(&mut tab, name, "Remove"));
     settle(&mut tab);
     assert_gone(&mut tab, "host-1");
-    tab.send(Msg::Topic(Topic::WhatIf));
+    tab.send(Message::Topic(Topic::WhatIf));
     let report = crate::tools::what_if::cases(&mut tab);
     assert!(!report.groups.is_empty() && !format!("{:?}", report.groups).contains("host-1"));
 }

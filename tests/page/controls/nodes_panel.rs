@@ -5,9 +5,10 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::primitives::Slot;
 use slotlab::primitives::slot::checksum;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::speed::PlaybackSpeed;
+use slotlab::protocol::msg::{
+    Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage,
+};
 use slotlab::protocol::page::NarrationPace;
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::protocol::view::button::Button;
@@ -23,33 +24,33 @@ pub(crate) fn lab(keys: impl Iterator<Item = String>) -> Tab {
     let mut tab = Tab::new();
     let stdin = Some(keys.map(|key| format!("set {key} 1\n")).collect());
     let argv = ["-c", "-p", "7001"].map(str::to_owned).into();
-    tab.send(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin }));
+    tab.send(Message::Act(Action::RunJob { at: Place::Host, argv, stdin }));
     tab.skip(2_000);
-    tab.send(Msg::Tempo(PlaybackSpeed::Auto));
-    tab.send(Msg::Pace(NarrationPace::Step));
+    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto));
+    tab.send(PlaybackMessage::Pace(NarrationPace::Step));
     tab
 }
 
 pub(crate) fn panel(tab: &mut Tab) -> NodesPanelView {
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
     tab.view().nodes_panel.expect("its tab is open")
 }
 
 fn send(tab: &mut Tab, message: NodesMessage) {
-    tab.dispatch(Message::Nodes(message));
+    tab.send(Message::Nodes(message));
 }
 
 #[track_caller]
 pub(crate) fn press(tab: &mut Tab, button: impl Fn(NodesPanelView) -> Button) {
     let button = button(panel(tab));
-    tab.dispatch(button.message.expect(&button.reason));
+    tab.send(button.message.expect(&button.reason));
 }
 
 /// Runs frames until `holds` is true, and returns the milliseconds that they took.
 #[track_caller]
 pub(crate) fn until(tab: &mut Tab, holds: impl Fn(&mut Tab) -> bool) -> u64 {
     for frame in 0..1_000 {
-        tab.send(Msg::Frame { elapsed: 30_000 });
+        tab.send(Message::Frame { elapsed: 30_000 });
         if holds(tab) {
             return frame * 30;
         }
@@ -73,7 +74,7 @@ fn with_fourth_master() -> Tab {
 
 pub(crate) fn reloaded(tab: Tab) -> Tab {
     let mut tab = tab.reopened();
-    tab.send(Msg::Pace(NarrationPace::Quick));
+    tab.send(PlaybackMessage::Pace(NarrationPace::Quick));
     tab
 }
 
@@ -111,7 +112,7 @@ fn a_master_joins_in_one_press_and_one_undo_takes_it_back() {
     press(&mut tab, |it| it.add_master);
     assert!(settle(&mut tab) < 3_000);
     assert!(tab.world().nodes().all(|(_, node)| node.cluster().known() == 7));
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!((tab.world().nodes().count(), node(&tab, "7001").cluster().known()), (6, 6));
     assert_whole(&tab, 300);
 }
@@ -150,18 +151,18 @@ fn stopping_at_any_moment_leaves_no_open_slot() {
         let before = slots(&tab, "7007");
         press(&mut tab, |it| it.rebalance);
         until(&mut tab, |tab| before < slots(tab, "7007"));
-        tab.send(Msg::Nudge(round * 170));
+        tab.send(PlaybackMessage::Nudge(round * 170));
         crate::session::card::press(&mut tab, "Stop moving");
         assert_whole(&tab, 300);
         settle(&mut tab);
     }
     for frames in [0, 5, 60, 100] {
-        tab.send(Msg::MoveSlots {
+        tab.send(OperationMessage::MoveSlots {
             first: 3000 + frames * 20,
             last: 3099 + frames * 20,
             to: tab.node("7002"),
         });
-        (0..frames).for_each(|_| tab.send(Msg::Frame { elapsed: 30_000 }));
+        (0..frames).for_each(|_| tab.send(Message::Frame { elapsed: 30_000 }));
         send(&mut tab, NodesMessage::Stop);
         settle(&mut tab);
         assert_whole(&tab, 300);
@@ -174,14 +175,14 @@ fn keys_with_any_name_move_one_by_one_across_undo_and_reload() {
     let mut tab = lab(keys.into_iter().map(str::to_owned));
     let slot = Slot::of(b"a").number();
     send(&mut tab, NodesMessage::SetKeyByKey(true));
-    tab.send(Msg::MoveSlots { first: slot, last: slot, to: tab.node("7001") });
+    tab.send(OperationMessage::MoveSlots { first: slot, last: slot, to: tab.node("7001") });
     let choice =
         |nth| move |it: NodesPanelView| it.choice.expect("a slot is open").buttons.remove(nth);
     for moved in 1..=3 {
         press(&mut tab, choice(0));
         assert_eq!(node(&tab, "7001").keyspace().len(), moved);
     }
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     let mut tab = reloaded(tab);
     assert_has(&panel(&mut tab).choice.expect("it is still open").text, "2 of 3");
     assert_has(&panel(&mut tab).choice.expect("it is open").text, "replies ASK");
@@ -212,7 +213,7 @@ fn the_form_names_what_is_wrong_and_moves_nothing_until_it_is_right() {
         assert_has(&panel(&mut tab).form.expect("it stays").summary.expect_err(error), error);
     }
     submit(&mut tab, "10", "109");
-    tab.send(Msg::MoveSlots { first: 200, last: 299, to: tab.node("7002") });
+    tab.send(OperationMessage::MoveSlots { first: 200, last: 299, to: tab.node("7002") });
     assert_has(&panel(&mut tab).form.expect("the second move waits").submit.reason, "wait");
     settle(&mut tab);
     assert_eq!((slots(&tab, "7002"), slots(&tab, "7003")), (5462, 5561));
@@ -225,7 +226,7 @@ fn a_held_replica_goes_to_the_master_that_is_pressed() {
     let replica = tab.node("7004");
     for (pressed, master) in [("7005", "7001"), ("7002", "7002")] {
         send(&mut tab, NodesMessage::HoldReplica { replica, is_dragged: false });
-        tab.send(Msg::Pick(tab.node(pressed)));
+        tab.send(SelectionMessage::Pick(tab.node(pressed)));
         settle(&mut tab);
         assert!(follows(&tab, "7004", master) && tab.view().node_drag.held.is_none());
     }
@@ -237,7 +238,7 @@ fn a_replica_and_masters_with_replicas_are_removed() {
     send(&mut tab, NodesMessage::Add(Role::Replica(None)));
     settle(&mut tab);
     for (name, left) in [("7007", 7), ("7008", 6), ("7003", 5)] {
-        tab.send(Msg::Drain(tab.node(name)));
+        tab.send(OperationMessage::Drain(tab.node(name)));
         settle(&mut tab);
         assert_eq!(
             tab.world().nodes().filter(|(_, it)| it.cluster().known() == left).count(),
@@ -251,7 +252,7 @@ fn a_replica_and_masters_with_replicas_are_removed() {
 #[test]
 fn a_drain_that_is_reloaded_midway_offers_the_removal() {
     let mut tab = lab(names());
-    tab.send(Msg::Drain(tab.node("7003")));
+    tab.send(OperationMessage::Drain(tab.node("7003")));
     until(&mut tab, |tab| slots(tab, "7003") < 5000);
     let mut tab = reloaded(tab);
     assert_has(&card(&tab).text.to_text(), "of 5,461 slots");
@@ -261,7 +262,7 @@ fn a_drain_that_is_reloaded_midway_offers_the_removal() {
     assert_eq!(node(&tab, "7001").cluster().known(), 5);
     assert_eq!(card(&tab).title, "You removed 7003");
     assert!(tab.view().console.entry.answer.is_empty());
-    tab.send(Msg::Isolate(tab.node("7001")));
+    tab.send(OperationMessage::Isolate(tab.node("7001")));
     assert_eq!(card(&tab).title, "Network partition");
 }
 
@@ -280,7 +281,7 @@ fn a_typed_drain_only_offers_the_removal() {
 fn an_embed_drains_and_removes_a_master() {
     let mut tab = crate::controls::keys_panel::embed(&[("keys", "user:1..300")]);
     tab.skip(2_000);
-    tab.send(Msg::Drain(tab.node("7003")));
+    tab.send(OperationMessage::Drain(tab.node("7003")));
     until(&mut tab, |tab| tab.world().nodes().count() == 5);
     assert_whole(&tab, 300);
 }
@@ -294,9 +295,9 @@ fn a_reload_brings_no_advice_to_rebalance() {
 #[test]
 fn a_fault_blocks_changes_with_its_reason_until_the_cluster_has_recovered() {
     let mut tab = lab(names());
-    tab.send(Msg::Act(Action::Pause(tab.node("7005"))));
+    tab.send(Message::Act(Action::Pause(tab.node("7005"))));
     assert_has(&panel(&mut tab).rebalance.reason, "7005 cannot be reached");
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     tab.kill("7001");
     assert_has(&panel(&mut tab).add_replica.reason, "every slot is served");
     assert_eq!(panel(&mut tab).masters.rows[0].keys, "down");
@@ -312,7 +313,7 @@ fn a_cluster_with_a_password_moves_slots_and_rebalances() {
     for port in 7001..=7006 {
         tab.say(&format!("redis-cli -p {port} config set masterauth 'a b' requirepass 'a b'"));
     }
-    tab.send(Msg::MoveSlots { first: 0, last: 499, to: tab.node("7002") });
+    tab.send(OperationMessage::MoveSlots { first: 0, last: 499, to: tab.node("7002") });
     settle(&mut tab);
     press(&mut tab, |it| it.rebalance);
     settle(&mut tab);
@@ -343,13 +344,13 @@ fn a_half_moved_slot_is_finished_after_a_failover_of_either_end() {
         let mut tab = lab((1..=3).map(|n| format!("{{a}}{n}")));
         let slot = Slot::of(b"a").number();
         send(&mut tab, NodesMessage::SetKeyByKey(true));
-        tab.send(Msg::MoveSlots { first: slot, last: slot, to: tab.node("7001") });
+        tab.send(OperationMessage::MoveSlots { first: slot, last: slot, to: tab.node("7001") });
         send(&mut tab, NodesMessage::MoveNextKey);
         tab.skip(1_000);
         tab.kill(name);
         tab.skip(20_000);
         assert_has(&panel(&mut tab).choice.expect("it is open").text, "cannot be reached");
-        tab.send(Msg::Act(Action::Start(tab.node(name))));
+        tab.send(Message::Act(Action::Start(tab.node(name))));
         tab.skip(10_000);
         let before = panel(&mut tab);
         send(&mut tab, NodesMessage::FinishMove);
@@ -387,18 +388,20 @@ fn quick_presses_run_in_turn_and_each_is_an_undo_step() {
     settle(&mut tab);
     assert_eq!((tab.world().service().owners().len(), slots(&tab, "7011")), (8, 2048));
     assert_whole(&tab, 300);
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(slots(&tab, "7011"), 0);
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(tab.world().nodes().count(), 10);
 }
 
 #[test]
 fn undo_a_rewind_and_an_outage_cancel_queued_presses() {
-    let kill = Msg::Act(Action::KillProcess(Tab::new().node("7002")));
-    for (msg, servers, is_told) in
-        [(Msg::Undo, 6, false), (Msg::Nudge(-1_000_000), 7, false), (kill, 7, true)]
-    {
+    let kill = Message::Act(Action::KillProcess(Tab::new().node("7002")));
+    for (msg, servers, is_told) in [
+        (Message::Undo(UndoMessage::Undo), 6, false),
+        (Message::Playback(PlaybackMessage::Nudge(-1_000_000)), 7, false),
+        (kill, 7, true),
+    ] {
         let mut tab = lab(names());
         (0..3).for_each(|_| press(&mut tab, |it| it.add_master));
         tab.send(msg);
@@ -412,7 +415,7 @@ fn undo_a_rewind_and_an_outage_cancel_queued_presses() {
 #[test]
 fn nodes_join_once_a_cut_off_master_is_replaced() {
     let mut tab = lab(names());
-    tab.send(Msg::Isolate(tab.node("7001")));
+    tab.send(OperationMessage::Isolate(tab.node("7001")));
     assert_has(&panel(&mut tab).add_master.reason, "every slot is served");
     tab.skip(20_000);
     press(&mut tab, |it| it.add_replica);

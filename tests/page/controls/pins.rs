@@ -2,9 +2,7 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{Message, Navigation, PageMessage, ProjectMessage, UndoMessage};
 use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::protocol::view::failures_panel::FailuresMessage;
 use slotlab::protocol::view::keys_panel::KeysMessage;
@@ -20,12 +18,12 @@ pub(crate) fn names(tab: &Tab) -> Vec<String> {
 }
 
 pub(crate) fn pin(tab: &mut Tab, key: impl Into<Vec<u8>>) {
-    tab.dispatch(Message::Keys(KeysMessage::Select(key.into())));
+    tab.send(Message::Keys(KeysMessage::Select(key.into())));
 }
 
 /// Returns the hops, once they are drawn.
 pub(crate) fn send(tab: &mut Tab, message: PinsMessage) -> String {
-    tab.dispatch(Message::Pins(message));
+    tab.send(Message::Pins(message));
     tab.send(view::finish_hops());
     view::hops(&tab.session)
 }
@@ -67,14 +65,14 @@ fn id(tab: &Tab, name: &str) -> String {
 fn a_write_on_a_cut_off_master_is_marked_as_lost_until_the_key_is_written_again() {
     let mut tab = unpaid();
     pin(&mut tab, "order:hat");
-    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+    tab.send(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
     assert_eq!(names(&tab), ["order:pen", "order:hat"]);
     assert_eq!(write(&mut tab, "paid"), "7001 SET order:pen, 7001 OK, 7004 no copy");
     assert_eq!(rows(&tab), ["7001 paid", "7004 unpaid stale"]);
     assert_has(&format!("{:?}", tab.view().stage.labels), "paid on 7001 only");
     tab.skip(15_000);
     assert_eq!(rows(&tab), ["7004 unpaid paid lost", "7001 paid not the owner"]);
-    tab.send(Msg::Act(Action::Heal));
+    tab.send(Message::Act(Action::Heal));
     tab.skip(20_000);
     assert_eq!(rows(&tab), ["7004 unpaid paid lost", "7001 unpaid"]);
     assert_has(&send(&mut tab, PinsMessage::Read(None)), r#"7004 "unpaid""#);
@@ -86,10 +84,10 @@ fn a_write_on_a_cut_off_master_is_marked_as_lost_until_the_key_is_written_again(
 fn a_lagging_replica_returns_its_old_value_and_a_stopped_master_has_an_unknown_one() {
     let mut tab = unpaid();
     let [master, replica] = ["7001", "7004"].map(|it| tab.node(it));
-    tab.send(Msg::Act(Action::partition(Group::of([master]), Group::of([replica]), true)));
+    tab.send(Message::Act(Action::partition(Group::of([master]), Group::of([replica]), true)));
     write(&mut tab, "paid");
     send(&mut tab, PinsMessage::Select("order:pen".into(), Some(replica)));
-    tab.dispatch(strip(&tab).read.and_then(|it| it.message).expect("Read"));
+    tab.send(strip(&tab).read.and_then(|it| it.message).expect("Read"));
     tab.send(view::finish_hops());
     assert_eq!(view::hops(&tab.session), r#"7004 GET order:pen, 7004 stale: "unpaid""#);
     pin(&mut tab, "{order:pen}:receipt");
@@ -158,7 +156,7 @@ fn a_fourth_pin_replaces_the_oldest_and_pinning_does_nothing_to_the_run() {
     }
     assert_eq!(names(&tab), ["a", "b", "c"]);
     for key in ["a", "b", "c"] {
-        tab.dispatch(Message::Pins(PinsMessage::Unpin(key.into())));
+        tab.send(Message::Pins(PinsMessage::Unpin(key.into())));
     }
     assert_eq!((tab.view().pins, tab.session.report()), (None, before));
 }
@@ -169,16 +167,16 @@ fn pins_are_in_the_address_and_the_shared_link_and_stay_with_their_lab() {
     pin(&mut tab, "a b");
     let query = "?pin=order:pen%20%22a%20b%22";
     assert_eq!(tab.view().navigation.query, query);
-    tab.send(Msg::Dialog(Some(Dialog::Share)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Share)));
     assert_has(&tab.view().share.and_then(|it| it.link).expect("a link"), query);
     let mut tab = tab.reopened();
     let pairs = vec![("pin".into(), "order:pen \"a b\"".into())];
-    tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+    tab.navigate(Navigation::Start(pairs, NarrationPace::Quick));
     assert_eq!(rows(&tab), ["7001 unpaid", "7004 unpaid"]);
-    tab.send(Msg::OpenLab("three-masters".into()));
+    tab.send(ProjectMessage::OpenLab("three-masters".into()));
     tab.browser.settle(&mut tab.session);
     assert_eq!(tab.view().pins, None);
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(names(&tab), ["order:pen", "\"a b\""]);
     assert_eq!(names(&crate::controls::keys_panel::embed(&[("pin", "a:1..2")])), ["a:1", "a:2"]);
     for query in ["pin=a b c d", "pin=\"open"] {
@@ -200,6 +198,6 @@ fn a_tag_on_a_small_ring_never_stands_alone() {
 #[test]
 fn a_return_to_the_plain_address_finds_the_pins() {
     let mut tab = unpaid().reopened();
-    tab.navigate(NavigationMsg::Start(Vec::new(), NarrationPace::Quick));
+    tab.navigate(Navigation::Start(Vec::new(), NarrationPace::Quick));
     assert_eq!(rows(&tab), ["7001 unpaid", "7004 unpaid"]);
 }

@@ -8,19 +8,19 @@ use slotlab::app::picture::stage::view::drawing::Stage;
 use slotlab::app::picture::stage::view::geometry::Point;
 use slotlab::app::picture::stage::view::node_angles::angle_of;
 use slotlab::app::simulation::console::view::ConsoleLine;
-use slotlab::backend::session_access;
 use slotlab::compose::labs;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Slot;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, UndoMessage,
+};
 use slotlab::protocol::page::Page;
 use slotlab::protocol::view::nodes_panel::NodesMessage;
 use slotlab::sim::{Action, Entry, What};
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
 }
 
@@ -58,9 +58,9 @@ fn slots_that_are_moved_in_the_past_arrive() {
     for slots in [(5000, 5000), (5000, 5200)] {
         let mut session = lab();
         let early = session.run.as_ref().expect("it runs").start().plus_micros(8_000_000);
-        session.update(Msg::Seek(early));
+        session.update(PlaybackMessage::Seek(early));
         let to = server(&session, 1);
-        session.update(Msg::MoveSlots { first: slots.0, last: slots.1, to });
+        session.update(OperationMessage::MoveSlots { first: slots.0, last: slots.1, to });
         session.playback.playing = true;
         pass(&mut session, 20);
         assert!(owns(&session, 1, slots.0) && owns(&session, 1, slots.1), "{slots:?}");
@@ -74,7 +74,7 @@ fn on_the_ring(stage: &Stage, slot: u16) -> Point {
 #[test]
 fn a_part_of_an_arc_is_carried_to_another_master_and_undone_in_one_go() {
     let mut session = lab();
-    session.update(Msg::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     pass(&mut session, 1);
     let stage = view::of(&session).stage;
     let grip = stage.grip_at(on_the_ring(&stage, 4_805)).expect("there is an arc");
@@ -85,12 +85,12 @@ fn a_part_of_an_arc_is_carried_to_another_master_and_undone_in_one_go() {
     let second = server(&session, 1);
     let under = stage.drop_target_at(on_the_ring(&stage, 6_000)).expect("7002 has that arc");
     assert_eq!(under, second);
-    session.update(Msg::Slots(SlotsMsg::Over(Some(under))));
+    session.update(Message::Slots(SlotsMsg::Over(Some(under))));
     let hand = view::of(&session).stage.hand.expect("slots in hand");
     assert_eq!(hand.says, "Slots 4500–4999 → 7002");
     assert!(hand.card.is_none(), "a pointer carries them");
 
-    session.update(Msg::Slots(SlotsMsg::Drop));
+    session.update(Message::Slots(SlotsMsg::Drop));
     assert!(session.playback.playing && session.hand.is_none());
     let undo = view::of(&session).undo;
     assert_eq!(undo.toast.expect("it is said").says, "You started moving slots 4500–4999 to 7002");
@@ -112,7 +112,7 @@ fn a_part_of_an_arc_is_carried_to_another_master_and_undone_in_one_go() {
         arcs.iter().any(|arc| (arc.first, arc.last, arc.owner) == (4_500, 4_999, Some(second)))
     );
 
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
     assert!(owns(&session, 0, 4_500) && owns(&session, 0, 4_999), "all of it is taken back");
     pass(&mut session, 3);
     assert!(owns(&session, 0, 4_500), "and it does not begin again");
@@ -121,18 +121,18 @@ fn a_part_of_an_arc_is_carried_to_another_master_and_undone_in_one_go() {
 #[test]
 fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
     let mut session = lab();
-    session.update(Msg::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     pass(&mut session, 1);
     let slot = Slot::of(b"score").number();
-    session.update(Msg::Slots(SlotsMsg::Take {
+    session.update(Message::Slots(SlotsMsg::Take {
         at: slot,
         key: Some("score".into()),
         carried: true,
     }));
     let third = server(&session, 2);
-    session.update(Msg::Slots(SlotsMsg::Over(Some(third))));
+    session.update(Message::Slots(SlotsMsg::Over(Some(third))));
     assert_eq!(view::of(&session).stage.hand.expect("in hand").says, "score → 7003");
-    session.update(Msg::Slots(SlotsMsg::Drop));
+    session.update(Message::Slots(SlotsMsg::Drop));
     pass(&mut session, 1);
     let way = view::of(&session).stage.on_the_way;
     assert_eq!(way.len(), 1, "the ring shows that it is on its way");
@@ -156,7 +156,7 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
 #[test]
 fn slots_can_be_moved_without_a_pointer() {
     let mut session = lab();
-    session.update(Msg::Slots(SlotsMsg::Take { at: 0, key: None, carried: false }));
+    session.update(Message::Slots(SlotsMsg::Take { at: 0, key: None, carried: false }));
     let card = |session: &Session| {
         view::of(session).stage.hand.and_then(|hand| hand.card).expect("a card is open")
     };
@@ -171,7 +171,7 @@ fn slots_can_be_moved_without_a_pointer() {
     let all = card(&session);
     assert_eq!(all.title, "Slots 0–5460");
     let msg = all.takers[0].1.clone();
-    session.update(Msg::Slots(SlotsMsg::Leave));
+    session.update(Message::Slots(SlotsMsg::Leave));
     session.update(msg);
     let began = session.run.as_ref().expect("it runs").world().now();
     for _ in 0..60 {
@@ -189,12 +189,12 @@ fn slots_can_be_moved_without_a_pointer() {
 #[test]
 fn slots_of_a_silent_master_cannot_be_moved_and_the_reason_is_shown() {
     let mut session = lab();
-    session.update(Msg::Act(Action::KillProcess(server(&session, 0))));
-    session.update(Msg::Slots(SlotsMsg::Take { at: 100, key: None, carried: true }));
+    session.update(Message::Act(Action::KillProcess(server(&session, 0))));
+    session.update(Message::Slots(SlotsMsg::Take { at: 100, key: None, carried: true }));
     let hand = view::of(&session).stage.hand.expect("in hand");
     assert_eq!(hand.says, "No node serves these slots, so they cannot be moved.");
-    session.update(Msg::Slots(SlotsMsg::Over(Some(server(&session, 1)))));
-    session.update(Msg::Slots(SlotsMsg::Drop));
+    session.update(Message::Slots(SlotsMsg::Over(Some(server(&session, 1)))));
+    session.update(Message::Slots(SlotsMsg::Drop));
     assert!(session.moving.is_none());
 }
 
@@ -204,14 +204,14 @@ fn a_moved_boundary_gives_the_slots_that_it_passes_to_the_neighbour() {
     let boundaries = slotlab::app::view::of(&session).data.ring.expect("a ring").boundaries;
     assert_eq!(boundaries.iter().map(|it| it.slot).collect::<Vec<_>>(), [0, 5461, 10923]);
     let shift = |session: &mut Session, at, offset| {
-        session.update(Msg::Slots(SlotsMsg::Take { at, key: None, carried: true }));
+        session.update(Message::Slots(SlotsMsg::Take { at, key: None, carried: true }));
         for offset in [-7, offset] {
-            session_access::dispatch(session, Message::Nodes(NodesMessage::ShiftBoundary(offset)));
+            session.update(Message::Nodes(NodesMessage::ShiftBoundary(offset)));
         }
         view::of(session).stage.hand.expect("slots are selected").says
     };
     shift(&mut session, 5461, 0);
-    session.update(Msg::Slots(SlotsMsg::Drop));
+    session.update(Message::Slots(SlotsMsg::Drop));
     assert!(session.moving.is_none());
     for (at, offset, says) in [
         (5461, 100, "Slots 5461–5560 → 7001"),
@@ -221,7 +221,7 @@ fn a_moved_boundary_gives_the_slots_that_it_passes_to_the_neighbour() {
     ] {
         assert_eq!(shift(&mut session, at, offset), says);
     }
-    session.update(Msg::Slots(SlotsMsg::Drop));
+    session.update(Message::Slots(SlotsMsg::Drop));
     pass(&mut session, 15);
     assert!(owns(&session, 0, 16284) && owns(&session, 0, 16383) && owns(&session, 2, 16283));
 }

@@ -2,7 +2,7 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::ProjectMessage;
 use slotlab::protocol::msg::lab::EMPTY_LAB;
 
 const COMPOSE: &str = include_str!("../../../www/labs/tutorial-6/docker-compose.yml");
@@ -12,17 +12,17 @@ const CONF: &str =
 #[track_caller]
 fn follow(tab: &mut Tab, says: &str) {
     assert_has(&view::full_text(&tab.session), says);
-    tab.dispatch(view::card_buttons(&tab.session).remove(0).message.expect("enabled"));
+    tab.send(view::card_buttons(&tab.session).remove(0).message.expect("enabled"));
 }
 
 fn with_one_conf(compose: &str) -> Tab {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab(EMPTY_LAB.into()));
+    tab.send(ProjectMessage::OpenLab(EMPTY_LAB.into()));
     follow(&mut tab, "Compose file");
     follow(&mut tab, "docker-compose.yml is empty");
-    tab.send(Msg::Edit { file: "docker-compose.yml".into(), text: compose.into() });
+    tab.send(ProjectMessage::Edit { file: "docker-compose.yml".into(), text: compose.into() });
     assert_has(&view::full_text(&tab.session), "6 configuration files");
-    tab.send(Msg::PasteInPrompt { text: CONF.into(), before: String::new() });
+    tab.send(ProjectMessage::PasteInPrompt { text: CONF.into(), before: String::new() });
     tab
 }
 

@@ -9,7 +9,9 @@ use slotlab::app::labs::view::lab_list::LabListing;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
 use slotlab::primitives::{Rng, Seed};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, ProjectMessage, UndoMessage,
+};
 use slotlab::protocol::page::Dialog;
 use slotlab::sim::Action;
 use slotlab::teach::{Handout, parse_exercise};
@@ -127,7 +129,7 @@ fn a_newer_or_damaged_progress_file_says_so_and_changes_nothing() {
         let mut browser = Browser::new();
         let mut session = browser.load();
         let files = Files::new().with("p.json", format!(r#"{{"slotlab":"progress",{rest}}}"#));
-        browser.send(&mut session, Msg::Files(FileChange::Take(files)));
+        browser.send(&mut session, ProjectMessage::Files(FileChange::Take(files)));
         let learn = crate::view::of(&session).learn.map(|it| it.status);
         assert!(learn.unwrap_or_else(|| list(&mut session).storage).contains(reason), "{rest}");
         assert_eq!(session.class.progress.of("moved"), None);
@@ -138,7 +140,11 @@ fn a_newer_or_damaged_progress_file_says_so_and_changes_nothing() {
 fn a_lab_with_a_newer_part_is_listed_and_never_overwritten() {
     let mut first = Browser::new();
     let mut session = first.load();
-    for msg in [Msg::Say("set a 1".into()), Msg::Undo, Msg::Leave] {
+    for msg in [
+        Message::Console(ConsoleMessage::Say("set a 1".into())),
+        Message::Undo(UndoMessage::Undo),
+        Message::Browser(BrowserMessage::Leave),
+    ] {
         first.send(&mut session, msg);
     }
     let saved = first.always.iter().find(|(key, _)| key.starts_with("saved.lab."));
@@ -150,8 +156,8 @@ fn a_lab_with_a_newer_part_is_listed_and_never_overwritten() {
         browser.always.insert(key.clone(), newer.clone());
         let mut session = browser.load();
         browser.settle(&mut session);
-        browser.send(&mut session, Msg::Say("set a 2".into()));
-        browser.send(&mut session, Msg::Leave);
+        browser.send(&mut session, ConsoleMessage::Say("set a 2".into()));
+        browser.send(&mut session, BrowserMessage::Leave);
         assert_eq!(browser.always.get(key), Some(&newer), "{part}");
         let unreadable = list(&mut session).unreadable;
         assert!(unreadable[0].1.contains("format 7"), "{unreadable:?}");
@@ -167,9 +173,9 @@ fn a_run_too_long_to_save_says_so_until_its_lab_is_deleted() {
     browser.settle(&mut session);
     let lab = session.shelf.open().lab;
     assert!(view::of(&session).shelf.unsaved);
-    browser.send(&mut session, Msg::OpenLab("three-masters".into()));
+    browser.send(&mut session, ProjectMessage::OpenLab("three-masters".into()));
     assert!(list(&mut session).storage.contains("actions is not saved"));
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(lab)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(lab)));
     assert!(!view::of(&session).shelf.unsaved);
 }
 
@@ -179,8 +185,8 @@ fn a_link_too_long_for_some_chats_is_given_with_a_warning() {
     let mut session = browser.load();
     let mut rng = Rng::new(Seed(1), 1);
     let noise: String = (0..1000).map(|_| format!("{:04x}", rng.below(65_536))).collect();
-    browser.send(&mut session, Msg::Say(format!("set a {noise}")));
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Share)));
+    browser.send(&mut session, ConsoleMessage::Say(format!("set a {noise}")));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Share)));
     let share = view::of(&session).share.expect("it is open");
     assert!(share.link.is_some() && share.says.contains("only 2000"), "{}", share.says);
 }

@@ -7,7 +7,10 @@ use slotlab::app::simulation::ids::{LabId, RunRef};
 use slotlab::app::{Notice, Session};
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    BrowserMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, SelectionMessage,
+    UndoMessage,
+};
 use slotlab::sim::Action;
 
 /// Virtual microseconds since the clock's zero.
@@ -25,8 +28,8 @@ fn is_up(session: &Session, place: usize) -> bool {
     run.world().node(run.servers()[place]).is_some()
 }
 
-fn kill(session: &Session, place: usize) -> Msg {
-    Msg::Act(Action::KillProcess(server(session, place)))
+fn kill(session: &Session, place: usize) -> Message {
+    Message::Act(Action::KillProcess(server(session, place)))
 }
 
 /// The titles in the list.
@@ -49,7 +52,7 @@ fn a_first_visit_begins_when_the_cluster_is_whole_and_waits() {
     let follows = |ix| run.world().node(ix).is_some_and(|node| node.replication().link_is_up());
     assert_eq!(run.servers().iter().filter(|&&ix| follows(ix)).count(), 3, "copies are made");
     let first = server(&session, 0);
-    browser.send(&mut session, Msg::Select(first));
+    browser.send(&mut session, SelectionMessage::Select(first));
     browser.wait(&mut session, 2);
     assert_eq!(clock(&session), 0, "looking is no act");
     let kill = kill(&session, 0);
@@ -66,7 +69,7 @@ fn a_first_visit_begins_when_the_cluster_is_whole_and_waits() {
 fn the_boot_before_the_first_moment_can_be_looked_at() {
     let mut session = Browser::new().load();
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start));
+    session.update(PlaybackMessage::Seek(start));
     assert!(clock(&session) < -3_000_000, "{}", clock(&session));
     assert!(!is_up(&session, 0));
 }
@@ -110,7 +113,7 @@ fn a_reload_restores_the_summary() {
 fn a_reload_keeps_the_moment_of_a_run_in_which_nothing_was_done() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::TogglePlay);
+    browser.send(&mut session, PlaybackMessage::TogglePlay);
     browser.wait(&mut session, 3);
     let before = clock(&session);
     let session = browser.reload(session);
@@ -125,12 +128,12 @@ fn another_lab_takes_nothing_away() {
     let mut session = browser.load();
     let file = session.bench.open_file().to_owned();
     let text = own().get("docker-compose.yml").expect("it has one").to_owned();
-    browser.send(&mut session, Msg::Edit { file, text: text.clone() });
+    browser.send(&mut session, ProjectMessage::Edit { file, text: text.clone() });
     let mine = session.shelf.open().lab;
-    browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
+    browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
     assert_ne!(session.bench.files().get("docker-compose.yml"), Some(text.as_str()));
     let mut session = browser.reload(session);
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Go(mine)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Go(mine)));
     browser.settle(&mut session);
     assert_eq!(session.bench.files().get("docker-compose.yml"), Some(text.as_str()));
 }
@@ -139,11 +142,11 @@ fn another_lab_takes_nothing_away() {
 fn back_opens_the_previous_lab() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
+    browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
     assert_eq!(browser.steps.len(), 2);
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Return(LabId(browser.steps[0]))));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Return(LabId(browser.steps[0]))));
     assert_eq!(session.bench.files().iter().count(), 8, "the tutorial");
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Return(LabId(browser.steps[1]))));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Return(LabId(browser.steps[1]))));
     assert_eq!(session.bench.files().iter().count(), 3, "three hosts");
 }
 
@@ -155,13 +158,13 @@ fn booting_again_is_undone_with_the_whole_run() {
     browser.send(&mut session, kill);
     browser.wait(&mut session, 2);
     let before = clock(&session);
-    browser.send(&mut session, Msg::Boot);
+    browser.send(&mut session, ProjectMessage::Boot);
     browser.wait(&mut session, 4);
     assert!(is_up(&session, 0) && session.playback.playing);
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     assert_eq!(clock(&session), before);
     assert!(!is_up(&session, 0));
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     assert!(is_up(&session, 0), "what was done in it can still be undone");
 }
 
@@ -171,14 +174,14 @@ fn the_run_before_a_boot_survives_a_reload() {
     let mut session = browser.load();
     let kill = kill(&session, 0);
     browser.send(&mut session, kill);
-    browser.send(&mut session, Msg::Boot);
+    browser.send(&mut session, ProjectMessage::Boot);
     browser.wait(&mut session, 4);
     let mut session = browser.reload(session);
     let lab = session.shelf.open().lab;
     let runs = &session.shelf.get(lab).expect("it is on the shelf").runs;
     assert_eq!(runs.iter().map(|run| run.acts).collect::<Vec<_>>(), [1, 0]);
     let first = RunRef { lab, run: runs[0].nth };
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Run(first)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Run(first)));
     browser.settle(&mut session);
     assert!(!is_up(&session, 0));
 }
@@ -188,19 +191,19 @@ fn labs_are_named_copied_and_deleted_and_all_of_it_is_undone() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let lab = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Name(lab, "Friday".into())));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Name(lab, "Friday".into())));
     assert_eq!(titles(&session), ["Friday"]);
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Copy(lab)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Copy(lab)));
     let mut both = titles(&session);
     both.sort();
     assert_eq!(both, ["Copy of Friday", "Friday"]);
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(lab)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(lab)));
     assert_eq!(titles(&session), ["Copy of Friday"]);
     assert_ne!(session.shelf.open().lab, lab, "another one is open");
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     assert_eq!(session.shelf.open().lab, lab, "it is back, and open");
-    browser.send(&mut session, Msg::Undo);
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     assert_eq!(titles(&session), Vec::<String>::new());
 }
 
@@ -211,7 +214,7 @@ fn two_labs_of_one_name_can_be_told_apart() {
     for _ in 0..3 {
         let act = kill(&session, 0);
         browser.send(&mut session, act);
-        browser.send(&mut session, Msg::OpenLab("tutorial-6".into()));
+        browser.send(&mut session, ProjectMessage::OpenLab("tutorial-6".into()));
     }
     let mut mine = titles(&session);
     mine.sort();
@@ -228,17 +231,17 @@ fn a_deleted_lab_can_be_brought_back_after_the_page_was_closed() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let lab = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Name(lab, "Friday".into())));
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(lab)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Name(lab, "Friday".into())));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(lab)));
     let mut session = browser.window().load();
     assert_eq!(titles(&session), Vec::<String>::new());
-    session.update(Msg::Shelf(LabStoreMsg::List(true)));
+    session.update(Message::Shelf(LabStoreMsg::List(true)));
     let gone = view::of(&session).shelf.list.expect("it is open").gone;
     assert_eq!(gone.iter().map(|lab| lab.title.as_str()).collect::<Vec<_>>(), ["Friday"]);
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Restore(lab)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Restore(lab)));
     assert_eq!(titles(&session), ["Friday"]);
     assert_eq!(session.bin.labs().len(), 0);
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     assert_eq!((titles(&session).len(), session.bin.labs().len()), (0, 1));
 }
 
@@ -251,14 +254,14 @@ fn unavailable_storage_is_reported_once_and_the_page_works() {
     browser.send(&mut session, kill_one);
     browser.wait(&mut session, 2);
     assert_eq!(session.notice, Some(Notice::NotKept { full: false }));
-    browser.send(&mut session, Msg::Dismiss);
+    browser.send(&mut session, PageMessage::Dismiss);
     let kill_two = kill(&session, 4);
     browser.send(&mut session, kill_two);
     browser.wait(&mut session, 2);
     assert_eq!(session.notice, None);
     let lab = session.shelf.open().lab;
-    browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Go(lab)));
+    browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Go(lab)));
     assert!(!is_up(&session, 0));
 }
 
@@ -267,17 +270,19 @@ fn two_windows_do_not_write_over_each_other() {
     let mut one = Browser::new();
     let mut session = one.load();
     let lab = session.shelf.open().lab;
-    one.send(&mut session, Msg::Shelf(LabStoreMsg::Name(lab, "Shared".into())));
+    one.send(&mut session, Message::Shelf(LabStoreMsg::Name(lab, "Shared".into())));
     one.wait(&mut session, 2);
     let mut two = one.window();
     let mut other = two.load();
     assert_eq!(other.shelf.open().lab, lab, "both have it open");
-    let write = |text: &str| Msg::Edit { file: "notes.txt".into(), text: text.into() };
+    let write = |text: &str| {
+        Message::Project(ProjectMessage::Edit { file: "notes.txt".into(), text: text.into() })
+    };
     one.send(&mut session, write("one"));
     one.wait(&mut session, 2);
     two.always.clone_from(&one.always);
     for (key, value) in one.always.clone() {
-        two.send(&mut other, Msg::Elsewhere { key, value: Some(value) });
+        two.send(&mut other, BrowserMessage::Elsewhere { key, value: Some(value) });
     }
     two.send(&mut other, write("two"));
     two.wait(&mut other, 2);

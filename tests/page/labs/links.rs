@@ -9,7 +9,7 @@ use slotlab::i18n::Lang;
 use slotlab::model::spec::{ContainerIx, Latency};
 use slotlab::model::{Config, Spec};
 use slotlab::primitives::{Millis, Rng, Seed, Time};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, ProjectMessage, ShareMessage};
 use slotlab::protocol::page::Page;
 use slotlab::script::{self, fingerprint};
 use slotlab::sim::{Action, ClientId, Group, PacketId, Place, Refusal, Rule, Verdict, World};
@@ -54,12 +54,12 @@ fn eventful() -> Recording {
 /// Opens a text in a page without a browser and plays it to its end.
 fn open(text: String) -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
-    session.update(Msg::Open(text));
+    session.update(ShareMessage::Open(text));
     for _ in 0..1_000_000 {
         if !session.is_opening() {
             break;
         }
-        session.update(Msg::Frame { elapsed: 0 });
+        session.update(Message::Frame { elapsed: 0 });
     }
     session
 }
@@ -259,11 +259,11 @@ fn a_replay_slice_ends_even_if_simulated_time_does_not_advance() {
         },
     )];
     let mut session = Session::new(Workbench::tutorial(), Page::default());
-    session.update(Msg::Open(told.to_link()));
+    session.update(ShareMessage::Open(told.to_link()));
     for _ in 0..300 {
-        session.update(Msg::Frame { elapsed: 0 });
+        session.update(Message::Frame { elapsed: 0 });
     }
-    session.update(Msg::CloseOpening);
+    session.update(ShareMessage::CloseOpening);
     assert_eq!(
         session.run.as_ref().map(|run| run.servers().len()),
         Some(6),
@@ -328,14 +328,14 @@ fn the_files_travel_with_the_link_and_boot_boots_them() {
     let link = sender.recording().expect("it runs").to_link();
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let mine = session.shelf.open().lab;
-    session.update(Msg::Open(link));
+    session.update(ShareMessage::Open(link));
     while session.is_opening() {
-        session.update(Msg::Frame { elapsed: 0 });
+        session.update(Message::Frame { elapsed: 0 });
     }
     assert_eq!(*session.bench.files(), own_files());
-    session.update(Msg::Boot);
+    session.update(ProjectMessage::Boot);
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(1));
-    session.update(Msg::Shelf(LabStoreMsg::Go(mine)));
+    session.update(Message::Shelf(LabStoreMsg::Go(mine)));
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(6), "one's own is there");
     assert_eq!(session.bench.files(), Workbench::tutorial().files());
 }

@@ -6,8 +6,7 @@ use slotlab::app::effects::BrowserState;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::backend::{Backend, Gauges};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::{Message, Navigation, Request};
+use slotlab::protocol::msg::{Message, Navigation, Request, ShareMessage};
 use slotlab::protocol::page::{NarrationPace, Page};
 use slotlab::teach::{Handout, Homework};
 use slotlab::timeline::Recording;
@@ -15,15 +14,15 @@ use slotlab::timeline::Recording;
 const RUN: &str = include_str!("../../samples/run-2.txt");
 
 /// How often a page at this query or fragment asks for an update, with the lessons arriving late.
-fn requests(address: &str, then: Option<Msg>) -> usize {
+fn requests(address: &str, then: Option<Message>) -> usize {
     let link = address.starts_with('#').then(|| address.trim().to_owned());
     let pairs = address.split('&').filter_map(|it| it.split_once('=')).filter(|_| link.is_none());
     let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     let session =
         Session::start(&BrowserState { link, ..BrowserState::default() }, Page::default());
     let (mut backend, first) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
-    let book = Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en"))));
-    let later = [book, Msg::Frame { elapsed: 0 }, Msg::Frame { elapsed: 0 }];
+    let book = Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en"))));
+    let later = [book, Message::Frame { elapsed: 0 }, Message::Frame { elapsed: 0 }];
     let updates = [Message::Navigate(Navigation::Start(pairs, NarrationPace::Quick))]
         .into_iter()
         .chain(later.into_iter().chain(then).map(Message::from))
@@ -40,7 +39,10 @@ fn a_newer_format_asks_for_an_update_once() {
     for kind in ["run", "exercise", "assignment", "handin", "feedback", "challenge"] {
         assert_eq!(requests(&format!("#{kind}=9.abcdefgh"), None), 1, "{kind}");
     }
-    assert_eq!(requests("#run=9.abc", Some(Msg::Open("#run=9.def".into()))), 2);
+    assert_eq!(
+        requests("#run=9.abc", Some(Message::Share(ShareMessage::Open("#run=9.def".into())))),
+        2
+    );
 }
 
 #[test]

@@ -11,7 +11,10 @@ use slotlab::app::lessons::ClassMsg;
 use slotlab::app::simulation::ids::LabId;
 use slotlab::app::simulation::playback::view::timeline::TimelineView;
 use slotlab::compose::Files;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+    UndoMessage,
+};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::learn::LinkState;
 use slotlab::sim::Action;
@@ -30,13 +33,13 @@ fn is_up(session: &Session, place: usize) -> bool {
 /// Kills a server and waits `seconds`.
 fn kill(browser: &mut Browser, session: &mut Session, place: usize, seconds: u64) {
     let server = session.run.as_ref().expect("it runs").servers()[place];
-    browser.send(session, Msg::Act(Action::KillProcess(server)));
+    browser.send(session, Message::Act(Action::KillProcess(server)));
     browser.wait(session, seconds);
 }
 
 fn seek(browser: &mut Browser, session: &mut Session, seconds: u64) {
     let zero = session.run.as_ref().expect("it runs").zero();
-    browser.send(session, Msg::Seek(zero.plus_micros(seconds * 1_000_000)));
+    browser.send(session, PlaybackMessage::Seek(zero.plus_micros(seconds * 1_000_000)));
 }
 
 /// Runs frames until everything saved is restored, and returns their number.
@@ -44,7 +47,7 @@ fn settle(browser: &mut Browser, session: &mut Session) -> usize {
     browser.settle(session);
     let mut frames = 0;
     while session.run.as_ref().is_some_and(|run| 0 < run.pending_branch_count()) {
-        browser.send(session, Msg::Frame { elapsed: 0 });
+        browser.send(session, Message::Frame { elapsed: 0 });
         frames += 1;
     }
     frames
@@ -62,7 +65,7 @@ fn three_runs(browser: &mut Browser) -> Session {
         kill(browser, &mut session, place, 0);
         seek(browser, &mut session, seen);
     }
-    browser.send(&mut session, Msg::Lane(BranchId(0)));
+    browser.send(&mut session, PlaybackMessage::Lane(BranchId(0)));
     session
 }
 
@@ -79,7 +82,7 @@ fn a_reload_keeps_every_run_of_the_timeline() {
     assert_eq!(timeline(&session).lanes, before.lanes, "their marks and names, too");
     assert!(!is_up(&session, 0) && is_up(&session, 1) && is_up(&session, 2));
     for branch in [1, 2] {
-        browser.send(&mut session, Msg::Lane(BranchId(branch)));
+        browser.send(&mut session, PlaybackMessage::Lane(BranchId(branch)));
         seek(&mut browser, &mut session, 8);
         assert!(is_up(&session, 0) && !is_up(&session, branch), "run {}", branch + 1);
     }
@@ -93,11 +96,12 @@ fn a_reload_keeps_every_run_of_the_timeline() {
 fn undo_and_redo_work_after_a_reload() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    let edit = Msg::Edit { file: "notes.txt".into(), text: "mine".into() };
+    let edit =
+        Message::Project(ProjectMessage::Edit { file: "notes.txt".into(), text: "mine".into() });
     browser.send(&mut session, edit);
     kill(&mut browser, &mut session, 0, 2);
     kill(&mut browser, &mut session, 4, 2);
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     let said = |session: &Session| {
         let undo = view::of(session).undo;
         (undo.undo, undo.redo)
@@ -106,18 +110,18 @@ fn undo_and_redo_work_after_a_reload() {
     let mut session = browser.reload(session);
     assert_eq!((said(&session), now(&session)), (before, moment));
     settle(&mut browser, &mut session);
-    browser.send(&mut session, Msg::Redo);
+    browser.send(&mut session, UndoMessage::Redo);
     assert!(!is_up(&session, 0) && !is_up(&session, 4));
-    browser.send(&mut session, Msg::Undo);
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     assert!(is_up(&session, 0) && is_up(&session, 4));
     assert_eq!(now(&session), moment, "the time since is not taken back");
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     assert_eq!(session.bench.files().get("notes.txt"), None);
     let mut session = browser.reload(session);
     settle(&mut browser, &mut session);
     for _ in 0..3 {
-        browser.send(&mut session, Msg::Redo);
+        browser.send(&mut session, UndoMessage::Redo);
     }
     assert!(!is_up(&session, 0) && !is_up(&session, 4));
     assert_eq!(session.bench.files().get("notes.txt"), Some("mine"));
@@ -129,20 +133,20 @@ fn a_lab_of_another_window_comes_with_its_runs_and_its_undo() {
     let session = three_runs(&mut browser);
     let (lab, moment) = (session.shelf.open().lab, now(&session));
     let mut session = browser.reload(session);
-    browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
+    browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
     kill(&mut browser, &mut session, 1, 2);
     let other = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Leave);
+    browser.send(&mut session, BrowserMessage::Leave);
     let mut window = browser.window();
     let mut session = window.load();
     settle(&mut window, &mut session);
-    window.send(&mut session, Msg::Shelf(LabStoreMsg::Go(lab)));
+    window.send(&mut session, Message::Shelf(LabStoreMsg::Go(lab)));
     settle(&mut window, &mut session);
     assert_eq!(now(&session), moment);
     assert_eq!(timeline(&session).label.text, "Run 1");
-    window.send(&mut session, Msg::Shelf(LabStoreMsg::Go(other)));
+    window.send(&mut session, Message::Shelf(LabStoreMsg::Go(other)));
     settle(&mut window, &mut session);
-    window.send(&mut session, Msg::Undo);
+    window.send(&mut session, UndoMessage::Undo);
     settle(&mut window, &mut session);
     assert_eq!(session.shelf.open().lab, other);
     assert!(is_up(&session, 1), "what was done here is undone here");
@@ -154,10 +158,10 @@ fn the_browsers_back_leads_to_a_lab_with_its_undo() {
     let mut session = browser.load();
     kill(&mut browser, &mut session, 0, 2);
     let first = session.shelf.open().lab;
-    browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
+    browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
     kill(&mut browser, &mut session, 1, 2);
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Return(first)));
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Return(first)));
+    browser.send(&mut session, UndoMessage::Undo);
     assert!(session.shelf.open().lab == first && is_up(&session, 0));
 }
 
@@ -173,10 +177,10 @@ fn undo_right_after_a_reload_waits_for_the_run_it_needs() {
     }
     let mut session = browser.reload(session);
     browser.settle(&mut session);
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     assert!(!is_up(&session, 1), "the page does not stand still for it");
     assert!(1 < settle(&mut browser, &mut session), "not all is there yet");
-    browser.send(&mut session, Msg::Frame { elapsed: 0 });
+    browser.send(&mut session, Message::Frame { elapsed: 0 });
     assert!(is_up(&session, 1) && !is_up(&session, 0));
 }
 
@@ -211,7 +215,7 @@ fn data_saved_by_an_older_release_opens() {
     assert_eq!(view::of(&session).undo.undo, None);
     kill(&mut browser, &mut session, 1, 1);
     assert!(!is_up(&session, 1));
-    browser.send(&mut session, Msg::Undo);
+    browser.send(&mut session, UndoMessage::Undo);
     assert!(is_up(&session, 1));
 }
 
@@ -227,29 +231,29 @@ fn many_runs_take_little_room() {
     let mut session = browser.load();
     for round in 0..40 {
         kill(&mut browser, &mut session, round % 3, 1);
-        browser.send(&mut session, Msg::Undo);
+        browser.send(&mut session, UndoMessage::Undo);
     }
-    browser.send(&mut session, Msg::Leave);
+    browser.send(&mut session, BrowserMessage::Leave);
     let size: usize = browser.always.values().map(String::len).sum();
     assert!(size < 40_000, "{size} bytes");
 }
 
 #[test]
 fn progress_can_be_imported_in_another_browser() {
-    let lesson = || Msg::Class(ClassMsg::Enter("moved".into()));
+    let lesson = || Message::Class(ClassMsg::Enter("moved".into()));
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
     browser.send(&mut session, lesson());
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
-    browser.send(&mut session, Msg::Class(ClassMsg::SaveProgress));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::SaveProgress));
     let file = browser.files["slotlab-progress.json"].clone();
 
     let mut other = Browser::new();
     let mut session = other.load();
     let take = || {
         let files = Files::new().with("slotlab-progress.json", &file);
-        Msg::Files(FileChange::Take(files))
+        Message::Project(ProjectMessage::Files(FileChange::Take(files)))
     };
     other.send(&mut session, take());
     assert_eq!(view::learn(&session).status, "Imported progress for 1 lesson");
@@ -266,14 +270,14 @@ fn actions_after_the_last_prediction_stay_when_the_lesson_ends() {
     let mut browser = Browser::new();
     browser.always.insert("lessons".into(), r#"{"clusterdown":{"part":2}}"#.into());
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
     for step in
         [ClassMsg::Enter("clusterdown".into()), ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End]
     {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
     kill(&mut browser, &mut session, 0, 1);
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     assert!(view::of(&session).learn.is_some() && !is_up(&session, 0));
 }
 
@@ -283,6 +287,6 @@ fn a_lab_in_which_nothing_was_done_still_waits_for_the_first_act_after_a_reload(
     let session = browser.load();
     let mut session = browser.reload(session);
     browser.settle(&mut session);
-    browser.send(&mut session, Msg::Say("set a 1".into()));
+    browser.send(&mut session, ConsoleMessage::Say("set a 1".into()));
     assert!(session.playback.playing);
 }

@@ -8,10 +8,9 @@ use slotlab::app::labs::sharing::view::share_dialog;
 use slotlab::app::view;
 use slotlab::compose::{self, Files, labs};
 use slotlab::model::files::Upload;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::author::AuthorMsg;
 use slotlab::protocol::msg::figure::EmbedFormMessage;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage, ShareMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::article::SnippetPreparation;
 use slotlab::sim::World;
@@ -40,7 +39,7 @@ const TYPED: [&str; 15] = [
 fn with_project(files: &Files) -> Tab {
     let mut tab = Tab::new();
     let uploads = files.iter().flat_map(|(path, text)| Upload::read(path, text.as_bytes()));
-    tab.send(Msg::Uploads(uploads.collect()));
+    tab.send(ProjectMessage::Uploads(uploads.collect()));
     tab.skip(20_000);
     tab
 }
@@ -55,7 +54,7 @@ fn decoded(text: &str) -> String {
 }
 
 fn link(tab: &mut Tab) -> String {
-    tab.send(Msg::Dialog(Some(Dialog::Share)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Share)));
     share_dialog::share(&tab.session).and_then(|it| it.link).expect("a link")
 }
 
@@ -71,14 +70,14 @@ fn receiver(link: &str) -> Tab {
 fn outputs(tab: &mut Tab) -> Vec<(String, String)> {
     let mut all = vec![("link".to_owned(), link(tab))];
     all.extend(tab.browser.noted.get("report").map(|it| ("crash report".into(), it.clone())));
-    tab.send(Msg::Save);
+    tab.send(ShareMessage::Save);
     all.push(("file".into(), tab.browser.files["slotlab-run.json"].clone()));
-    tab.send(Msg::Dialog(Some(Dialog::Embed)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Embed)));
     for way in view::of(&tab.session).embed.expect("the dialog").ways {
         let pen = if let SnippetPreparation::Pen(pen) = way.first { pen } else { String::new() };
         all.push((way.place.into(), way.code + &pen));
     }
-    tab.send(Msg::Author(AuthorMsg::Open));
+    tab.send(Message::Author(AuthorMsg::Open));
     all.push(("exercise".into(), tab.session.draft.as_ref().expect("a draft").text()));
     all
 }
@@ -109,7 +108,7 @@ fn no_planted_value_leaves_and_the_receiver_sees_the_same_failover() {
         }
         TYPED.iter().for_each(|line| tab.say(&planted.fill(line)));
         let master = tab.world().spec().find("n2").expect("a server");
-        tab.send(Msg::Act(slotlab::sim::Action::KillProcess(master)));
+        tab.send(Message::Act(slotlab::sim::Action::KillProcess(master)));
         tab.skip(10_000);
         assert_has(&cluster(tab.world()).concat(), "master,fail");
         assert!(tab.world().nodes().all(|(_, it)| it.cluster().state_ok()), "it failed over");
@@ -138,10 +137,12 @@ fn a_password_typed_into_a_built_in_lab_is_replaced_in_a_figure_and_an_exercise(
     for line in ["config set requirepass @PW@", "config rewrite", "auth @PW@", "set b 1"] {
         tab.say(&planted.fill(line));
     }
-    tab.send(Msg::Dialog(Some(Dialog::Embed)));
-    tab.dispatch(Message::EmbedForm(EmbedFormMessage::Buttons(planted.fill("In: auth @PW@"))));
-    tab.send(Msg::Author(AuthorMsg::Open));
-    tab.send(Msg::Author(AuthorMsg::Task(planted.fill("Log in with @PW@."))));
+    tab.send(PageMessage::Dialog(Some(Dialog::Embed)));
+    tab.send(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Buttons(
+        planted.fill("In: auth @PW@"),
+    ))));
+    tab.send(Message::Author(AuthorMsg::Open));
+    tab.send(Message::Author(AuthorMsg::Task(planted.fill("Log in with @PW@."))));
     let outputs = outputs(&mut tab);
     for (name, text) in &outputs {
         assert_eq!(planted.found_in(&decoded(text)), [""; 0], "{name}");
@@ -207,7 +208,7 @@ fn every_sample_project_runs_the_same_for_its_receiver() {
             );
             let again = receiver(&link(&mut other));
             assert_eq!(again.session.bench.files(), other.session.bench.files(), "{name}");
-            tab.send(Msg::Dialog(None));
+            tab.send(PageMessage::Dialog(None));
         }
         count += 1;
     }

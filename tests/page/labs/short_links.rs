@@ -9,7 +9,7 @@ use slotlab::compose::{self, labs::LABS};
 use slotlab::i18n::Lang;
 use slotlab::model::{Profile, Spec};
 use slotlab::primitives::Seed;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::storage::checksum;
 use slotlab::script::recording_error;
@@ -82,11 +82,11 @@ fn an_unknown_lab_or_revision_was_made_by_a_newer_slotlab() {
 fn short_run(browser: &mut Browser, lab: &str) -> Session {
     let mut session = browser.load();
     session.page.address = PAGE.into();
-    browser.send(&mut session, Msg::OpenLab(lab.into()));
-    browser.send(&mut session, Msg::Say("set hello world".into()));
+    browser.send(&mut session, ProjectMessage::OpenLab(lab.into()));
+    browser.send(&mut session, ConsoleMessage::Say("set hello world".into()));
     browser.wait(&mut session, 1);
     let first = session.run.as_ref().expect("it runs").servers()[0];
-    browser.send(&mut session, Msg::Act(Action::KillProcess(first)));
+    browser.send(&mut session, Message::Act(Action::KillProcess(first)));
     browser.wait(&mut session, 1);
     session
 }
@@ -96,7 +96,7 @@ fn a_short_run_in_any_built_in_lab_has_a_short_link() {
     for lab in LABS {
         let mut browser = Browser::new();
         let mut session = short_run(&mut browser, lab.name);
-        browser.send(&mut session, Msg::Dialog(Some(Dialog::Share)));
+        browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Share)));
         let link = view::of(&session).share.and_then(|share| share.link).expect("a link");
         assert!(link.len() - PAGE.len() < MAX_LENGTH, "{}: {}", lab.name, link.len());
         assert_eq!(Recording::read(&link).ok(), session.recording());
@@ -122,7 +122,7 @@ fn a_small_own_exercise_has_a_short_link_and_a_qr_code() {
         AuthorMsg::Task("7001 is down. Start it again.".into()),
         AuthorMsg::Add(DraftCheck { says, ask, stays: false }),
     ] {
-        browser.send(&mut session, Msg::Author(step));
+        browser.send(&mut session, Message::Author(step));
     }
     let text = session.draft.as_ref().expect("a draft").text();
     let digest = parse_exercise(&text).expect("it is right").digest;

@@ -7,8 +7,8 @@ use slotlab::app::labs::editor::FileChange;
 use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::app::labs::view::lab_list::LabListing;
 use slotlab::compose::Files;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{BrowserMessage, ConsoleMessage, Message, ProjectMessage};
 use std::collections::BTreeMap;
 
 /// A browser with the `localStorage` that Slotlab 0.1.0 wrote.
@@ -40,12 +40,15 @@ fn assert_released_data(session: &mut Session) {
 }
 
 fn export(browser: &mut Browser, session: &mut Session) -> String {
-    browser.send(session, Msg::Storage(StorageMsg::Export));
+    browser.send(session, Message::Storage(StorageMsg::Export));
     browser.files["slotlab-backup.json"].clone()
 }
 
 fn import(browser: &mut Browser, session: &mut Session, text: &str) -> String {
-    browser.send(session, Msg::Files(FileChange::Take(Files::new().with("backup.json", text))));
+    browser.send(
+        session,
+        ProjectMessage::Files(FileChange::Take(Files::new().with("backup.json", text))),
+    );
     list(session).storage
 }
 
@@ -53,8 +56,8 @@ fn import(browser: &mut Browser, session: &mut Session, text: &str) -> String {
 fn append(browser: &mut Browser, session: &mut Session, line: &str) {
     browser.settle(session);
     let text = format!("{}{line}\n", session.bench.files().get("notes.txt").unwrap_or_default());
-    browser.send(session, Msg::Edit { file: "notes.txt".into(), text });
-    browser.send(session, Msg::Leave);
+    browser.send(session, ProjectMessage::Edit { file: "notes.txt".into(), text });
+    browser.send(session, BrowserMessage::Leave);
 }
 
 fn notes(session: &Session) -> String {
@@ -98,7 +101,7 @@ fn newer_and_damaged_data_is_listed_downloadable_and_left_alone() {
     for (key, value, reason) in values {
         assert!(listed[key].contains(reason), "{key}: {}", listed[key]);
         assert_eq!(browser.always[key], value);
-        browser.send(&mut session, Msg::Storage(StorageMsg::Download(key.into())));
+        browser.send(&mut session, Message::Storage(StorageMsg::Download(key.into())));
         assert_eq!(browser.files[&format!("slotlab.{key}.json")], value);
     }
     let mut other = Browser { loads: 50, ..Browser::new() };
@@ -130,15 +133,15 @@ fn a_full_browser_keeps_saved_runs_and_says_what_is_not_saved() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let first = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Say("set a 1".into()));
-    browser.send(&mut session, Msg::OpenLab("tutorial-6".into()));
+    browser.send(&mut session, ConsoleMessage::Say("set a 1".into()));
+    browser.send(&mut session, ProjectMessage::OpenLab("tutorial-6".into()));
     let saved = browser.always.clone();
     browser.quota = Some(saved.values().map(String::len).sum::<usize>() + 2_000);
     append(&mut browser, &mut session, "too much");
     assert!(view::of(&session).shelf.unsaved);
     assert_eq!(browser.always, saved);
     assert!(export(&mut browser, &mut session).contains("too much"));
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(first)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(first)));
     assert!(!view::of(&session).shelf.unsaved, "a deleted lab makes space");
     assert_eq!(notes(&browser.window().load()), "too much\n");
 }
@@ -148,15 +151,15 @@ fn a_full_trash_drops_the_lab_that_was_deleted_first() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let old = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Name(old, "Old".into())));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Name(old, "Old".into())));
     for nth in 0..10 {
-        browser.send(&mut session, Msg::OpenLab("three-masters".into()));
+        browser.send(&mut session, ProjectMessage::OpenLab("three-masters".into()));
         browser.wait(&mut session, 1);
         let lab = session.shelf.open().lab;
-        browser.send(&mut session, Msg::Shelf(LabStoreMsg::Name(lab, format!("Lab {nth}"))));
-        browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(lab)));
+        browser.send(&mut session, Message::Shelf(LabStoreMsg::Name(lab, format!("Lab {nth}"))));
+        browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(lab)));
     }
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(old)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(old)));
     let gone = list(&mut browser.window().load()).gone;
     assert_eq!((gone.len(), &*gone[0].title, &*gone[9].title), (10, "Old", "Lab 1"));
 }
@@ -165,17 +168,22 @@ fn a_full_trash_drops_the_lab_that_was_deleted_first() {
 pub(crate) struct Tab {
     pub(crate) browser: Browser,
     pub(crate) session: Session,
-    pub(crate) events: Vec<Msg>,
+    pub(crate) events: Vec<Message>,
 }
 
 /// The events for a change of storage, writes before removals as a save causes them.
 pub(crate) fn events(
     before: &BTreeMap<String, String>,
     after: &BTreeMap<String, String>,
-) -> Vec<Msg> {
+) -> Vec<Message> {
     let written = after.keys().filter(|key| before.get(*key) != after.get(*key));
     let removed = before.keys().filter(|key| !after.contains_key(*key));
-    let event = |key: &String| Msg::Elsewhere { key: key.clone(), value: after.get(key).cloned() };
+    let event = |key: &String| {
+        Message::Browser(BrowserMessage::Elsewhere {
+            key: key.clone(),
+            value: after.get(key).cloned(),
+        })
+    };
     written.chain(removed).map(event).collect()
 }
 
@@ -218,11 +226,11 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_nothing_that_was_shown_as_saved
                     }
                     (*session, *pending) = (browser.load(), Vec::new());
                 }
-                9 => browser.send(session, Msg::OpenLab("three-masters".into())),
+                9 => browser.send(session, ProjectMessage::OpenLab("three-masters".into())),
                 10 => {
                     let lab =
                         session.shelf.used().get(random(3)).map(|(id, _)| LabStoreMsg::Go(*id));
-                    lab.into_iter().for_each(|go| browser.send(session, Msg::Shelf(go)));
+                    lab.into_iter().for_each(|go| browser.send(session, Message::Shelf(go)));
                 }
                 _ => {
                     let used: usize = stored.values().map(String::len).sum();

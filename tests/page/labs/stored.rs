@@ -10,9 +10,8 @@ use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::compose::Files;
 use slotlab::primitives::{Reply, Slot};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{Message, Navigation, PageMessage, ProjectMessage};
 use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::teach::{Handout, Homework, parse_exercise};
 use std::collections::BTreeMap;
@@ -86,7 +85,7 @@ fn runs_have_their_failed_nodes() {
 #[test]
 fn a_dropped_recording_that_contains_a_nodes_conf_opens_as_a_run() {
     let mut tab = Tab::new();
-    tab.send(Msg::Files(FileChange::Take(
+    tab.send(ProjectMessage::Files(FileChange::Take(
         Files::new().with("run.json", read("recording-what-if.json")),
     )));
     tab.browser.settle(&mut tab.session);
@@ -98,9 +97,9 @@ fn the_what_if_link_gives_the_same_report() {
     let mut tab = open_run("what-if.link");
     assert!(read("what-if.link").starts_with("?topic=what-if#"));
     let query = vec![("topic".into(), "what-if".into())];
-    tab.navigate(NavigationMsg::Start(query, NarrationPace::Quick));
+    tab.navigate(Navigation::Start(query, NarrationPace::Quick));
     while tab.view().what_if.expect("it is open").progress.is_some() {
-        tab.send(Msg::Frame { elapsed: 0 });
+        tab.send(Message::Frame { elapsed: 0 });
     }
     assert_has(&tab.view().what_if.expect("it is open").title, "stays down in 4 of 30");
 }
@@ -126,9 +125,9 @@ pub(crate) fn scores(csv: &str) -> Vec<(&str, bool)> {
 }
 
 fn assert_gradebook(tab: &mut Tab) {
-    tab.send(Msg::Dialog(Some(Dialog::Desk)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
     while tab.session.desk.is_busy() {
-        tab.send(Msg::Frame { elapsed: 0 });
+        tab.send(Message::Frame { elapsed: 0 });
     }
     let csv = tab.view().desk.expect("it is open").gradebook.csv;
     assert_eq!(scores(&csv), scores(&read("gradebook.csv")));
@@ -137,10 +136,10 @@ fn assert_gradebook(tab: &mut Tab) {
 #[test]
 fn the_hand_ins_give_the_same_gradebook() {
     let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(Dialog::Desk)));
-    tab.send(Msg::Desk(ClassroomMsg::Gradebook(GradebookMsg::Roster(read("roster.csv")))));
+    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
+    tab.send(Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Roster(read("roster.csv")))));
     for name in ["assignment.txt", "handins.txt"] {
-        tab.send(Msg::Desk(ClassroomMsg::Take(read(name))));
+        tab.send(Message::Desk(ClassroomMsg::Take(read(name))));
     }
     assert_gradebook(&mut tab);
 }
@@ -155,7 +154,7 @@ fn assert_saved_data(browser: &Browser) {
     {
         let labs = tab.session.shelf.used();
         let id = labs.iter().find(|(_, lab)| lab.name == name || lab.ready == name).expect(name).0;
-        tab.send(Msg::Shelf(LabStoreMsg::Go(id)));
+        tab.send(Message::Shelf(LabStoreMsg::Go(id)));
         tab.browser.settle(&mut tab.session);
         assert_value(&tab, key, value);
     }
@@ -164,8 +163,8 @@ fn assert_saved_data(browser: &Browser) {
 
     let mut tab = open(browser.window(), "assignment.txt");
     tab.browser.wait(&mut tab.session, 1);
-    tab.send(Msg::Class(ClassMsg::Accept("Beta Two".into())));
-    tab.send(Msg::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
+    tab.send(Message::Class(ClassMsg::Accept("Beta Two".into())));
+    tab.send(Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
     assert_ne!(stage(&tab.session), PartPhase::Solved);
     does(&mut tab.browser, &mut tab.session, &["$ set {foo}:c 1"]);
     assert_eq!(stage(&tab.session), PartPhase::Solved, "the first two keys were saved");
@@ -179,7 +178,9 @@ fn the_browser_storage_has_the_labs_the_gradebook_and_the_unfinished_work() {
 #[test]
 fn the_backup_imports_the_same_data() {
     let mut tab = Tab::new();
-    tab.send(Msg::Files(FileChange::Take(Files::new().with("backup.json", read("backup.json")))));
+    tab.send(ProjectMessage::Files(FileChange::Take(
+        Files::new().with("backup.json", read("backup.json")),
+    )));
     tab.session.shelf.listed = true;
     assert_has(&tab.view().shelf.list.expect("it is open").storage, "Imported 5 items");
     assert_saved_data(&tab.browser);

@@ -11,7 +11,7 @@ use slotlab::app::labs::editor::FileChange;
 use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::sim::{Action, Place};
 use slotlab::teach::{HandIn, Handout, Homework, parse_exercise};
@@ -59,7 +59,10 @@ fn check_hand_in(name: &str, text: &str) {
 fn check_progress(text: &str) {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Files(FileChange::Take(Files::new().with("p.json", text))));
+    browser.send(
+        &mut session,
+        ProjectMessage::Files(FileChange::Take(Files::new().with("p.json", text))),
+    );
     let progress = browser.reload(session).class.progress;
     assert!(progress.of("crossslot").is_some_and(|lesson| lesson.done));
     assert_eq!(progress.of("moved").map(|lesson| (lesson.part, lesson.of)), Some((1, 3)));
@@ -72,7 +75,7 @@ fn check_storage() {
     let labs: Vec<_> = session.shelf.used().iter().map(|(id, _)| *id).collect();
     assert_eq!(labs.len(), 2);
     for lab in labs {
-        browser.send(&mut session, Msg::Shelf(LabStoreMsg::Go(lab)));
+        browser.send(&mut session, Message::Shelf(LabStoreMsg::Go(lab)));
         browser.settle(&mut session);
         assert!(session.opening.is_none() && session.shelf.open().lab == lab);
         assert!(view::of(&session).undo.undo.is_some(), "it has its undo history");
@@ -153,7 +156,7 @@ fn every_recording_opens_as_a_file_and_says_whether_it_is_the_same() {
     let is_run = |name: &str| name.starts_with("run-") || name.starts_with("recording-");
     for (name, text) in samples(|name| is_run(name) && name.ends_with(".json")) {
         let mut tab = Tab::new();
-        tab.send(Msg::Files(FileChange::Take(Files::new().with(&name, text))));
+        tab.send(ProjectMessage::Files(FileChange::Take(Files::new().with(&name, text))));
         tab.browser.settle(&mut tab.session);
         tab.session.page.show_panels(&["files".into()]);
         let verdict = if name == WITH_A_WRONG_RESULT {
@@ -192,11 +195,11 @@ fn every_hand_in_is_listed_with_its_student() {
             _ => panic!("{name} has no student in this test"),
         };
         let mut tab = Tab::new();
-        tab.send(Msg::Dialog(Some(Dialog::Desk)));
-        tab.send(Msg::Desk(ClassroomMsg::Take(exercise.clone())));
-        tab.send(Msg::Desk(ClassroomMsg::Take(text)));
+        tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        tab.send(Message::Desk(ClassroomMsg::Take(exercise.clone())));
+        tab.send(Message::Desk(ClassroomMsg::Take(text)));
         while tab.session.desk.is_busy() {
-            tab.send(Msg::Frame { elapsed: 0 });
+            tab.send(Message::Frame { elapsed: 0 });
         }
         assert!(tab.view().desk.expect("it is open").gradebook.csv.contains(student), "{name}");
     }

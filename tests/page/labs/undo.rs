@@ -5,21 +5,23 @@ use slotlab::app::Session;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Time;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage,
+};
 use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::{Action, ContainerState};
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
 }
 
 /// The tutorial's lab after ten seconds, and its first master.
 fn lab() -> (Session, ContainerIx) {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
-    session.update(Msg::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
+    session.update(PlaybackMessage::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
     pass(&mut session, 10);
     let first = session.run.as_ref().expect("it runs").servers()[0];
     (session, first)
@@ -38,14 +40,14 @@ fn is_up(session: &Session, ix: ContainerIx) -> bool {
 #[test]
 fn a_kill_is_taken_back_but_not_the_time_since() {
     let (mut session, first) = lab();
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 3);
     assert!(!is_up(&session, first));
     let before = now(&session);
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
     assert!(is_up(&session, first), "7001 runs again");
     assert_eq!(now(&session), before, "and it is as late as it was");
-    session.update(Msg::Redo);
+    session.update(UndoMessage::Redo);
     assert!(!is_up(&session, first), "7001 is dead again");
     assert_eq!(now(&session), before);
 }
@@ -53,14 +55,14 @@ fn a_kill_is_taken_back_but_not_the_time_since() {
 #[test]
 fn the_run_without_the_kill_is_the_run_in_which_it_never_was() {
     let (mut session, first) = lab();
-    session.update(Msg::TogglePlay);
-    session.update(Msg::Input("set score 42".into()));
-    session.update(Msg::Submit);
-    session.update(Msg::Act(Action::KillProcess(first)));
-    session.update(Msg::Undo);
+    session.update(PlaybackMessage::TogglePlay);
+    session.update(ConsoleMessage::Input("set score 42".into()));
+    session.update(ConsoleMessage::Submit);
+    session.update(Message::Act(Action::KillProcess(first)));
+    session.update(UndoMessage::Undo);
     let told = session.recording().expect("it runs");
     assert!(!told.actions.iter().any(|(_, action)| matches!(action, Action::KillProcess(_))));
-    session.update(Msg::Console(ConsoleTab::Cli));
+    session.update(ConsoleMessage::Console(ConsoleTab::Cli));
     let console = view::of(&session).console;
     let mut lines =
         console.lines.iter().map(slotlab::app::simulation::console::view::ConsoleLine::text);
@@ -70,12 +72,12 @@ fn the_run_without_the_kill_is_the_run_in_which_it_never_was() {
 #[test]
 fn an_undone_action_is_no_branch() {
     let (mut session, first) = lab();
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 1);
     for _ in 0..3 {
-        session.update(Msg::Undo);
+        session.update(UndoMessage::Undo);
         assert!(view::of(&session).timeline.lanes.is_empty());
-        session.update(Msg::Redo);
+        session.update(UndoMessage::Redo);
         assert!(view::of(&session).timeline.lanes.is_empty());
     }
 }
@@ -84,13 +86,13 @@ fn an_undone_action_is_no_branch() {
 fn undoing_an_action_in_the_past_returns_to_the_previous_branch() {
     let (mut session, first) = lab();
     let early = session.run.as_ref().expect("it runs").start().plus_micros(8_000_000);
-    session.update(Msg::Seek(early));
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(PlaybackMessage::Seek(early));
+    session.update(Message::Act(Action::KillProcess(first)));
     assert_eq!(view::of(&session).timeline.lanes.len(), 1, "the old run stays beside the new one");
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
     assert!(is_up(&session, first));
     assert!(view::of(&session).timeline.lanes.is_empty(), "the new one is gone from sight");
-    session.update(Msg::Redo);
+    session.update(UndoMessage::Redo);
     assert!(!is_up(&session, first));
     assert_eq!(view::of(&session).timeline.lanes.len(), 1, "the old run was wanted");
 }
@@ -98,10 +100,10 @@ fn undoing_an_action_in_the_past_returns_to_the_previous_branch() {
 #[test]
 fn an_undone_action_becomes_a_branch_after_a_new_action() {
     let (mut session, first) = lab();
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 2);
-    session.update(Msg::Undo);
-    session.update(Msg::Say("set pet cat".into()));
+    session.update(UndoMessage::Undo);
+    session.update(ConsoleMessage::Say("set pet cat".into()));
     pass(&mut session, 1);
     let shown = view::of(&session);
     assert_eq!(shown.undo.redo, None, "redo leads there no more");
@@ -111,7 +113,7 @@ fn an_undone_action_becomes_a_branch_after_a_new_action() {
         session.run.as_ref().expect("it runs").branch_views().map(|branch| branch.id).collect();
     assert_eq!((shown.timeline.lanes.len(), branches.len()), (1, 2));
     assert_eq!(shown.timeline.label.text, "Run 1", "whoever goes on is in the same run");
-    session.update(Msg::Lane(branches[0]));
+    session.update(PlaybackMessage::Lane(branches[0]));
     assert!(!is_up(&session, first), "the run in which 7001 died is there");
     let shown = view::of(&session);
     let names: Vec<_> = shown.timeline.label.all.iter().map(|run| run.name.as_str()).collect();
@@ -123,26 +125,26 @@ fn an_undone_action_becomes_a_branch_after_a_new_action() {
 fn steps_are_taken_back_one_by_one() {
     let (mut session, first) = lab();
     let second = session.run.as_ref().expect("it runs").servers()[1];
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 1);
-    session.update(Msg::Act(Action::Pause(second)));
-    session.update(Msg::Undo);
+    session.update(Message::Act(Action::Pause(second)));
+    session.update(UndoMessage::Undo);
     assert!(is_up(&session, second) && !is_up(&session, first));
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
     assert!(is_up(&session, second) && is_up(&session, first));
-    session.update(Msg::Undo);
-    session.update(Msg::Redo);
+    session.update(UndoMessage::Undo);
+    session.update(UndoMessage::Redo);
     assert!(is_up(&session, second) && !is_up(&session, first));
-    session.update(Msg::Redo);
+    session.update(UndoMessage::Redo);
     assert!(!is_up(&session, second) && !is_up(&session, first));
 }
 
 #[test]
 fn undo_stays_after_its_toast_expires() {
     let (mut session, first) = lab();
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     let toast = |session: &Session| view::of(session).undo.toast.map(|toast| toast.button);
-    session.update(Msg::Select(first));
+    session.update(SelectionMessage::Select(first));
     assert_eq!(toast(&session).as_deref(), Some("Undo"), "a quick click does not take it away");
     pass(&mut session, 11);
     assert_eq!(toast(&session).as_deref(), Some("Undo"));
@@ -154,12 +156,12 @@ fn undo_stays_after_its_toast_expires() {
 #[test]
 fn a_waiting_action_is_noted_until_playback_resumes() {
     let (mut session, first) = lab();
-    session.update(Msg::TogglePlay);
-    session.update(Msg::Isolate(first));
+    session.update(PlaybackMessage::TogglePlay);
+    session.update(OperationMessage::Isolate(first));
     let says = |session: &Session| view::of(session).undo.toast.map(|toast| toast.says);
     pass(&mut session, 30);
     assert!(says(&session).is_some_and(|says| says.ends_with("Time is paused.")));
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     pass(&mut session, 13);
     assert_eq!(says(&session), None);
 }
@@ -167,14 +169,14 @@ fn a_waiting_action_is_noted_until_playback_resumes() {
 #[test]
 fn looking_creates_no_undo_step() {
     let (mut session, first) = lab();
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     let action = view::of(&session).undo.undo;
     for line in ["get user:7", "docker ps", "redis-cli -p 7002 cluster nodes"] {
-        session.update(Msg::Say(line.into()));
+        session.update(ConsoleMessage::Say(line.into()));
         pass(&mut session, 1);
         assert_eq!(view::of(&session).undo.undo, action, "{line}");
     }
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
     assert!(is_up(&session, first), "the kill is taken back");
     assert!(session.playback.playing, "and time goes on");
 }
@@ -182,8 +184,8 @@ fn looking_creates_no_undo_step() {
 #[test]
 fn an_action_while_paused_offers_play() {
     let (mut session, first) = lab();
-    session.update(Msg::TogglePlay);
-    session.update(Msg::Isolate(first));
+    session.update(PlaybackMessage::TogglePlay);
+    session.update(OperationMessage::Isolate(first));
     let toast = view::of(&session).undo.toast.expect("it is told");
     assert_eq!(toast.says, "You cut off 7001 from the network. Time is paused.");
     session.update(toast.msg);
@@ -196,12 +198,12 @@ fn an_action_while_paused_offers_play() {
 fn a_branch_keeps_its_number() {
     let (mut session, first) = lab();
     pass(&mut session, 3);
-    session.update(Msg::Act(Action::KillProcess(first)));
-    session.update(Msg::Undo);
+    session.update(Message::Act(Action::KillProcess(first)));
+    session.update(UndoMessage::Undo);
     pass(&mut session, 3);
     let now = session.run.as_ref().expect("it runs").world().now();
-    session.update(Msg::Seek(Time(now.0 - 2_000_000)));
-    session.update(Msg::Say("get score".into()));
+    session.update(PlaybackMessage::Seek(Time(now.0 - 2_000_000)));
+    session.update(ConsoleMessage::Say("get score".into()));
     let toast = view::of(&session).undo.toast.expect("it is told");
     assert!(toast.says.contains("The later events are saved as run 1"), "{}", toast.says);
     let branches = |session: &Session| view::of(session).timeline.label.all;
@@ -209,7 +211,7 @@ fn a_branch_keeps_its_number() {
         .iter()
         .position(|run| run.name.starts_with("Run 1"))
         .expect("it is there");
-    session.update(Msg::Say("set pet cat".into()));
+    session.update(ConsoleMessage::Say("set pet cat".into()));
     assert!(branches(&session)[kept].name.starts_with("Run 1"), "{:?}", branches(&session));
 }
 
@@ -218,12 +220,12 @@ fn actions_on_an_added_server_can_be_undone_from_an_earlier_moment() {
     let (mut session, first) = lab();
     let before = session.run.as_ref().expect("it runs").world().now();
     pass(&mut session, 1);
-    session.update(Msg::Act(Action::AddServer { like: first }));
+    session.update(Message::Act(Action::AddServer { like: first }));
     pass(&mut session, 5);
-    session.update(Msg::Act(Action::KillProcess(first)));
-    session.update(Msg::Seek(before));
-    session.update(Msg::Undo);
-    session.update(Msg::Now);
+    session.update(Message::Act(Action::KillProcess(first)));
+    session.update(PlaybackMessage::Seek(before));
+    session.update(UndoMessage::Undo);
+    session.update(PlaybackMessage::Now);
     assert!(is_up(&session, first));
     assert_eq!(view::of(&session).stage.discs.len(), 7);
 }

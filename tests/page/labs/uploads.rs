@@ -5,7 +5,7 @@ use slotlab::app::Session;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::i18n::Lang;
 use slotlab::model::files::{Upload, UploadBatch, UploadError, decode_text, zip};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::{Dialog, Page};
 
 const COMPOSE: &str = "services:\n  mine:\n    image: redis:7.0\n";
@@ -58,7 +58,7 @@ fn listed(path: &str, bytes: &[u8]) -> Vec<String> {
 fn opened(files: &[(&str, &[u8])]) -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let uploads = files.iter().flat_map(|(path, bytes)| Upload::read(path, bytes));
-    session.update(Msg::Uploads(uploads.collect()));
+    session.update(ProjectMessage::Uploads(uploads.collect()));
     session
 }
 
@@ -237,9 +237,9 @@ fn a_zipped_project_in_utf16_opens_and_skipped_files_are_named() {
         "3 files were skipped: a.conf (another file has the same path); lab.zip/dump.rdb (not a text file); \
          lab.zip/../up.conf (its path is outside the project)."
     );
-    session.update(Msg::Lang(Lang::Ko));
+    session.update(PageMessage::Lang(Lang::Ko));
     assert!(view::of(&session).notice.is_some_and(|notice| notice.contains("파일 3개")));
-    session.update(Msg::Dismiss);
+    session.update(PageMessage::Dismiss);
     assert_eq!(view::of(&session).notice, None);
 }
 
@@ -260,7 +260,7 @@ fn the_warning_outlasts_the_opening_of_a_run() {
     let run = std::fs::read_to_string("tests/stored/741d0831/recording-page.json").expect("a run");
     let mut session = opened(&[("run.json", &utf16(&run, u16::to_be_bytes)), ("a.png", b"\0")]);
     while session.is_opening() {
-        session.update(Msg::Frame { elapsed: 0 });
+        session.update(Message::Frame { elapsed: 0 });
     }
     assert!(session.guest.is_some(), "the run is open");
     assert!(view::of(&session).notice.is_some_and(|notice| notice.contains("a.png")));
@@ -270,9 +270,9 @@ fn the_warning_outlasts_the_opening_of_a_run() {
 fn nothing_readable_leaves_the_lab_alone_and_the_classroom_gets_its_own_files() {
     let mut session = opened(&[]);
     assert!(view::of(&session).notice.is_some_and(|notice| notice.contains("no files")));
-    session.update(Msg::Dismiss);
-    session.update(Msg::Dialog(Some(Dialog::Desk)));
-    session.update(Msg::Uploads(Upload::read("compose.yaml", COMPOSE.as_bytes())));
+    session.update(PageMessage::Dismiss);
+    session.update(PageMessage::Dialog(Some(Dialog::Desk)));
+    session.update(ProjectMessage::Uploads(Upload::read("compose.yaml", COMPOSE.as_bytes())));
     assert_eq!(session.page.dialog, Some(Dialog::Desk));
     assert_eq!(session.bench.files(), Workbench::tutorial().files());
 }

@@ -10,12 +10,10 @@ use slotlab::app::classroom::grading::Grading;
 use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg};
 use slotlab::app::effects::BrowserState;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
-use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{BrowserMessage, Message, PageMessage, UndoMessage};
 use slotlab::protocol::page::{Dialog, Page};
 use slotlab::protocol::view::lesson_controls::LessonControlsMessage;
 use slotlab::teach::{HandIn, LessonLine, loose_line, parse_exercise};
@@ -75,7 +73,7 @@ test
 /// Begins an assignment's first exercise, unless one is open.
 pub(crate) fn begin(browser: &mut Browser, session: &mut Session) {
     if session.class.at.is_none() {
-        browser.send(session, Msg::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
+        browser.send(session, Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
     }
 }
 
@@ -87,15 +85,15 @@ impl Tab {
         begin(&mut browser, &mut session);
         Tab(browser, session)
     }
-    fn send(&mut self, msg: Msg) -> PartPhase {
+    fn send(&mut self, msg: impl Into<Message>) -> PartPhase {
         self.0.send(&mut self.1, msg);
         stage(&self.1)
     }
     fn run(&mut self, lines: &[&str]) -> PartPhase {
         for line in lines {
-            self.send(Msg::Class(ClassMsg::Do(loose_line(line))));
+            self.send(Message::Class(ClassMsg::Do(loose_line(line))));
             assert_eq!(self.1.class.trouble, None);
-            self.send(Msg::Class(ClassMsg::Do(LessonLine::Wait(200_000))));
+            self.send(Message::Class(ClassMsg::Do(LessonLine::Wait(200_000))));
         }
         stage(&self.1)
     }
@@ -106,12 +104,12 @@ impl Tab {
         self
     }
     fn retry(&mut self, lines: &[&str]) -> PartPhase {
-        self.send(Msg::Class(ClassMsg::Part(0)));
+        self.send(Message::Class(ClassMsg::Part(0)));
         self.run(lines)
     }
     fn hand_in(&mut self) -> HandIn {
-        self.send(Msg::Class(ClassMsg::HandIn));
-        self.send(Msg::Dialog(None));
+        self.send(Message::Class(ClassMsg::HandIn));
+        self.send(PageMessage::Dialog(None));
         self.1.open_attempt().expect("it is assigned").hand.clone()
     }
 }
@@ -203,7 +201,7 @@ fn a_task_over_its_budget_is_not_solved() {
 fn the_best_try_is_handed_in() {
     let mut ada = Tab::student(FILE);
     assert_eq!(ada.run(&["set b 1", "set a 1"]), PartPhase::Solved);
-    assert_eq!(ada.send(Msg::Undo), PartPhase::Work);
+    assert_eq!(ada.send(UndoMessage::Undo), PartPhase::Work);
     assert_eq!(graded(FILE, ada.hand_in()), Some(2));
     assert_eq!(ada.run(&["set a 1", "del b"]), PartPhase::Solved);
     ada = ada.reload();
@@ -218,11 +216,11 @@ fn a_better_score_from_another_tab_is_kept() {
     let mut browser = first.0.window();
     let session = browser.load_at(Some(FILE.into()));
     let mut second = Tab(browser, session);
-    second.send(Msg::Class(ClassMsg::Accept("Ada".into())));
+    second.send(Message::Class(ClassMsg::Accept("Ada".into())));
     second.retry(&["set a 1"]);
     second.hand_in();
     for (key, value) in second.0.always {
-        first.send(Msg::Elsewhere { key, value: Some(value) });
+        first.send(BrowserMessage::Elsewhere { key, value: Some(value) });
     }
     assert_eq!(graded(FILE, first.hand_in()), Some(1));
 }
@@ -233,13 +231,13 @@ fn a_read_that_broke_a_rule_is_undone_and_earlier_work_stays() {
     assert_eq!(ada.run(&["set b 1", "mget a b", "set a 1"]), PartPhase::Work);
     assert_eq!(graded(FILE, ada.hand_in()), None);
     let undo = Message::LessonControls(LessonControlsMessage::UndoMistake);
-    session_access::dispatch(&mut ada.1, undo.clone());
+    ada.1.update(undo.clone());
     ada.run(&["set user:1 1", "get b"]);
     let shown =
         |tab: &Tab| slotlab::app::view::of(&tab.1).lesson_controls?.mistake.map(|it| it.to_text());
     assert_eq!(shown(&ada).as_deref(), Some("7002 got 1 instead."));
     ada = ada.reload();
-    session_access::dispatch(&mut ada.1, undo);
+    ada.1.update(undo);
     assert_eq!(shown(&ada), None);
     assert_eq!(ada.run(&["set a 1"]), PartPhase::Solved);
     assert_eq!(graded(FILE, ada.hand_in()), Some(2));
@@ -269,11 +267,11 @@ fn a_design_is_solved_by_its_test_and_grading_agrees() {
 fn a_teacher_copies_edits_assigns_and_grades_a_challenge() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Desk)));
     let mut send = |msg| {
-        browser.send(&mut session, Msg::Desk(msg));
+        browser.send(&mut session, Message::Desk(msg));
         while session.desk.is_busy() {
-            browser.send(&mut session, Msg::Frame { elapsed: 0 });
+            browser.send(&mut session, Message::Frame { elapsed: 0 });
         }
         let file = session.desk.chosen.as_ref().expect("one is chosen").text.clone();
         (view::of(&session).desk.expect("it is open"), file)
@@ -306,7 +304,7 @@ fn an_embedded_challenge_reports_each_better_hand_in() {
         Tab(Browser::new(), Session::start(&kept, article.apply_to_page(Page::default())));
     let mut door = ArticleConnection::default();
     door.receive(r#"{"id":1,"do":"begin","name":"Ada"}"#, &mut ada.1);
-    ada.1.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
+    ada.1.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
     door.take_outgoing(&mut ada.1);
     for (line, score) in [("mset {a}1 1 {a}2 2", 2), ("del {a}1", 1)] {
         ada.run(&[line]);

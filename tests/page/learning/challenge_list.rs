@@ -5,11 +5,9 @@ use crate::tab::assert_has;
 use crate::view;
 use serde_json::{Value, json};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
-use slotlab::backend::session_access;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{BrowserMessage, Message, PageMessage, ShareMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::challenges::{
     ChallengesDialog, ChallengesMessage, ChallengesView, ReceivedChallenge,
@@ -22,8 +20,8 @@ const PILE_UP: &str = "lesson=challenge-pile-up";
 
 impl Tab {
     pub(crate) fn dispatch(&mut self, message: Message) {
-        session_access::dispatch(&mut self.session, message);
-        self.send(Msg::Frame { elapsed: 0 });
+        self.session.update(message);
+        self.send(Message::Frame { elapsed: 0 });
     }
     fn press(&mut self, message: ChallengesMessage) {
         self.dispatch(Message::Challenges(message));
@@ -47,18 +45,18 @@ impl Tab {
         let Some(ChallengesDialog::Share(view)) = self.challenges().dialog else {
             panic!("no link")
         };
-        self.send(Msg::Dialog(None));
+        self.send(PageMessage::Dialog(None));
         view.share.link.expect("it fits")
     }
     pub(crate) fn receive(&mut self, link: &str) -> ReceivedChallenge {
-        self.send(Msg::Open(link.into()));
+        self.send(ShareMessage::Open(link.into()));
         self.received()
     }
     fn received(&mut self) -> ReceivedChallenge {
         for _ in 0..1000 {
             match self.challenges().dialog {
                 Some(ChallengesDialog::Received(it)) if !it.evidence.ends_with('…') => return it,
-                _ => self.send(Msg::Frame { elapsed: 0 }),
+                _ => self.send(Message::Frame { elapsed: 0 }),
             }
         }
         panic!("the link is not scored");
@@ -97,7 +95,7 @@ fn the_twelve_challenges_are_listed_once_by_chapter() {
     let library =
         format!("{:?}", Vec::from_iter(tab.learn().chapters.into_iter().flat_map(|it| it.lessons)));
     assert!(library.contains("exercise-hash-tags") && !library.contains("challenge-"));
-    tab.send(Msg::Dialog(Some(Dialog::Desk)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
     assert_has(&format!("{:?}", view::of(&tab.session).desk), "challenge-pile-up");
 }
 
@@ -109,7 +107,7 @@ fn the_list_and_a_challenge_survive_a_reload_and_back_and_forward() {
     entries.push(tab.entry());
     tab.dispatch(tab.card(0).open);
     entries.push(tab.entry());
-    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
     entries.push(tab.entry());
     assert!(entries.iter().map(|it| &it.1).eq(["", "challenges", PILE_UP, "challenges"]));
     assert_eq!(tab.browser.steps.len(), 4);
@@ -152,10 +150,10 @@ fn the_best_score_of_all_tries_and_tabs_is_kept_and_exported() {
     assert_eq!(score(&one.card(0)), "3 characters, par 2");
     other.rename("{user}:1..300");
     for (key, value) in other.browser.always {
-        one.send(Msg::Elsewhere { key, value: Some(value) });
+        one.send(BrowserMessage::Elsewhere { key, value: Some(value) });
     }
     one.rename("{xy}user:1..300");
-    one.send(Msg::Storage(StorageMsg::Export));
+    one.send(Message::Storage(StorageMsg::Export));
     one.class(ClassMsg::SaveProgress);
     let sample = std::fs::read_to_string("tests/samples/progress-3.json").expect("a sample");
     for text in one.browser.files.values().chain([&sample]) {
@@ -218,9 +216,9 @@ fn a_watched_solution_changes_neither_the_recipients_score_nor_their_work() {
     let work = |tab: &Tab| tab.session.run.as_ref().map(|it| it.timeline().actions().to_vec());
     let (before, mut sender) = (work(&tab), solved("{user}:1..300"));
     assert_eq!(tab.receive(&sender.link(true)).score, "Score to beat: 2 characters");
-    session_access::dispatch(&mut tab.session, Message::Challenges(ChallengesMessage::Watch));
+    tab.session.update(Message::Challenges(ChallengesMessage::Watch));
     assert_eq!(tab.entry().1, "challenges=shared", "Back returns to the link");
-    tab.send(Msg::Frame { elapsed: 0 });
+    tab.send(Message::Frame { elapsed: 0 });
     assert_eq!(work(&tab), work(&sender));
     let mut tab = tab.reloaded();
     tab.dispatch(tab.challenges().links[0].message.clone().expect("the way back"));

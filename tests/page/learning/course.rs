@@ -16,13 +16,11 @@ use slotlab::app::Session;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::lab::FileChange;
 use slotlab::protocol::msg::lesson::LessonMsg;
-use slotlab::protocol::msg::message::Message;
-use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{BrowserMessage, Message, Navigation, PageMessage, ProjectMessage};
 use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::protocol::view::course::CourseView;
 use slotlab::protocol::view::learn::LearnView;
@@ -57,7 +55,7 @@ pub(crate) struct Tab {
 impl Tab {
     pub(crate) fn open(mut browser: Browser, query: &str) -> Tab {
         let mut tab = Tab { session: browser.load(), browser };
-        tab.send(Msg::Navigate(NavigationMsg::Start(pairs(query), NarrationPace::stored(None))));
+        tab.send(Message::Navigate(Navigation::Start(pairs(query), NarrationPace::stored(None))));
         tab
     }
     pub(crate) fn at(query: &str) -> Tab {
@@ -70,21 +68,21 @@ impl Tab {
     }
     /// Closes the tab and opens another.
     fn reopen(mut self) -> Tab {
-        self.send(Msg::Leave);
+        self.send(BrowserMessage::Leave);
         Tab::open(self.browser.window(), "")
     }
-    pub(crate) fn send(&mut self, msg: impl Into<Msg>) {
+    pub(crate) fn send(&mut self, msg: impl Into<Message>) {
         self.browser.send(&mut self.session, msg.into());
         self.browser.settle(&mut self.session);
         // A restored run's other branches are replayed in the following frames.
         for _ in 0..100 {
             if self.session.class.at.is_none() {
-                self.browser.send(&mut self.session, Msg::Frame { elapsed: 0 });
+                self.browser.send(&mut self.session, Message::Frame { elapsed: 0 });
             }
         }
     }
     pub(crate) fn class(&mut self, msg: ClassMsg) {
-        self.send(Msg::Class(msg));
+        self.send(Message::Class(msg));
     }
     fn course(&self) -> CourseView {
         view::of(&self.session).course
@@ -107,7 +105,7 @@ impl Tab {
     fn finish_test(&mut self) {
         for _ in 0..2000 {
             if self.phase() == PartPhase::Work {
-                self.send(Msg::Frame { elapsed: 0 });
+                self.send(Message::Frame { elapsed: 0 });
             }
         }
     }
@@ -247,7 +245,7 @@ fn continue_returns_to_the_step_and_its_unfinished_work() {
     tab.send(CourseMsg::Step(2, 0));
     tab.class(ClassMsg::Next);
     assert_eq!(work(&tab), before, "a look at the previous step loses nothing");
-    tab.send(Msg::Leave);
+    tab.send(BrowserMessage::Leave);
     assert_eq!(work(&Tab::open(tab.browser, GROW)), before, "nor does a reload");
 }
 
@@ -259,7 +257,7 @@ fn back_opens_the_previous_step_without_a_new_history_entry() {
         tab.answer();
         tab.class(ClassMsg::Next);
         tab.browser.steps.pop();
-        tab.send(Msg::Navigate(NavigationMsg::Return(lab, pairs(query))));
+        tab.send(Message::Navigate(Navigation::Return(lab, pairs(query))));
         assert_eq!((tab.address(), tab.browser.steps.len()), (format!("?{query}"), 1));
     }
 }
@@ -282,15 +280,16 @@ fn steps_from_two_tabs_add_up_and_survive_an_export() {
     one.answer();
     other.answer();
     for (key, value) in other.browser.always {
-        one.send(Msg::Elsewhere { key, value: Some(value) });
+        one.send(BrowserMessage::Elsewhere { key, value: Some(value) });
     }
     assert_eq!(one.course().progress[3].0, 2);
-    one.send(Msg::Storage(StorageMsg::Export));
+    one.send(Message::Storage(StorageMsg::Export));
     one.class(ClassMsg::SaveProgress);
     for name in ["slotlab-backup.json", "slotlab-progress.json"] {
         let mut elsewhere = Tab::at("");
-        elsewhere
-            .send(Msg::Files(FileChange::Take(Files::new().with(name, &one.browser.files[name]))));
+        elsewhere.send(ProjectMessage::Files(FileChange::Take(
+            Files::new().with(name, &one.browser.files[name]),
+        )));
         assert_eq!(elsewhere.reopen().course().progress[3].0, 2, "{name}");
     }
 }
@@ -318,9 +317,9 @@ fn a_library_lesson_continues_counts_with_its_last_answer_and_leads_on() {
 #[test]
 fn a_search_for_an_introduction_finds_the_course() {
     let mut tab = Tab::at("");
-    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
     let mut finds = |lang, words: &str| {
-        tab.send(Msg::Lang(lang));
+        tab.send(PageMessage::Lang(lang));
         tab.class(ClassMsg::Search(words.into()));
         tab.learn().found.iter().flatten().any(|it| it.open == Message::Course(CourseMsg::Continue))
     };
@@ -340,7 +339,7 @@ fn back_to_an_unfinished_step_needs_no_further_message() {
     let mut tab = Tab::at(GROW);
     let lab = tab.session.shelf.open().lab;
     tab.class(ClassMsg::Next);
-    tab.session.update(Msg::Navigate(NavigationMsg::Return(lab, pairs(GROW))));
+    tab.session.update(Message::Navigate(Navigation::Return(lab, pairs(GROW))));
     assert_eq!((tab.address(), tab.phase()), (format!("?{GROW}"), PartPhase::Work));
 }
 

@@ -12,8 +12,8 @@ use slotlab::app::lessons::view::hand_in::ExerciseOffer;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
+use slotlab::protocol::msg::{BrowserMessage, Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::Page;
 use slotlab::teach::{Handout, Homework, Submission, parse_exercise};
 
@@ -60,14 +60,14 @@ impl Student {
         Student { browser, session }
     }
     fn reload(mut self) -> Student {
-        self.send(Msg::Leave);
+        self.send(BrowserMessage::Leave);
         Student::open(self.browser, None)
     }
-    fn send(&mut self, msg: Msg) {
+    fn send(&mut self, msg: impl Into<Message>) {
         self.browser.send(&mut self.session, msg);
     }
     fn class(&mut self, msg: ClassMsg) {
-        self.send(Msg::Class(msg));
+        self.send(Message::Class(msg));
     }
     fn press(&mut self, msg: AssignmentMsg) {
         self.class(ClassMsg::Assignment(msg));
@@ -143,7 +143,10 @@ fn a_link_asks_the_name_once_and_lists_the_exercises() {
 fn a_pasted_link_and_a_dropped_file_open_it_too() {
     let text = format!("Homework: https://example.org/{}. Due on Friday.", week_one().to_link());
     let file = Files::new().with("homework.txt", &text);
-    for msg in [Msg::Paste(text), Msg::Files(FileChange::Take(file))] {
+    for msg in [
+        Message::Project(ProjectMessage::Paste(text)),
+        Message::Project(ProjectMessage::Files(FileChange::Take(file))),
+    ] {
         let mut ada = Student::open(Browser::new(), None);
         ada.send(msg);
         assert_eq!(ada.offer().title, "Week 1");
@@ -212,7 +215,7 @@ fn a_reload_a_closed_tab_and_the_bare_page_lose_nothing() {
 
     let mut ada = ada.reload();
     let next = ada.panel().assignment.expect("it is still assigned").next;
-    assert_eq!(next.msg, Msg::Class(ClassMsg::Assignment(AssignmentMsg::Begin(2))));
+    assert_eq!(next.msg, Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(2))));
     assert_eq!(ada.states(), states);
     for (link, name) in [(Some(week_one().to_link()), "Ada"), (None, "ada")] {
         ada = ada.reopen(link);
@@ -255,7 +258,7 @@ fn a_second_student_in_the_same_tab_has_their_own_work() {
     let mut tab = Student::new("Ada");
     tab.press(AssignmentMsg::Begin(2));
     tab.say("set z 1");
-    tab.send(Msg::Paste(week_one().to_link()));
+    tab.send(ProjectMessage::Paste(week_one().to_link()));
     assert_eq!(tab.offer().list, None, "the link asks again");
     tab.class(ClassMsg::Accept("Grace".into()));
     assert!(tab.session.open_attempt().is_none(), "Ada's exercise is closed");
@@ -272,7 +275,7 @@ fn the_language_can_change_in_the_middle() {
     let mut ada = Student::new("Ada");
     ada.solve_crossslot();
     let english = ada.panel();
-    ada.send(Msg::Lang(Lang::Ko));
+    ada.send(PageMessage::Lang(Lang::Ko));
     assert_ne!(ada.panel().title, english.title);
     assert_ne!(ada.panel().assignment, english.assignment);
     assert!(ada.panel().assignment.is_some());
@@ -291,7 +294,7 @@ fn a_bad_link_says_why_and_leaves_the_open_assignment_alone() {
         ("#assignment=9.abc", "newer version"),
         (&too_many, "at most 20 exercises"),
     ] {
-        ada.send(Msg::Paste(text.into()));
+        ada.send(ProjectMessage::Paste(text.into()));
         let offer = ada.offer();
         assert!(!offer.works && offer.says.contains(reason), "{offer:?}");
         assert_eq!(ada.states().len(), 3);
@@ -336,7 +339,7 @@ fn a_single_exercise_beside_the_assignment_has_its_own_hand_in() {
     let mut ada = Student::new("Ada");
     ada.press(AssignmentMsg::Begin(2));
     ada.hand_in();
-    ada.send(Msg::Paste("#exercise=moved".into()));
+    ada.send(ProjectMessage::Paste("#exercise=moved".into()));
     ada.class(ClassMsg::Accept("Ada".into()));
     assert_eq!(ada.panel().assignment, None);
     ada.class(ClassMsg::HandIn);
@@ -347,9 +350,9 @@ fn a_single_exercise_beside_the_assignment_has_its_own_hand_in() {
 fn a_link_that_is_opened_and_not_begun_does_not_replace_the_open_exercise() {
     let mut ada = Student::new("Ada");
     ada.press(AssignmentMsg::Begin(0));
-    ada.send(Msg::Paste(Handout::File(ONE_KEY.into()).to_link()));
+    ada.send(ProjectMessage::Paste(Handout::File(ONE_KEY.into()).to_link()));
     assert_eq!(ada.offer().title, "One key");
-    ada.send(Msg::Dialog(None));
+    ada.send(PageMessage::Dialog(None));
     ada.say("set z 1");
     assert_eq!((&*ada.panel().lesson, stage(&ada.session)), ("Three keys", PartPhase::Work));
 }

@@ -9,20 +9,20 @@ use crate::view;
 use slotlab::app::Session;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{BrowserMessage, Message};
 use std::collections::BTreeSet;
 
 fn begin(browser: &mut Browser, exercise: &str, name: &str) -> Session {
     browser.noted.clear();
     let mut session = browser.load_at(Some(exercise.into()));
     browser.wait(&mut session, 1);
-    browser.send(&mut session, Msg::Class(ClassMsg::Accept(name.into())));
+    browser.send(&mut session, Message::Class(ClassMsg::Accept(name.into())));
     session
 }
 
 fn predict(browser: &mut Browser, session: &mut Session, choice: usize) {
     for step in [ClassMsg::Guess(choice), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
-        browser.send(session, Msg::Class(step));
+        browser.send(session, Message::Class(step));
     }
 }
 
@@ -30,7 +30,7 @@ fn solve(browser: &mut Browser, session: &mut Session) {
     does(browser, session, &["start 7001"]);
     browser.wait(session, 30);
     assert_eq!(stage(session), PartPhase::Solved);
-    browser.send(session, Msg::Leave);
+    browser.send(session, BrowserMessage::Leave);
 }
 
 #[test]
@@ -43,7 +43,7 @@ fn another_exercise_or_student_does_not_erase_solved_work() {
         assert!(
             other.open_attempt().expect("begun").hand.works.iter().all(|work| work.acts.is_empty())
         );
-        browser.send(&mut other, Msg::Leave);
+        browser.send(&mut other, BrowserMessage::Leave);
     }
     let offer = view::of(&browser.window().load_at(Some(BACK.into()))).offer;
     assert!(offer.expect("it is offered").continues);
@@ -57,7 +57,7 @@ fn a_closed_tab_resumes_within_the_part_and_the_result_can_be_graded() {
     let (mut browser, mut session) = student(BACK, "Ada", Lang::En);
     predict(&mut browser, &mut session, 1);
     does(&mut browser, &mut session, &["$ cluster failover"]);
-    browser.send(&mut session, Msg::Leave);
+    browser.send(&mut session, BrowserMessage::Leave);
     let mut session = begin(&mut browser, BACK, "Ada");
     does(&mut browser, &mut session, &["$ cluster failover force"]);
     solve(&mut browser, &mut session);
@@ -76,7 +76,7 @@ fn an_older_tab_does_not_overwrite_a_solved_part() {
     // Each page has its own clock here.
     browser.wait(&mut two, 40);
     predict(&mut browser, &mut two, 0);
-    browser.send(&mut two, Msg::Leave);
+    browser.send(&mut two, BrowserMessage::Leave);
     let session = begin(&mut browser, BACK, "Ada");
     assert_eq!(stage(&session), PartPhase::Solved);
     assert_eq!(
@@ -117,14 +117,14 @@ fn the_panel_and_the_hand_in_say_when_work_is_not_saved() {
         assert!(view::of(&session).class.expect("open").warnings.is_empty());
         browser.quota = room;
         does(&mut browser, &mut session, &["$ set a 1"]);
-        browser.send(&mut session, Msg::Class(ClassMsg::HandIn));
+        browser.send(&mut session, Message::Class(ClassMsg::HandIn));
         let view = view::of(&session);
         for warnings in [view.class.expect("open").warnings, view.hand_in.expect("shown").warnings]
         {
             assert!(warnings.concat().contains(reason), "{warnings:?}");
         }
         browser.quota = Some(5_000_000);
-        browser.send(&mut session, Msg::Leave);
+        browser.send(&mut session, BrowserMessage::Leave);
         assert!(view::of(&session).hand_in.expect("shown").warnings.is_empty());
     }
 }
@@ -169,7 +169,7 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_no_solved_part_that_was_shown_a
                     *(if is_saved { &mut confirmed } else { &mut refused }) += 1;
                     saved.extend(is_saved.then_some(part));
                 }
-                0..=4 => browser.send(session, Msg::Class(ClassMsg::Part((part + 1) % 3))),
+                0..=4 => browser.send(session, Message::Class(ClassMsg::Part((part + 1) % 3))),
                 5 => pending.drain(..).for_each(|event| browser.send(session, event)),
                 // A page in the back-forward cache gets no events.
                 6 => pending.clear(),

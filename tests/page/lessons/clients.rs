@@ -10,7 +10,7 @@ use slotlab::app::classroom::grading::Grading;
 use slotlab::app::lessons::view::lesson_panel::PieceView;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::teach::{HandIn, Lesson, Task};
 
@@ -32,7 +32,7 @@ fn outcomes(lesson: &Lesson, seed: u64) -> Vec<Option<usize>> {
     grade.guesses.iter().map(|guess| guess.happened).collect()
 }
 
-fn buttons(pieces: &[PieceView]) -> Vec<(String, Msg)> {
+fn buttons(pieces: &[PieceView]) -> Vec<(String, Message)> {
     let lines = pieces.iter().flat_map(|piece| match piece {
         PieceView::Do(lines) => lines.clone(),
         _ => Vec::new(),
@@ -90,7 +90,7 @@ fn every_students_solution_is_graded_as_solved_and_summarized() {
         let Task::Exercise(exercise) = &lesson.parts[part].task else { panic!("{id}") };
         for name in seeds(4).map(|seed| format!("Student {seed}")) {
             let (mut browser, mut session) = student(&format!("#exercise={id}"), &name, Lang::En);
-            (0..part).for_each(|_| browser.send(&mut session, Msg::Class(ClassMsg::Next)));
+            (0..part).for_each(|_| browser.send(&mut session, Message::Class(ClassMsg::Next)));
             does(&mut browser, &mut session, &exercise.solution, id);
             assert_eq!(stage(&session), PartPhase::Solved, "{id}, {name}");
             let text = session.open_attempt().expect("it was handed out").hand.to_text();
@@ -115,22 +115,24 @@ fn six_steps_lead_from_the_first_screen_to_the_cause_and_the_fix() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let question = "my application still gets errors after the failover finished";
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
-    browser.send(&mut session, Msg::Class(ClassMsg::Search(question.into())));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
+    browser.send(&mut session, Message::Class(ClassMsg::Search(question.into())));
     let id = view::found(&session).remove(0);
-    browser.send(&mut session, Msg::Class(ClassMsg::Enter(id)));
-    browser.send(&mut session, Msg::Class(ClassMsg::Lock));
+    browser.send(&mut session, Message::Class(ClassMsg::Enter(id)));
+    browser.send(&mut session, Message::Class(ClassMsg::Lock));
     watch(&mut browser, &mut session, "the failure");
     assert!(format!("{:?}", screen(&session).after).contains("never reloads the map"));
     let next = screen(&session).main.expect("a main button").msg;
     browser.send(&mut session, next);
-    browser.send(&mut session, Msg::Class(ClassMsg::Lock));
+    browser.send(&mut session, Message::Class(ClassMsg::Lock));
     watch(&mut browser, &mut session, "the fix");
     assert_eq!(clients(&session), ["lettuce:6.8 RedisURI.timeout=1s enablePeriodicRefresh=5s"]);
     let buttons = buttons(&screen(&session).after);
     let is_fix = |code: &str| ["spring", "1s", "period", "5s"].iter().all(|it| code.contains(it));
     assert!(
-        buttons.iter().any(|(_, msg)| matches!(msg, Msg::Copy(code) if is_fix(code))),
+        buttons.iter().any(
+            |(_, msg)| matches!(msg, Message::Share(ShareMessage::Copy(code)) if is_fix(code))
+        ),
         "{buttons:?}"
     );
 }
@@ -140,7 +142,7 @@ fn the_last_part_starts_a_library_in_the_learners_own_lab() {
     for (id, is_reloaded) in LESSONS.into_iter().zip([false, true, false]) {
         let (mut browser, mut session) = begin(Lang::En, id);
         for _ in 1..lesson(id).parts.len() {
-            browser.send(&mut session, Msg::Class(ClassMsg::Next));
+            browser.send(&mut session, Message::Class(ClassMsg::Next));
         }
         if is_reloaded {
             session = browser.reload(session);

@@ -5,9 +5,8 @@ use crate::session::card::{card, press};
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, SelectionMessage, UndoMessage};
 use slotlab::protocol::view::bar::{BarMessage, ControlTab, Section};
 use slotlab::protocol::view::failures_panel::FailuresMessage;
 use slotlab::protocol::view::keys_panel::KeysMessage;
@@ -19,8 +18,8 @@ pub(crate) const UNSOLVED: &str = "```check\n- Done => value(\"done\") == \"1\"\
 
 pub(crate) fn enter(mut tab: Tab, view: &str, task: &str) -> Tab {
     let file = format!("=== t\n---\ntitle: T\n---\n## T\n\n```view\n{view}\n```\n\n{task}\n");
-    tab.send(Msg::Class(ClassMsg::Book(Lang::En, Some(file))));
-    tab.send(Msg::Class(ClassMsg::Enter("t".into())));
+    tab.send(Message::Class(ClassMsg::Book(Lang::En, Some(file))));
+    tab.send(Message::Class(ClassMsg::Enter("t".into())));
     tab
 }
 
@@ -36,11 +35,11 @@ fn a_part_has_only_the_panels_and_verbs_that_it_names() {
     assert!(view.sections.has(Section::FindKey) && !view.sections.has(Section::Links));
     assert!(page.nodes_panel.is_some() && page.node_drag.replicas.is_empty());
     assert!(page.data.ring.expect("it has key dots").add_button.is_none());
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Keys)));
     assert!(tab.view().keys_panel.is_some());
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Failures)));
     assert!(tab.view().failures_panel.is_none());
-    tab.send(Msg::Menu(tab.node("7001")));
+    tab.send(SelectionMessage::Menu(tab.node("7001")));
     let items = tab.view().node_menu.expect("it is open").items;
     assert!(matches!(&items[..], [MenuItem::Action(it)] if it.label == "Move slots…"), "{items:?}");
 }
@@ -48,10 +47,10 @@ fn a_part_has_only_the_panels_and_verbs_that_it_names() {
 #[test]
 fn the_playground_gets_its_tab_and_fields_back() {
     let mut tab = Tab::new();
-    tab.dispatch(Message::Keys(KeysMessage::Type("mine:1..5".into())));
+    tab.send(Message::Keys(KeysMessage::Type("mine:1..5".into())));
     tab = enter(tab, "controls: failures-panel keys-panel", UNSOLVED);
-    tab.dispatch(Message::Keys(KeysMessage::Type("other".into())));
-    tab.send(Msg::Class(ClassMsg::Leave));
+    tab.send(Message::Keys(KeysMessage::Type("other".into())));
+    tab.send(Message::Class(ClassMsg::Leave));
     assert_eq!(tab.view().keys_panel.expect("it is open again").add.text, "mine:1..5");
 }
 
@@ -59,11 +58,11 @@ fn the_playground_gets_its_tab_and_fields_back() {
 fn a_dragged_replica_shows_its_real_command_until_it_is_undone() {
     let mut tab = enter(Tab::new(), "view: data\ncontrols: move-replica", UNSOLVED);
     let replica = tab.node("7004");
-    tab.dispatch(Message::Nodes(NodesMessage::HoldReplica { replica, is_dragged: true }));
+    tab.send(Message::Nodes(NodesMessage::HoldReplica { replica, is_dragged: true }));
     let master = tab.view().node_drag.held.expect("it is held").targets[0].0;
-    tab.dispatch(Message::Nodes(NodesMessage::DropReplica(Some(master))));
+    tab.send(Message::Nodes(NodesMessage::DropReplica(Some(master))));
     assert_has(&controls(&tab).commands[0], "7004 cluster replicate <id of 700");
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert!(controls(&tab).commands.is_empty());
 }
 
@@ -71,14 +70,14 @@ fn a_dragged_replica_shows_its_real_command_until_it_is_undone() {
 fn a_kill_while_the_spare_joins_is_explained_and_can_be_undone() {
     let mut tab = Tab::new();
     let file = concat!("=== t\n", include_str!("../../../www/lessons/en/course-spare.md"));
-    tab.send(Msg::Class(ClassMsg::Book(Lang::En, Some(file.into()))));
-    tab.send(Msg::Class(ClassMsg::Enter("t".into())));
-    tab.dispatch(Message::Nodes(NodesMessage::Add(Role::Replica(Some(tab.node("7001"))))));
+    tab.send(Message::Class(ClassMsg::Book(Lang::En, Some(file.into()))));
+    tab.send(Message::Class(ClassMsg::Enter("t".into())));
+    tab.send(Message::Nodes(NodesMessage::Add(Role::Replica(Some(tab.node("7001"))))));
     tab.skip(600);
     tab.kill("7005");
     tab.play(10);
     assert_has(&controls(&tab).mistake.expect("a mistake").to_text(), "still joining");
-    tab.dispatch(Message::LessonControls(LessonControlsMessage::UndoMistake));
+    tab.send(Message::LessonControls(LessonControlsMessage::UndoMistake));
     tab.play(10);
     tab.kill("7005");
     tab.play(30);
@@ -95,7 +94,7 @@ fn a_result_over_par_offers_another_try_and_a_mistake_is_undone_alone() {
         controls(&tab).mistake.unwrap().to_text(),
         "That broke a condition that must stay true: No bad key"
     );
-    tab.dispatch(Message::LessonControls(LessonControlsMessage::UndoMistake));
+    tab.send(Message::LessonControls(LessonControlsMessage::UndoMistake));
     assert_eq!(controls(&tab).mistake, None);
     tab.say("set done 1");
     let score = controls(&tab).score.unwrap();
@@ -138,7 +137,7 @@ fn with_the_pace_step_each_chapter_waits_for_next() {
 fn a_step_without_a_chapter_ahead_passes_one_second() {
     let mut tab = enter(Tab::new(), "controls: fail-node", UNSOLVED);
     let before = tab.world().now();
-    tab.dispatch(Message::LessonControls(LessonControlsMessage::Step));
+    tab.send(Message::LessonControls(LessonControlsMessage::Step));
     assert_eq!(tab.world().now().micros_since(before), 1_000_000);
     assert!(controls(&tab).has_clock && tab.session.is_paused() && tab.view().notice.is_none());
 }
@@ -146,13 +145,13 @@ fn a_step_without_a_chapter_ahead_passes_one_second() {
 #[test]
 fn a_write_on_a_cut_off_master_shows_its_reply_until_it_is_undone() {
     let mut tab = enter(Tab::new(), "controls: failures-panel", UNSOLVED);
-    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+    tab.send(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
     assert_has(&pins::write(&mut tab, "paid"), "7001 OK");
     tab.skip(10_000);
     let strip = pins::strip(&tab);
     assert_eq!((strip.write, strip.read), (None, None));
     assert_has(&view::hops(&tab.session), "7001 OK");
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(view::hops(&tab.session), "");
 }
 

@@ -14,7 +14,7 @@ use slotlab::app::effects::BrowserState;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{BrowserMessage, Message, PageMessage};
 use slotlab::protocol::page::{Dialog, Page};
 use slotlab::teach::{HandIn, Lesson, bundle, hand_in};
 
@@ -47,11 +47,11 @@ fn earlier_page(start: ClassMsg, lines: &[&str]) -> (Browser, Session) {
     browser.wait(&mut session, 1);
     let book = ClassMsg::Book(Lang::En, Some(earlier_lessons()));
     for msg in [book, start, ClassMsg::Next, ClassMsg::Next] {
-        browser.send(&mut session, Msg::Class(msg));
+        browser.send(&mut session, Message::Class(msg));
     }
     assert_eq!(session.class.open_lesson().expect("it is open").0.digest, "27e1a07a");
     does(&mut browser, &mut session, lines);
-    browser.send(&mut session, Msg::Leave);
+    browser.send(&mut session, BrowserMessage::Leave);
     (browser, session)
 }
 
@@ -138,7 +138,7 @@ fn a_saved_attempt_continues_from_the_link() {
     let mut browser = earlier_page(as_ada(), TWO_KEYS).0.window();
     let mut session = browser.load_at(Some(LINK.into()));
     browser.wait(&mut session, 1);
-    browser.send(&mut session, Msg::Class(as_ada()));
+    browser.send(&mut session, Message::Class(as_ada()));
     finish(&mut browser, &mut session);
 }
 
@@ -156,7 +156,7 @@ fn an_embedded_exercise_resumes_from_an_earlier_hand_in() {
     let mut door = ArticleConnection::default();
     let request = json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": hand_in });
     door.receive(&request.to_string(), &mut session);
-    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
+    session.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
     door.take_outgoing(&mut session);
     finish(&mut Browser::new(), &mut session);
 }
@@ -169,11 +169,11 @@ fn the_gradebook_uses_the_correction_unless_the_teacher_has_a_copy_of_the_earlie
     let (_, file) = bundle(&book).find(|(id, _)| *id == "hashing").expect("it is built in");
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Desk)));
     for (text, score) in [(hand_in.as_str(), 0), (file, 100)] {
-        browser.send(&mut session, Msg::Desk(ClassroomMsg::Take(text.into())));
+        browser.send(&mut session, Message::Desk(ClassroomMsg::Take(text.into())));
         while session.desk.is_busy() {
-            browser.send(&mut session, Msg::Frame { elapsed: 0 });
+            browser.send(&mut session, Message::Frame { elapsed: 0 });
         }
         let csv = view::of(&session).desk.expect("it is open").gradebook.csv;
         assert!(csv.contains(&format!("\"Ada\",\"{score}\"")), "{csv}");
@@ -187,9 +187,9 @@ fn an_earlier_solution_counts_only_for_its_own_version() {
     let printed = ["$ echo '(error) ada'", "$ set foo ada"];
     for (lines, was_honest) in [(from_master, true), (printed, false)] {
         let (mut browser, mut session) = student("#exercise=replica-reads", "Ada", Lang::En);
-        browser.send(&mut session, Msg::Class(ClassMsg::Next));
+        browser.send(&mut session, Message::Class(ClassMsg::Next));
         does(&mut browser, &mut session, &lines);
-        browser.send(&mut session, Msg::Class(ClassMsg::Next));
+        browser.send(&mut session, Message::Class(ClassMsg::Next));
         let hand = session.open_attempt().expect("it is open").hand.clone();
         let grade = |hand| Grading::of(&lesson, hand).finish(5_000).expect("a grade");
         assert!(!grade(hand.clone()).is_solved());
@@ -235,11 +235,11 @@ fn an_open_exercise_with_another_setup_stays_solved_or_begins_anew() {
         browser.wait(&mut session, 1);
         let book = ClassMsg::Book(Lang::En, Some(archived_bundle("ask")));
         for msg in [book, as_ada(), ClassMsg::Next] {
-            browser.send(&mut session, Msg::Class(msg));
+            browser.send(&mut session, Message::Class(msg));
         }
         does(&mut browser, &mut session, if was_solved { FIX } else { &["$ ping"] });
         browser.wait(&mut session, 20);
-        browser.send(&mut session, Msg::Leave);
+        browser.send(&mut session, BrowserMessage::Leave);
         let mut session = reload(&mut browser);
         assert_eq!(session.open_attempt().expect("it is open").has_solved(1), was_solved);
         does(&mut browser, &mut session, FIX);

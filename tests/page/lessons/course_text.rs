@@ -7,7 +7,7 @@ use slotlab::app::effects::Effect;
 use slotlab::app::lessons::view::lesson_panel::PieceView;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::view::terms::{TERMS, Term};
 use slotlab::teach::{HandIn, Lesson, Part, Piece, Task, fill};
 
@@ -132,7 +132,7 @@ fn every_seed_has_the_outcome_that_the_text_explains() {
 #[test]
 fn the_solved_design_is_exported_with_its_role_changes() {
     let (mut browser, mut session) = begin(Lang::En, "zones");
-    (0..2).for_each(|_| browser.send(&mut session, Msg::Class(ClassMsg::Next)));
+    (0..2).for_each(|_| browser.send(&mut session, Message::Class(ClassMsg::Next)));
     let Task::Exercise(exercise) = &lesson("zones").parts[2].task else { panic!("an exercise") };
     does(&mut browser, &mut session, &exercise.solution, "zones");
     assert_eq!(stage(&session), PartPhase::Solved);

@@ -2,10 +2,9 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab::app::lessons::PartPhase;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::BuildMsg;
 use slotlab::protocol::msg::class::ClassMsg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, PageMessage, UndoMessage};
 use slotlab::protocol::view::builder::BuildView;
 use slotlab::protocol::view::design::{Board, DesignMessage, DesignView, Item, Target, TestView};
 
@@ -21,7 +20,7 @@ fn board(tab: &Tab) -> Board {
 }
 
 fn send(tab: &mut Tab, message: DesignMessage) {
-    tab.dispatch(Message::Design(message));
+    tab.send(Message::Design(message));
 }
 
 fn wait(tab: &mut Tab, seconds: u64) {
@@ -47,7 +46,7 @@ fn finish(tab: &mut Tab, message: DesignMessage) -> TestView {
         if !test.is_running && playback.is_some() == test.rows.iter().any(|it| it.is_selected) {
             return test;
         }
-        (0..10).for_each(|_| tab.send(Msg::Frame { elapsed: 0 }));
+        (0..10).for_each(|_| tab.send(Message::Frame { elapsed: 0 }));
     }
 }
 
@@ -98,11 +97,11 @@ fn a_repair_changes_only_pairs_and_an_edit_discards_the_results() {
     drag(&mut tab, 7004, Target::Master(7003));
     assert_eq!(finish(&mut tab, DesignMessage::Test).title, "3 of 3 survived");
     assert!(is_solved(&tab));
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(board(&tab).nodes[3].master, Some(7001));
     assert!(!is_solved(&tab));
     assert!(view(&tab).test.expect("rows").rows.iter().all(|it| it.verdict == "not tested"));
-    tab.send(Msg::Class(ClassMsg::Part(0)));
+    tab.send(Message::Class(ClassMsg::Part(0)));
     assert_eq!(board(&tab), start);
 }
 
@@ -114,8 +113,8 @@ fn an_incomplete_design_is_refused_with_a_reason_and_survives_a_closed_tab() {
     assert_has(&view(&tab).title, "Add a master");
     let before = board(&tab);
     let mut tab = tab.reopened();
-    tab.send(Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
-    tab.send(Msg::Class(ClassMsg::Enter("challenge-bad-day".into())));
+    tab.send(PageMessage::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
+    tab.send(Message::Class(ClassMsg::Enter("challenge-bad-day".into())));
     wait(&mut tab, 1);
     assert_eq!(board(&tab), before);
 }
@@ -149,7 +148,7 @@ fn the_courses_design_is_saved_as_a_lab() {
     let mut tab = Tab::at("course=shop-design.bad-day");
     place(&mut tab, &AT_PAR);
     assert_eq!(finish(&mut tab, DesignMessage::Test).title, "3 of 3 survived");
-    tab.send(Msg::Class(ClassMsg::Next));
+    tab.send(Message::Class(ClassMsg::Next));
     let mut tab = tab.reopened();
     send(&mut tab, DesignMessage::OpenSaved);
     let labs = &tab.session.shelf;
@@ -173,11 +172,11 @@ fn the_builder_adds_removes_and_pairs_nodes_and_its_address_creates_them() {
     drag(&mut tab, 7005, Target::Master(7003));
     let (edited, query) = (board(&tab), tab.view().navigation.query);
     assert_has(&query, "moved=7007:3&roles=7002:none");
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(board(&tab).node(Item::Node(7005)).and_then(|it| it.master), Some(7001));
     let mut tab = Tab::at(&query[1..]);
     assert_eq!(board(&tab), edited);
-    tab.send(Msg::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMsg::Create));
     tab.skip(10_000);
     let created = slotlab::design::Design::of(tab.world()).expect("a cluster");
     assert_eq!(created.to_string(), "7001 7004>7003 | 7005>7003 | 7003 7006>7007 7007");
@@ -211,7 +210,7 @@ fn a_task_without_an_editor_shows_the_board_only_while_a_result_plays() {
     tab.kill("7004");
     assert_eq!(finish(&mut tab, DesignMessage::Test).title, "2 of 3 survived");
     assert_eq!((view(&tab).title.as_str(), board(&tab).nodes.len()), ("7001 dies.", 6));
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(view(&tab).board, None);
 }
 

@@ -7,7 +7,7 @@ use slotlab::app::labs::editor::Workbench;
 use slotlab::app::lessons::drill::DrillMsg;
 use slotlab::i18n::Lang;
 use slotlab::primitives::{Seed, Slot};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::page::Page;
 use slotlab::teach::drill::{Drill, Topic, templates};
 use std::collections::BTreeSet;
@@ -65,21 +65,21 @@ fn the_page_asks_counts_and_explains_in_both_languages() {
         let mut session = Session::new(Workbench::tutorial(), Page::default());
         session.page.lang = lang;
         for topic in Topic::ALL {
-            session.update(Msg::Drill(DrillMsg::Begin(Some(topic))));
+            session.update(Message::Drill(DrillMsg::Begin(Some(topic))));
             for _ in 0..4 {
                 let shown = |session: &Session| view::of(session).drill.expect("a question");
                 let before = shown(&session);
                 assert!(before.why.to_text().is_empty() && before.verdict.is_empty());
                 let right = session.practice.as_ref().expect("it is asked").drill.right;
-                session.update(Msg::Drill(DrillMsg::Answer(right)));
+                session.update(Message::Drill(DrillMsg::Answer(right)));
                 let after = shown(&session);
                 let told = format!("{} {}", after.question.to_text(), after.why.to_text());
                 assert!(!told.contains("drill-") && 20 < told.len(), "{told}");
                 assert_eq!(after.choices[right].is_right, Some(true));
                 // A second press changes nothing.
-                session.update(Msg::Drill(DrillMsg::Answer((right + 1) % after.choices.len())));
+                session.update(Message::Drill(DrillMsg::Answer((right + 1) % after.choices.len())));
                 assert_eq!(shown(&session), after);
-                session.update(Msg::Drill(DrillMsg::Next));
+                session.update(Message::Drill(DrillMsg::Next));
             }
         }
         let practice = session.practice.as_ref().expect("it goes on");

@@ -4,8 +4,7 @@ use crate::browser::lessons;
 use crate::tab::{Tab, assert_has};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, OperationMessage, UndoMessage};
 use slotlab::protocol::view::lesson_input::{FieldView, LessonInputMessage, LessonInputView};
 use slotlab::teach::{Expression, Lesson, loose_line};
 
@@ -35,8 +34,8 @@ fn file(form: &str) -> String {
 
 fn open(bundle: String, id: &str) -> Tab {
     let mut tab = Tab::new();
-    tab.send(Msg::Class(ClassMsg::Book(Lang::En, Some(bundle))));
-    tab.send(Msg::Class(ClassMsg::Enter(id.into())));
+    tab.send(Message::Class(ClassMsg::Book(Lang::En, Some(bundle))));
+    tab.send(Message::Class(ClassMsg::Enter(id.into())));
     tab
 }
 
@@ -53,7 +52,7 @@ fn field(tab: &Tab, name: &str) -> FieldView {
 }
 
 fn fill(tab: &mut Tab, name: &str, text: &str) -> FieldView {
-    tab.dispatch(Message::LessonInput(LessonInputMessage::Type(name.into(), text.into())));
+    tab.send(Message::LessonInput(LessonInputMessage::Type(name.into(), text.into())));
     field(tab, name)
 }
 
@@ -63,13 +62,13 @@ fn replies(tab: &Tab) -> String {
 }
 
 fn press(tab: &mut Tab, button: &str) -> String {
-    tab.dispatch(Message::LessonInput(LessonInputMessage::Submit(button.into())));
+    tab.send(Message::LessonInput(LessonInputMessage::Submit(button.into())));
     replies(tab)
 }
 
 /// Returns why the line was refused, or an empty text.
 fn run(tab: &mut Tab, line: &str) -> String {
-    tab.send(Msg::Class(ClassMsg::Do(loose_line(line))));
+    tab.send(Message::Class(ClassMsg::Do(loose_line(line))));
     tab.session.class.trouble.take().unwrap_or_default()
 }
 
@@ -147,7 +146,7 @@ fn a_cut_off_master_takes_writes_and_settings_from_its_own_side() {
     run(&mut tab, "partition 7002 | rest");
     fill(&mut tab, "server", "7002");
     assert_eq!(press(&mut tab, "inside"), "7002: OK");
-    tab.send(Msg::ClientBehind(true));
+    tab.send(OperationMessage::ClientBehind(true));
     assert_eq!(press(&mut tab, "write"), "7002: OK");
     assert_eq!(run(&mut tab, "submit require copies=2"), "");
     assert_holds(&tab, "setting(\"min-replicas-to-write\") == \"2\"");
@@ -203,9 +202,9 @@ fn each_rename_starts_over_and_undo_returns_to_the_previous_one() {
     assert_has(&press(&mut tab, "rename"), "[\"value-1\", \"value-101\"]");
     assert_holds(&tab, "total_keys == 200 and max_keys == 72 and never CROSSSLOT");
     assert_eq!(tab.session.class.at.as_ref().map(|it| it.stage), Some(PartPhase::Solved));
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_holds(&tab, "max_keys == 200");
-    tab.send(Msg::Redo);
+    tab.send(UndoMessage::Redo);
     assert_holds(&tab, "max_keys == 72");
 }
 

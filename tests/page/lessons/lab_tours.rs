@@ -6,17 +6,18 @@ use crate::view;
 use slotlab::app::Session;
 use slotlab::app::lessons::view::first_steps::{StepStatus, StepsView};
 use slotlab::app::simulation::run::view::server_state::Members;
-use slotlab::backend::session_access::dispatch;
 use slotlab::compose::labs::LABS;
 use slotlab::i18n::Lang;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+};
 use slotlab::protocol::view::card::CardAction;
 use slotlab::sim::{Action, Group};
 
 fn open(lab: &str) -> Session {
     let mut session = Browser::new().load();
-    session.update(Msg::OpenLab(lab.into()));
+    session.update(ProjectMessage::OpenLab(lab.into()));
     session
 }
 
@@ -36,7 +37,7 @@ fn done(session: &Session) -> usize {
 
 fn wait(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
 }
 
@@ -49,7 +50,7 @@ fn server(session: &Session, name: &str) -> ContainerIx {
 fn press(session: &mut Session) -> (String, String) {
     let mut card = view::tour(session).expect("the card shows the tour");
     let CardAction { button, code, .. } = card.actions.remove(0);
-    dispatch(session, button.message.expect("it is enabled"));
+    session.update(button.message.expect("it is enabled"));
     (card.title, format!("{} {code}", button.label).trim_end().to_owned())
 }
 
@@ -62,7 +63,7 @@ fn every_lab_says_in_a_sentence_what_is_on_the_screen_and_has_a_few_steps() {
     for lab in LABS {
         let mut session = open(lab.name);
         for lang in Lang::ALL {
-            session.update(Msg::Lang(lang));
+            session.update(PageMessage::Lang(lang));
             let steps = steps(&session);
             let at = format!("{} {}", lang.tag(), lab.name);
             assert!((2..=4).contains(&steps.steps.len()), "{at}: {}", steps.steps.len());
@@ -80,7 +81,7 @@ fn every_lab_says_in_a_sentence_what_is_on_the_screen_and_has_a_few_steps() {
 fn an_untouched_run_ticks_nothing() {
     for lab in LABS {
         let mut session = open(lab.name);
-        session.update(Msg::TogglePlay);
+        session.update(PlaybackMessage::TogglePlay);
         wait(&mut session, 60);
         assert_eq!(done(&session), 0, "{}", lab.name);
     }
@@ -107,7 +108,7 @@ fn three_hosts_outlive_one_machine_and_not_the_second() {
     assert!(steps(&session).done, "{:?}", steps(&session));
     assert!(says(&session).starts_with("Two of three masters are down"), "{}", says(&session));
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start));
+    session.update(PlaybackMessage::Seek(start));
     assert_eq!(done(&session), 0, "before the power was cut nothing had happened");
 }
 
@@ -115,11 +116,15 @@ fn three_hosts_outlive_one_machine_and_not_the_second() {
 fn a_machine_may_be_cut_off_as_well_and_one_server_is_no_machine() {
     let mut session = open("three-hosts");
     let [a, b] = ["host-1a", "host-1b"].map(|name| server(&session, name));
-    session.update(Msg::Act(Action::KillProcess(a)));
+    session.update(Message::Act(Action::KillProcess(a)));
     wait(&mut session, 20);
     assert_eq!(done(&session), 0, "host-1b still runs");
     let mut session = open("three-hosts");
-    session.update(Msg::Act(Action::partition(Group::of([a, b]), Group::all_but([a, b]), true)));
+    session.update(Message::Act(Action::partition(
+        Group::of([a, b]),
+        Group::all_but([a, b]),
+        true,
+    )));
     wait(&mut session, 20);
     assert_eq!(done(&session), 2);
 }
@@ -179,7 +184,7 @@ fn without_replicas_one_master_takes_all_down_unless_it_is_told_otherwise() {
     wait(&mut session, 2);
     assert!(steps(&session).done, "{}", says(&session));
     let first = server(&session, "node-1");
-    session.update(Msg::Act(Action::Start(first)));
+    session.update(Message::Act(Action::Start(first)));
     wait(&mut session, 10);
     assert!(steps(&session).done, "what was seen was seen");
 }
@@ -190,7 +195,7 @@ fn every_key_that_a_command_wrote_is_on_the_ring() {
     for line in
         ["mset {a}1 1 {a}2 2", "setex \"my key\" 99 v", "exists nothing", "msetnx {a}1 1 {a}3 3"]
     {
-        session.update(Msg::Say(line.into()));
+        session.update(ConsoleMessage::Say(line.into()));
         wait(&mut session, 1);
     }
     let dots = view::of(&session).data.ring.expect("a ring").dots;

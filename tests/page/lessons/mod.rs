@@ -36,7 +36,7 @@ use slotlab::app::Session;
 use slotlab::app::lessons::view::lesson_panel::{ClassView, PieceView, TaskView};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PageMessage};
 use slotlab::teach::{Exercise, Lesson, LessonLine, Piece, Task, bundle};
 
 /// The lessons that are the same for everybody. `individual` tests the others.
@@ -77,9 +77,9 @@ pub(crate) fn begin(lang: Lang, id: &str) -> (Browser, Session) {
     let mut browser = Browser::new();
     browser.always.insert("lang".into(), lang.tag().into());
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Lang(lang));
-    browser.send(&mut session, Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
-    browser.send(&mut session, Msg::Class(ClassMsg::Enter(id.into())));
+    browser.send(&mut session, PageMessage::Lang(lang));
+    browser.send(&mut session, PageMessage::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
+    browser.send(&mut session, Message::Class(ClassMsg::Enter(id.into())));
     (browser, session)
 }
 
@@ -94,10 +94,10 @@ fn screen(session: &Session) -> ClassView {
 /// Runs a lesson's lines as if their buttons were pressed, including their waits.
 fn does(browser: &mut Browser, session: &mut Session, lines: &[LessonLine], at: &str) {
     for line in lines {
-        browser.send(session, Msg::Class(ClassMsg::Do(line.clone())));
+        browser.send(session, Message::Class(ClassMsg::Do(line.clone())));
         assert_eq!(session.class.trouble, None, "{at}: {line:?}");
         // Leave time for the reply, as a learner who reads it would.
-        browser.send(session, Msg::Class(ClassMsg::Do(LessonLine::Wait(400_000))));
+        browser.send(session, Message::Class(ClassMsg::Do(LessonLine::Wait(400_000))));
     }
 }
 
@@ -128,13 +128,13 @@ fn watch(browser: &mut Browser, session: &mut Session, at: &str) {
 }
 
 fn predict(browser: &mut Browser, session: &mut Session, at: &str) {
-    browser.send(session, Msg::Class(ClassMsg::Guess(0)));
-    browser.send(session, Msg::Class(ClassMsg::Lock));
+    browser.send(session, Message::Class(ClassMsg::Guess(0)));
+    browser.send(session, Message::Class(ClassMsg::Lock));
     assert_eq!(session.class.trouble, None, "{at}");
     let PartPhase::Watch(seeing) = stage(session) else { panic!("{at}: one watches") };
     assert!(seeing.happened.is_some(), "{at}: none of the choices is what happened");
     watch(browser, session, at);
-    browser.send(session, Msg::Class(ClassMsg::End));
+    browser.send(session, Message::Class(ClassMsg::End));
     let PartPhase::Seen(_) = stage(session) else { panic!("{at}: one has seen it") };
 }
 
@@ -163,7 +163,7 @@ fn go_through(lang: Lang, lesson: &Lesson) {
             Task::Predict(_) => predict(&mut browser, &mut session, &at),
             Task::Exercise(own) => {
                 press(&mut browser, &mut session, &part.before, &at);
-                browser.send(&mut session, Msg::Class(ClassMsg::Part(nth)));
+                browser.send(&mut session, Message::Class(ClassMsg::Part(nth)));
                 work(&mut browser, &mut session, own, &at);
             }
         }
@@ -174,7 +174,7 @@ fn go_through(lang: Lang, lesson: &Lesson) {
             }
             press(&mut browser, &mut session, &part.after, &at);
         }
-        browser.send(&mut session, Msg::Class(ClassMsg::Next));
+        browser.send(&mut session, Message::Class(ClassMsg::Next));
     }
     let done = session.class.progress.of(&lesson.id).expect("it was begun");
     assert!(done.done && done.unsolved.is_empty(), "{}: {done:?}", lesson.id);
@@ -293,22 +293,22 @@ fn typed_number(text: &str, lesson: &str, stated: &[&str]) -> Option<String> {
 fn ones_own_lab_stays_as_it_was() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Say("set mine 1".into()));
+    browser.send(&mut session, ConsoleMessage::Say("set mine 1".into()));
     browser.wait(&mut session, 3);
     let before =
         (view::of(&session).shelf.name, session.run.as_ref().expect("it runs").world().now());
-    browser.send(&mut session, Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
+    browser.send(&mut session, PageMessage::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
     let id = all(Lang::En)[0].id.clone();
-    browser.send(&mut session, Msg::Class(ClassMsg::Enter(id.clone())));
+    browser.send(&mut session, Message::Class(ClassMsg::Enter(id.clone())));
     assert!(view::of(&session).class.is_some());
-    browser.send(&mut session, Msg::Say("set other 1".into()));
+    browser.send(&mut session, ConsoleMessage::Say("set other 1".into()));
     browser.wait(&mut session, 2);
     // After a reload the lesson is still open, and the way back to the user's own lab still works.
     let mut session = browser.reload(session);
     browser.settle(&mut session);
     browser.wait(&mut session, 1);
     assert!(view::of(&session).class.is_some(), "the lesson goes on");
-    browser.send(&mut session, Msg::Class(ClassMsg::Leave));
+    browser.send(&mut session, Message::Class(ClassMsg::Leave));
     browser.settle(&mut session);
     assert!(view::of(&session).class.is_none());
     let after =
@@ -321,18 +321,18 @@ fn ones_own_lab_stays_as_it_was() {
 fn searching_for_an_error_finds_its_lesson() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
+    browser.send(&mut session, PageMessage::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
     for lesson in library() {
         let symptom = lesson.symptoms[0].clone();
-        browser.send(&mut session, Msg::Class(ClassMsg::Search(format!("(error) {symptom}"))));
+        browser.send(&mut session, Message::Class(ClassMsg::Search(format!("(error) {symptom}"))));
         let found = view::found(&session);
         assert!(found.contains(&lesson.id), "{symptom}: {found:?}");
     }
-    browser.send(&mut session, Msg::Class(ClassMsg::Search("old master".into())));
+    browser.send(&mut session, Message::Class(ClassMsg::Search("old master".into())));
     assert_eq!(view::found(&session)[0], "no-failback");
-    browser.send(&mut session, Msg::Lang(Lang::Ko));
+    browser.send(&mut session, PageMessage::Lang(Lang::Ko));
     for word in ["슬롯", "장애"] {
-        browser.send(&mut session, Msg::Class(ClassMsg::Search(word.into())));
+        browser.send(&mut session, Message::Class(ClassMsg::Search(word.into())));
         assert!(!view::found(&session).is_empty(), "{word}");
     }
 }
@@ -378,7 +378,7 @@ fn show(session: &Session, lang: Lang) {
 fn a_replica_that_moves_is_one_of_the_moments() {
     let (mut browser, mut session) = begin(Lang::En, "spare");
     for step in [ClassMsg::Lock, ClassMsg::End] {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
     let seen = format!("{:?}", view::of(&session).class.map(|class| class.body));
     assert!(seen.contains("7004 migrates to 7002"), "{seen}");

@@ -9,7 +9,7 @@ use crate::view;
 use slotlab::app::Session;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{BrowserMessage, Message, PlaybackMessage};
 use slotlab::protocol::page::StageKind;
 use slotlab::teach::Lesson;
 
@@ -36,7 +36,7 @@ fn a_part_can_choose_any_view_and_the_next_one_has_the_lessons_view_again() {
             (ClassMsg::Next, StageKind::Slots),
             (ClassMsg::Part(1), *kind),
         ] {
-            browser.send(&mut session, Msg::Class(msg));
+            browser.send(&mut session, Message::Class(msg));
             assert_eq!(view::of(&session).navigation.view, expected);
         }
     }
@@ -46,7 +46,7 @@ fn a_part_can_choose_any_view_and_the_next_one_has_the_lessons_view_again() {
 fn the_followed_key_is_drawn_after_a_reload_too() {
     let text = exercise("view: requests\nfollow: cart:7").replace('\n', " \r\n");
     let (mut browser, mut session) = student(&text, "Ada", Lang::En);
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     assert!(picture(&session).contains("cart:7"));
     let mut session = browser.reload(session);
     browser.settle(&mut session);
@@ -90,7 +90,7 @@ fn the_picture_shows_the_answer_only_after_the_prediction() {
         assert_eq!(view::of(&session).navigation.view, StageKind::Requests, "{id}");
         assert!(!picture(&session).contains(answer), "{id}: {}", picture(&session));
         for msg in [ClassMsg::Lock, ClassMsg::End] {
-            browser.send(&mut session, Msg::Class(msg));
+            browser.send(&mut session, Message::Class(msg));
         }
         assert!(picture(&session).contains(answer), "{id}: {}", picture(&session));
     }
@@ -102,8 +102,8 @@ fn both_values_are_drawn_before_an_acknowledged_write_is_lost() {
     let values = |it: &Session| [r#"\"old\""#, r#"\"new\""#].map(|text| picture(it).contains(text));
     assert_eq!(values(&session), [true, false]);
     let after_write = session.run.as_ref().expect("it runs").world().now().plus_micros(2_000_000);
-    browser.send(&mut session, Msg::Class(ClassMsg::Lock));
-    browser.send(&mut session, Msg::Seek(after_write));
+    browser.send(&mut session, Message::Class(ClassMsg::Lock));
+    browser.send(&mut session, PlaybackMessage::Seek(after_write));
     assert_eq!(values(&session), [true, true]);
 }
 
@@ -111,7 +111,11 @@ fn both_values_are_drawn_before_an_acknowledged_write_is_lost() {
 fn the_slot_bar_hides_what_the_step_hides() {
     let mut tab = crate::tab::Tab::at("lesson=exercise-missing-slots");
     tab.browser.settle(&mut tab.session);
-    tab.send(Msg::Resized { window: (390.0, 664.0), stage: (390.0, 96.0), track: 390.0 });
+    tab.send(BrowserMessage::Resized {
+        window: (390.0, 664.0),
+        stage: (390.0, 96.0),
+        track: 390.0,
+    });
     let bar = tab.diagram();
     assert_eq!((bar.shapes.len(), bar.targets.len()), (0, 3));
 }

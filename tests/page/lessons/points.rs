@@ -11,10 +11,9 @@ use slotlab::app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
 use slotlab::model::files::Upload;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::teacher::Prompt;
 use slotlab::teach::{
@@ -39,7 +38,7 @@ fn week(id: u32) -> String {
 
 impl Tab {
     fn begin(&mut self, link: &str) {
-        self.send(Msg::Open(link.into()));
+        self.send(ShareMessage::Open(link.into()));
         self.class(ClassMsg::Accept("Ada".into()));
         self.class(ClassMsg::Assignment(AssignmentMsg::Begin(0)));
     }
@@ -53,7 +52,7 @@ impl Tab {
     fn play_lines(&mut self, lines: &[&str]) {
         for line in lines {
             match line.strip_prefix('=') {
-                Some(answer) => self.send(Msg::Navigate(NavigationMsg::Answer(0, answer.into()))),
+                Some(answer) => self.send(Message::Answer(0, answer.into())),
                 None => self.play_line(loose_line(line)),
             }
         }
@@ -66,18 +65,18 @@ impl Tab {
     pub(crate) fn scored_hand_in(&mut self) -> (String, Option<usize>) {
         self.class(ClassMsg::HandIn);
         let view = view::of(&self.session).hand_in.expect("the hand-in");
-        self.send(Msg::Dialog(None));
+        self.send(PageMessage::Dialog(None));
         let score = view.summary.strip_prefix("Your score is ");
         (view.code, score.and_then(|it| it.split(' ').next()?.parse().ok()))
     }
     fn as_teacher(&mut self, msg: ClassroomMsg) {
-        self.send(Msg::Dialog(Some(Dialog::Desk)));
-        self.send(Msg::Desk(msg));
+        self.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        self.send(Message::Desk(msg));
         self.await_replays();
     }
     fn await_replays(&mut self) {
         while self.session.desk.is_busy() {
-            self.browser.send(&mut self.session, Msg::Frame { elapsed: 0 });
+            self.browser.send(&mut self.session, Message::Frame { elapsed: 0 });
         }
     }
     /// Grades more text, and returns the first student's average.
@@ -90,10 +89,7 @@ impl Tab {
     }
     fn decide(&mut self, choice: usize) {
         let message = self.teacher_prompts()[0].choices[choice].message.clone();
-        slotlab::backend::session_access::dispatch(
-            &mut self.session,
-            message.expect("it is enabled"),
-        );
+        self.session.update(message.expect("it is enabled"));
         self.browser.serve(&mut self.session);
         crate::classroom::confirm_grades(&mut self.browser, &mut self.session);
     }

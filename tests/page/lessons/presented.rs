@@ -10,7 +10,7 @@ use slotlab::app::classroom::ClassroomMsg;
 use slotlab::app::lessons::view::lesson_panel::{ClassView, CountedChoice, TaskView, presentation};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PageMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::teach::{Lesson, OWN, bundle};
 
@@ -27,8 +27,8 @@ fn presented(id: &str) -> (Browser, Session) {
 }
 
 fn present_from_the_dialog(browser: &mut Browser, session: &mut Session, id: &str) {
-    browser.send(session, Msg::Dialog(Some(Dialog::Desk)));
-    browser.send(session, Msg::Desk(ClassroomMsg::Choose(id.into())));
+    browser.send(session, PageMessage::Dialog(Some(Dialog::Desk)));
+    browser.send(session, Message::Desk(ClassroomMsg::Choose(id.into())));
     let classroom = view::of(session).desk.expect("it is open");
     browser.send(session, classroom.present.expect("a lesson is chosen"));
 }
@@ -100,7 +100,7 @@ fn action_marks_stay_on_the_timeline_after_a_rewind() {
         turn(&mut browser, &mut session, true);
     }
     for (choice, hands) in [(0, 12), (1, 7)] {
-        browser.send(&mut session, Msg::Class(ClassMsg::Hands(choice, hands)));
+        browser.send(&mut session, Message::Class(ClassMsg::Hands(choice, hands)));
     }
     for _discuss_vote_and_run in 0..3 {
         turn(&mut browser, &mut session, true);
@@ -112,7 +112,7 @@ fn action_marks_stay_on_the_timeline_after_a_rewind() {
     assert_eq!(shown.iter().filter(|choice| choice.happened == Some(true)).count(), 1);
     assert_eq!(shown.iter().map(|choice| choice.hands).take(2).collect::<Vec<_>>(), [12, 7]);
     // The vote is closed, so further counts are ignored.
-    browser.send(&mut session, Msg::Class(ClassMsg::Hands(0, 30)));
+    browser.send(&mut session, Message::Class(ClassMsg::Hands(0, 30)));
     assert_eq!(choices(&session), shown);
 
     turn(&mut browser, &mut session, false);
@@ -123,7 +123,7 @@ fn action_marks_stay_on_the_timeline_after_a_rewind() {
 #[test]
 fn hands_that_were_counted_outlive_a_reload() {
     let (mut browser, mut session) = presented("two-masters");
-    browser.send(&mut session, Msg::Class(ClassMsg::Hands(1, 12)));
+    browser.send(&mut session, Message::Class(ClassMsg::Hands(1, 12)));
     let mut session = browser.reload(session);
     browser.settle(&mut session);
     browser.wait(&mut session, 1);
@@ -143,7 +143,7 @@ fn a_reload_keeps_the_presented_part() {
     browser.wait(&mut session, 1);
     assert_eq!(screen(&session).title, second);
     assert!(session.class.presented().is_some());
-    browser.send(&mut session, Msg::Class(ClassMsg::Leave));
+    browser.send(&mut session, Message::Class(ClassMsg::Leave));
     browser.settle(&mut session);
     assert!(session.class.presented().is_none(), "one's own lab is no wall");
     assert!(presentation::turn(&session, true).is_none());
@@ -157,7 +157,7 @@ fn the_commands_for_one_slot_prepare_the_target_first() {
         ```solution\nmove-slots 10778 to 7003\nwait 2 s\n```\n";
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Class(ClassMsg::Book(Lang::En, Some(lesson.into()))));
+    browser.send(&mut session, Message::Class(ClassMsg::Book(Lang::En, Some(lesson.into()))));
     present_from_the_dialog(&mut browser, &mut session, "t");
     let shown = (0..5).find_map(|_| {
         turn(&mut browser, &mut session, true);

@@ -13,7 +13,7 @@ use slotlab::app::effects::{BrowserState, Effect};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
 use slotlab::protocol::page::{Dialog, Page};
 use slotlab::teach::{HandIn, Task};
 
@@ -41,13 +41,13 @@ impl Frame {
     fn resume(exercise: &str, hand_in: &str) -> Frame {
         Frame::open(exercise, &json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": hand_in }))
     }
-    fn send(&mut self, msg: Msg) {
+    fn send(&mut self, msg: impl Into<Message>) {
         self.session.update(msg);
         let told = self.door.take_outgoing(&mut self.session);
         self.told.extend(told.iter().map(|text| text.parse::<Value>().expect("JSON")));
     }
     fn class(&mut self, steps: impl IntoIterator<Item = ClassMsg>) {
-        steps.into_iter().for_each(|step| self.send(Msg::Class(step)));
+        steps.into_iter().for_each(|step| self.send(Message::Class(step)));
     }
     fn events(&self, name: &str) -> Vec<&Value> {
         self.told.iter().filter(|told| told["event"] == name).collect()
@@ -67,7 +67,7 @@ impl Frame {
             Task::Predict(_) => self.class([ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End]),
             Task::Exercise(task) => {
                 self.class(task.solution.into_iter().map(ClassMsg::Do));
-                self.send(Msg::Nudge(30_000_000));
+                self.send(PlaybackMessage::Nudge(30_000_000));
                 assert_eq!(self.place().1, PartPhase::Solved);
             }
         }
@@ -84,7 +84,7 @@ fn a_prediction_a_hint_and_an_action_are_each_saved_and_resumed() {
     frame.class([ClassMsg::End, ClassMsg::Next, ClassMsg::Hint]);
     assert_eq!(Frame::resume("two-masters", &frame.saved()).place(), (1, PartPhase::Work, 1));
 
-    frame.send(Msg::Say("cluster info".into()));
+    frame.send(ConsoleMessage::Say("cluster info".into()));
     let before = HandIn::read(&frame.saved()).expect("a hand-in");
     let next = Frame::resume("two-masters", &frame.saved());
     let after = HandIn::read(&next.saved()).expect("a hand-in");
@@ -92,7 +92,7 @@ fn a_prediction_a_hint_and_an_action_are_each_saved_and_resumed() {
     assert_eq!((&after.guesses, &after.works[0].acts), (&vec![(0, 1)], &before.works[0].acts));
 
     let saves = frame.events("save").len();
-    frame.send(Msg::Nudge(1_000_000));
+    frame.send(PlaybackMessage::Nudge(1_000_000));
     assert_eq!(frame.events("save").len(), saves, "time alone is no step");
     assert_eq!(frame.events("work").len(), 1, "`work` still tells of solved parts only");
 }
@@ -150,11 +150,11 @@ fn hosted_work_has_no_way_out() {
     let mut frame = Frame::resume("two-masters", "");
     let place = frame.place();
     frame.session.take_effects();
-    frame.send(Msg::Window);
+    frame.send(ShareMessage::Window);
     frame.class([ClassMsg::Leave]);
     assert_eq!(frame.place(), place);
     for dialog in [Dialog::Share, Dialog::Desk, Dialog::Author, Dialog::Lessons] {
-        frame.send(Msg::Dialog(Some(dialog)));
+        frame.send(PageMessage::Dialog(Some(dialog)));
         assert_eq!(frame.session.page.dialog, None);
     }
     let effects = frame.session.take_effects();

@@ -8,8 +8,8 @@ use slotlab::app::Session;
 use slotlab::app::lessons::view::lesson_panel::TaskView;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::lesson::LessonMsg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab::teach::{ExpressionType, Predicate, TABLE};
 
 pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
@@ -18,7 +18,7 @@ pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
          ```check\n{checks}\n```\n```hint\nTry.\n```\n"
     );
     let (mut browser, mut session) = student(&file, "Ada", lang);
-    browser.send(&mut session, Msg::Lang(lang));
+    browser.send(&mut session, PageMessage::Lang(lang));
     (browser, session)
 }
 
@@ -93,8 +93,8 @@ fn the_prompt_starts_empty_suggests_nothing_and_shows_a_whole_reply() {
 #[test]
 fn a_command_is_not_slowed_down_by_the_narration() {
     let (mut browser, mut session) = exercise(Lang::En, "- A => masters == 4");
-    browser.send(&mut session, Msg::Say("SLOTLAB KILL 7005".into()));
-    browser.send(&mut session, Msg::Say("blpop nothing 9".into()));
+    browser.send(&mut session, ConsoleMessage::Say("SLOTLAB KILL 7005".into()));
+    browser.send(&mut session, ConsoleMessage::Say("blpop nothing 9".into()));
     assert!(session.is_busy());
     browser.wait(&mut session, 10);
     assert!(!session.is_busy());
@@ -104,10 +104,10 @@ fn a_command_is_not_slowed_down_by_the_narration() {
 fn a_failure_in_the_setup_is_not_narrated() {
     let (mut browser, mut session) = begin(Lang::En, "two-masters");
     for step in [ClassMsg::Lock, ClassMsg::End] {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
     assert!(view::of(&session).timeline.marks.iter().any(|it| it.text.contains("Suspected")));
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     assert_eq!(view::chapter(&session), None);
 }
 
@@ -116,7 +116,7 @@ fn undeclared_controls_have_no_button_and_no_shortcut() {
     let page = view::of(&exercise(Lang::En, "- A => masters == 4").1);
     assert!(!page.screen.has_bar());
     assert_eq!(["l", "[", "2", "Home"].map(|key| page.keymap.get(key)), [None, None, None, None]);
-    assert_eq!(page.keymap.get(" "), Some(Msg::TogglePlay));
+    assert_eq!(page.keymap.get(" "), Some(Message::Playback(PlaybackMessage::TogglePlay)));
     assert_eq!(view::of(&begin(Lang::En, "two-masters").1).keymap.get(" "), None);
 }
 
@@ -139,7 +139,7 @@ fn the_playground_gets_a_copy_and_the_lesson_stays_as_it_was() {
     let (mut browser, mut session) = begin(Lang::En, "two-masters");
     let own_lab = session.class.at.as_ref().and_then(|at| at.back);
     for step in [ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End] {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
     let moment = |session: &Session| {
         let run = session.run.as_ref().expect("a run");
@@ -148,16 +148,16 @@ fn the_playground_gets_a_copy_and_the_lesson_stays_as_it_was() {
     let (before, phase) = (moment(&session), stage(&session));
     assert!(matches!(phase, PartPhase::Seen(_)));
 
-    browser.send(&mut session, LessonMsg::OpenInPlayground.into());
+    browser.send(&mut session, LessonMsg::OpenInPlayground);
     let copy = session.shelf.open().lab;
     assert!(session.class.at.is_none());
     assert_eq!(moment(&session), before);
-    browser.send(&mut session, Msg::Say("SLOTLAB KILL 7003".into()));
+    browser.send(&mut session, ConsoleMessage::Say("SLOTLAB KILL 7003".into()));
     assert_ne!(moment(&session), before);
 
-    browser.send(&mut session, LessonMsg::Return.into());
+    browser.send(&mut session, LessonMsg::Return);
     assert_eq!((moment(&session), stage(&session)), (before, phase));
     assert!(session.shelf.get(copy).is_some_and(|lab| lab.is_used()));
-    browser.send(&mut session, Msg::Class(ClassMsg::Leave));
+    browser.send(&mut session, Message::Class(ClassMsg::Leave));
     assert_eq!(Some(session.shelf.open()), own_lab);
 }

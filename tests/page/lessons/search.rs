@@ -4,17 +4,17 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PageMessage};
 use slotlab::protocol::page::Dialog;
 
 /// A function from a query to the lessons that it finds.
 fn search(lang: Lang) -> impl FnMut(&str) -> Vec<String> {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Lang(lang));
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
+    browser.send(&mut session, PageMessage::Lang(lang));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
     move |query| {
-        browser.send(&mut session, Msg::Class(ClassMsg::Search(query.into())));
+        browser.send(&mut session, Message::Class(ClassMsg::Search(query.into())));
         view::found(&session)
     }
 }

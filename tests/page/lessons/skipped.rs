@@ -6,7 +6,7 @@ use crate::view;
 use slotlab::app::Session;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PageMessage, PlaybackMessage};
 use slotlab::protocol::page::Dialog;
 
 pub(crate) const THREE_KEYS: &str = "---
@@ -38,7 +38,7 @@ fn skipped(session: &Session) -> Vec<bool> {
     class.parts.iter().map(|part| part.is_skipped).collect()
 }
 
-fn ways_back(session: &Session) -> Vec<Option<Msg>> {
+fn ways_back(session: &Session) -> Vec<Option<Message>> {
     let hand = view::of(session).hand_in.expect("it is shown");
     hand.tasks.into_iter().map(|task| task.back).collect()
 }
@@ -46,11 +46,11 @@ fn ways_back(session: &Session) -> Vec<Option<Msg>> {
 #[test]
 fn a_student_goes_from_the_hand_in_to_each_unsolved_task_and_straight_back() {
     let (mut browser, mut session) = student(THREE_KEYS, "Ada", Lang::En);
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     does(&mut browser, &mut session, &["$ set b 1"]);
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     assert_eq!(skipped(&session), [true, false, false]);
-    browser.send(&mut session, Msg::Class(ClassMsg::HandIn));
+    browser.send(&mut session, Message::Class(ClassMsg::HandIn));
     for (task, line) in [(0, "$ set a 1"), (2, "$ set c 1")] {
         let back = ways_back(&session).swap_remove(task).expect("it is unsolved");
         browser.send(&mut session, back);
@@ -70,15 +70,15 @@ fn a_student_goes_from_the_hand_in_to_each_unsolved_task_and_straight_back() {
 fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
-    browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
+    browser.send(&mut session, Message::Class(ClassMsg::Enter("spare".into())));
     for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next, ClassMsg::Next, ClassMsg::Leave] {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
-    browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
+    browser.send(&mut session, Message::Class(ClassMsg::Enter("spare".into())));
     assert_eq!(skipped(&session), [false, true, false]);
     for step in [ClassMsg::Lock, ClassMsg::End] {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
     let back = view::of(&session).class.and_then(|class| class.main).expect("it is at its end");
     assert_eq!(back.label, "Back to the exercise");
@@ -87,14 +87,14 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     assert!(ahead.is_behind && ahead.to.is_some(), "what was finished keeps its tick");
     let line = "$ redis-cli --cluster call 127.0.0.1:7001 config set cluster-migration-barrier 1";
     does(&mut browser, &mut session, &[line]);
-    browser.send(&mut session, Msg::Nudge(20_000_000));
+    browser.send(&mut session, PlaybackMessage::Nudge(20_000_000));
     let on = view::of(&session).class.and_then(|class| class.main).expect("it is solved");
     assert_eq!(on.label, "All lessons", "nothing is gone through twice");
     // Revisiting a solved part and moving on leaves it solved.
     for step in
         [ClassMsg::Part(0), ClassMsg::Part(1), ClassMsg::Next, ClassMsg::Part(0), ClassMsg::Part(2)]
     {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
     assert_eq!(session.class.at.as_ref().map(|at| at.part), Some(2));
     assert_eq!(skipped(&session), [false, false, false]);

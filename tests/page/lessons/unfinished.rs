@@ -6,12 +6,12 @@ use crate::classroom::hand_ins::does;
 use slotlab::app::Session;
 use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{BrowserMessage, Message, PageMessage};
 use slotlab::protocol::page::Dialog;
 
 fn enter(browser: &mut Browser, session: &mut Session, lesson: &str) {
-    browser.send(session, Msg::Dialog(Some(Dialog::Lessons)));
-    browser.send(session, Msg::Class(ClassMsg::Enter(lesson.into())));
+    browser.send(session, PageMessage::Dialog(Some(Dialog::Lessons)));
+    browser.send(session, Message::Class(ClassMsg::Enter(lesson.into())));
     browser.settle(session);
     browser.wait(session, 1);
 }
@@ -21,7 +21,7 @@ fn half_solved() -> (Browser, Session) {
     let mut browser = Browser::new();
     let mut session = browser.load();
     enter(&mut browser, &mut session, "crossslot");
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     does(&mut browser, &mut session, &["$ set {a}1 1", "$ set {a}2 2"]);
     (browser, session)
 }
@@ -34,7 +34,7 @@ fn finish(browser: &mut Browser, session: &mut Session) {
 }
 
 fn new_tab(browser: &mut Browser, session: &mut Session) -> (Browser, Session) {
-    browser.send(session, Msg::Leave);
+    browser.send(session, BrowserMessage::Leave);
     let mut browser = browser.window();
     let session = browser.load();
     (browser, session)
@@ -57,9 +57,9 @@ fn it_continues_after_the_playground_or_another_lesson() {
     for away in [ClassMsg::Leave, ClassMsg::Enter("moved".into())] {
         let (mut browser, mut session) = half_solved();
         let playground = session.class.at.as_ref().and_then(|at| at.back);
-        browser.send(&mut session, Msg::Class(away));
+        browser.send(&mut session, Message::Class(away));
         finish(&mut browser, &mut session);
-        browser.send(&mut session, Msg::Class(ClassMsg::Leave));
+        browser.send(&mut session, Message::Class(ClassMsg::Leave));
         browser.settle(&mut session);
         assert_eq!(Some(session.shelf.open()), playground);
     }
@@ -70,7 +70,7 @@ fn a_resumed_exercise_can_be_started_again() {
     let (mut browser, mut session) = half_solved();
     let (mut browser, mut session) = new_tab(&mut browser, &mut session);
     enter(&mut browser, &mut session, "crossslot");
-    browser.send(&mut session, Msg::Class(ClassMsg::Part(1)));
+    browser.send(&mut session, Message::Class(ClassMsg::Part(1)));
     does(&mut browser, &mut session, &["$ set {a}3 3"]);
     assert_eq!(stage(&session), PartPhase::Work);
 }
@@ -81,7 +81,7 @@ fn an_idle_tab_that_is_closed_last_does_not_hide_the_work_of_another() {
     let (mut browser, mut session) = new_tab(&mut idle_browser, &mut idle);
     enter(&mut browser, &mut session, "crossslot");
     does(&mut browser, &mut session, &["$ mset {b}1 1 {b}2 2"]);
-    browser.send(&mut session, Msg::Leave);
+    browser.send(&mut session, BrowserMessage::Leave);
     idle_browser.always.clone_from(&browser.always);
     idle_browser.wait(&mut idle, 60);
     idle_browser.loads += browser.loads;
@@ -100,14 +100,14 @@ fn an_idle_tab_that_is_closed_last_does_not_hide_the_work_of_another() {
 fn a_prediction_is_kept_until_its_part_is_over() {
     let (mut browser, mut session) = half_solved();
     for msg in [ClassMsg::Next, ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End] {
-        browser.send(&mut session, Msg::Class(msg));
+        browser.send(&mut session, Message::Class(msg));
     }
     let seen = stage(&session);
     let (mut browser, mut session) = new_tab(&mut browser, &mut session);
     enter(&mut browser, &mut session, "crossslot");
     assert_eq!(stage(&session), seen);
 
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Class(ClassMsg::Next));
     let (mut browser, mut session) = new_tab(&mut browser, &mut session);
     enter(&mut browser, &mut session, "crossslot");
     assert_eq!(stage(&session), PartPhase::Work, "the skipped exercise comes next");
@@ -119,7 +119,7 @@ fn different_work_of_another_tab_becomes_a_lab_in_the_list() {
     let (mut browser, mut session) = new_tab(&mut first_browser, &mut first);
     enter(&mut browser, &mut session, "crossslot");
     does(&mut browser, &mut session, &["$ set other 1"]);
-    browser.send(&mut session, Msg::Leave);
+    browser.send(&mut session, BrowserMessage::Leave);
     first_browser.always.clone_from(&browser.always);
     first_browser.loads += browser.loads;
     does(&mut first_browser, &mut first, &["$ set x 1", "$ set y 1"]);
@@ -129,7 +129,7 @@ fn different_work_of_another_tab_becomes_a_lab_in_the_list() {
     let (mut browser, mut session) = new_tab(&mut browser, &mut session);
     let [(id, lab)] = session.shelf.used()[..] else { panic!("one lab is listed") };
     assert_eq!(lab.name, "CROSSSLOT: several keys at once");
-    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Go(id)));
+    browser.send(&mut session, Message::Shelf(LabStoreMsg::Go(id)));
     browser.settle(&mut session);
     let world = session.run.as_ref().expect("it runs").world();
     assert!(world.nodes().any(|(_, node)| node.keyspace().get(b"other").is_some()));

@@ -8,11 +8,12 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::application::ApplicationMsg;
 use slotlab::protocol::msg::builder::BuildMsg;
-use slotlab::protocol::msg::message::Message;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage,
+    ShareMessage,
+};
 use slotlab::protocol::page::{ConsoleTab, StageKind};
 use slotlab::protocol::view::card::{Block, CardKind};
 use slotlab::protocol::view::data::ClientDrawing;
@@ -27,7 +28,7 @@ const REDIRECTED: &str = "7001 SET order:hat, 7001 MOVED → 7002, 7002 SET, 700
 
 fn shop() -> Tab {
     let mut tab = Tab::at("lab=tutorial-6&keys=user:1..300");
-    tab.send(Msg::Steps(false));
+    tab.send(PageMessage::Steps(false));
     tab.session.page.stage = (880.0, 520.0);
     tab.skip(2_000);
     tab
@@ -43,7 +44,7 @@ fn header(tab: &Tab) -> String {
 }
 
 fn frames(tab: &mut Tab, millis: u64) {
-    (0..millis / 50).for_each(|_| tab.send(Msg::Frame { elapsed: 50_000 }));
+    (0..millis / 50).for_each(|_| tab.send(Message::Frame { elapsed: 50_000 }));
 }
 
 /// Each stream's node and width, with an exclamation mark for failures.
@@ -64,7 +65,7 @@ fn map_has(tab: &Tab, class: &str) -> bool {
 }
 
 fn traffic(tab: &mut Tab, mode: TrafficMode) {
-    tab.dispatch(Message::Keys(KeysMessage::Traffic(mode)));
+    tab.send(Message::Keys(KeysMessage::Traffic(mode)));
     tab.skip(2_000);
 }
 
@@ -73,7 +74,7 @@ fn a_write_travels_hop_by_hop_and_the_pin_follows() {
     let mut tab = shop();
     tab.session.page.console = ConsoleTab::Cli;
     pin(&mut tab, "order:hat");
-    tab.dispatch(Message::Pins(PinsMessage::Write));
+    tab.send(Message::Pins(PinsMessage::Write));
     let announced = view::card(&tab.session).announcement;
     assert_has(&announced, "7002 replied OK.");
     let console: Vec<_> =
@@ -109,7 +110,7 @@ fn a_write_travels_hop_by_hop_and_the_pin_follows() {
 
     // The client has followed the redirection, so the next two writes take one route.
     for is_repeated in [false, true] {
-        tab.dispatch(Message::Pins(PinsMessage::Write));
+        tab.send(Message::Pins(PinsMessage::Write));
         assert_eq!(drawing(&tab).travel.map(|it| it.is_fast), Some(is_repeated));
     }
     tab.kill("7006");
@@ -125,14 +126,14 @@ fn reduced_motion_a_rewind_a_reload_and_a_link_show_the_same_finished_hops() {
     let then = tab.world().now();
     tab.skip(1_000);
     tab.kill("7006");
-    tab.send(Msg::Seek(then));
+    tab.send(PlaybackMessage::Seek(then));
     assert_eq!(view::hops(&tab.session), REDIRECTED);
     let mut other = Tab::new();
-    other.send(Msg::Open(tab.session.recording().expect("it runs").to_link()));
+    other.send(ShareMessage::Open(tab.session.recording().expect("it runs").to_link()));
     other.browser.settle(&mut other.session);
     assert_eq!((other.world().now(), view::hops(&other.session).as_str()), (then, REDIRECTED));
     let mut tab = tab.reopened();
-    tab.send(Msg::Frame { elapsed: 0 });
+    tab.send(Message::Frame { elapsed: 0 });
     assert_eq!((tab.world().now(), view::hops(&tab.session).as_str()), (then, REDIRECTED));
 }
 
@@ -143,7 +144,7 @@ fn the_cards_list_selects_a_moment() {
     pins::write(&mut tab, "paid");
     let press = |tab: &mut Tab| {
         let Some(Block::Hops(hops)) = view::card(&tab.session).block else { panic!("no list") };
-        tab.dispatch(hops[1].0.message.clone().expect("it is enabled"));
+        tab.send(hops[1].0.message.clone().expect("it is enabled"));
     };
     press(&mut tab);
     frames(&mut tab, 2_000);
@@ -171,7 +172,7 @@ fn errors_silence_and_wait_are_drawn_and_a_command_without_a_key_is_not() {
         hops(&mut tab, "wait 1 100"),
         "7001 SET order:pen, 7001 OK, 7004 copy, 7001 WAIT, 7001 1 replica has it"
     );
-    tab.send(Msg::Act(Action::Pause(tab.node("7001"))));
+    tab.send(Message::Act(Action::Pause(tab.node("7001"))));
     assert_has(&hops(&mut tab, "get order:pen"), "7001 GET: no reply yet");
 }
 
@@ -179,7 +180,7 @@ fn errors_silence_and_wait_are_drawn_and_a_command_without_a_key_is_not() {
 fn behind_a_partition_the_header_and_the_dots_show_what_this_client_gets() {
     let mut tab = shop();
     pin(&mut tab, "order:pen");
-    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+    tab.send(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
     pins::write(&mut tab, "paid");
     assert_eq!(header(&tab), "Network split: 205 keys unavailable to this client");
     assert_eq!(tab.view().data.totals.served, 96);
@@ -197,7 +198,7 @@ fn behind_a_partition_the_header_and_the_dots_show_what_this_client_gets() {
         pins::send(&mut tab, PinsMessage::Read(None)),
         "7001 GET order:pen, 7001 CLUSTERDOWN"
     );
-    tab.send(Msg::ClientBehind(false));
+    tab.send(OperationMessage::ClientBehind(false));
     pins::send(&mut tab, PinsMessage::Read(None));
     assert_has(&header(&tab), "Cluster ok");
 }
@@ -233,10 +234,10 @@ fn a_stream_is_as_wide_as_its_share_fails_at_a_dead_master_and_moves_to_its_succ
 fn the_traffic_goes_behind_a_partition_with_the_client_and_comes_back() {
     let mut tab = shop();
     traffic(&mut tab, TrafficMode::Even);
-    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+    tab.send(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
     tab.skip(1_500);
     assert_eq!(stream_nodes(&tab), ["7001", "7002!", "7003!"]);
-    tab.send(Msg::Act(Action::Heal));
+    tab.send(Message::Act(Action::Heal));
     tab.kill("7001");
     tab.skip(1_500);
     assert_eq!(stream_nodes(&tab), ["7001!", "7002", "7003"]);
@@ -244,9 +245,9 @@ fn the_traffic_goes_behind_a_partition_with_the_client_and_comes_back() {
 
 fn with_stale_map() -> Tab {
     let mut tab = shop();
-    tab.send(ApplicationMsg::Start("lettuce:6.8".into()).into());
-    tab.send(ApplicationMsg::Show(false).into());
-    tab.navigate(NavigationMsg::View(StageKind::Ring));
+    tab.send(ApplicationMsg::Start("lettuce:6.8".into()));
+    tab.send(ApplicationMsg::Show(false));
+    tab.navigate(Navigation::View(StageKind::Ring));
     tab.skip(4_000);
     assert!(!drawing(&tab).map.is_empty() && !map_has(&tab, "map-dead"));
     tab.kill("7002");
@@ -267,10 +268,10 @@ fn a_map_that_still_names_a_dead_master_is_marked_and_the_header_says_so() {
 #[test]
 fn thirty_shards_have_six_streams_at_most_and_discs_for_the_nodes_of_a_request() {
     let mut tab = Tab::at("topic=build&masters=30&replicas=1&hosts=3");
-    tab.send(Msg::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMsg::Create));
     tab.browser.settle(&mut tab.session);
-    tab.navigate(NavigationMsg::View(StageKind::Ring));
-    tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
+    tab.navigate(Navigation::View(StageKind::Ring));
+    tab.send(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
     tab.session.page.stage = (880.0, 520.0);
     tab.session.page.still = true;
     assert_eq!(tab.world().service().owners().len(), 30);
@@ -286,7 +287,7 @@ fn thirty_shards_have_six_streams_at_most_and_discs_for_the_nodes_of_a_request()
     traffic(&mut tab, TrafficMode::Even);
     assert_eq!(streams(&tab).len(), 3);
     let master = tab.world().service().owners()[1];
-    tab.send(Msg::Act(Action::KillProcess(master)));
+    tab.send(Message::Act(Action::KillProcess(master)));
     tab.skip(1_500);
     assert!(
         drawing(&tab).streams.iter().any(|it| it.node == master && it.is_failing)
@@ -317,11 +318,11 @@ fn hops_and_streams_have_labels_that_cover_nothing_at_the_six_sizes() {
     };
     add("redirect", &|tab| _ = pins::write(tab, "paid"));
     add("WAIT", &|tab| {
-        tab.dispatch(Message::Keys(KeysMessage::Wait(true)));
+        tab.send(Message::Keys(KeysMessage::Wait(true)));
         pins::write(tab, "paid");
     });
     add("lost write", &|tab| {
-        tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7002"))));
+        tab.send(Message::Failures(FailuresMessage::CutOff(tab.node("7002"))));
         pins::write(tab, "paid");
         tab.skip(15_000);
     });
@@ -368,7 +369,7 @@ fn an_empty_ring_says_that_every_key_hashes_to_one_of_its_slots() {
 }
 
 fn run(tab: &mut Tab, line: &str) {
-    tab.send(Msg::Class(ClassMsg::Do(LessonLine::Do(line.into()))));
+    tab.send(Message::Class(ClassMsg::Do(LessonLine::Do(line.into()))));
     assert_eq!(tab.session.class.trouble, None);
 }
 
@@ -376,7 +377,7 @@ fn run(tab: &mut Tab, line: &str) {
 fn a_new_master_stands_on_its_slots_during_a_rebalance_and_an_empty_one_is_off_the_ring() {
     let mut tab = shop();
     (0..5).for_each(|_| run(&mut tab, "add-master"));
-    tab.send(Msg::Say(
+    tab.send(ConsoleMessage::Say(
         "redis-cli --cluster rebalance 127.0.0.1:7001 --cluster-use-empty-masters".into(),
     ));
     let mut counts = Vec::new();

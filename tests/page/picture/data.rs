@@ -10,9 +10,7 @@ use slotlab::i18n::Lang;
 use slotlab::primitives::Slot;
 use slotlab::protocol::article::Article;
 use slotlab::protocol::effect::BrowserState;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{Message, Navigation, OperationMessage, PlaybackMessage};
 use slotlab::protocol::page::{NarrationPace, Page, StageKind};
 use slotlab::protocol::view::data::{DataRing, KeyMark, KeyScale, KeyTarget, KeyTotals};
 use slotlab::protocol::view::diagram::Shape;
@@ -25,7 +23,7 @@ const PHONES: [(f64, f64); 2] = [(390.0, 290.0), (390.0, 264.0)];
 
 fn add(tab: &mut Tab, pattern: &str) {
     tab.session.page.stage = LAPTOP;
-    tab.dispatch(Message::Keys(KeysMessage::AddPattern(pattern.into())));
+    tab.send(Message::Keys(KeysMessage::AddPattern(pattern.into())));
     tab.skip(5_000);
 }
 
@@ -88,7 +86,7 @@ fn a_replica_has_a_count_only_while_it_differs() {
     let mut tab = with_keys("user:1..300");
     tab.skip(10_000);
     assert_figures(&mut tab, COUNTS);
-    tab.send(Msg::Isolate(tab.node("7004")));
+    tab.send(OperationMessage::Isolate(tab.node("7004")));
     add(&mut tab, "score");
     assert_has(&texts(&tab), "96 keys\nwaited");
     assert_has(&texts(&tab), "95 keys\ncut off");
@@ -97,7 +95,7 @@ fn a_replica_has_a_count_only_while_it_differs() {
 #[test]
 fn a_master_that_took_the_slots_of_a_removed_one_is_not_new() {
     let mut tab = with_keys("user:1..300");
-    tab.send(Msg::MoveSlots { first: 0, last: 5460, to: tab.node("7002") });
+    tab.send(OperationMessage::MoveSlots { first: 0, last: 5460, to: tab.node("7002") });
     tab.play(60);
     tab.say("redis-cli -p 7001 cluster reset hard");
     tab.kill("7001");
@@ -122,7 +120,7 @@ fn the_lowest_master_has_room_for_a_long_name_and_its_count_on_a_phone() {
 #[test]
 fn the_dots_stay_while_a_key_is_hashed() {
     let mut tab = with_keys("user:1..300");
-    tab.send(Msg::Hash(slotlab::protocol::msg::hashing::HashMsg::Show("score".into())));
+    tab.send(Message::Hash(slotlab::protocol::msg::hashing::HashMsg::Show("score".into())));
     assert_eq!(drawn(&tab, KeyMark::Served), 300);
     assert_has(&texts(&tab), "score\nslot 5176");
 }
@@ -205,7 +203,7 @@ fn a_crowded_slot_is_a_numbered_spike() {
 fn typed_keys_are_previewed_but_not_counted() {
     let mut tab = with_keys("user:1..300");
     let before = ring(&tab);
-    tab.dispatch(Message::Keys(KeysMessage::Type("cart:1..50".into())));
+    tab.send(Message::Keys(KeysMessage::Type("cart:1..50".into())));
     assert_eq!((drawn(&tab, KeyMark::Preview), tab.view().data.totals.total()), (50, 300));
     assert!(ring(&tab).grown_columns(&before).is_empty());
     tab.kill("7001");
@@ -229,7 +227,7 @@ fn moved_keys_are_diamonds_that_travel_to_their_new_owner() {
     let mut tab = with_keys("user:1..300");
     let before = ring(&tab);
     let moving = before.dots.iter().filter(|it| Slot::of(&it.key).number() < 1000).count() as u64;
-    tab.send(Msg::MoveSlots { first: 0, last: 999, to: tab.node("7002") });
+    tab.send(OperationMessage::MoveSlots { first: 0, last: 999, to: tab.node("7002") });
     tab.play(20);
     let after = ring(&tab);
     let moved: Vec<_> = after
@@ -248,10 +246,10 @@ fn a_hot_key_has_a_callout_and_each_node_its_share() {
     let mut tab = with_keys("user:1..300");
     let geometry = tab.view().stage.ring;
     assert!(400.0 <= 2.0 * geometry.radius + geometry.band);
-    tab.dispatch(Message::Keys(KeysMessage::Select("user:46".into())));
+    tab.send(Message::Keys(KeysMessage::Select("user:46".into())));
     assert_has(&texts(&tab), "user:46");
     assert_eq!(tab.view().stage.keys[0].slot, 16012);
-    tab.dispatch(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
+    tab.send(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
     tab.skip(10_000);
     let share = tab.view().data.nodes[2].share.expect("there is traffic");
     assert_eq!(
@@ -304,7 +302,7 @@ fn a_key_that_only_a_replaced_master_has_is_not_called_safe() {
     assert_has(&headline(&tab), "Every key is served. 7004 does not answer");
     tab.kill("7001");
     assert_has(&headline(&tab), "Unavailable is not lost.");
-    tab.send(Msg::Act(slotlab::sim::Action::Start(tab.node("7004"))));
+    tab.send(Message::Act(slotlab::sim::Action::Start(tab.node("7004"))));
     tab.skip(3_000);
     tab.say("redis-cli -p 7004 cluster failover takeover");
     tab.skip(10_000);
@@ -348,14 +346,14 @@ fn a_ring_without_room_for_the_client_draws_no_packets_to_it() {
     let mut tab = Tab::new();
     tab.session.page.stage = (200.0, 140.0);
     let argv = ["--cluster", "rebalance", "127.0.0.1:7001"].map(String::from).into();
-    tab.send(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin: None }));
+    tab.send(Message::Act(Action::RunJob { at: Place::Host, argv, stdin: None }));
     if tab.view().transport.playing {
-        tab.send(Msg::TogglePlay);
+        tab.send(PlaybackMessage::TogglePlay);
     }
     let is_from_host = |tab: &Tab| tab.world().packets().iter().any(|it| it.0.from == Place::Host);
     for _ in 0..10_000 {
         if !is_from_host(&tab) {
-            tab.send(Msg::Seek(tab.world().now().plus_micros(20)));
+            tab.send(PlaybackMessage::Seek(tab.world().now().plus_micros(20)));
         }
     }
     assert!(is_from_host(&tab));
@@ -380,12 +378,12 @@ fn an_embed_shows_its_keys_arrive_and_starts_its_script_at_the_same_moment_at_an
         let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
         let kept = BrowserState { article: Article::read(&pairs), ..BrowserState::default() };
         let mut tab = Tab { session: Session::start(&kept, Page::default()), ..Tab::new() };
-        tab.session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::Quick)));
+        tab.session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::Quick)));
         assert!(tab.session.is_preparing_article());
         assert_has(&format!("{:?}", tab.view().data.ring), "Adding 4,000 keys…");
         for _ in 0..100 {
             if tab.session.is_preparing_article() {
-                tab.session.update(Msg::Frame { elapsed });
+                tab.session.update(Message::Frame { elapsed });
             }
         }
         assert_eq!(tab.view().data.totals.served, 3_999);
@@ -401,7 +399,7 @@ fn an_embedded_run_with_a_script_refuses_keys() {
     let link = with_keys("a").session.recording().map(|it| it.to_link());
     let kept = BrowserState { link, article: Article::read(&pairs), ..BrowserState::default() };
     let mut tab = Tab { session: Session::start(&kept, Page::default()), ..Tab::new() };
-    tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+    tab.navigate(Navigation::Start(pairs, NarrationPace::Quick));
     assert_has(&format!("{:?}", tab.view().notice), "must bring its own keys");
     tab.skip(1000);
     assert_eq!(tab.view().data.totals.served, 1);
@@ -418,12 +416,12 @@ fn an_earlier_loss_does_not_hide_an_outage() {
 #[test]
 fn the_headline_explains_a_kept_fail_flag_and_then_the_failed_requests() {
     let mut tab = with_keys("user:1..300");
-    tab.dispatch(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
+    tab.send(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
     tab.kill("7004");
     tab.kill("7001");
     tab.skip(10_000);
     assert_has(&headline(&tab), "Unavailable is not lost.");
-    tab.send(Msg::Act(slotlab::sim::Action::Start(tab.node("7001"))));
+    tab.send(Message::Act(slotlab::sim::Action::Start(tab.node("7001"))));
     let mut seen = String::new();
     for _ in 0..60 {
         tab.skip(250);

@@ -25,7 +25,7 @@ use slotlab::model::Epoch;
 use slotlab::model::message::Flags;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::{NodeId, Slot, SlotSet};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PlaybackMessage};
 use slotlab::protocol::page::Page;
 use slotlab::sim::service::{Service, Silence, SlotAnswer, SlotSpan};
 use slotlab::sim::{Action, Group, Rule, Verdict};
@@ -396,14 +396,14 @@ fn packet_labels_cover_nothing_in_any_chapter_of_a_failover() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, first) = (run.start(), run.servers()[0]);
-    session.update(Msg::Seek(start.plus_micros(15_000_000)));
-    session.update(Msg::Act(Action::KillProcess(first)));
-    session.update(Msg::Seek(start.plus_micros(35_000_000)));
+    session.update(PlaybackMessage::Seek(start.plus_micros(15_000_000)));
+    session.update(Message::Act(Action::KillProcess(first)));
+    session.update(PlaybackMessage::Seek(start.plus_micros(35_000_000)));
     let run = session.run.as_ref().expect("it runs");
     let story = run.stories().all().next().expect("a failure is told").clone();
     let mut heard = std::collections::BTreeSet::new();
     for chapter in &story.chapters {
-        session.update(Msg::Seek(chapter.at.plus_micros(20)));
+        session.update(PlaybackMessage::Seek(chapter.at.plus_micros(20)));
         for size in SIZES {
             session.page.stage = size;
             let view = view::of(&session);

@@ -3,14 +3,13 @@
 use crate::controls::pins::pin;
 use crate::tab::{Tab, assert_has};
 use slotlab::app::lessons::ClassMsg;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, ProjectMessage};
 use slotlab::protocol::page::StageKind;
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::teach::LessonLine;
 
 fn run(tab: &mut Tab, line: &str) {
-    tab.send(Msg::Class(ClassMsg::Do(LessonLine::Do(line.into()))));
+    tab.send(Message::Class(ClassMsg::Do(LessonLine::Do(line.into()))));
     assert_eq!(tab.session.class.trouble, None);
 }
 
@@ -56,7 +55,7 @@ fn in_a_low_window_the_label_of_a_pin_has_its_value_and_opens_its_row() {
     tab.session.page.window = (844.0, 390.0);
     assert_eq!((tab.view().pins.is_some(), button(&tab)), (false, Some(false)));
     assert_has(&tab.labels().join("\n"), "order:hat\nunpaid");
-    tab.dispatch(Message::Bar(BarMessage::TogglePinRow));
+    tab.send(Message::Bar(BarMessage::TogglePinRow));
     assert_eq!((tab.view().pins.is_some(), button(&tab)), (true, Some(true)));
 }
 
@@ -66,7 +65,7 @@ fn on_a_small_phone_a_tab_opens_and_closes_its_controls() {
     tab.session.page.window = (375.0, 553.0);
     assert_eq!(tab.view().bar.open, None);
     for expected in [Some(ControlTab::Keys), None] {
-        tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+        tab.send(Message::Bar(BarMessage::Open(ControlTab::Keys)));
         assert_eq!(tab.view().bar.open, expected);
     }
 }
@@ -89,7 +88,7 @@ fn a_finished_tour_does_not_return_in_the_next_lab() {
     tab.kill("7001");
     tab.play(90);
     assert!(is_tour(&tab), "its last step stays");
-    tab.send(Msg::OpenLab("tutorial-6".into()));
+    tab.send(ProjectMessage::OpenLab("tutorial-6".into()));
     tab.play(5);
     assert!(!is_tour(&tab));
 }

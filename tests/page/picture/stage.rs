@@ -11,13 +11,15 @@ use slotlab::app::picture::stage::view::node::Disc;
 use slotlab::app::simulation::partition::{CutDirection, PartitionEffect};
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, SelectionMessage,
+};
 use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Place};
 
 fn seek(session: &mut Session, seconds: u64) {
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start.plus_micros(seconds * 1_000_000)));
+    session.update(PlaybackMessage::Seek(start.plus_micros(seconds * 1_000_000)));
 }
 
 /// The tutorial's cluster, formed and synchronized.
@@ -43,7 +45,7 @@ fn six_servers() -> Session {
 fn redis_cli(session: &mut Session, line: &str) {
     let at = Place::Container(server(session, 0));
     let argv = line.split(' ').map(str::to_owned).collect();
-    session.update(Msg::Act(Action::RunJob { at, argv, stdin: None }));
+    session.update(Message::Act(Action::RunJob { at, argv, stdin: None }));
 }
 
 fn server(session: &Session, place: usize) -> ContainerIx {
@@ -107,7 +109,7 @@ fn a_server_that_joins_gets_a_place_of_its_own_and_keeps_all_hues_when_it_gets_s
     let mut session = tutorial();
     let before = stage(&session);
     let like = server(&session, 0);
-    session.update(Msg::Act(Action::AddServer { like }));
+    session.update(Message::Act(Action::AddServer { like }));
     seek(&mut session, 17);
     let after = stage(&session);
     assert_eq!(after.seats.len(), 7);
@@ -133,16 +135,16 @@ fn a_server_that_joins_gets_a_place_of_its_own_and_keeps_all_hues_when_it_gets_s
 fn a_promoted_replica_inherits_the_colour_and_the_slots() {
     let mut session = tutorial();
     let (before, first) = (stage(&session), server(&session, 0));
-    session.update(Msg::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     seek(&mut session, 17);
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     seek(&mut session, 35);
     let after = stage(&session);
     assert_eq!(hue(&after, "7004"), hue(&before, "7001"));
     assert_eq!(disc(&after, "7004").at, disc(&before, "7001").at, "7004 stands on its slots");
     assert!(says(&after, "promoted"), "{:?}", after.labels);
     assert!(says(&after, "score"), "the key is not marked: {:?}", after.labels);
-    session.update(Msg::Act(Action::Start(first)));
+    session.update(Message::Act(Action::Start(first)));
     seek(&mut session, 45);
     let back = stage(&session);
     assert_eq!(hue(&back, "7001"), hue(&before, "7001"), "it came back as a replica of its shard");
@@ -152,7 +154,7 @@ fn a_promoted_replica_inherits_the_colour_and_the_slots() {
 #[test]
 fn a_partition_cuts_off_the_enclosed_nodes_until_it_is_healed() {
     let mut session = tutorial();
-    session.update(Msg::Partition(PartitionMsg::Draw));
+    session.update(Message::Partition(PartitionMsg::Draw));
     assert!(!session.playback.playing, "time runs while a line is drawn");
     let calm = stage(&session);
     let at = disc(&calm, "7001").at;
@@ -161,9 +163,9 @@ fn a_partition_cuts_off_the_enclosed_nodes_until_it_is_healed() {
         [corner(-40.0, -40.0), corner(40.0, -40.0), corner(40.0, 40.0), corner(-40.0, 40.0)];
     let behind = slotlab::protocol::view::stroke::behind(&calm, &around);
     assert_eq!(behind, [server(&session, 0)]);
-    session.update(Msg::Partition(PartitionMsg::Around(behind)));
-    session.update(Msg::Partition(PartitionMsg::Way(CutDirection::Out)));
-    session.update(Msg::Partition(PartitionMsg::Cut));
+    session.update(Message::Partition(PartitionMsg::Around(behind)));
+    session.update(Message::Partition(PartitionMsg::Way(CutDirection::Out)));
+    session.update(Message::Partition(PartitionMsg::Cut));
     seek(&mut session, 40);
     let view = view::of(&session);
     assert_eq!(view.stage.walls.len(), 1);
@@ -179,7 +181,7 @@ fn a_partition_cuts_off_the_enclosed_nodes_until_it_is_healed() {
         "7001 reaches 1 of 3 masters: itself. So it rejects all reads and writes. The other side promoted 7004 \
          in its place."
     );
-    session.update(Msg::Partition(PartitionMsg::Heal));
+    session.update(Message::Partition(PartitionMsg::Heal));
     let healed = view::of(&session);
     assert!(healed.stage.walls.is_empty() && healed.partition.is_none());
 }
@@ -209,10 +211,10 @@ fn a_partition_line_cuts_off_the_smaller_side() {
 fn a_slow_link_is_no_partition() {
     let mut session = tutorial();
     let third = server(&session, 2);
-    session.update(Msg::Partition(PartitionMsg::Draw));
-    session.update(Msg::Partition(PartitionMsg::Mark(third)));
-    session.update(Msg::Partition(PartitionMsg::Harm(PartitionEffect::Slow)));
-    session.update(Msg::Partition(PartitionMsg::Cut));
+    session.update(Message::Partition(PartitionMsg::Draw));
+    session.update(Message::Partition(PartitionMsg::Mark(third)));
+    session.update(Message::Partition(PartitionMsg::Harm(PartitionEffect::Slow)));
+    session.update(Message::Partition(PartitionMsg::Cut));
     seek(&mut session, 30);
     let stage = stage(&session);
     assert!(says(&stage, "+300 ms latency"), "{:?}", stage.labels);
@@ -223,9 +225,9 @@ fn a_slow_link_is_no_partition() {
 fn nodes_on_one_side_of_a_partition_reach_each_other() {
     let mut session = tutorial();
     let both = vec![server(&session, 0), server(&session, 3)];
-    session.update(Msg::Partition(PartitionMsg::Draw));
-    session.update(Msg::Partition(PartitionMsg::Around(both)));
-    session.update(Msg::Partition(PartitionMsg::Cut));
+    session.update(Message::Partition(PartitionMsg::Draw));
+    session.update(Message::Partition(PartitionMsg::Around(both)));
+    session.update(Message::Partition(PartitionMsg::Cut));
     seek(&mut session, 16);
     let view = view::of(&session);
     let note = view.partition.expect("a note beside the ring");
@@ -239,11 +241,11 @@ fn nodes_on_one_side_of_a_partition_reach_each_other() {
 fn a_key_stays_on_the_ring_when_all_its_copies_are_down() {
     let mut session = tutorial();
     // The key's slot is on 7002, so the command is redirected.
-    session.update(Msg::Say("set user:1 old".into()));
+    session.update(ConsoleMessage::Say("set user:1 old".into()));
     seek(&mut session, 17);
     for (node, until) in [(1, 35), (4, 40)] {
         let ix = server(&session, node);
-        session.update(Msg::Act(Action::KillProcess(ix)));
+        session.update(Message::Act(Action::KillProcess(ix)));
         seek(&mut session, until);
         let keys = view::of(&session).data.ring.expect("a ring").dots;
         assert_eq!(keys.len(), 1, "after {until} s");
@@ -255,12 +257,12 @@ fn a_key_stays_on_the_ring_when_all_its_copies_are_down() {
 fn the_tour_is_shown_only_while_it_applies() {
     let mut session = tutorial();
     assert!(view::tour(&session).is_some(), "a whole cluster has its tour");
-    session.update(Msg::Act(Action::KillProcess(server(&session, 3))));
+    session.update(Message::Act(Action::KillProcess(server(&session, 3))));
     assert!(view::tour(&session).is_none(), "7001 has no replica that could take over");
     // Then the master: the cluster is down, and refuses the write.
-    session.update(Msg::Act(Action::KillProcess(server(&session, 0))));
+    session.update(Message::Act(Action::KillProcess(server(&session, 0))));
     seek(&mut session, 30);
-    session.update(Msg::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     seek(&mut session, 32);
     let view = view::of(&session);
     assert!(view::tour(&session).is_none());
@@ -272,30 +274,32 @@ fn the_tour_is_shown_only_while_it_applies() {
 fn a_press_marks_a_node_for_a_partition_and_enter_cuts() {
     let mut session = tutorial();
     let node = server(&session, 5);
-    for msg in [Msg::Partition(PartitionMsg::Draw), Msg::Pick(node)] {
+    for msg in
+        [Message::Partition(PartitionMsg::Draw), Message::Selection(SelectionMessage::Pick(node))]
+    {
         session.update(msg);
     }
     assert_eq!(view::of(&session).node_menu, None, "no card opens over the line");
-    session.update(Msg::Enter(node));
+    session.update(SelectionMessage::Enter(node));
     assert!(session.drawing.is_none());
     assert!(view::of(&session).partition.is_some(), "the network is split");
-    session.update(Msg::Enter(node));
+    session.update(SelectionMessage::Enter(node));
     assert!(view::of(&session).node_menu.is_some(), "without a line Enter opens the card");
 }
 
 #[test]
 fn every_slot_is_drawn_as_its_owners_while_some_move() {
     let mut session = tutorial();
-    session.update(Msg::AddServer);
+    session.update(OperationMessage::AddServer);
     seek(&mut session, 17);
     for command in [
         "add-node 127.0.0.1:7007 127.0.0.1:7001",
         "rebalance 127.0.0.1:7001 --cluster-use-empty-masters",
     ] {
-        session.update(Msg::Say(format!("redis-cli --cluster {command}")));
+        session.update(ConsoleMessage::Say(format!("redis-cli --cluster {command}")));
         for _ in 0..120 {
             let now = session.run.as_ref().expect("it runs").world().now();
-            session.update(Msg::Seek(now.plus_micros(50_000)));
+            session.update(PlaybackMessage::Seek(now.plus_micros(50_000)));
             for arc in stage(&session).arcs {
                 assert!(arc.hue != "sh-none" && arc.owner.is_some(), "{arc:?}");
             }
@@ -314,17 +318,17 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     };
     let mut browser = crate::browser::Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
-    browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
+    browser.send(&mut session, PageMessage::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
+    browser.send(&mut session, Message::Class(ClassMsg::Enter("spare".into())));
     let spares = |session: &Session| ["7004", "7007"].map(|name| nearest_master(session, name));
     assert_eq!(spares(&session), [Some("7001"); 2]);
-    browser.send(&mut session, Msg::Class(ClassMsg::Lock));
+    browser.send(&mut session, Message::Class(ClassMsg::Lock));
     let is_told = (0..1000).any(|_| {
-        browser.send(&mut session, Msg::Frame { elapsed: 50_000 });
+        browser.send(&mut session, Message::Frame { elapsed: 50_000 });
         view::chapter(&session).is_some_and(|told| told.title == "7004 migrates to 7002")
     });
     assert!(is_told, "while it is watched");
-    browser.send(&mut session, Msg::Class(ClassMsg::End));
+    browser.send(&mut session, Message::Class(ClassMsg::End));
     assert_eq!(spares(&session), [Some("7001"); 2], "no node moves within a part");
     session.class.at = None;
     assert_eq!(spares(&session), [Some("7002"), Some("7001")]);

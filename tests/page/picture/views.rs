@@ -5,9 +5,11 @@ mod requests;
 
 use crate::tab::{Tab, assert_has};
 use slotlab::app::lessons::ClassMsg;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, HostMsg};
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{
+    BrowserMessage, Message, Navigation, OperationMessage, PageMessage, ProjectMessage,
+    SelectionMessage,
+};
 use slotlab::protocol::page::{Dialog, Panel, StageKind, Topic};
 use slotlab::protocol::view::diagram::Shape;
 use slotlab::protocol::view::navigation::{PanelLayout, SideTab};
@@ -22,10 +24,10 @@ fn switching_keeps_time_and_selection_and_every_view_has_a_table() {
     let mut tab = Tab::new();
     tab.kill("7001");
     tab.play(12);
-    tab.send(Msg::Select(tab.node("7004")));
+    tab.send(SelectionMessage::Select(tab.node("7004")));
     let before = (tab.world().now(), tab.session.selected);
     for &view in StageKind::ALL {
-        tab.navigate(NavigationMsg::View(view));
+        tab.navigate(Navigation::View(view));
         assert_eq!(tab.view().diagram.is_some(), view != StageKind::Ring);
         assert!(!tab.rows().is_empty(), "{view:?}");
         assert_eq!((tab.world().now(), tab.session.selected), before);
@@ -36,9 +38,9 @@ fn switching_keeps_time_and_selection_and_every_view_has_a_table() {
 fn the_address_opens_a_view_and_each_topic_remembers_its_own() {
     let mut tab = Tab::at("view=beliefs");
     assert_eq!(tab.view().navigation.query, "?view=beliefs");
-    tab.send(Msg::Topic(Topic::Build));
+    tab.send(Message::Topic(Topic::Build));
     assert_eq!(tab.view().navigation.view, StageKind::Hosts);
-    tab.send(Msg::Topic(Topic::Failover));
+    tab.send(Message::Topic(Topic::Failover));
     assert_eq!(tab.view().navigation.view, StageKind::Beliefs);
     assert_has(&Tab::at("view=rign").view().notice.expect("a notice"), "“rign”");
 }
@@ -46,9 +48,9 @@ fn the_address_opens_a_view_and_each_topic_remembers_its_own() {
 #[test]
 fn a_lesson_opens_in_its_view() {
     let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
     for (lesson, view) in [("machines", StageKind::Hosts), ("moved", StageKind::Requests)] {
-        tab.send(Msg::Class(ClassMsg::Enter(lesson.into())));
+        tab.send(Message::Class(ClassMsg::Enter(lesson.into())));
         assert_eq!(tab.view().navigation.view, view, "{lesson}");
     }
 }
@@ -57,7 +59,7 @@ fn a_lesson_opens_in_its_view() {
 fn slots_show_owners_key_counts_and_open_slots() {
     let mut tab = Tab::at("view=slots");
     tab.say("set foo bar");
-    tab.navigate(NavigationMsg::Slot(12182));
+    tab.navigate(Navigation::Slot(12182));
     assert_eq!(tab.diagram().status.trim(), "Slot 12182: 7003, 1 key.");
     assert_eq!(tab.rows()[2], "10923–16383 | 7003 | 5,461 | 1");
     let target = tab.world().node(tab.node("7001")).expect("it runs").cluster().myself();
@@ -68,7 +70,7 @@ fn slots_show_owners_key_counts_and_open_slots() {
 #[test]
 fn beliefs_differ_between_the_sides_of_a_partition() {
     let mut tab = Tab::at("view=beliefs");
-    tab.send(Msg::Isolate(tab.node("7001")));
+    tab.send(OperationMessage::Isolate(tab.node("7001")));
     tab.play(12);
     let rows = tab.tables().remove(0).rows;
     assert_eq!(rows[0][1], "itself, master");
@@ -107,7 +109,7 @@ fn the_sequence_folds_pings_and_highlights_what_led_to_a_promotion() {
 #[test]
 fn more_than_thirty_nodes_are_aggregated() {
     let mut tab = Tab::at("topic=build&masters=16&replicas=1&hosts=4");
-    tab.send(Msg::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMsg::Create));
     assert_eq!(tab.diagram().targets.len(), 4, "a tile for each host");
     assert_eq!(tab.rows().len(), 32);
     tab.kill("7001");
@@ -119,10 +121,10 @@ fn more_than_thirty_nodes_are_aggregated() {
 #[test]
 fn a_host_loses_power_with_all_its_nodes() {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab("three-hosts".into()));
+    tab.send(ProjectMessage::OpenLab("three-hosts".into()));
     assert_eq!(hosts(&mut tab), ["host-1", "host-1", "host-2", "host-2", "host-3", "host-3"]);
     for (is_on, running) in [(false, 4), (true, 6)] {
-        tab.send(Msg::Host(HostMsg::Power(1, is_on)));
+        tab.send(Message::Host(HostMsg::Power(1, is_on)));
         tab.play(3);
         assert_eq!(tab.world().nodes().count(), running);
     }
@@ -151,11 +153,13 @@ fn in_a_pasted_cluster_one_address_is_one_host_until_the_user_corrects_it() {
         )
     };
     let mut tab = Tab::new();
-    tab.send(Msg::Paste(line(1, "0-5460") + &line(2, "5461-10922") + &line(3, "10923-16383")));
-    tab.send(Msg::Cluster(slotlab::protocol::msg::paste::PasteMsg::Open));
+    tab.send(ProjectMessage::Paste(
+        line(1, "0-5460") + &line(2, "5461-10922") + &line(3, "10923-16383"),
+    ));
+    tab.send(ProjectMessage::Cluster(slotlab::protocol::msg::paste::PasteMsg::Open));
     assert_eq!(hosts(&mut tab), ["10.0.1.1", "10.0.1.2", "10.0.1.3"]);
-    tab.send(Msg::Host(HostMsg::Move(1, 0)));
-    tab.send(Msg::Host(HostMsg::Zone(0, "zone-a".into())));
+    tab.send(Message::Host(HostMsg::Move(1, 0)));
+    tab.send(Message::Host(HostMsg::Zone(0, "zone-a".into())));
     let corrected = ["10.0.1.1 zone-a", "10.0.1.1 zone-a", "10.0.1.3"];
     assert_eq!(hosts(&mut tab), corrected);
     assert_eq!(hosts(&mut tab.reopened()), corrected);
@@ -170,9 +174,9 @@ fn node_details_take_the_column_in_a_narrow_window_and_files_never_do() {
         ((390.0, 844.0), PanelLayout::Sheet, &[SideTab::Text, SideTab::Node]),
     ] {
         let mut tab = Tab::new();
-        tab.send(Msg::Resized { window, stage: (480.0, 320.0), track: 300.0 });
-        tab.send(Msg::Panel(Panel::Files));
-        tab.send(Msg::Panel(Panel::Node));
+        tab.send(BrowserMessage::Resized { window, stage: (480.0, 320.0), track: 300.0 });
+        tab.send(PageMessage::Panel(Panel::Files));
+        tab.send(PageMessage::Panel(Panel::Node));
         let navigation = tab.view().navigation;
         assert_eq!((navigation.panel_layout, &navigation.tabs[..]), (layout, tabs), "{window:?}");
         assert!(navigation.shows(SideTab::Node), "the last one is in front");
@@ -182,7 +186,11 @@ fn node_details_take_the_column_in_a_narrow_window_and_files_never_do() {
 #[test]
 fn a_very_low_stage_shows_the_slot_bar_with_every_node() {
     let mut tab = Tab::new();
-    tab.send(Msg::Resized { window: (390.0, 664.0), stage: (390.0, 96.0), track: 300.0 });
+    tab.send(BrowserMessage::Resized {
+        window: (390.0, 664.0),
+        stage: (390.0, 96.0),
+        track: 300.0,
+    });
     let bar = tab.diagram();
     assert_eq!(bar.targets.len(), 6);
     assert!(bar.size.0 <= 390.0 && bar.size.1 <= 96.0, "{:?}", bar.size);

@@ -18,14 +18,14 @@ use slotlab::app::effects::{BrowserState, Effect};
 use slotlab::app::labs::sharing::embed_options::EmbedMsg;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::app::view::embed_snippets::{Snippet, SnippetPreparation};
-use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
 use slotlab::node::commands;
 use slotlab::primitives::Millis;
 use slotlab::protocol::article::{Article, Control};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::figure::EmbedFormMessage;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage,
+};
 use slotlab::protocol::page::{Dialog, Page, Panel};
 use slotlab::script::{DIRECTIVES, Directive};
 use slotlab::sim::{Action, Application, Group, Place};
@@ -50,12 +50,12 @@ fn article(pairs: &[(&str, &str)], always: &[(&str, &str)]) -> Session {
 
 /// Makes the embed dialog write the whole playground instead of a figure.
 fn choose_playground(session: &mut Session) {
-    session_access::dispatch(session, Message::EmbedForm(EmbedFormMessage::Compact(false)));
+    session.update(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Compact(false))));
 }
 
 fn pass(session: &mut Session, millis: u64) {
     for _ in 0..millis / 50 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
 }
 
@@ -82,12 +82,12 @@ fn an_endless_command_is_interrupted_before_memory_runs_out() {
         [("4294967296 ping", 1), ("redis-cli -p 7001 -r -1 ping", 1), ("4294967296 ping", 6)];
     for (line, terminals) in lines {
         let mut session = article(&[], &[]);
-        (0..terminals).for_each(|_| session.update(Msg::Say(line.into())));
+        (0..terminals).for_each(|_| session.update(ConsoleMessage::Say(line.into())));
         let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
-        session.update(Msg::Seek(later));
+        session.update(PlaybackMessage::Seek(later));
         let notice = slotlab::app::view::notice(&session).unwrap_or_default();
         assert!(notice.ends_with("stopped with Ctrl-C."), "{line}: {notice}");
-        session.update(Msg::Seek(later));
+        session.update(PlaybackMessage::Seek(later));
         let run = session.run.as_ref().expect("it runs");
         assert_eq!(run.world().now(), later, "time goes on");
         assert!(run.log().len() < 30_000, "{line}: {} entries", run.log().len());
@@ -98,12 +98,12 @@ fn an_endless_command_is_interrupted_before_memory_runs_out() {
 fn after_a_flood_the_prompt_is_where_a_redirection_had_led_it() {
     let mut session = article(&[], &[]);
     let first = session.asked();
-    session.update(Msg::Say("set foo 1".into()));
+    session.update(ConsoleMessage::Say("set foo 1".into()));
     pass(&mut session, 3000);
     let led = session.asked();
-    session.update(Msg::Say("4294967296 ping".into()));
+    session.update(ConsoleMessage::Say("4294967296 ping".into()));
     let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
-    session.update(Msg::Seek(later));
+    session.update(PlaybackMessage::Seek(later));
     assert!(slotlab::app::view::notice(&session).is_some() && led != first);
     assert_eq!(session.asked(), led);
 }
@@ -114,11 +114,11 @@ fn a_run_that_logs_endlessly_pauses_before_memory_runs_out() {
     let door = session.run.as_ref().expect("it runs").servers()[0];
     let application = Application { every: Millis(1), ..Application::default() };
     let start = Action::StartApplication { at: Place::Host, door, application };
-    (0..6).for_each(|_| session.update(Msg::Act(start.clone())));
+    (0..6).for_each(|_| session.update(Message::Act(start.clone())));
     let now = |session: &Session| session.run.as_ref().expect("it runs").world().now();
     let start = now(&session);
     for _ in 0..3 {
-        session.update(Msg::Seek(now(&session) + Millis::from_s(120)));
+        session.update(PlaybackMessage::Seek(now(&session) + Millis::from_s(120)));
     }
     let entries = session.run.as_ref().map_or(0, |run| run.log().len());
     assert!((250_000..260_000).contains(&entries), "{entries} entries");
@@ -126,8 +126,8 @@ fn a_run_that_logs_endlessly_pauses_before_memory_runs_out() {
         slotlab::app::view::notice(&session)
             .is_some_and(|it| it.starts_with("This run has reached its length limit"))
     );
-    session.update(Msg::Dismiss);
-    session.update(Msg::Seek(start));
+    session.update(PageMessage::Dismiss);
+    session.update(PlaybackMessage::Seek(start));
     assert_eq!(
         (now(&session), slotlab::app::view::notice(&session)),
         (start, None),
@@ -141,9 +141,9 @@ fn a_long_reshard_is_no_flood() {
     let line = "redis-cli --cluster rebalance 127.0.0.1:7001 --verbose --cluster-weight";
     let run = session.run.as_ref().expect("it runs");
     let id = run.last_id(run.servers()[0]).expect("it has one");
-    session.update(Msg::Say(format!("{line} {id}=0")));
+    session.update(ConsoleMessage::Say(format!("{line} {id}=0")));
     let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
-    session.update(Msg::Seek(later));
+    session.update(PlaybackMessage::Seek(later));
     let run = session.run.as_ref().expect("it runs");
     assert!(20_000 < run.log().len(), "only {} entries", run.log().len());
     assert_eq!((run.world().now(), slotlab::app::view::notice(&session)), (later, None));
@@ -159,9 +159,9 @@ fn an_article_shows_its_own_lab_and_saves_no_record() {
     assert_eq!(session.shelf.used().len(), 0, "the reader's own labs are not the article's");
     assert!(session.page.open.has(Panel::Node) && view::tour(&session).is_none());
     assert!(shown.stage.discs.iter().any(|disc| disc.name.contains("host")), "the author's lab");
-    session.update(Msg::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     pass(&mut session, 3000);
-    session.update(Msg::Leave);
+    session.update(BrowserMessage::Leave);
     let keeps = |effect: &Effect| {
         matches!(
             effect,
@@ -254,10 +254,10 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
     let mut session = Session::start(&BrowserState::default(), page);
     choose_playground(&mut session);
     let mut ways = || -> BTreeMap<&str, Snippet> {
-        session.update(Msg::Dialog(Some(Dialog::Embed)));
+        session.update(PageMessage::Dialog(Some(Dialog::Embed)));
         let ways = view::of(&session).embed.expect("it is open").ways;
-        session.update(Msg::Dialog(None));
-        session.update(Msg::Say("set score 42".into()));
+        session.update(PageMessage::Dialog(None));
+        session.update(ConsoleMessage::Say("set score 42".into()));
         ways.into_iter().map(|way| (way.place, way)).collect()
     };
     let untouched = ways();
@@ -296,7 +296,7 @@ fn a_link_to_localhost_has_a_warning() {
     let only_here = |address: &str| {
         let page = Page { address: address.into(), ..Page::default() };
         let mut session = Session::start(&BrowserState::default(), page);
-        session.update(Msg::Dialog(Some(Dialog::Share)));
+        session.update(PageMessage::Dialog(Some(Dialog::Share)));
         view::of(&session).share.expect("it is open").only_here.is_some()
     };
     assert!(only_here("file:///home/me/slotlab.html") && only_here("http://127.0.0.1:8080/"));
@@ -321,7 +321,7 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
     };
     door.receive(r#"{"id":1,"do":"begin","name":"Kim, Ada"}"#, &mut session);
     assert!(told(&mut door, &mut session).iter().all(|told| told["id"] != 1), "no lessons yet");
-    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
+    session.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
     let first = told(&mut door, &mut session);
     assert!(first.contains(&json!({ "id": 1 })), "{first:?}");
     let work = first.iter().find(|told| told["event"] == "work").expect("it has begun");
@@ -378,7 +378,7 @@ fn an_invalid_option_is_reported_once_with_its_place_and_cause() {
         (("lesson", "two-master"), "two-masters"),
     ] {
         let (mut session, mut door) = (article(&[option], &[]), ArticleConnection::default());
-        session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
+        session.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
         let told = events(&mut door, &mut session, "error");
         assert!(told.len() == 1 && told[0].to_string().contains(says), "{option:?}: {told:?}");
         assert!(events(&mut door, &mut session, "error").is_empty());
@@ -392,13 +392,13 @@ fn an_article_hears_what_its_reader_predicted_and_solved() {
     assert!(session.take_effects().contains(&Effect::Lessons(Lang::En)));
     for step in [ClassMsg::Book(Lang::En, Some(lessons("en"))), ClassMsg::Guess(0), ClassMsg::Lock]
     {
-        session.update(Msg::Class(step));
+        session.update(Message::Class(step));
     }
     assert!(events(&mut door, &mut session, "predicted").is_empty(), "not before it was seen");
-    session.update(Msg::Class(ClassMsg::End));
+    session.update(Message::Class(ClassMsg::End));
     let predicted = json!({ "event": "predicted", "lesson": "two-masters", "part": 1, "guess": 1, "happened": 3 });
     assert_eq!(events(&mut door, &mut session, "predicted"), [predicted]);
-    session.update(Msg::Class(ClassMsg::Next));
+    session.update(Message::Class(ClassMsg::Next));
     door.receive(r#"{"id":1,"do":"act","what":"start 7001"}"#, &mut session);
     pass(&mut session, 60_000);
     let passed = json!({ "event": "passed", "lesson": "two-masters", "part": 2, "hints": 0 });
@@ -408,14 +408,14 @@ fn an_article_hears_what_its_reader_predicted_and_solved() {
 #[test]
 fn embed_options_are_escaped_in_every_snippet() {
     let mut session = article(&[], &[]);
-    session.update(Msg::Dialog(Some(Dialog::Embed)));
+    session.update(PageMessage::Dialog(Some(Dialog::Embed)));
     for pick in [
         EmbedMsg::Control(Control::Bar),
         EmbedMsg::Story,
         EmbedMsg::Task("\"><b>&#".into()),
         EmbedMsg::Lang(None),
     ] {
-        session.update(Msg::Embed(pick));
+        session.update(ShareMessage::Embed(pick));
     }
     let embed = view::of(&session).embed.expect("it is open");
     let asked = "lab=tutorial-6&view=ring&controls=tools,time,prompt&task=%22%3E%3Cb%3E%26%23";
@@ -447,22 +447,22 @@ fn a_replay_plays_by_itself_and_does_not_give_its_end_away() {
 fn a_part_of_a_lesson_never_begins_in_the_past() {
     let mut session = article(&[("lesson", "moved")], &[]);
     for step in [ClassMsg::Book(Lang::En, Some(lessons("en"))), ClassMsg::Lock, ClassMsg::End] {
-        session.update(Msg::Class(step));
+        session.update(Message::Class(step));
     }
-    session.update(Msg::Nudge(50_000));
-    session.update(Msg::Class(ClassMsg::Next));
-    session.update(Msg::Say("set a 1".into()));
+    session.update(PlaybackMessage::Nudge(50_000));
+    session.update(Message::Class(ClassMsg::Next));
+    session.update(ConsoleMessage::Say("set a 1".into()));
     assert!(view::of(&session).timeline.lanes.is_empty(), "there is one run");
 }
 
 #[test]
 fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
     let mut session = article(&[("script", "wait 9 s; kill 7001; wait 20 s")], &[]);
-    session.update(Msg::Dialog(Some(Dialog::Embed)));
+    session.update(PageMessage::Dialog(Some(Dialog::Embed)));
     choose_playground(&mut session);
-    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
+    session.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
     let mut sketch = |pick| {
-        session.update(Msg::Embed(pick));
+        session.update(ShareMessage::Embed(pick));
         let html = view::of(&session).embed.expect("it is open").ways[0].code.clone();
         html.split("sketch=\"")
             .nth(1)
@@ -486,14 +486,18 @@ fn the_article_hears_of_a_lost_write_and_of_rewinding_before_it() {
     };
     let run = session.run.as_ref().expect("it runs");
     let (node, start) = (run.servers()[0], run.world().now() + Millis::from_s(10));
-    session.update(Msg::Seek(start));
-    session.update(Msg::Act(Action::partition(Group::of([node]), Group::all_but([node]), true)));
+    session.update(PlaybackMessage::Seek(start));
+    session.update(Message::Act(Action::partition(
+        Group::of([node]),
+        Group::all_but([node]),
+        true,
+    )));
     let argv = ["set", "score", "1"].map(String::from).into();
-    session.update(Msg::Act(Action::Command { node, argv }));
-    session.update(Msg::Seek(start + Millis::from_s(1)));
+    session.update(Message::Act(Action::Command { node, argv }));
+    session.update(PlaybackMessage::Seek(start + Millis::from_s(1)));
     assert!(counts(&mut session).is_empty());
-    session.update(Msg::Seek(start + Millis::from_s(15)));
+    session.update(PlaybackMessage::Seek(start + Millis::from_s(15)));
     assert_eq!(counts(&mut session), [1]);
-    session.update(Msg::Seek(start));
+    session.update(PlaybackMessage::Seek(start));
     assert_eq!(counts(&mut session), [0]);
 }

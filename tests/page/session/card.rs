@@ -4,8 +4,7 @@
 use crate::tab::{Tab, assert_has};
 use slotlab::backend::session_access;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, PageMessage, PlaybackMessage, ShareMessage, UndoMessage};
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::protocol::view::card::{Block, Card, CardKind, CardMessage};
 use slotlab::protocol::view::failures_panel::FailuresMessage;
@@ -25,7 +24,7 @@ pub(crate) fn press(tab: &mut Tab, label: &str) {
     let actions = card(tab).actions;
     let found = actions.iter().find(|it| it.button.label == label);
     let action = found.unwrap_or_else(|| panic!("no {label}: {actions:#?}"));
-    tab.dispatch(action.button.message.clone().expect("it is enabled"));
+    tab.send(action.button.message.clone().expect("it is enabled"));
 }
 
 /// The keys that have moved with their slots, and those that would have with hash mod N.
@@ -49,7 +48,7 @@ fn wording(tab: &Tab) -> (String, String) {
 /// A tab with 300 keys and the tour turned off.
 fn shop() -> Tab {
     let mut tab = Tab::new();
-    tab.send(Msg::Steps(false));
+    tab.send(PageMessage::Steps(false));
     press(&mut tab, "Add 300 keys");
     tab.skip(2000);
     tab
@@ -57,13 +56,13 @@ fn shop() -> Tab {
 
 fn shared(tab: &Tab) -> Tab {
     let mut other = Tab::new();
-    other.send(Msg::Open(tab.session.recording().expect("it runs").to_link()));
+    other.send(ShareMessage::Open(tab.session.recording().expect("it runs").to_link()));
     other.browser.settle(&mut other.session);
     other
 }
 
 fn use_nodes(tab: &mut Tab, message: NodesMessage, seconds: u64) {
-    tab.dispatch(Message::Nodes(message));
+    tab.send(Message::Nodes(message));
     tab.play(seconds);
 }
 
@@ -83,7 +82,7 @@ fn a_failover_ends_with_its_duration_its_keys_and_three_timings_on_every_tab() {
     assert!(matches!(&summary.block, Some(Block::Timings(rows)) if rows.len() == 3), "{summary:?}");
     assert!(summary.announcement.ends_with("Next action: Replay with one change."), "{summary:?}");
     for other in ControlTab::ALL {
-        tab.dispatch(Message::Bar(BarMessage::Open(other)));
+        tab.send(Message::Bar(BarMessage::Open(other)));
         assert_eq!(card(&tab), summary);
     }
 }
@@ -107,14 +106,14 @@ fn a_moment_reads_the_same_after_a_rewind_a_reload_and_a_shared_link() {
         note(&tab);
     }
     tab.skip(1);
-    tab.send(Msg::Act(Action::Start(tab.node("7001"))));
+    tab.send(Message::Act(Action::Start(tab.node("7001"))));
     tab.skip(8000);
     note(&tab);
     let last = wording(&tab);
     let mut tab = tab.reopened();
     assert_eq!(wording(&tab), last);
     for (at, expected) in moments {
-        tab.send(Msg::Seek(at));
+        tab.send(PlaybackMessage::Seek(at));
         assert_eq!(wording(&tab), expected, "at {at:?}");
     }
 }
@@ -131,7 +130,7 @@ fn a_fault_replaces_the_result_of_a_join_and_of_a_move() {
         "{:?}",
         wording(&tab)
     );
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     use_nodes(&mut tab, NodesMessage::Rebalance, 1);
     let moving = card(&tab);
     assert_eq!((moving.kind, labels(&moving)), (CardKind::Move, vec!["Stop moving"]));
@@ -144,19 +143,19 @@ fn a_fault_replaces_the_result_of_a_join_and_of_a_move() {
 #[test]
 fn a_write_behind_a_partition_is_first_at_risk_and_then_lost() {
     let mut tab = shop();
-    tab.dispatch(Message::Keys(KeysMessage::Select("user:3".into())));
-    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+    tab.send(Message::Keys(KeysMessage::Select("user:3".into())));
+    tab.send(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
     let cut = card(&tab);
     assert_eq!(cut.title, "7001 is cut off, but still takes writes");
     assert_eq!((&cut.block, labels(&cut)), (&Some(Block::ClientSide), vec!["Next"]));
     for message in [PinsMessage::TypeValue("paid".into()), PinsMessage::Write] {
-        tab.dispatch(Message::Pins(message));
+        tab.send(Message::Pins(message));
     }
     tab.skip(100);
     assert_has(&wording(&tab).1, " paid, but cannot tell its replica. If 7004 takes over");
     tab.skip(20_000);
     assert_eq!(card(&tab).title, "A confirmed write was lost");
-    tab.send(Msg::Act(Action::Heal));
+    tab.send(Message::Act(Action::Heal));
     tab.skip(10_000);
     assert_eq!(card(&tab).title, "A confirmed write was lost");
     assert_has(&wording(&tab).1, "7001 is now a replica, and has dropped its own copy.");
@@ -165,8 +164,8 @@ fn a_write_behind_a_partition_is_first_at_risk_and_then_lost() {
 #[test]
 fn a_master_that_is_frozen_or_killed_behind_a_partition_takes_no_writes() {
     let mut tab = shop();
-    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
-    tab.send(Msg::Act(Action::Pause(tab.node("7001"))));
+    tab.send(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+    tab.send(Message::Act(Action::Pause(tab.node("7001"))));
     assert_has(&format!("{:?}", wording(&tab)), "frozen");
     tab.kill("7001");
     assert_eq!(card(&tab).title, "7001 died");
@@ -179,7 +178,7 @@ fn starting_a_failed_master_without_a_replica_says_that_it_is_starting() {
         tab.kill(name);
         tab.skip(20_000);
     }
-    tab.send(Msg::Act(Action::Start(tab.node("7001"))));
+    tab.send(Message::Act(Action::Start(tab.node("7001"))));
     tab.skip(10);
     assert_eq!(card(&tab).title, "7001 is starting");
 }
@@ -190,7 +189,7 @@ fn a_diagnosis_outranks_the_failure_and_offers_its_best_remedy() {
     tab.kill("7001");
     tab.kill("7002");
     tab.skip(30_000);
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Keys)));
     let trying = card(&tab);
     assert_eq!((trying.kind, trying.title.as_str()), (CardKind::Diagnosis, "No majority"));
     assert_eq!(trying.actions[0].button.message, None, "no remedy is offered before it was tried");
@@ -207,17 +206,17 @@ fn a_diagnosis_outranks_the_failure_and_offers_its_best_remedy() {
 #[test]
 fn details_has_the_figures_and_closes_at_the_next_press() {
     let mut tab = shop();
-    tab.dispatch(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
+    tab.send(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
     tab.skip(3000);
     assert_eq!(card(&tab).title, "One key keeps one shard busy");
     tab.kill("7001");
     tab.skip(20_000);
-    tab.dispatch(Message::Card(CardMessage::ShowDetails(true)));
+    tab.send(Message::Card(CardMessage::ShowDetails(true)));
     tab.play(1);
     let details = card(&tab).details.expect("it stays open while time runs");
     assert!(details.figures.is_some_and(|it| 3 < it.rows.len()));
     assert_eq!(details.outranked.len(), 1, "the traffic goes on: {:?}", details.outranked);
-    tab.dispatch(Message::Failures(FailuresMessage::ListNodes(true)));
+    tab.send(Message::Failures(FailuresMessage::ListNodes(true)));
     assert_eq!((card(&tab).block, card(&tab).details), (Some(Block::NodeList), None));
     press(&mut tab, "Back");
     assert_eq!(card(&tab).kind, CardKind::Summary);
@@ -237,7 +236,7 @@ fn the_tour_gives_way_to_other_presses_and_is_absent_from_a_shared_run() {
     let mut tab = Tab::at("keys=user:1..300");
     use_nodes(&mut tab, NodesMessage::Add(Role::Master), 15);
     assert_eq!((card(&tab).is_tour, card(&tab).title.as_str()), (false, "7007 joined as a master"));
-    tab.send(Msg::Steps(true));
+    tab.send(PageMessage::Steps(true));
     assert_eq!(labels(&card(&tab)), ["Kill 7001"]);
 }
 
@@ -245,12 +244,12 @@ fn the_tour_gives_way_to_other_presses_and_is_absent_from_a_shared_run() {
 fn every_chapter_has_at_most_two_sentences_in_both_languages() {
     for lang in Lang::ALL {
         let mut tab = shop();
-        tab.send(Msg::Lang(lang));
+        tab.send(PageMessage::Lang(lang));
         tab.kill("7001");
         for _ in 0..10 {
             let (title, text) = wording(&tab);
             assert!(text.matches(". ").count() < 2 && !text.is_empty(), "{title}: {text}");
-            tab.send(Msg::Next);
+            tab.send(PlaybackMessage::Next);
         }
     }
 }

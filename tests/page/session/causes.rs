@@ -3,8 +3,7 @@
 use super::article::figures::{open, press};
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab::protocol::page::{ConsoleTab, Dialog};
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::protocol::view::failures_panel::FailuresMessage;
@@ -14,8 +13,8 @@ use slotlab::protocol::view::pins::PinsMessage;
 fn with_keys() -> Tab {
     let mut tab = Tab::new();
     tab.session.page.console = ConsoleTab::Cli;
-    tab.send(Msg::Steps(false));
-    tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
+    tab.send(PageMessage::Steps(false));
+    tab.send(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
     tab.play(1);
     tab
 }
@@ -89,9 +88,9 @@ fn a_failed_request_leaves_the_ring_when_its_master_is_replaced() {
 #[test]
 fn write_and_read_are_typed_into_the_console_and_stay_there() {
     let mut tab = with_keys();
-    tab.dispatch(Message::Keys(KeysMessage::Select("order:hat".into())));
+    tab.send(Message::Keys(KeysMessage::Select("order:hat".into())));
     for message in [PinsMessage::Write, PinsMessage::Read(None)] {
-        tab.dispatch(Message::Pins(message));
+        tab.send(Message::Pins(message));
         tab.play(1);
     }
     let lines = tab.view().console.lines.into_iter().filter(|it| it.class != "say");
@@ -109,14 +108,14 @@ fn write_and_read_are_typed_into_the_console_and_stay_there() {
 #[test]
 fn a_host_is_powered_off_from_failures_and_named_as_the_cause() {
     let mut tab = Tab::at("lab=three-hosts");
-    tab.send(Msg::Steps(false));
+    tab.send(PageMessage::Steps(false));
     let run = tab.session.run.as_ref().expect("it runs");
     let first = run.servers()[0];
     let beside = tab.world().servers_beside(first);
     let replica = *beside.iter().find(|it| **it != first).expect("two nodes on a host");
     let id = tab.world().node_id(first).expect("an id").to_string();
     let argv = ["cluster", "replicate", &id].map(str::to_owned).into();
-    tab.send(Msg::Act(slotlab::sim::Action::Command { node: replica, argv }));
+    tab.send(Message::Act(slotlab::sim::Action::Command { node: replica, argv }));
     let own = tab.session.run.as_ref().and_then(|run| {
         let is_other = |it: &&_| {
             **it != replica
@@ -132,13 +131,13 @@ fn a_host_is_powered_off_from_failures_and_named_as_the_cause() {
     });
     let id = tab.world().node_id(third.expect("a master")).expect("an id").to_string();
     let argv = ["cluster", "replicate", &id].map(str::to_owned).into();
-    tab.send(Msg::Act(slotlab::sim::Action::Command { node: own.expect("a replica"), argv }));
+    tab.send(Message::Act(slotlab::sim::Action::Command { node: own.expect("a replica"), argv }));
     tab.skip(3000);
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
-    tab.dispatch(Message::Failures(FailuresMessage::ListNodes(true)));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Failures)));
+    tab.send(Message::Failures(FailuresMessage::ListNodes(true)));
     let hosts = tab.view().failures_panel.expect("the panel").hosts;
     assert_eq!((hosts.len(), hosts[0].button.label.as_str()), (3, "Power off host-1"));
-    tab.dispatch(hosts[0].button.message.clone().expect("it is enabled"));
+    tab.send(hosts[0].button.message.clone().expect("it is enabled"));
     tab.play(30);
     assert_has(&card(&tab), "share one host, host-1.");
 }
@@ -147,16 +146,16 @@ fn a_host_is_powered_off_from_failures_and_named_as_the_cause() {
 fn a_link_to_an_earlier_moment_says_what_it_leaves_out() {
     let mut tab = with_keys();
     tab.kill("7002");
-    tab.send(Msg::Nudge(-200_000));
-    tab.send(Msg::Dialog(Some(Dialog::Share)));
+    tab.send(PlaybackMessage::Nudge(-200_000));
+    tab.send(PageMessage::Dialog(Some(Dialog::Share)));
     assert_has(&tab.view().share.expect("the dialog").says, "later actions are left out");
 }
 
 #[test]
 fn keys_that_wait_for_play_say_so() {
     let mut tab = with_keys();
-    tab.dispatch(Message::Keys(KeysMessage::AddPattern("more:1..20000".into())));
-    tab.send(Msg::Frame { elapsed: 50_000 });
+    tab.send(Message::Keys(KeysMessage::AddPattern("more:1..20000".into())));
+    tab.send(Message::Frame { elapsed: 50_000 });
     assert_has(&card(&tab.reopened()), "Time is paused: press Play.");
 }
 
@@ -170,7 +169,7 @@ fn a_damaged_link_blames_no_files() {
 #[test]
 fn the_header_says_that_replicas_have_no_copy_yet() {
     let mut tab = Tab::new();
-    tab.send(Msg::Boot);
+    tab.send(ProjectMessage::Boot);
     let mut details = Vec::new();
     for _ in 0..150 {
         tab.skip(100);

@@ -1,11 +1,10 @@
 //! Undo and the browser's Back reverse changes of topic, view and a topic's settings.
 
 use crate::tab::{Tab, assert_has};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
 use slotlab::protocol::msg::hashing::HashMsg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::msg::{Message, Navigation, ProjectMessage, UndoMessage};
 use slotlab::protocol::page::{NarrationPace, StageKind, Topic};
 
 fn shown(tab: &Tab) -> (String, bool) {
@@ -22,16 +21,16 @@ fn pairs(query: &str) -> Vec<(String, String)> {
 fn wander(tab: &mut Tab) -> Vec<(String, bool)> {
     let mut seen = vec![shown(tab)];
     for msg in [
-        Msg::Navigate(NavigationMsg::View(StageKind::Slots)),
-        Msg::Topic(Topic::Build),
-        Msg::Server("valkey:9.1".into()),
-        Msg::Build(BuildMsg::Set(LayoutField::Masters, "4".into())),
-        Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLayout)),
-        Msg::Topic(Topic::Hash),
-        Msg::Hash(HashMsg::Key(0, "a".into())),
-        Msg::Topic(Topic::WhatIf),
-        Msg::WhatIf(WhatIfMsg::Choose("tool".into(), "search".into())),
-        Msg::WhatIf(WhatIfMsg::Type("runs".into(), "7".into())),
+        Message::Navigate(Navigation::View(StageKind::Slots)),
+        Message::Topic(Topic::Build),
+        Message::Project(ProjectMessage::Server("valkey:9.1".into())),
+        Message::Build(BuildMsg::Set(LayoutField::Masters, "4".into())),
+        Message::Build(BuildMsg::Steps(CreateStepsMsg::OfLayout)),
+        Message::Topic(Topic::Hash),
+        Message::Hash(HashMsg::Key(0, "a".into())),
+        Message::Topic(Topic::WhatIf),
+        Message::WhatIf(WhatIfMsg::Choose("tool".into(), "search".into())),
+        Message::WhatIf(WhatIfMsg::Type("runs".into(), "7".into())),
     ] {
         tab.send(msg.clone());
         assert_ne!(seen.last(), Some(&shown(tab)), "{msg:?}");
@@ -47,12 +46,12 @@ fn undo_reaches_a_kill_only_after_every_later_change() {
     tab.kill("7002");
     seen.extend(wander(&mut tab));
     for expected in seen.iter().rev().skip(1) {
-        tab.send(Msg::Undo);
+        tab.send(UndoMessage::Undo);
         assert_eq!(shown(&tab), *expected);
     }
     assert_eq!(tab.view().undo.undo, None);
     for expected in &seen[1..] {
-        tab.send(Msg::Redo);
+        tab.send(UndoMessage::Redo);
         assert_eq!(shown(&tab), *expected);
     }
 }
@@ -63,7 +62,7 @@ fn each_change_is_one_history_entry_and_returning_adds_none() {
     tab.kill("7002");
     let seen = wander(&mut tab);
     for expected in seen.iter().rev().chain(&seen) {
-        tab.navigate(NavigationMsg::Return(tab.session.shelf.open().lab, pairs(&expected.0)));
+        tab.navigate(Navigation::Return(tab.session.shelf.open().lab, pairs(&expected.0)));
         assert_eq!(shown(&tab), *expected);
         assert_eq!(tab.browser.steps.len(), seen.len());
     }
@@ -73,13 +72,13 @@ fn each_change_is_one_history_entry_and_returning_adds_none() {
 fn typing_in_one_field_is_one_step() {
     let mut tab = Tab::at("topic=hash&key=old");
     for key in ["n", "ne", "new"] {
-        tab.send(Msg::Hash(HashMsg::Key(0, key.into())));
+        tab.send(Message::Hash(HashMsg::Key(0, key.into())));
     }
     assert_eq!(tab.browser.steps.len(), 2);
     assert_has(&tab.view().undo.undo.expect("a step"), "Hashing steps");
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(shown(&tab).0, "?topic=hash&key=old");
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(shown(&tab).0, "?topic=hash&key=old");
 }
 
@@ -88,9 +87,9 @@ fn after_a_reload_in_the_builder_undo_shows_the_cluster_first() {
     let mut tab = Tab::new();
     tab.kill("7002");
     let mut tab = tab.reopened();
-    tab.navigate(NavigationMsg::Start(pairs("topic=build"), NarrationPace::Quick));
-    tab.send(Msg::Undo);
+    tab.navigate(Navigation::Start(pairs("topic=build"), NarrationPace::Quick));
+    tab.send(UndoMessage::Undo);
     assert_eq!(shown(&tab), (String::new(), false));
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(shown(&tab), (String::new(), true));
 }

@@ -6,8 +6,7 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::app::lessons::first_steps::StepsProgress;
 use slotlab::app::simulation::narration::current_story::NarrationItem;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab::protocol::page::NarrationPace;
 use slotlab::protocol::view::button::Button;
 
@@ -17,7 +16,7 @@ fn first_visit() -> Tab {
 }
 
 fn started(mut tab: Tab) -> Tab {
-    tab.navigate(NavigationMsg::Start(Vec::new(), NarrationPace::stored(None)));
+    tab.navigate(Navigation::Start(Vec::new(), NarrationPace::stored(None)));
     tab
 }
 
@@ -26,7 +25,7 @@ fn main_button(tab: &Tab) -> Option<Button> {
 }
 
 fn press(tab: &mut Tab) {
-    tab.dispatch(main_button(tab).and_then(|it| it.message).expect("there is a main button"));
+    tab.send(main_button(tab).and_then(|it| it.message).expect("there is a main button"));
 }
 
 fn status(tab: &Tab) -> String {
@@ -44,7 +43,7 @@ fn with_keys() -> Tab {
 fn watch(tab: &mut Tab) -> (usize, Vec<String>) {
     let mut paragraphs = Vec::new();
     for frame in 0..2000 {
-        tab.send(Msg::Frame { elapsed: 100_000 });
+        tab.send(Message::Frame { elapsed: 100_000 });
         if matches!(tab.session.side_card(), Some(NarrationItem::Card(_))) && 10 < frame {
             paragraphs.dedup();
             return (frame / 10, paragraphs);
@@ -64,7 +63,7 @@ fn the_first_tour_shows_the_vote_without_microseconds() {
     press(&mut tab);
     let mut paces = Vec::new();
     for _ in 0..600 {
-        tab.send(Msg::Frame { elapsed: 100_000 });
+        tab.send(Message::Frame { elapsed: 100_000 });
         let moment = view::moment(&tab.session, &tab.view());
         assert!(moment.loupe.is_none() && !moment.pace.contains('×'), "{}", moment.pace);
         paces.push(moment.pace);
@@ -83,7 +82,7 @@ fn every_frame_of_the_first_tour_has_its_step_and_the_main_button() {
         match frame % 20 {
             _ if labels.len() == 5 => break,
             0 => press(&mut tab),
-            _ => tab.send(Msg::Frame { elapsed: 50_000 }),
+            _ => tab.send(Message::Frame { elapsed: 50_000 }),
         }
     }
     assert_eq!(
@@ -123,7 +122,7 @@ fn a_failover_before_the_first_key_does_not_complete_the_tour() {
     tab.kill("7003");
     tab.skip(30_000);
     tab.say("set score 42");
-    tab.send(Msg::Steps(true));
+    tab.send(PageMessage::Steps(true));
     let steps = view::tour(&tab.session).expect("the tour goes on");
     assert_eq!(steps.text.to_text(), "7001 holds 1 key. What if it fails?");
 }
@@ -140,13 +139,13 @@ fn two_dead_masters_need_no_next_and_the_tour_promises_no_recovery() {
 #[test]
 fn a_closed_tour_stays_closed_until_help_shows_it_and_labs_keep_their_own() {
     let mut tab = with_keys();
-    tab.send(Msg::Steps(false));
+    tab.send(PageMessage::Steps(false));
     let mut tab = tab.reopened();
     assert!(!card(&tab).is_tour);
-    tab.send(Msg::OpenLab("three-masters".into()));
+    tab.send(ProjectMessage::OpenLab("three-masters".into()));
     assert!(status(&tab).contains("none has a replica"));
-    tab.send(Msg::OpenLab("tutorial-6".into()));
-    tab.send(Msg::Steps(true));
+    tab.send(ProjectMessage::OpenLab("tutorial-6".into()));
+    tab.send(PageMessage::Steps(true));
     assert!(card(&tab.reopened()).is_tour);
 }
 
@@ -163,7 +162,7 @@ fn a_failover_is_narrated_once_and_then_on_request() {
     let (seconds, paragraphs) = watch(&mut tab);
     assert!(seconds <= 8 && paragraphs.is_empty(), "{seconds} s: {paragraphs:?}");
 
-    tab.send(Msg::Watch(view::summary(&tab.session).expect("a summary").story));
+    tab.send(PlaybackMessage::Watch(view::summary(&tab.session).expect("a summary").story));
     let (seconds, paragraphs) = watch(&mut tab);
     assert!(30 < seconds && 6 <= paragraphs.len(), "{seconds} s: {paragraphs:?}");
 }
@@ -173,7 +172,7 @@ fn another_fault_narrates_only_what_is_new() {
     let mut tab = with_keys();
     tab.kill("7001");
     watch(&mut tab);
-    tab.send(Msg::Act(slotlab::sim::Action::Pause(tab.node("7002"))));
+    tab.send(Message::Act(slotlab::sim::Action::Pause(tab.node("7002"))));
     let (_, paragraphs) = watch(&mut tab);
     assert_eq!(paragraphs.len(), 1, "{paragraphs:?}");
 }

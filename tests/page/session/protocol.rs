@@ -5,14 +5,16 @@ use slotlab::app::view;
 use slotlab::app::{Notice, Session};
 use slotlab::backend::Backend;
 use slotlab::backend::Gauges;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Request;
+use slotlab::protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, Request,
+    SelectionMessage, ShareMessage, UndoMessage,
+};
 use slotlab::protocol::page::{Dialog, Panel};
 use slotlab::protocol::update::Update;
 use slotlab::protocol::{FrameCadence, Hello, UnloadEffects, UnloadUpdate, pack, unpack};
 use std::sync::atomic::{AtomicU64, Ordering};
 
-const FRAME: Msg = Msg::Frame { elapsed: 50_000 };
+const FRAME: Message = Message::Frame { elapsed: 50_000 };
 
 fn start(kept: BrowserState) -> (Backend, Update) {
     let Hello { kept, page } = unpack(&pack(&Hello { kept, ..Hello::default() }));
@@ -24,7 +26,7 @@ fn tell(engine: &mut Backend, request: &Request) -> Update {
     unpack(&pack(&engine.handle(unpack(&pack(request)))))
 }
 
-fn message(msg: Msg) -> Request {
+fn message(msg: Message) -> Request {
     Request::Message(msg.into())
 }
 
@@ -53,14 +55,17 @@ fn the_page_has_the_view_of_the_session_after_every_act() {
     let mut seen = view::of(engine.session());
     let first = seen.stage.discs[0].ix;
     let acts = [
-        Msg::Say("set é 1".into()),
-        Msg::Next,
-        Msg::Menu(first),
-        Msg::Show(Panel::Node),
-        Msg::Undo,
+        Message::Console(ConsoleMessage::Say("set é 1".into())),
+        Message::Playback(PlaybackMessage::Next),
+        Message::Selection(SelectionMessage::Menu(first)),
+        Message::Page(PageMessage::Show(Panel::Node)),
+        Message::Undo(UndoMessage::Undo),
     ]
     .into_iter()
-    .chain([Dialog::Help, Dialog::Share, Dialog::Paste].map(|dialog| Msg::Dialog(Some(dialog))));
+    .chain(
+        [Dialog::Help, Dialog::Share, Dialog::Paste]
+            .map(|dialog| Message::Page(PageMessage::Dialog(Some(dialog)))),
+    );
     for request in [kill("7001")].into_iter().chain(acts.map(message)) {
         (0..40).for_each(|_| follow(&mut seen, tell(&mut engine, &message(FRAME))));
         follow(&mut seen, tell(&mut engine, &request));
@@ -77,7 +82,8 @@ fn only_what_differs_crosses() {
     let still = tell(&mut engine, &message(FRAME));
     // An unchanged part of the view takes one byte.
     assert!(pack(&still).len() < 100 && still.cadence == FrameCadence::Rests, "{still:?}");
-    let typed = tell(&mut engine, &message(Msg::Input("s".into()))).changes;
+    let typed =
+        tell(&mut engine, &message(Message::Console(ConsoleMessage::Input("s".into())))).changes;
     assert!(typed.console.open().is_some() && typed.stage.open().is_none());
     assert_eq!(tell(&mut engine, &kill("7001")).cadence, FrameCadence::Plays);
 }
@@ -85,7 +91,7 @@ fn only_what_differs_crosses() {
 #[test]
 fn idle_gossip_wants_few_frames_and_an_election_all() {
     let (mut engine, _) = start(BrowserState::default());
-    tell(&mut engine, &message(Msg::TogglePlay));
+    tell(&mut engine, &message(Message::Playback(PlaybackMessage::TogglePlay)));
     let idle: Vec<FrameCadence> =
         (0..80).map(|_| tell(&mut engine, &message(FRAME)).cadence).collect();
     assert_eq!(idle[40..], [FrameCadence::Drifts; 40]);
@@ -130,8 +136,16 @@ fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
     let (mut kept, mut on_unload, mut clock) =
         (BrowserState::default(), UnloadEffects::default(), String::new());
     let frames = || std::iter::repeat_n(message(FRAME), 12);
-    let acts = [Msg::TogglePlay, Msg::Back, Msg::TogglePlay].map(message);
-    let acts = [kill("7002")].into_iter().chain(acts).chain([kill("7001"), message(Msg::Undo)]);
+    let acts = [
+        Message::Playback(PlaybackMessage::TogglePlay),
+        Message::Playback(PlaybackMessage::Back),
+        Message::Playback(PlaybackMessage::TogglePlay),
+    ]
+    .map(message);
+    let acts = [kill("7002")]
+        .into_iter()
+        .chain(acts)
+        .chain([kill("7001"), message(Message::Undo(UndoMessage::Undo))]);
     for request in acts.flat_map(|act| [act].into_iter().chain(frames())) {
         let update = tell(&mut engine, &request);
         for effect in &update.effects {
@@ -157,14 +171,21 @@ fn a_browser_without_room_is_not_asked_for_ever() {
     while let Some(effect) = effects.pop() {
         if matches!(effect, Effect::Store(_)) {
             effects.extend(
-                tell(&mut engine, &message(Msg::NotKept { wish: effect, full: true })).effects,
+                tell(
+                    &mut engine,
+                    &message(Message::Browser(BrowserMessage::NotKept {
+                        wish: effect,
+                        full: true,
+                    })),
+                )
+                .effects,
             );
             refusals += 1;
         }
         assert!(refusals < 20, "each refusal brings a new wish");
     }
     assert_eq!(engine.session().notice, Some(Notice::NotKept { full: true }));
-    tell(&mut engine, &message(Msg::Undo));
+    tell(&mut engine, &message(Message::Undo(UndoMessage::Undo)));
     assert_eq!(view::of(engine.session()).top.state, "Cluster ok", "undo works for the visit");
 }
 
@@ -178,11 +199,14 @@ fn a_large_farewell_is_written_after_each_act_and_seldom_for_the_clock() {
         let frames = (0..100).map(|_| WALL.fetch_add(50_000, Ordering::Relaxed));
         frames.filter_map(|_| whole(tell(engine, &message(FRAME)))).count()
     };
-    tell(&mut engine, &message(Msg::TogglePlay));
+    tell(&mut engine, &message(Message::Playback(PlaybackMessage::TogglePlay)));
     assert!(30 < in_five_seconds(&mut engine), "a small one comes with each view");
     tell(
         &mut engine,
-        &message(Msg::Edit { file: "notes.txt".into(), text: "x".repeat(1_000_000) }),
+        &message(Message::Project(ProjectMessage::Edit {
+            file: "notes.txt".into(),
+            text: "x".repeat(1_000_000),
+        })),
     );
     assert!((3..6).contains(&in_five_seconds(&mut engine)));
     assert!(whole(tell(&mut engine, &kill("7001"))).is_some());
@@ -193,7 +217,10 @@ fn marks_that_are_made_within_one_frame_are_shown() {
     use crate::classroom::hand_ins::{BACK, hand_in};
     let mut browser = crate::browser::Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Desk(slotlab::app::classroom::ClassroomMsg::Take(BACK.into())));
+    browser.send(
+        &mut session,
+        Message::Desk(slotlab::app::classroom::ClassroomMsg::Take(BACK.into())),
+    );
     let link = Some(hand_in("Ada", slotlab::i18n::Lang::En, &[], 1).to_text());
     let (mut engine, _) =
         start(BrowserState { always: browser.always.clone(), link, ..BrowserState::default() });
@@ -213,9 +240,12 @@ fn the_copied_transcript_has_no_password_and_no_unread_file() {
     let (mut engine, _) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
     for line in ["auth Zq7vK2mXw9", "config get requirepass", "cat .env"] {
         (0..40).for_each(|_| _ = tell(&mut engine, &message(FRAME)));
-        tell(&mut engine, &message(Msg::Say(line.into())));
+        tell(&mut engine, &message(Message::Console(ConsoleMessage::Say(line.into()))));
     }
-    let text = format!("{:?}", tell(&mut engine, &message(Msg::Transcript)).effects);
+    let text = format!(
+        "{:?}",
+        tell(&mut engine, &message(Message::Share(ShareMessage::Transcript))).effects
+    );
     assert!(text.contains("auth password-1") && text.contains("requirepass"), "{text}");
     assert!(!text.contains("Zq7vK2mXw9") && !text.contains("bR4pLx81Qd"), "{text}");
 }

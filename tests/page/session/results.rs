@@ -7,8 +7,7 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::backend::session_access;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, PageMessage, PlaybackMessage};
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::protocol::view::card::CardKind;
 use slotlab::protocol::view::failures_panel::FailuresMessage;
@@ -18,8 +17,8 @@ use slotlab::teach::LessonLine;
 
 fn shop() -> Tab {
     let mut tab = Tab::at("lab=tutorial-6&keys=user:1..300");
-    tab.send(Msg::Steps(false));
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
+    tab.send(PageMessage::Steps(false));
+    tab.send(Message::Bar(BarMessage::Open(ControlTab::Failures)));
     tab.skip(2_000);
     tab
 }
@@ -29,18 +28,18 @@ fn says(tab: &Tab) -> String {
 }
 
 fn run(tab: &mut Tab, line: &str) {
-    tab.send(Msg::Class(ClassMsg::Do(LessonLine::Do(line.into()))));
+    tab.send(Message::Class(ClassMsg::Do(LessonLine::Do(line.into()))));
     assert_eq!(tab.session.class.trouble, None);
 }
 
 #[test]
 fn a_moved_replica_has_a_card_and_a_mark_and_its_old_master_is_named() {
     let mut tab = shop();
-    tab.dispatch(Message::Nodes(NodesMessage::HoldReplica {
+    tab.send(Message::Nodes(NodesMessage::HoldReplica {
         replica: tab.node("7006"),
         is_dragged: false,
     }));
-    tab.dispatch(Message::Nodes(NodesMessage::DropReplica(Some(tab.node("7001")))));
+    tab.send(Message::Nodes(NodesMessage::DropReplica(Some(tab.node("7001")))));
     tab.skip(3_000);
     assert_has(&says(&tab), "7006 is now a replica of 7001.");
     assert_has(&says(&tab), "7003 now has no replica.");
@@ -61,7 +60,7 @@ fn a_replica_that_migrates_by_itself_is_reported() {
 fn a_power_loss_of_all_servers_explains_no_vote_and_no_single_node() {
     let mut tab = shop();
     let message = choose(&mut tab, "7002", "Power off the host");
-    tab.dispatch(message);
+    tab.send(message);
     tab.skip(5_000);
     assert_has(&says(&tab), "No server is running.");
     press(&mut tab, &["Restore all"]);
@@ -77,10 +76,10 @@ fn an_applied_remedy_is_the_result_and_not_the_failover_before_it() {
     let id = |tab: &Tab, name| tab.world().node_id(tab.node(name)).expect("it has run");
     tab.say(&format!("redis-cli -p 7002 cluster setslot 3558 importing {}", id(&tab, "7001")));
     tab.say(&format!("redis-cli -p 7001 cluster setslot 3558 migrating {}", id(&tab, "7002")));
-    tab.send(Msg::Act(Action::Start(tab.node("7003"))));
+    tab.send(Message::Act(Action::Start(tab.node("7003"))));
     tab.skip(10_000);
-    tab.dispatch(Message::Diagnosis(slotlab::protocol::view::diagnosis::DiagnosisMessage::Open));
-    tab.send(Msg::TogglePlay);
+    tab.send(Message::Diagnosis(slotlab::protocol::view::diagnosis::DiagnosisMessage::Open));
+    tab.send(PlaybackMessage::TogglePlay);
     session_access::try_remedies(&mut tab.session);
     super::card::press(&mut tab, "Apply");
     tab.skip(10_000);
@@ -95,12 +94,12 @@ fn an_applied_remedy_is_the_result_and_not_the_failover_before_it() {
 fn a_lost_write_outranks_a_later_failover_and_the_repair() {
     let mut tab = shop();
     pin(&mut tab, "order:pen");
-    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+    tab.send(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
     write(&mut tab, "paid");
     while tab.world().history().lost_writes().next().is_none() {
         tab.skip(100);
     }
-    tab.send(Msg::Act(Action::Pause(tab.node("7002"))));
+    tab.send(Message::Act(Action::Pause(tab.node("7002"))));
     tab.skip(20_000);
     assert_eq!(card(&tab).kind, CardKind::LostWrites, "{}", says(&tab));
     press(&mut tab, &["Restore all"]);

@@ -5,10 +5,11 @@ use crate::lessons::controls::{UNSOLVED, enter};
 use crate::session::card::{card, press};
 use crate::tab::{Tab, assert_has};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::partition::PartitionMsg;
+use slotlab::protocol::msg::{
+    BrowserMessage, Message, PageMessage, PlaybackMessage, SelectionMessage,
+};
 use slotlab::protocol::page::Panel;
 use slotlab::protocol::view::bar::{BarMessage, ControlTab, Section};
 use slotlab::protocol::view::card::{Block, CardKind, CardMessage, CardPlacement};
@@ -22,11 +23,11 @@ fn tabs(tab: &Tab) -> Vec<ControlTab> {
 }
 
 fn open(tab: &mut Tab, which: ControlTab) {
-    tab.dispatch(Message::Bar(BarMessage::Open(which)));
+    tab.send(Message::Bar(BarMessage::Open(which)));
 }
 
 fn show_details(tab: &mut Tab, is_open: bool) {
-    tab.dispatch(Message::Card(CardMessage::ShowDetails(is_open)));
+    tab.send(Message::Card(CardMessage::ShowDetails(is_open)));
 }
 
 #[test]
@@ -39,16 +40,16 @@ fn an_exercise_that_names_no_controls_has_its_buttons_in_the_three_tabs_and_gain
         assert!(!screen.sections.has(section), "{section:?}");
     }
     let add = tab.view().nodes_panel.expect("Nodes is open first").add_server;
-    tab.dispatch(add.message.expect("it is enabled"));
+    tab.send(add.message.expect("it is enabled"));
     tab.skip(2000);
     assert_eq!(tab.world().nodes().count(), 7);
     open(&mut tab, ControlTab::Keys);
     let traffic = tab.view().keys_panel.expect("it is open").traffic;
     assert!(traffic.keep_writing.is_some() && traffic.modes.is_empty());
-    tab.send(Msg::Menu(tab.node("7007")));
+    tab.send(SelectionMessage::Menu(tab.node("7007")));
     let menu = format!("{:?}", tab.view().node_menu.expect("it is open").items);
     assert_has(&menu, "add-node");
-    tab.send(Msg::Menu(tab.node("7001")));
+    tab.send(SelectionMessage::Menu(tab.node("7001")));
     assert!(!format!("{:?}", tab.view().node_menu).contains("Add a replica"));
 }
 
@@ -71,13 +72,13 @@ fn a_step_that_offers_only_partitions_heals_them_but_does_not_undo_its_setup() {
     let mut tab = enter(Tab::new(), "controls: partition", &task);
     let heal = |tab: &Tab| tab.view().failures_panel.expect("it is open").restore_all;
     assert_eq!(heal(&tab).message, None);
-    tab.dispatch(Message::Failures(FailuresMessage::TogglePartition));
+    tab.send(Message::Failures(FailuresMessage::TogglePartition));
     assert_eq!(card(&tab).block, Some(Block::PartitionEditor));
-    tab.send(Msg::Partition(PartitionMsg::Around(vec![tab.node("7001")])));
+    tab.send(Message::Partition(PartitionMsg::Around(vec![tab.node("7001")])));
     let apply = card(&tab).actions[0].button.label.clone();
     press(&mut tab, &apply);
     assert!(tab.world().rules().next().is_some());
-    tab.dispatch(heal(&tab).message.expect("there is a partition"));
+    tab.send(heal(&tab).message.expect("there is a partition"));
     assert!(tab.world().rules().next().is_none() && !tab.world().is_up(tab.node("7006")));
 }
 
@@ -108,7 +109,7 @@ fn back_leads_from_the_diagnosis_to_the_step() {
     ["7001", "7002"].into_iter().for_each(|name| tab.kill(name));
     tab.play(20);
     assert_ne!(card(&tab).placement, CardPlacement::Column);
-    tab.dispatch(Message::Diagnosis(DiagnosisMessage::Open));
+    tab.send(Message::Diagnosis(DiagnosisMessage::Open));
     let opened = card(&tab);
     assert_eq!((opened.kind, opened.placement), (CardKind::Diagnosis, CardPlacement::Column));
     assert!(opened.actions.is_empty(), "finding the remedy is the task");
@@ -121,7 +122,7 @@ fn an_open_prediction_has_neither_the_status_nor_a_card() {
     let predict = "```predict\nIs it up?\n> kill 7001\n> wait 20 s\n- Yes => promotions == 1\n- No => promotions == 0\n```";
     let mut tab = enter(Tab::new(), "view: ring", predict);
     assert!(!tab.view().screen.has_status && tab.view().main_card.is_none());
-    tab.send(Msg::Class(ClassMsg::Guess(0)));
+    tab.send(Message::Class(ClassMsg::Guess(0)));
     assert!(!tab.view().screen.has_status && tab.view().main_card.is_none());
 }
 
@@ -139,8 +140,8 @@ fn a_graded_question_gets_no_status_no_summary_and_no_details() {
 #[test]
 fn a_refusal_takes_the_card_until_the_next_press() {
     let mut tab = Tab::new();
-    tab.send(Msg::Steps(false));
-    tab.send(Msg::Next);
+    tab.send(PageMessage::Steps(false));
+    tab.send(PlaybackMessage::Next);
     let refusal = card(&tab);
     assert_eq!(
         (refusal.kind, Some(refusal.text.to_text())),
@@ -153,17 +154,21 @@ fn a_refusal_takes_the_card_until_the_next_press() {
 #[test]
 fn a_refusal_is_a_notice_if_the_card_may_be_covered() {
     let mut tab = Tab::new();
-    tab.send(Msg::Panel(Panel::Files));
-    tab.send(Msg::Next);
+    tab.send(PageMessage::Panel(Panel::Files));
+    tab.send(PlaybackMessage::Next);
     assert!(card(&tab).kind != CardKind::Refusal && tab.view().notice.is_some());
 }
 
 #[test]
 fn on_a_phone_the_files_take_the_place_of_the_console() {
     let mut tab = Tab::new();
-    tab.send(Msg::Resized { window: (390.0, 664.0), stage: (390.0, 220.0), track: 300.0 });
-    tab.send(Msg::Show(Panel::Console));
-    tab.send(Msg::Show(Panel::Files));
+    tab.send(BrowserMessage::Resized {
+        window: (390.0, 664.0),
+        stage: (390.0, 220.0),
+        track: 300.0,
+    });
+    tab.send(PageMessage::Show(Panel::Console));
+    tab.send(PageMessage::Show(Panel::Files));
     let open = tab.view().outline.open;
     assert!(open.files && !open.console);
 }

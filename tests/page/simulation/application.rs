@@ -6,9 +6,11 @@ use crate::view;
 use slotlab::app::controls::partition_draft::PartitionMsg;
 use slotlab::backend::session_access::open_summary;
 use slotlab::client::Preset;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::application::ApplicationMsg;
 use slotlab::protocol::msg::speed::PlaybackSpeed;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage,
+};
 use slotlab::protocol::page::{ConsoleTab, Topic};
 use slotlab::protocol::view::application::ApplicationView;
 use slotlab::protocol::view::partition::Choice;
@@ -36,7 +38,7 @@ impl Tab {
         self.finish_replay();
     }
     pub(crate) fn finish_replay(&mut self) {
-        (0..1000).for_each(|_| self.send(Msg::Frame { elapsed: 0 }));
+        (0..1000).for_each(|_| self.send(Message::Frame { elapsed: 0 }));
         assert!(self.view().replay.is_none_or(|it| !it.is_computing));
     }
     pub(crate) fn set_client_option(&mut self, name: &str, value: &str) {
@@ -52,7 +54,7 @@ impl Tab {
 fn keep_writing_offers_the_libraries_and_a_choice_can_be_undone() {
     let mut tab = Tab::new();
     assert_eq!((tab.view().application, tab.view().offers), Default::default());
-    tab.send(Msg::Application(true));
+    tab.send(OperationMessage::Application(true));
     assert_eq!(tab.running_clients(), ["default"]);
     tab.choose_entry(&tab.view().offers.libraries, "Lettuce 6.8");
     tab.set_client_option("RedisURI.timeout", "1 s");
@@ -61,7 +63,7 @@ fn keep_writing_offers_the_libraries_and_a_choice_can_be_undone() {
         &tab.view().navigation.query,
         "client=lettuce:6.8&client-option=RedisURI.timeout%3D1s",
     );
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(tab.running_clients(), ["lettuce:6.8"]);
     assert_has(&tab.view().undo.undo.expect("a step"), "starts writing (Lettuce 6.8)");
 }
@@ -71,16 +73,16 @@ fn the_client_survives_a_restart_a_partition_a_link_and_a_reload() {
     let mut tab = Tab::writing("lettuce:6.8&client-option=RedisURI.timeout=3s");
     let client = ["lettuce:6.8 RedisURI.timeout=3s"];
     assert!(tab.panel().options[0].choices.iter().any(|it| it.on && it.label == "3 s"));
-    tab.send(Msg::Application(false));
+    tab.send(OperationMessage::Application(false));
     assert!(tab.running_clients().is_empty());
-    tab.send(Msg::Application(true));
+    tab.send(OperationMessage::Application(true));
     tab.mark(&["7001"]);
-    tab.send(Msg::Partition(PartitionMsg::Cut));
-    tab.send(Msg::ClientBehind(true));
+    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(OperationMessage::ClientBehind(true));
     let places: Vec<_> = tab.world().applications().map(|it| it.place).collect();
     assert_eq!(places, [Place::Container(tab.node("7001"))]);
     let mut guest = Tab::of(Browser::new());
-    guest.send(Msg::Open(tab.session.recording().expect("a run").to_link()));
+    guest.send(ShareMessage::Open(tab.session.recording().expect("a run").to_link()));
     guest.browser.settle(&mut guest.session);
     assert_eq!(guest.running_clients(), client);
     assert_eq!(tab.reopened().running_clients(), client);
@@ -119,10 +121,10 @@ fn a_bad_address_gets_the_known_names() {
 fn playback_hurries_to_the_timeout_whichever_master_fails() {
     for node in ["7001", "7002", "7003"] {
         let mut tab = Tab::writing("lettuce:6.8");
-        tab.send(Msg::Tempo(PlaybackSpeed::Auto));
+        tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto));
         let ix = tab.node(node);
         let is_frozen = node == "7003";
-        tab.send(Msg::Act(if is_frozen { Action::Pause(ix) } else { Action::KillProcess(ix) }));
+        tab.send(Message::Act(if is_frozen { Action::Pause(ix) } else { Action::KillProcess(ix) }));
         assert_eq!(tab.panel().title, "The cluster has not recovered yet.");
         let is_stuck = |_| {
             tab.play(1);
@@ -131,7 +133,7 @@ fn playback_hurries_to_the_timeout_whichever_master_fails() {
         assert!((0..30).any(is_stuck));
         let recovered = tab.world().now();
         // Eight seconds at 50 frames a second. Slower frames simulate less.
-        (0..400).for_each(|_| tab.send(Msg::Frame { elapsed: 20_000 }));
+        (0..400).for_each(|_| tab.send(Message::Frame { elapsed: 20_000 }));
         let passed = tab.world().now().since(recovered);
         assert!(60_000 < passed.0, "{node}: {passed}");
         let panel = tab.panel();
@@ -151,7 +153,7 @@ fn a_summary_leads_to_the_same_failure_with_a_library() {
     let details =
         slotlab::backend::session_access::card_with_details(&tab.session).and_then(|it| it.details);
     assert_has(&format!("{details:?}"), "Try your client library");
-    tab.send(ApplicationMsg::Show(true).into());
+    tab.send(ApplicationMsg::Show(true));
     tab.choose_entry(&tab.panel().libraries, "Lettuce 6.8");
     assert_eq!((tab.panel().title, tab.panel().notes), (STUCK.into(), vec![]));
     assert_has(&tab.rows().concat(), "to send RPUSH");
@@ -160,7 +162,7 @@ fn a_summary_leads_to_the_same_failure_with_a_library() {
     assert_eq!(sets.count(), 1);
     let mut tab = tab.reopened();
     assert_eq!(tab.running_clients(), ["lettuce:6.8"]);
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     tab.finish_replay();
     assert!(tab.running_clients().is_empty() && tab.world().node(tab.node("7002")).is_none());
 }
@@ -179,7 +181,7 @@ fn the_panel_and_the_summary_agree_with_the_keys_for_every_library() {
             .any(|it| it.node() == Some(tab.node("7004")) && 0 < it.times_applied());
         assert_eq!(tab.panel().title != STUCK, is_back, "{preset:?}");
         assert!(tab.panel().snippet.is_some());
-        tab.send(ApplicationMsg::Show(false).into());
+        tab.send(ApplicationMsg::Show(false));
         let (card, caption) =
             (view::summary(&tab.session).expect("a summary"), tab.view().caption.text);
         let row = card.rows.iter().find(|it| it.label == "Application downtime").expect("a row");
@@ -202,17 +204,17 @@ fn flagged_writes_are_on_the_timeline_in_the_log_and_in_the_summary() {
     ] {
         let mut tab = Tab::writing(client);
         let legend = |tab: &Tab| format!("{:?}", tab.view().flagged_writes.legend);
-        tab.send(Msg::Act(Action::Pause(tab.node("7002"))));
+        tab.send(Message::Act(Action::Pause(tab.node("7002"))));
         tab.skip(1950);
         assert_has(&legend(&tab), "1 waiting");
         tab.skip(1500);
-        tab.send(Msg::Act(Action::Resume(tab.node("7002"))));
+        tab.send(Message::Act(Action::Resume(tab.node("7002"))));
         tab.skip(4000);
         assert_has(&legend(&tab), &format!("1 {flag}"));
-        tab.send(ApplicationMsg::Show(false).into());
+        tab.send(ApplicationMsg::Show(false));
         let rows = view::figures(&tab.session).rows;
         assert!(rows.iter().any(|it| it.label.ends_with(flag) && it.value == "1"), "{rows:?}");
-        tab.send(Msg::Console(ConsoleTab::Log));
+        tab.send(ConsoleMessage::Console(ConsoleTab::Log));
         let log = format!("{:?}", tab.view().console);
         assert_has(&log, logged);
         assert_has(&log, "has been waiting");
@@ -227,8 +229,8 @@ fn a_restarted_application_has_recovered() {
         tab.kill(node);
         tab.skip(20_000);
         assert_eq!(tab.panel().title, STUCK);
-        tab.send(Msg::Application(false));
-        tab.send(Msg::Application(true));
+        tab.send(OperationMessage::Application(false));
+        tab.send(OperationMessage::Application(true));
         tab.skip(5000);
         assert_eq!(tab.panel().title, "Your application is writing again.", "{node}");
     }
@@ -241,9 +243,9 @@ fn the_cluster_has_not_recovered_while_an_earlier_failure_lasts() {
     tab.kill("7004");
     tab.kill("7001");
     tab.skip(15_000);
-    tab.send(Msg::Act(Action::Pause(tab.node("7002"))));
+    tab.send(Message::Act(Action::Pause(tab.node("7002"))));
     tab.skip(1000);
-    tab.send(Msg::Act(Action::Resume(tab.node("7002"))));
+    tab.send(Message::Act(Action::Resume(tab.node("7002"))));
     tab.skip(20_000);
     assert_eq!(tab.panel().title, "The cluster has not recovered yet.");
     assert_has(&tab.panel().explanation.to_text(), "The slots of 7001");
@@ -254,9 +256,9 @@ fn errors_with_another_cause_are_not_the_downtime_of_a_failure() {
     const FAILING: &str = "Some of your application’s writes do not succeed.";
     let downtime = |tab: &mut Tab| {
         open_summary(&mut tab.session, 0);
-        tab.send(ApplicationMsg::Show(false).into());
+        tab.send(ApplicationMsg::Show(false));
         let rows = view::summary(&tab.session).expect("a summary").rows;
-        tab.send(ApplicationMsg::Show(true).into());
+        tab.send(ApplicationMsg::Show(true));
         rows.into_iter().find(|it| it.label == "Application downtime").expect("a row").value
     };
     let mut tab = Tab::writing("jedis");
@@ -284,7 +286,7 @@ fn one_button_freezes_a_master_long_enough_for_a_duplicate() {
 #[test]
 fn what_if_begins_with_the_client_of_the_lab() {
     let mut tab = Tab::writing("lettuce:6.8&client-option=RedisURI.timeout=3s");
-    tab.send(Msg::Topic(Topic::WhatIf));
+    tab.send(Message::Topic(Topic::WhatIf));
     assert_has(&tab.view().navigation.query, "client=lettuce:6.8");
     assert_has(&tab.view().navigation.query, "client-option=RedisURI.timeout%3D3s");
 }
@@ -298,7 +300,7 @@ fn a_second_failure_continues_the_outage_of_the_first() {
     }
     assert_has(&tab.panel().explanation.to_text(), "still points to 7001");
     open_summary(&mut tab.session, 1);
-    tab.send(ApplicationMsg::Show(false).into());
+    tab.send(ApplicationMsg::Show(false));
     let rows = view::summary(&tab.session).expect("a summary").rows;
     let row = rows.iter().find(|it| it.label == "Application downtime").expect("a row");
     assert_has(&row.value, "over 40");

@@ -4,7 +4,7 @@ use crate::view::{self, View};
 use slotlab::app::Session;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::app::simulation::narration::chapter_symbols::StoryPart;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::Action;
 use slotlab::timeline::BranchId;
@@ -12,7 +12,7 @@ use slotlab::timeline::BranchId;
 /// Seeks to this many simulated seconds after the start.
 fn seek(session: &mut Session, seconds: u64) {
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start.plus_micros(seconds * 1_000_000)));
+    session.update(PlaybackMessage::Seek(start.plus_micros(seconds * 1_000_000)));
 }
 
 fn now(session: &Session) -> u64 {
@@ -23,13 +23,13 @@ fn now(session: &Session) -> u64 {
 /// A session with two branches: 7001 is killed at 8 s in one, and 7002 is paused at 6 s in the other.
 fn two_runs() -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     let servers = session.run.as_ref().expect("it runs").servers().to_vec();
     seek(&mut session, 8);
-    session.update(Msg::Act(Action::KillProcess(servers[0])));
+    session.update(Message::Act(Action::KillProcess(servers[0])));
     seek(&mut session, 20);
     seek(&mut session, 6);
-    session.update(Msg::Act(Action::Pause(servers[1])));
+    session.update(Message::Act(Action::Pause(servers[1])));
     seek(&mut session, 12);
     session
 }
@@ -54,7 +54,7 @@ fn acting_in_the_past_leaves_the_old_run_below_this_one() {
 #[test]
 fn returning_to_a_branch_restores_its_cursor() {
     let mut session = two_runs();
-    session.update(Msg::Lane(BranchId(0)));
+    session.update(PlaybackMessage::Lane(BranchId(0)));
     assert_eq!(now(&session), 20, "the first time it is shown to its end");
     let view = view::of(&session);
     assert_eq!(view.timeline.label.text, "Run 1");
@@ -65,10 +65,10 @@ fn returning_to_a_branch_restores_its_cursor() {
     );
     let next = view.timeline.label.next.expect("there is another");
     seek(&mut session, 8);
-    session.update(Msg::Lane(next));
+    session.update(PlaybackMessage::Lane(next));
     assert_eq!(view::of(&session).timeline.label.text, "Run 2");
     assert_eq!(now(&session), 12);
-    session.update(Msg::Lane(BranchId(0)));
+    session.update(PlaybackMessage::Lane(BranchId(0)));
     assert_eq!(now(&session), 8);
 }
 
@@ -79,39 +79,39 @@ fn undo_takes_back_nothing_in_a_run_that_is_not_on_the_screen() {
         let view = view::of(session);
         (view.timeline.label.text, view.timeline.lanes.len())
     };
-    session.update(Msg::Lane(BranchId(0)));
+    session.update(PlaybackMessage::Lane(BranchId(0)));
     assert_eq!(shown(&session), ("Run 1".into(), 1));
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
     assert_eq!(shown(&session), ("Run 2".into(), 1), "it leads back to where one was");
     assert_eq!(now(&session), 12);
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
     assert_eq!(view::of(&session).timeline.lanes.len(), 0, "now the pause is taken back");
 }
 
 #[test]
 fn a_terminal_belongs_to_the_branch_in_which_it_was_opened() {
     let mut session = two_runs();
-    session.update(Msg::Console(ConsoleTab::Cli));
-    session.update(Msg::Input("ping".into()));
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::Console(ConsoleTab::Cli));
+    session.update(ConsoleMessage::Input("ping".into()));
+    session.update(ConsoleMessage::Submit);
     let lines = |session: &Session| view::of(session).console.lines.len();
     assert_eq!(lines(&session), 2);
-    session.update(Msg::Lane(BranchId(0)));
+    session.update(PlaybackMessage::Lane(BranchId(0)));
     seek(&mut session, 20);
     assert_eq!(lines(&session), 0);
-    session.update(Msg::Lane(BranchId(1)));
+    session.update(PlaybackMessage::Lane(BranchId(1)));
     assert_eq!(lines(&session), 2);
 }
 
 #[test]
 fn the_last_branches_are_drawn_and_all_can_be_gone_to() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     let first = session.run.as_ref().expect("it runs").servers()[0];
     for second in [9, 8, 7, 6, 5] {
         seek(&mut session, 10);
         seek(&mut session, second);
-        session.update(Msg::Act(Action::Pause(first)));
+        session.update(Message::Act(Action::Pause(first)));
     }
     let view = view::of(&session);
     assert_eq!(view.timeline.lanes.len(), 3);
@@ -119,7 +119,7 @@ fn the_last_branches_are_drawn_and_all_can_be_gone_to() {
     for _ in 0..6 {
         let label = view::of(&session).timeline.label;
         seen.push(label.text);
-        session.update(Msg::Lane(label.next.expect("there are others")));
+        session.update(PlaybackMessage::Lane(label.next.expect("there are others")));
     }
     seen.sort();
     seen.dedup();

@@ -10,7 +10,9 @@ use slotlab::app::simulation::console::input::PromptKey;
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Time;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage,
+};
 use slotlab::protocol::page::{Page, Panel};
 use slotlab::sim::Action;
 
@@ -38,14 +40,14 @@ fn diagnostics(session: &Session) -> Vec<String> {
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
 }
 
 /// Types a line, and returns the last reply and the prompt after it.
 fn say(session: &mut Session, line: &str) -> (String, String) {
-    session.update(Msg::Input(line.into()));
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::Input(line.into()));
+    session.update(ConsoleMessage::Submit);
     pass(session, 2);
     let entry = view::of(session).console.entry;
     (entry.answer.last().expect("it is answered").text(), entry.prompt)
@@ -55,7 +57,7 @@ fn say(session: &mut Session, line: &str) -> (String, String) {
 fn after_a_takeover() -> Session {
     let mut session = visit();
     assert_eq!(say(&mut session, "set score 42").0, "OK");
-    session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
+    session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 30);
     session
 }
@@ -68,15 +70,15 @@ fn the_prompt_follows_the_promoted_replica() {
     let answer = ("\"42\"".to_owned(), "127.0.0.1:7004> ".to_owned());
     assert_eq!(say(&mut session, "get score"), answer);
     // Before the takeover, the prompt was still on the old master.
-    session.update(Msg::Undo);
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
+    session.update(UndoMessage::Undo);
     assert_eq!(view::of(&session).console.entry.prompt, "127.0.0.1:7001> ");
-    session.update(Msg::Redo);
-    session.update(Msg::Redo);
-    session.update(Msg::Now);
+    session.update(UndoMessage::Redo);
+    session.update(UndoMessage::Redo);
+    session.update(PlaybackMessage::Now);
     pass(&mut session, 30);
     // The user can still open a terminal on the dead node.
-    session.update(Msg::OpenTerminal(server(&session, "7001")));
+    session.update(ConsoleMessage::OpenTerminal(server(&session, "7001")));
     pass(&mut session, 1);
     assert_eq!(view::of(&session).console.entry.prompt, "127.0.0.1:7001> ");
 }
@@ -86,9 +88,9 @@ fn reading_a_dead_masters_key_while_paused_causes_no_redirect_loop() {
     let button = |session: &Session| view::of(session).console.entry.choice.map(|way| way.label);
     let mut session = visit();
     say(&mut session, "set score 42");
-    session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
+    session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 1);
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
     say(&mut session, "get score");
     assert_eq!(button(&session).as_deref(), Some("Keep playing"));
@@ -97,7 +99,7 @@ fn reading_a_dead_masters_key_while_paused_causes_no_redirect_loop() {
     assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
     say(&mut session, "get score");
     assert_eq!(button(&session).as_deref(), Some("Keep playing"));
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     pass(&mut session, 30);
     assert_eq!(say(&mut session, "get score").0, "\"42\"");
 }
@@ -105,9 +107,9 @@ fn reading_a_dead_masters_key_while_paused_causes_no_redirect_loop() {
 #[test]
 fn in_an_open_panel_the_connection_dies_as_it_does_in_a_terminal() {
     let mut session = visit();
-    session.update(Msg::Panel(Panel::Console));
+    session.update(PageMessage::Panel(Panel::Console));
     assert_eq!(say(&mut session, "set score 42").0, "OK");
-    session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
+    session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 30);
     let entry = view::of(&session).console.entry;
     assert_eq!(entry.prompt, "127.0.0.1:7001> ");
@@ -117,7 +119,7 @@ fn in_an_open_panel_the_connection_dies_as_it_does_in_a_terminal() {
 /// Seeks to the time at which the master was flagged `PFAIL`, through its row on the card.
 fn look_back(session: &mut Session) -> Time {
     let at = view::summary(session).expect("it is told").rows[0].at.expect("it has a moment");
-    session.update(Msg::Seek(at));
+    session.update(PlaybackMessage::Seek(at));
     at
 }
 
@@ -146,7 +148,7 @@ fn a_command_runs_at_the_displayed_moment() {
 fn the_last_reply_explains_a_redirect_to_a_dead_node() {
     let mut session = after_a_takeover();
     look_back(&mut session);
-    session.update(Msg::Press(PromptKey::Offer));
+    session.update(ConsoleMessage::Press(PromptKey::Offer));
     let last = say(&mut session, "get score").0;
     assert_eq!(last, "Redirected to 7001, which refused the connection.");
 }
@@ -172,7 +174,7 @@ fn no_key_is_said_to_type_a_suggestion_that_is_not_shown() {
     say(&mut session, "set score 42");
     pass(&mut session, 30);
     assert_eq!(view::of(&session).console.entry.inside[0].0, "→");
-    session.update(Msg::Nudge(-5_000_000));
+    session.update(PlaybackMessage::Nudge(-5_000_000));
     let entry = view::of(&session).console.entry;
     assert_eq!((entry.empty.as_str(), entry.inside[0].0), ("New run from this moment", "Esc"));
 }
@@ -180,14 +182,14 @@ fn no_key_is_said_to_type_a_suggestion_that_is_not_shown() {
 #[test]
 fn a_pasted_cluster_with_holes_is_checked_and_repaired() {
     let mut session = visit();
-    session.update(Msg::Cluster(PasteMsg::Text(PRODUCTION.into())));
+    session.update(ProjectMessage::Cluster(PasteMsg::Text(PRODUCTION.into())));
     let says = view::of(&session).pasted.expect("it is open").says;
     assert_eq!(
         says,
         "CLUSTER NODES: 5 nodes, 3 masters. Failed: 10.12.4.23. \
          5461 slots are unavailable because their master failed. 1 slot has no master."
     );
-    session.update(Msg::Cluster(PasteMsg::Open));
+    session.update(ProjectMessage::Cluster(PasteMsg::Open));
     assert_eq!(
         diagnostics(&session),
         Vec::<String>::new(),
@@ -245,10 +247,10 @@ fn a_projects_folder_gives_the_lab_its_name_and_a_newer_file_takes_the_place_of_
         .with("work/shop/docker-compose.yml", compose)
         .with("work/shop/config/redis.conf", "port 1\n");
     let mut session = visit();
-    session.update(Msg::Files(FileChange::Take(files)));
+    session.update(ProjectMessage::Files(FileChange::Take(files)));
     assert_eq!(view::of(&session).shelf.name, "shop");
     let newer = Files::new().with("redis.conf", "port 2\n");
-    session.update(Msg::Files(FileChange::Take(newer)));
+    session.update(ProjectMessage::Files(FileChange::Take(newer)));
     let files: Vec<(&str, &str)> = session.bench.files().iter().collect();
     assert_eq!(files[..2], [("config/redis.conf", "port 2\n"), ("docker-compose.yml", compose)]);
     assert_eq!(session.bench.reading().lab.project, "shop");

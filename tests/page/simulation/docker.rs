@@ -4,7 +4,9 @@ use crate::view;
 use slotlab::app::Session;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::compose::Files;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage,
+};
 use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::Action;
 
@@ -16,15 +18,19 @@ const LOGS: &str = "$ docker compose logs -f";
 /// A session whose console is a terminal of 119 columns, with time standing still.
 fn boot(bench: Workbench) -> Session {
     let mut session = Session::new(bench, Page::default());
-    session.update(Msg::TogglePlay);
-    session.update(Msg::Console(ConsoleTab::Compose));
-    session.update(Msg::Resized { window: (1440.0, 900.0), stage: (1000.0, 500.0), track: 500.0 });
+    session.update(PlaybackMessage::TogglePlay);
+    session.update(ConsoleMessage::Console(ConsoleTab::Compose));
+    session.update(BrowserMessage::Resized {
+        window: (1440.0, 900.0),
+        stage: (1000.0, 500.0),
+        track: 500.0,
+    });
     session
 }
 
 fn seek(session: &mut Session, ms: u64) {
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start.plus_micros(ms * 1000)));
+    session.update(PlaybackMessage::Seek(start.plus_micros(ms * 1000)));
 }
 
 fn shown(session: &Session) -> Vec<String> {
@@ -46,9 +52,9 @@ fn without_servers(session: &Session) -> Vec<String> {
 fn only(session: &mut Session, service: &str) -> Vec<String> {
     let services = view::of(session).console.services;
     let (ix, ..) = services.iter().find(|(_, name, _)| name == service).expect("there is one");
-    session.update(Msg::LogsOf(Some(*ix)));
+    session.update(PageMessage::LogsOf(Some(*ix)));
     let lines = shown(session);
-    session.update(Msg::LogsOf(None));
+    session.update(PageMessage::LogsOf(None));
     let logs = lines.iter().position(|line| line.starts_with(LOGS)).expect("all is up");
     lines[logs..].to_vec()
 }
@@ -151,8 +157,8 @@ fn an_end_is_said_as_docker_says_it_and_a_kill_inside_is_not_its_business() {
         ]
     );
     let server = |session: &Session, n: usize| session.run.as_ref().expect("it runs").servers()[n];
-    session.update(Msg::Act(Action::KillProcess(server(&session, 1))));
-    session.update(Msg::Act(Action::Crash(server(&session, 0))));
+    session.update(Message::Act(Action::KillProcess(server(&session, 1))));
+    session.update(Message::Act(Action::Crash(server(&session, 0))));
     seek(&mut session, 12_000);
     let mut expected = at_9.clone();
     expected.push("redis-master-1 exited with code 137".into());
@@ -163,7 +169,7 @@ fn an_end_is_said_as_docker_says_it_and_a_kill_inside_is_not_its_business() {
     );
 
     seek(&mut session, 8999);
-    session.update(Msg::Act(Action::Pause(server(&session, 2))));
+    session.update(Message::Act(Action::Pause(server(&session, 2))));
     seek(&mut session, 12_000);
     assert_eq!(without_servers(&session), at_9, "another lane, in which nothing ended");
 }

@@ -5,24 +5,26 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::app::controls::partition_draft::PartitionMsg;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::why::{ERRORS, Question, has_explanation};
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage,
+    SelectionMessage,
+};
 use slotlab::protocol::page::{ConsoleTab, Dialog, NarrationPace};
 use slotlab::protocol::view::explanation::Explanation;
 
 /// Asks about the last printed line that has this text.
 fn why(tab: &mut Tab, part: &str) -> Explanation {
-    tab.send(Msg::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
     let lines = tab.view().console.lines;
     let line = lines
         .iter()
         .rfind(|line| line.text().contains(part))
         .unwrap_or_else(|| panic!("{lines:#?}"));
     assert!(has_explanation(&line.text()), "{line:?}");
-    tab.send(Msg::Why(Some(Question::Line(line.text(), line.at))));
+    tab.send(Message::Why(Some(Question::Line(line.text(), line.at))));
     let explanation = tab.view().explanation.expect("an explanation");
-    tab.send(Msg::Dialog(None));
+    tab.send(PageMessage::Dialog(None));
     explanation
 }
 
@@ -51,17 +53,17 @@ fn errors_are_explained_with_this_clusters_values() {
 fn every_error_has_a_text_and_a_lesson_in_both_languages() {
     for lang in Lang::ALL {
         let mut tab = Tab::new();
-        tab.send(Msg::Lang(lang));
-        tab.send(Msg::Dialog(Some(Dialog::Lessons)));
-        tab.send(Msg::Dialog(None));
+        tab.send(PageMessage::Lang(lang));
+        tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
+        tab.send(PageMessage::Dialog(None));
         for error in ERRORS {
             let line = format!("(error) {error} 1 127.0.0.1:7001");
-            tab.send(Msg::Why(Some(Question::Line(line, tab.world().now()))));
+            tab.send(Message::Why(Some(Question::Line(line, tab.world().now()))));
             let explanation = tab.view().explanation.expect(error);
             let text = explanation.title.clone() + &prose(&explanation);
             assert!(!text.contains("explain-"), "{text}");
             let lesson = explanation.links.last().and_then(|link| link.msg.clone());
-            assert!(matches!(lesson, Some(Msg::Class(_))), "{error}: {lesson:?}");
+            assert!(matches!(lesson, Some(Message::Class(_))), "{error}: {lesson:?}");
         }
     }
 }
@@ -75,8 +77,8 @@ fn every_field_of_cluster_nodes_is_explained() {
     let fields = "id ip:port@cport flags master ping-sent pong-recv config-epoch link-state slot";
     assert_eq!(names.join(" "), fields);
     assert_has(&prose(&replica), "The ID of its master, 7001.");
-    tab.send(Msg::Select(tab.node("7001")));
-    tab.send(Msg::Why(Some(Question::Peer("7002".into()))));
+    tab.send(SelectionMessage::Select(tab.node("7001")));
+    tab.send(Message::Why(Some(Question::Peer("7002".into()))));
     assert_has(&prose(&tab.view().explanation.expect("it is open")), "5,462 of 16,384");
 }
 
@@ -85,8 +87,8 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
     let mut tab = Tab::new();
     tab.play(8);
     tab.mark(&["7001"]);
-    tab.send(Msg::ClientBehind(true));
-    tab.send(Msg::Partition(PartitionMsg::Cut));
+    tab.send(OperationMessage::ClientBehind(true));
+    tab.send(Message::Partition(PartitionMsg::Cut));
     let stage = tab.view().stage;
     let surrounded: Vec<_> = stage.walls[0]
         .rounds
@@ -102,7 +104,7 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
     tab.play(12);
     let lost = tab.view().hints.lost_writes.expect("7004 has taken over").to_text();
     assert_has(&lost, "This write is lost: set score 99. 7001 reported success, but 7004");
-    tab.send(Msg::Partition(PartitionMsg::Heal));
+    tab.send(Message::Partition(PartitionMsg::Heal));
     tab.play(12);
     assert_has(
         &tab.view().hints.lost_writes.expect("it stays").to_text(),
@@ -113,16 +115,16 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
 #[test]
 fn the_applications_count_of_lost_writes_does_not_wait_for_the_partition_to_heal() {
     let mut tab = Tab::new();
-    tab.send(Msg::Application(true));
+    tab.send(OperationMessage::Application(true));
     tab.play(8);
     tab.mark(&["7001"]);
-    tab.send(Msg::ClientBehind(true));
-    tab.send(Msg::Partition(PartitionMsg::Cut));
+    tab.send(OperationMessage::ClientBehind(true));
+    tab.send(Message::Partition(PartitionMsg::Cut));
     let lost = |tab: &Tab| format!("{:?}", tab.view().timeline.writes.legend.last());
     tab.play(14);
     let certain = lost(&tab);
     assert!(certain.contains("lost") && !certain.contains("\"0 lost"), "{certain}");
-    tab.send(Msg::Partition(PartitionMsg::Heal));
+    tab.send(Message::Partition(PartitionMsg::Heal));
     tab.play(20);
     assert_eq!(lost(&tab), certain);
 }
@@ -146,7 +148,7 @@ fn stopping_the_container_that_holds_the_network_says_so() {
 fn drain_moves_the_slots_and_keys_away_and_removes_the_node() {
     let mut tab = Tab::new();
     tab.say("set foo bar");
-    tab.send(Msg::Drain(tab.node("7003")));
+    tab.send(OperationMessage::Drain(tab.node("7003")));
     tab.play(40);
     let seen = tab.world().node(tab.node("7001")).expect("it runs").cluster().topology().nodes;
     assert!(seen.iter().all(|node| node.address.port != 7003), "{seen:#?}");
@@ -160,7 +162,7 @@ fn drain_moves_the_slots_and_keys_away_and_removes_the_node() {
 /// A first visit, at the speed Auto, on which 7001 is killed.
 fn failing(pace: NarrationPace) -> Tab {
     let mut tab = Tab::of(Browser { quota: Some(5_000_000), ..Browser::default() });
-    tab.navigate(NavigationMsg::Start(Vec::new(), pace));
+    tab.navigate(Navigation::Start(Vec::new(), pace));
     tab.kill("7001");
     tab
 }
@@ -180,7 +182,7 @@ fn step_by_step_waits_for_next_and_stays_chosen() {
         if view::summary(&tab.session).is_none() {
             assert_eq!((chapter(&tab), tab.world().now()), waiting);
             assert_eq!(tab.view().undo.toast, None, "Next is the only way on that is offered");
-            tab.send(Msg::Continue);
+            tab.send(PlaybackMessage::Continue);
             presses += 1;
         }
         assert!(presses < 12, "{:?}", chapter(&tab));
@@ -213,13 +215,13 @@ fn an_application_starts_on_the_side_of_the_prompt_and_the_summary_survives_a_re
     let mut tab = Tab::new();
     tab.play(8);
     tab.mark(&["7001"]);
-    tab.send(Msg::ClientBehind(true));
-    tab.send(Msg::Partition(PartitionMsg::Cut));
-    tab.send(Msg::Application(true));
+    tab.send(OperationMessage::ClientBehind(true));
+    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(OperationMessage::Application(true));
     tab.say("set score \"4 2\"");
     tab.play(14);
     assert_has(&tab.view().hints.lost_writes.expect("a note").to_text(), "score \"4 2\", RPUSH");
-    tab.send(Msg::Partition(PartitionMsg::Heal));
+    tab.send(Message::Partition(PartitionMsg::Heal));
     tab.play(20);
     let summary = view::summary(&tab.session).expect("a summary").plain;
     assert_eq!(view::summary(&tab.reopened().session).map(|card| card.plain), Some(summary));

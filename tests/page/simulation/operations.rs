@@ -2,10 +2,11 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::console::PromptKey;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::speed::PlaybackSpeed;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, UndoMessage,
+};
 use slotlab::protocol::page::NarrationPace;
 use slotlab::protocol::view::card::CardKind;
 use slotlab::protocol::view::diagnosis::DiagnosisMessage;
@@ -18,7 +19,7 @@ fn until(tab: &mut Tab, holds: impl Fn(&Tab) -> bool) {
         if holds(tab) {
             return;
         }
-        tab.send(Msg::Frame { elapsed: 50_000 });
+        tab.send(Message::Frame { elapsed: 50_000 });
     }
     panic!(
         "it stays at {:?}, {:?}",
@@ -58,14 +59,14 @@ fn reshard(tab: &mut Tab, to: &str, count: u16) {
 
 fn reshard_with(tab: &mut Tab, to: &str, count: u16, suffix: &str) {
     let [from, to] = ["7001", to].map(|it| tab.world().node_id(tab.node(it)).expect("an id"));
-    tab.send(Msg::Say(format!(
+    tab.send(ConsoleMessage::Say(format!(
         "redis-cli --cluster reshard 127.0.0.1:7001 --cluster-from {from} --cluster-to {to} \
          --cluster-slots {count} --cluster-yes{suffix}"
     )));
 }
 
 fn add_master(tab: &mut Tab) {
-    tab.send(Msg::AddServer);
+    tab.send(OperationMessage::AddServer);
     tab.play(2);
     crate::session::card::press(tab, "Add to the cluster as a master");
 }
@@ -94,7 +95,7 @@ fn dragged_slots_are_one_migration_with_their_keys() {
     for (last, title) in [(10779, "2 slots moved"), (10827, "50 slots moved")] {
         let mut tab = Tab::new();
         tab.say("set user:1 a");
-        tab.send(Msg::MoveSlots { first: 10778, last, to: tab.node("7003") });
+        tab.send(OperationMessage::MoveSlots { first: 10778, last, to: tab.node("7003") });
         assert_has(&summary(&mut tab, title), "Keys in the moved slots: 1");
         assert_eq!(view::summary(&tab.session).expect("it is open").title, title);
     }
@@ -103,17 +104,17 @@ fn dragged_slots_are_one_migration_with_their_keys() {
 #[test]
 fn each_chapter_waits_for_next_and_undo_removes_them() {
     let mut tab = Tab::new();
-    tab.send(Msg::Tempo(PlaybackSpeed::Auto));
-    tab.send(Msg::Pace(NarrationPace::Step));
+    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto));
+    tab.send(PlaybackMessage::Pace(NarrationPace::Step));
     reshard(&mut tab, "7002", 20);
     for step in ["MIGRATING", "owner"] {
         until(&mut tab, |tab| !tab.session.playback.playing);
         assert_has(&view::full_text(&tab.session), step);
         assert!(slots(&tab, "7002") < 5482);
-        tab.send(Msg::Continue);
+        tab.send(PlaybackMessage::Continue);
     }
     summary(&mut tab, "20 slots moved");
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!((view::summary(&tab.session), chapters(&tab)), (None, String::new()));
 }
 
@@ -126,13 +127,13 @@ fn an_interrupted_reshard_is_not_finished_until_that_is_undone() {
         if kills {
             tab.kill("7001")
         } else {
-            tab.send(Msg::Press(PromptKey::Interrupt))
+            tab.send(ConsoleMessage::Press(PromptKey::Interrupt))
         }
         let text = outranked_summary(&mut tab, "did not finish");
         assert_has(&text, &format!("Slots moved: {}\n", slots(&tab, "7002") - 5462));
         if kills {
             summary(&mut tab, "replace 7001");
-            tab.send(Msg::Undo);
+            tab.send(UndoMessage::Undo);
             summary(&mut tab, "200 slots moved");
         }
     }
@@ -153,7 +154,9 @@ fn a_cancelled_manual_migration_moves_nothing() {
 fn an_atomic_migration_has_its_own_explanation() {
     let mut tab = Tab::at("server=valkey:9.1");
     let id = tab.world().node_id(tab.node("7002")).expect("an id");
-    tab.send(Msg::Say(format!("redis-cli -p 7001 cluster migrateslots slotsrange 0 9 node {id}")));
+    tab.send(ConsoleMessage::Say(format!(
+        "redis-cli -p 7001 cluster migrateslots slotsrange 0 9 node {id}"
+    )));
     until(&mut tab, |tab| view::card(&tab.session).kind == CardKind::Move);
     assert_has(&view::full_text(&tab.session), "snapshot");
     assert_has(&summary(&mut tab, "10 slots moved"), "7001 → 7002: 10");
@@ -162,7 +165,7 @@ fn an_atomic_migration_has_its_own_explanation() {
 #[test]
 fn creating_a_cluster_and_failing_over_are_no_operations() {
     let mut tab = Tab::new();
-    tab.send(Msg::Boot);
+    tab.send(ProjectMessage::Boot);
     tab.play(8);
     tab.kill("7002");
     tab.skip(15_000);
@@ -181,7 +184,7 @@ fn a_command_typed_while_paused_is_narrated_from_its_first_chapter() {
 #[test]
 fn a_drain_counts_the_slots_of_each_target() {
     let mut tab = Tab::new();
-    tab.send(Msg::Drain(tab.node("7003")));
+    tab.send(OperationMessage::Drain(tab.node("7003")));
     let text = outranked_summary(&mut tab, "461 slots moved").replace(',', "");
     assert_has(&text, &format!("7003 → 7001: {}", slots(&tab, "7001") - 5461));
     assert_has(&text, &format!("7003 → 7002: {}", slots(&tab, "7002") - 5462));
@@ -216,7 +219,7 @@ fn a_reshard_that_fails_between_two_slots_is_never_called_finished() {
             let id = tab.world().node_id(tab.node("7002")).expect("an id");
             let argv = format!("-p 7002 cluster setslot 190 node {id}");
             let argv = argv.split(' ').map(str::to_owned).collect();
-            tab.send(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin: None }));
+            tab.send(Message::Act(Action::RunJob { at: Place::Host, argv, stdin: None }));
             if jumps {
                 tab.skip(10_000);
             }
@@ -247,9 +250,9 @@ fn an_open_slot_can_be_fixed_only_when_every_master_is_reachable() {
     tab.kill("7002");
     assert_has(&outranked_summary(&mut tab, "did not finish"), "cannot reach 7002");
     tab.skip(15_000);
-    tab.dispatch(Message::Diagnosis(DiagnosisMessage::Open));
+    tab.send(Message::Diagnosis(DiagnosisMessage::Open));
     assert_has(&format!("{:?}", tab.view().diagnosis), "Slot 5 is open");
-    tab.send(Msg::Act(Action::Start(tab.node("7002"))));
+    tab.send(Message::Act(Action::Start(tab.node("7002"))));
     tab.skip(5_000);
     slotlab::backend::session_access::try_remedies(&mut tab.session);
     crate::session::card::press(&mut tab, "Apply");

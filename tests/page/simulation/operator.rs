@@ -4,22 +4,22 @@ use crate::view;
 use slotlab::app::Session;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::app::simulation::console::view::TextStyle;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, PlaybackMessage};
 use slotlab::protocol::page::{ConsoleTab, Page};
 
 /// The tutorial's cluster, a while after it was made.
 fn session() -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::TogglePlay);
-    session.update(Msg::Seek(start.plus_micros(30_000_000)));
-    session.update(Msg::Console(ConsoleTab::Cli));
+    session.update(PlaybackMessage::TogglePlay);
+    session.update(PlaybackMessage::Seek(start.plus_micros(30_000_000)));
+    session.update(ConsoleMessage::Console(ConsoleTab::Cli));
     session
 }
 
 fn type_line(session: &mut Session, line: &str) {
-    session.update(Msg::Input(line.to_owned()));
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::Input(line.to_owned()));
+    session.update(ConsoleMessage::Submit);
 }
 
 /// The last `count` lines of the console, each with its prompt.
@@ -75,7 +75,7 @@ fn the_command_line_stands_above_what_it_prints() {
 fn its_lines_have_the_colours_of_a_terminal() {
     let mut session = session();
     type_line(&mut session, "redis-cli --cluster check 127.0.0.1:7001");
-    session.update(Msg::Nudge(1_000_000));
+    session.update(PlaybackMessage::Nudge(1_000_000));
     let lines = view::of(&session).console.lines;
     let styles_of = |start: &str| -> Vec<TextStyle> {
         let line = lines.iter().find(|line| line.text().starts_with(start)).expect(start);
@@ -89,7 +89,7 @@ fn its_lines_have_the_colours_of_a_terminal() {
 #[test]
 fn container_output_has_no_colours() {
     let mut session = session();
-    session.update(Msg::Console(ConsoleTab::Compose));
+    session.update(ConsoleMessage::Console(ConsoleTab::Compose));
     let lines = view::of(&session).console.lines;
     let styles = lines.iter().flat_map(|line| &line.spans).map(|span| span.ink);
     assert!(styles.into_iter().all(|style| style == TextStyle::Plain));

@@ -8,8 +8,8 @@ use slotlab::app::simulation::narration::current_story::NarrationItem;
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::Millis;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab::protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Group};
 use slotlab::story::{ChapterKind, StoryOutcome};
@@ -42,8 +42,8 @@ fn cluster(masters: usize, node_timeout: u64) -> Session {
     let files = Files::new().with("compose.yaml", &services);
     let mut session = Session::new(Workbench::new(files), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start + Millis::from_s(25)));
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::Seek(start + Millis::from_s(25)));
+    session.update(PlaybackMessage::TogglePlay);
     let run = session.run.as_ref().expect("it runs");
     let whole = run.world().nodes().filter(|(_, node)| node.cluster().state_ok()).count();
     assert_eq!(whole, 2 * masters, "they are no cluster yet: {:?}", run.warnings());
@@ -59,7 +59,7 @@ fn watch(session: &mut Session, frame: u64, seconds: u64) -> Vec<Scene> {
     let mut scenes: Vec<Scene> = Vec::new();
     let mut last = None;
     for _ in 0..seconds * 1_000_000 / frame {
-        session.update(Msg::Frame { elapsed: frame });
+        session.update(Message::Frame { elapsed: frame });
         let run = session.run.as_ref().expect("it runs");
         let Some(beat) = session.playback.director.beat() else { continue };
         if last != Some(beat.of) {
@@ -95,7 +95,7 @@ fn an_election_is_seen_in_ten_to_twenty_seconds_at_any_node_timeout() {
         {
             let mut session = cluster(3, node_timeout);
             let first = server(&session, 0);
-            session.update(Msg::Act(Action::KillProcess(first)));
+            session.update(Message::Act(Action::KillProcess(first)));
             let scenes = watch(&mut session, frame, 25);
             let what = format!("node timeout {node_timeout}, frames of {frame}");
             check(&scenes, &what);
@@ -122,7 +122,7 @@ fn with_many_masters_the_later_votes_share_a_beat() {
     for masters in [5, 9] {
         let mut session = cluster(masters, 5_000);
         let first = server(&session, 0);
-        session.update(Msg::Act(Action::KillProcess(first)));
+        session.update(Message::Act(Action::KillProcess(first)));
         let scenes = watch(&mut session, 16_000, 25);
         check(&scenes, &format!("{masters} masters"));
         let wall = to_recovery(&scenes);
@@ -135,9 +135,9 @@ fn with_many_masters_the_later_votes_share_a_beat() {
 fn a_frozen_master_a_partition_and_the_return_of_the_old_master_are_seen_as_well() {
     let mut session = cluster(3, 5_000);
     let first = server(&session, 0);
-    session.update(Msg::Act(Action::Pause(first)));
+    session.update(Message::Act(Action::Pause(first)));
     check(&watch(&mut session, 16_000, 25), "a frozen master");
-    session.update(Msg::Act(Action::Resume(first)));
+    session.update(Message::Act(Action::Resume(first)));
     let back = watch(&mut session, 16_000, 8);
     check(&back[1..], "it wakes up");
     assert_eq!(back.last().map(|(kind, _)| *kind), Some(ChapterKind::Returned));
@@ -145,7 +145,7 @@ fn a_frozen_master_a_partition_and_the_return_of_the_old_master_are_seen_as_well
     let mut session = cluster(3, 5_000);
     let first = server(&session, 0);
     let cut = Action::partition(Group::of([first]), Group::all_but([first]), true);
-    session.update(Msg::Act(cut));
+    session.update(Message::Act(cut));
     check(&watch(&mut session, 16_000, 25), "a partition");
 }
 
@@ -153,14 +153,14 @@ fn a_frozen_master_a_partition_and_the_return_of_the_old_master_are_seen_as_well
 fn the_old_masters_return_is_narrated_after_the_summary() {
     let mut session = cluster(3, 5_000);
     let first = server(&session, 0);
-    session.update(Msg::Act(Action::Pause(first)));
+    session.update(Message::Act(Action::Pause(first)));
     watch(&mut session, 16_000, 25);
     let told = session.side_card();
     assert!(matches!(told, Some(NarrationItem::Card(_))), "{told:?}");
-    session.update(Msg::Act(Action::Resume(first)));
+    session.update(Message::Act(Action::Resume(first)));
     let mut read = 0;
     for _ in 0..500 {
-        session.update(Msg::Frame { elapsed: 16_000 });
+        session.update(Message::Frame { elapsed: 16_000 });
         if let Some(NarrationItem::Chapter(story, nth)) = session.side_card() {
             let stories = session.run.as_ref().expect("it runs").stories();
             let chapter = stories.all().nth(story).expect("it is told").chapters[nth];
@@ -176,9 +176,9 @@ fn an_impossible_failover_is_narrated_and_playback_continues() {
     let mut session = cluster(3, 5_000);
     let (first, replica) = (server(&session, 0), server(&session, 3));
     let of = session.run.as_ref().and_then(|run| run.replica_of(first)).unwrap_or(replica);
-    session.update(Msg::Act(Action::KillProcess(of)));
+    session.update(Message::Act(Action::KillProcess(of)));
     watch(&mut session, 50_000, 12);
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     check(&watch(&mut session, 16_000, 12), "no replica is left");
     let run = session.run.as_ref().expect("it runs");
     let story = run.stories().all().next_back().expect("it is told");
@@ -202,29 +202,29 @@ fn a_quiet_cluster_runs_at_real_time() {
 fn what_is_typed_in_the_middle_of_an_election_is_answered_within_a_second() {
     let mut session = cluster(3, 5_000);
     let (first, second) = (server(&session, 0), server(&session, 1));
-    session.update(Msg::OpenTerminal(second));
-    session.update(Msg::Input("ping".into()));
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::OpenTerminal(second));
+    session.update(ConsoleMessage::Input("ping".into()));
+    session.update(ConsoleMessage::Submit);
     watch(&mut session, 16_000, 1);
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     let asks = |session: &Session| {
         let run = session.run.as_ref().expect("it runs");
         run.stories().all().any(|story| story.first(|kind| kind == ChapterKind::Asks).is_some())
     };
     for _ in 0..1_000 {
         if !asks(&session) {
-            session.update(Msg::Frame { elapsed: 16_000 });
+            session.update(Message::Frame { elapsed: 16_000 });
         }
     }
     assert!(asks(&session), "nobody asks for votes");
-    session.update(Msg::Input("ping".into()));
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::Input("ping".into()));
+    session.update(ConsoleMessage::Submit);
     let answered = |session: &Session| {
         let run = session.run.as_ref().expect("it runs");
         run.terminal(second, session.follow).is_some_and(|client| run.is_at_prompt(client))
     };
     let frames = (0..100).take_while(|_| {
-        session.update(Msg::Frame { elapsed: 16_000 });
+        session.update(Message::Frame { elapsed: 16_000 });
         !answered(&session)
     });
     assert!(frames.count() * 16 < 1_000, "it waits for the election");
@@ -234,9 +234,9 @@ fn what_is_typed_in_the_middle_of_an_election_is_answered_within_a_second() {
 #[test]
 fn a_fixed_speed_ends_auto_until_it_is_chosen_again() {
     let mut session = cluster(3, 5_000);
-    session.update(Msg::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
+    session.update(PlaybackMessage::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
     let first = server(&session, 0);
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     let before = session.run.as_ref().expect("it runs").world().now();
     watch(&mut session, 16_000, 8);
     let passed = session.run.as_ref().expect("it runs").world().now().since(before);
@@ -251,8 +251,8 @@ fn a_fixed_speed_ends_auto_until_it_is_chosen_again() {
 fn steps_stop_once_a_chapter_in_both_directions() {
     let mut session = cluster(3, 5_000);
     let first = server(&session, 0);
-    session.update(Msg::Act(Action::KillProcess(first)));
-    session.update(Msg::TogglePlay);
+    session.update(Message::Act(Action::KillProcess(first)));
+    session.update(PlaybackMessage::TogglePlay);
     let here = |session: &Session| {
         let beat = session.playback.director.beat().expect("a chapter is on the screen");
         let run = session.run.as_ref().expect("it runs");
@@ -260,13 +260,13 @@ fn steps_stop_once_a_chapter_in_both_directions() {
     };
     let mut forth = Vec::new();
     for _ in 0..8 {
-        session.update(Msg::Next);
+        session.update(PlaybackMessage::Next);
         forth.push(here(&session));
     }
     assert_eq!(forth.last(), Some(&ChapterKind::ServedAgain), "{forth:?}");
     let mut back = Vec::new();
     for _ in 0..7 {
-        session.update(Msg::Back);
+        session.update(PlaybackMessage::Back);
         back.push(here(&session));
     }
     back.reverse();
@@ -279,10 +279,10 @@ fn a_lost_host_is_narrated_as_its_masters_failure() {
     let files = slotlab::compose::labs::find("three-hosts").expect("there is such a lab").files();
     let mut session = Session::new(Workbench::new(files), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start + Millis::from_s(30)));
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::Seek(start + Millis::from_s(30)));
+    session.update(PlaybackMessage::TogglePlay);
     let machine = vec![server(&session, 0), server(&session, 1)];
-    session.update(Msg::Act(Action::LosePower(machine)));
+    session.update(Message::Act(Action::LosePower(machine)));
     let scenes = watch(&mut session, 50_000, 30);
     assert_eq!(
         scenes.iter().filter(|(kind, _)| *kind == ChapterKind::Silence).count(),
@@ -298,10 +298,10 @@ fn a_lost_host_is_narrated_as_its_masters_failure() {
 #[test]
 fn the_stage_is_not_ahead_of_the_story_of_a_typed_failover() {
     let mut session = Session::start(&Default::default(), Default::default());
-    session.update(Msg::Say("redis-cli -p 7004 cluster failover".into()));
+    session.update(ConsoleMessage::Say("redis-cli -p 7004 cluster failover".into()));
     let mut titles: Vec<String> = Vec::new();
     for _ in 0..700 {
-        session.update(Msg::Frame { elapsed: 20_000 });
+        session.update(Message::Frame { elapsed: 20_000 });
         let Some(telling) = view::chapter(&session) else { continue };
         let world = session.run.as_ref().expect("it runs").world();
         let mut nodes = world.nodes().map(|(_, node)| node);

@@ -5,7 +5,7 @@ use crate::view;
 use slotlab::app::Session;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::compose::Files;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, PageMessage};
 
 const FILE: &str = include_str!("../../testdata/compose/inner-names/docker-compose.yml");
 
@@ -24,7 +24,8 @@ fn ask(session: &mut Session, line: &str) -> String {
 fn the_prompt_stays_in_its_container_when_it_changes_its_node() {
     let mut session = project(FILE);
     ask(&mut session, "docker compose exec node-1 redis-cli -c");
-    session.update(Msg::OpenTerminal(session.run.as_ref().expect("it runs").servers()[1]));
+    session
+        .update(ConsoleMessage::OpenTerminal(session.run.as_ref().expect("it runs").servers()[1]));
     assert_eq!(ask(&mut session, "set foo 1"), "OK");
 }
 
@@ -56,7 +57,7 @@ fn the_login_is_kept_when_the_prompt_changes_its_node() {
     let mut session = project(&FILE.replacen("REDISCLI_AUTH", "UNUSED", 3));
     assert_eq!(ask(&mut session, "auth s3cret!"), "OK");
     let other = session.run.as_ref().expect("it runs").servers()[2];
-    session.update(Msg::OpenTerminal(other));
+    session.update(ConsoleMessage::OpenTerminal(other));
     assert_eq!(ask(&mut session, "set foo 1"), "OK");
 }
 
@@ -65,12 +66,9 @@ fn the_first_step_leads_past_a_password() {
     let mut session = at_30_s(Workbench::tutorial());
     ask(&mut session, "redis-cli --cluster call 127.0.0.1:7001 config set requirepass s3cret");
     ask(&mut session, "redis-cli -c -p 7001");
-    session.update(Msg::Steps(true));
+    session.update(PageMessage::Steps(true));
     let button = view::tour(&session).expect("the tour offers keys").actions.remove(0).button;
-    slotlab::backend::session_access::dispatch(
-        &mut session,
-        button.message.expect("it is enabled"),
-    );
+    session.update(button.message.expect("it is enabled"));
     pass(&mut session, 3000);
     assert_eq!(view::of(&session).data.totals.served, 300);
 }

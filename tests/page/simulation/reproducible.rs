@@ -6,7 +6,7 @@ use slotlab::compose::{self, Files, Severity};
 use slotlab::i18n::Lang;
 use slotlab::model::Spec;
 use slotlab::primitives::{Millis, Seed, Time};
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::Navigation;
 use slotlab::protocol::page::NarrationPace;
 use slotlab::sim::{Action, Place, World};
 use slotlab::timeline::Recording;
@@ -159,7 +159,7 @@ fn the_address_sets_the_seed() {
         let mut tab = Tab::new();
         let pairs = query.split('&').filter_map(|it| it.split_once('='));
         let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-        tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+        tab.navigate(Navigation::Start(pairs, NarrationPace::Quick));
         let seed = tab.world().seed().0;
         (seed, format!("{:?}", tab.session.notice))
     };

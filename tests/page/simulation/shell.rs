@@ -5,7 +5,9 @@ use slotlab::app::Session;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::app::simulation::console::input::PromptKey;
 use slotlab::compose::Files;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage,
+};
 use slotlab::protocol::page::{ConsoleTab, Page};
 use slotlab::sim::{Action, Group};
 
@@ -18,8 +20,8 @@ pub(crate) fn at_30_s(bench: Workbench) -> Session {
     let mut session = Session::new(bench, Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.playback.playing = false;
-    session.update(Msg::Seek(start.plus_micros(30_000_000)));
-    session.update(Msg::Console(ConsoleTab::Cli));
+    session.update(PlaybackMessage::Seek(start.plus_micros(30_000_000)));
+    session.update(ConsoleMessage::Console(ConsoleTab::Cli));
     session
 }
 
@@ -44,8 +46,8 @@ pub(crate) fn shown(session: &Session) -> Vec<String> {
 /// Types a line and returns the new console lines.
 pub(crate) fn say(session: &mut Session, line: &str) -> Vec<String> {
     let before = shown(session).len();
-    session.update(Msg::Input(line.to_owned()));
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::Input(line.to_owned()));
+    session.update(ConsoleMessage::Submit);
     let after = shown(session);
     after[before.min(after.len())..].to_vec()
 }
@@ -55,20 +57,20 @@ fn prompt(session: &Session) -> String {
 }
 
 pub(crate) fn pass(session: &mut Session, ms: i64) {
-    session.update(Msg::Nudge(ms * 1000));
+    session.update(PlaybackMessage::Nudge(ms * 1000));
 }
 
 #[test]
 fn a_button_runs_a_command_and_its_reply_is_shown_above_the_prompt() {
     let mut session = tutorial();
     assert_eq!(view::of(&session).console.entry.ghost, "set score 42");
-    session.update(Msg::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     let entry = view::of(&session).console.entry;
     let answer: Vec<String> =
         entry.answer.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect();
     assert_eq!(answer, ["127.0.0.1:7001> set score 42", "OK"]);
     assert_eq!((entry.ghost.as_str(), entry.line.as_str()), ("get score", ""));
-    session.update(Msg::Press(PromptKey::Older));
+    session.update(ConsoleMessage::Press(PromptKey::Older));
     assert_eq!(view::of(&session).console.entry.line, "set score 42", "it is in the history");
 }
 
@@ -77,14 +79,17 @@ fn enter_does_not_run_a_suggestion() {
     let mut session = tutorial();
     let entry = view::of(&session).console.entry;
     assert_eq!((entry.ghost.as_str(), entry.inside[0].0), ("set score 42", "→"));
-    for suggest in [Msg::Submit, Msg::Press(PromptKey::Complete)] {
-        session.update(Msg::Input("  ".into()));
-        session.update(Msg::Input(String::new()));
+    for suggest in [
+        Message::Console(ConsoleMessage::Submit),
+        Message::Console(ConsoleMessage::Press(PromptKey::Complete)),
+    ] {
+        session.update(ConsoleMessage::Input("  ".into()));
+        session.update(ConsoleMessage::Input(String::new()));
         session.update(suggest);
         assert_eq!(view::of(&session).console.entry.line, "set score 42", "it is typed, not run");
         assert_eq!(shown(&session), Vec::<String>::new());
     }
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::Submit);
     assert_eq!(shown(&session), ["127.0.0.1:7001> set score 42", "OK"]);
 }
 
@@ -97,7 +102,7 @@ fn enter_says_yes_to_no_question() {
     let entry = view::of(&session).console.entry;
     assert!(entry.prompt.contains("(type 'yes' to accept)"), "{entry:?}");
     assert_eq!(entry.ghost, "yes");
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::Submit);
     assert_eq!(view::of(&session).console.entry.line, "");
 }
 
@@ -106,7 +111,7 @@ fn a_shell_command_runs_at_any_prompt() {
     let mut session = tutorial();
     say(&mut session, "set score 42");
     let first = session.run.as_ref().expect("it runs").servers()[0];
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     assert_eq!(say(&mut session, "redis-cli -p 7002 ping"), ["$ redis-cli -p 7002 ping", "PONG"]);
     assert_eq!(prompt(&session), "127.0.0.1:7001> ", "who was there has the keyboard again");
 }
@@ -116,7 +121,7 @@ fn a_node_that_is_down_is_followed_by_a_way_on() {
     let mut session = tutorial();
     say(&mut session, "set score 42");
     let first = session.run.as_ref().expect("it runs").servers()[0];
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 20_000);
     let said = say(&mut session, "get score");
     assert_eq!(said[1..], ["Error: Server closed the connection"], "{said:?}");
@@ -126,11 +131,11 @@ fn a_node_that_is_down_is_followed_by_a_way_on() {
     assert!(choice.why.starts_with("7001 has been down since "), "{}", choice.why);
     assert_eq!(choice.label, "Connect to 7004", "it has the key now");
     let before = shown(&session);
-    session.update(Msg::Press(PromptKey::Offer));
+    session.update(ConsoleMessage::Press(PromptKey::Offer));
     assert_eq!(shown(&session), before, "nothing is asked again by itself");
     let entry = view::of(&session).console.entry;
     assert_eq!((entry.prompt.as_str(), entry.line.as_str()), ("127.0.0.1:7004> ", "get score"));
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::Submit);
     let lines = shown(&session);
     assert_eq!(lines[before.len()], "127.0.0.1:7004> get score");
     assert_eq!(lines.last().map(String::as_str), Some("\"42\""));
@@ -144,18 +149,18 @@ fn the_way_on_leads_to_the_same_node_for_as_long_as_that_one_answers() {
         view::of(session).console.entry.choice.map(|choice| choice.label).unwrap_or_default()
     };
     // Its replica is the master now, and 7001 is down.
-    session.update(Msg::Act(Action::KillProcess(servers[0])));
+    session.update(Message::Act(Action::KillProcess(servers[0])));
     pass(&mut session, 20_000);
     say(&mut session, "redis-cli -c -p 7002");
-    session.update(Msg::Act(Action::KillProcess(servers[1])));
+    session.update(Message::Act(Action::KillProcess(servers[1])));
     let first = offered(&session);
     assert_eq!(first, "Connect to 7003");
-    session.update(Msg::Act(Action::Start(servers[0])));
+    session.update(Message::Act(Action::Start(servers[0])));
     for _ in 0..40 {
         pass(&mut session, 500);
         assert_eq!(offered(&session), first);
     }
-    session.update(Msg::Act(Action::KillProcess(servers[2])));
+    session.update(Message::Act(Action::KillProcess(servers[2])));
     assert_ne!(offered(&session), first);
 }
 
@@ -164,13 +169,13 @@ fn into_a_node_that_is_cut_off_leads_docker_exec() {
     let mut session = tutorial();
     let first = session.run.as_ref().expect("it runs").servers()[0];
     assert_eq!(view::of(&session).console.ways_in, Vec::<String>::new());
-    session.update(Msg::Isolate(first));
+    session.update(OperationMessage::Isolate(first));
     let inside = "docker exec -it redis-master-1 redis-cli -c -p 7001";
     assert_eq!(view::of(&session).console.ways_in, [inside]);
-    session.update(Msg::OpenTerminal(first));
+    session.update(ConsoleMessage::OpenTerminal(first));
     let choice = view::of(&session).console.entry.choice.expect("7002 answers");
     assert_eq!(choice.inside, Some(("Connect from its side".to_owned(), inside.to_owned())));
-    session.update(Msg::Say(inside.into()));
+    session.update(ConsoleMessage::Say(inside.into()));
     assert_eq!(say(&mut session, "ping").last().map(String::as_str), Some("PONG"));
     assert_eq!(view::of(&session).console.entry.choice, None, "from there it answers");
 }
@@ -181,7 +186,7 @@ fn a_blocked_client_names_its_node_and_can_switch_to_another() {
     say(&mut session, "set score 42");
     let first = session.run.as_ref().expect("it runs").servers()[0];
     let cut = Action::partition(Group::of([first]), Group::all_but([first]), true);
-    session.update(Msg::Act(cut));
+    session.update(Message::Act(cut));
     say(&mut session, "get score");
     let entry = view::of(&session).console.entry;
     assert_eq!((entry.busy, entry.empty.as_str()), (true, "Waiting for 7001. Ctrl-C cancels."));
@@ -189,9 +194,9 @@ fn a_blocked_client_names_its_node_and_can_switch_to_another() {
     assert!(choice.why.starts_with("7001 has been unreachable since "), "{}", choice.why);
     assert_eq!(choice.label, "Connect to 7002");
     // Until a replica takes over, the same command would only be redirected to 7001 again.
-    session.update(Msg::Press(PromptKey::Offer));
+    session.update(ConsoleMessage::Press(PromptKey::Offer));
     assert_eq!(prompt(&session), "127.0.0.1:7002> ");
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
     let said = say(&mut session, "get score");
     assert_eq!(said.last().map(String::as_str), Some("\"42\""), "without the cut it answers");
 }
@@ -201,13 +206,13 @@ fn a_waiting_command_is_sent_again_after_the_failover() {
     let mut session = tutorial();
     say(&mut session, "set score 42");
     let first = session.run.as_ref().expect("it runs").servers()[0];
-    session.update(Msg::Act(Action::Pause(first)));
+    session.update(Message::Act(Action::Pause(first)));
     say(&mut session, "get score");
     let choice = view::of(&session).console.entry.choice.expect("7002 answers");
     assert!(choice.why.starts_with("7001 has been frozen since "), "{}", choice.why);
     pass(&mut session, 20_000);
-    session.update(Msg::Press(PromptKey::Offer));
-    session.update(Msg::Submit);
+    session.update(ConsoleMessage::Press(PromptKey::Offer));
+    session.update(ConsoleMessage::Submit);
     let lines = shown(&session);
     assert_eq!(lines.last().map(String::as_str), Some("\"42\""), "{lines:?}");
     assert!(!view::of(&session).console.entry.busy);
@@ -230,14 +235,14 @@ fn exit_leads_to_a_shell_and_redis_cli_back() {
     assert_eq!(view::of(&session).console.entry.ghost, "redis-cli -c -p 7001");
     say(&mut session, "redis-cli -c -p 7003");
     assert_eq!(prompt(&session), "127.0.0.1:7003> ");
-    session.update(Msg::Press(PromptKey::EndOfInput));
+    session.update(ConsoleMessage::Press(PromptKey::EndOfInput));
     assert_eq!(prompt(&session), "$ ");
 }
 
 #[test]
 fn an_unknown_command_lists_the_available_ones() {
     let mut session = tutorial();
-    session.update(Msg::Press(PromptKey::EndOfInput));
+    session.update(ConsoleMessage::Press(PromptKey::EndOfInput));
     let said = say(&mut session, "kubectl get pods");
     assert_eq!(said[1], "kubectl: not simulated. Type docker help to see what you can run.");
     let help = say(&mut session, "help");
@@ -252,7 +257,7 @@ fn addresses_are_shown_before_there_is_a_cluster_and_it_can_be_made_with_one_key
     assert_eq!(entry.answer[0].text(), format!("Servers: {}", addresses.replace(' ', "  ")));
     let create = format!("redis-cli --cluster create {addresses} --cluster-replicas 0");
     assert_eq!(entry.ghost, create);
-    session.update(Msg::Say(create));
+    session.update(ConsoleMessage::Say(create));
     assert!(
         prompt(&session).starts_with("Can I set the above configuration?"),
         "{}",
@@ -370,8 +375,8 @@ fn down_removes_all_and_up_makes_it_anew() {
     pass(&mut session, 30_000);
     assert_eq!(view::of(&session).top.state, "Cluster ok", "its entry made a new cluster");
     assert_eq!(say(&mut session, "redis-cli -c -p 7001 dbsize")[1..], ["(integer) 0"]);
-    session.update(Msg::Undo);
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
+    session.update(UndoMessage::Undo);
     assert_eq!(say(&mut session, "redis-cli -c -p 7001 get score")[1..], ["\"42\""]);
 }
 
@@ -380,7 +385,7 @@ fn a_named_volume_outlives_down_unless_it_is_told_otherwise() {
     let service = "{image: redis, volumes: [data:/data]}";
     let text = format!("services:\n  one: {service}\nvolumes:\n  data:\n");
     let mut session = at_30_s(Workbench::new(Files::new().with("docker-compose.yml", text)));
-    session.update(Msg::Press(PromptKey::EndOfInput));
+    session.update(ConsoleMessage::Press(PromptKey::EndOfInput));
     let mut run = |line: &str| {
         let said = say(&mut session, line);
         pass(&mut session, 3000);
@@ -402,7 +407,7 @@ fn ctrl_c_ends_what_listens_and_the_node_answers_again() {
     let mut session = tutorial();
     say(&mut session, "monitor");
     assert!(view::of(&session).console.entry.busy);
-    session.update(Msg::Press(PromptKey::Interrupt));
+    session.update(ConsoleMessage::Press(PromptKey::Interrupt));
     pass(&mut session, 10);
     assert_eq!(say(&mut session, "ping")[1..], ["PONG"]);
 }
@@ -414,10 +419,10 @@ fn ctrl_c_is_seen_and_leaves_the_prompt_where_it_was() {
     say(&mut session, "set name Kim");
     assert_eq!(prompt(&session), "127.0.0.1:7002> ");
     let second = session.run.as_ref().expect("it runs").servers()[1];
-    session.update(Msg::Isolate(second));
+    session.update(OperationMessage::Isolate(second));
     say(&mut session, "get name");
     assert_eq!(prompt(&session), "", "it waits");
-    session.update(Msg::Press(PromptKey::Interrupt));
+    session.update(ConsoleMessage::Press(PromptKey::Interrupt));
     let lines = shown(&session);
     assert_eq!(lines[lines.len() - 2..], ["127.0.0.1:7002> get name", "^C"]);
     assert_eq!(prompt(&session), "127.0.0.1:7002> ");
@@ -427,7 +432,7 @@ fn ctrl_c_is_seen_and_leaves_the_prompt_where_it_was() {
 fn a_button_is_obeyed_while_something_else_has_the_keyboard() {
     let mut session = tutorial();
     say(&mut session, "monitor");
-    session.update(Msg::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     let lines = shown(&session);
     assert!(lines.iter().any(|line| line == "127.0.0.1:7001> set score 42"), "{lines:?}");
     assert!(lines.iter().any(|line| line == "OK"), "{lines:?}");
@@ -437,7 +442,7 @@ fn a_button_is_obeyed_while_something_else_has_the_keyboard() {
 fn undo_reverses_a_docker_command() {
     let mut session = tutorial();
     say(&mut session, "docker kill redis-master-3");
-    session.update(Msg::Undo);
+    session.update(UndoMessage::Undo);
     assert_eq!(shown(&session), Vec::<String>::new());
     assert_eq!(say(&mut session, "redis-cli -p 7003 ping")[1..], ["PONG"]);
 }
@@ -451,11 +456,11 @@ fn a_shared_moment_shows_what_the_shell_said_without_carrying_it() {
     let (before, at) = (shown(&session), prompt(&session));
     let link = session.recording().expect("it runs").to_link();
     let mut other = Session::new(Workbench::tutorial(), Page::default());
-    other.update(Msg::Open(link));
+    other.update(ShareMessage::Open(link));
     while other.is_opening() {
-        other.update(Msg::Frame { elapsed: 0 });
+        other.update(Message::Frame { elapsed: 0 });
     }
-    other.update(Msg::Console(ConsoleTab::Cli));
+    other.update(ConsoleMessage::Console(ConsoleTab::Cli));
     assert_eq!(shown(&other), before);
     assert_eq!(prompt(&other), at);
 }
@@ -464,10 +469,10 @@ fn a_shared_moment_shows_what_the_shell_said_without_carrying_it() {
 fn tab_knows_commands_options_and_the_names_of_this_lab() {
     let mut session = tutorial();
     let mut tab = |line: &str| {
-        session.update(Msg::Input(line.to_owned()));
-        session.update(Msg::Press(PromptKey::Complete));
+        session.update(ConsoleMessage::Input(line.to_owned()));
+        session.update(ConsoleMessage::Press(PromptKey::Complete));
         let line = session.typing.line.clone();
-        session.update(Msg::Input(String::new()));
+        session.update(ConsoleMessage::Input(String::new()));
         line
     };
     assert_eq!(tab("getr"), "getrange");

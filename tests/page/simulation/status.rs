@@ -9,7 +9,7 @@ use slotlab::compose::Files;
 use slotlab::i18n::Lang;
 use slotlab::model::ContainerIx;
 use slotlab::primitives::{Rng, Seed};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Group, Rule, Verdict};
 use slotlab::story::tell::Teller;
@@ -18,14 +18,14 @@ use std::collections::BTreeSet;
 /// The tutorial's six servers, `seconds` after `docker compose up`.
 fn tutorial(seconds: u64) -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     seek(&mut session, seconds);
     session
 }
 
 fn seek(session: &mut Session, seconds: u64) {
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start.plus_micros(seconds * 1_000_000)));
+    session.update(PlaybackMessage::Seek(start.plus_micros(seconds * 1_000_000)));
 }
 
 fn server(session: &Session, port: &str) -> ContainerIx {
@@ -42,7 +42,7 @@ fn isolate(session: &mut Session, ports: &[&str]) {
     let these: Vec<ContainerIx> = ports.iter().map(|port| server(session, port)).collect();
     let (from, to) = (Group::of(these.clone()), Group::all_but(these));
     let rule = Rule { from, to, port: None, verdict: Verdict::Drop, both_ways: true };
-    session.update(Msg::Act(Action::Rule(rule)));
+    session.update(Message::Act(Action::Rule(rule)));
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn a_lab_without_a_cluster_says_so() {
         "services:\n  one:\n    image: redis:7.0.15\n    command: redis-server --cluster-enabled yes\n",
     );
     let mut session = Session::new(Workbench::new(files), Page::default());
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     seek(&mut session, 5);
     assert_eq!(state(&session), "No cluster yet, 1 server");
     assert_eq!(state(&tutorial(2)), "Creating the cluster, 6 servers");
@@ -64,13 +64,13 @@ fn a_dead_masters_slots_are_silent_from_the_first_moment_and_served_after_the_fa
     let mut session = tutorial(20);
     assert_eq!(state(&session), "Cluster ok, all slots served");
     let victim = server(&session, "7001");
-    session.update(Msg::Act(Action::KillProcess(victim)));
+    session.update(Message::Act(Action::KillProcess(victim)));
     assert_eq!(state(&session), "5461 slots down, on master 7001");
     seek(&mut session, 24);
     assert_eq!(state(&session), "5461 slots down, on master 7001");
     seek(&mut session, 40);
     assert_eq!(state(&session), "Cluster ok, 1 node down");
-    session.update(Msg::Lang(Lang::Ko));
+    session.update(PageMessage::Lang(Lang::Ko));
     assert_eq!(state(&session), "클러스터 정상, 노드 1개 꺼짐");
 }
 
@@ -140,7 +140,7 @@ fn the_card_the_header_and_the_ring_never_contradict_each_other() {
             ];
             // An action that is impossible now is ignored.
             if step % 4 == 0 {
-                session.update(Msg::Act(faults[rng.below(8) as usize].clone()));
+                session.update(Message::Act(faults[rng.below(8) as usize].clone()));
             }
             let seconds = 20 + step * 2 + rng.below(2);
             for screen in screens(&session) {
@@ -173,7 +173,7 @@ fn without_a_majority_no_slot_is_served() {
     let mut session = tutorial(20);
     for port in ["7001", "7002"] {
         let victim = server(&session, port);
-        session.update(Msg::Act(Action::KillProcess(victim)));
+        session.update(Message::Act(Action::KillProcess(victim)));
     }
     assert_eq!(state(&session), "10923 slots down, on 2 masters");
     seek(&mut session, 40);
@@ -185,7 +185,7 @@ fn a_reconnected_node_adds_no_pfail_badge() {
     let mut session = tutorial(15);
     isolate(&mut session, &["7001"]);
     seek(&mut session, 40);
-    session.update(Msg::Partition(PartitionMsg::Heal));
+    session.update(Message::Partition(PartitionMsg::Heal));
     let suspected = |session: &Session| {
         let stage = view::of(session).stage;
         let discs = stage.discs.iter().filter(|disc| disc.spoken.contains("PFAIL"));
@@ -216,11 +216,12 @@ fn a_failure_is_narrated_with_the_largest_timeouts() {
                 timers.iter().flat_map(|it| [(it, i32::MAX.into()), (it, i64::MAX)])
             {
                 let argv = ["CONFIG", "SET", timer, &most.to_string()].map(str::to_owned).into();
-                session.update(Msg::Act(Action::Command { node: server(&session, port), argv }));
+                session
+                    .update(Message::Act(Action::Command { node: server(&session, port), argv }));
             }
         }
         seek(&mut session, 21);
-        session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
+        session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
         seek(&mut session, 50);
         assert!(
             view::summary(&session).is_some() || view::chapter(&session).is_some(),
@@ -246,11 +247,11 @@ fn only_a_planned_failover_is_said_to_lose_nothing() {
     for (words, says) in [("", "nothing is lost"), ("FORCE", "are lost"), ("TAKEOVER", "are lost")]
     {
         let mut session = tutorial(20);
-        session.update(Msg::Say(format!("redis-cli -p 7004 CLUSTER FAILOVER {words}")));
+        session.update(ConsoleMessage::Say(format!("redis-cli -p 7004 CLUSTER FAILOVER {words}")));
         seek(&mut session, 22);
-        session.update(Msg::Watch(0));
+        session.update(PlaybackMessage::Watch(0));
         let told = (0..200).find_map(|_| {
-            session.update(Msg::Frame { elapsed: 20_000 });
+            session.update(Message::Frame { elapsed: 20_000 });
             view::chapter(&session).map(|_| view::full_text(&session))
         });
         assert!(format!("{told:?}").contains(says), "{words}: {told:?}");
@@ -260,10 +261,10 @@ fn only_a_planned_failover_is_said_to_lose_nothing() {
 #[test]
 fn writes_that_wait_are_no_outage() {
     let mut session = tutorial(20);
-    session.update(Msg::Say("redis-cli -p 7001 client pause 4000 write".into()));
+    session.update(ConsoleMessage::Say("redis-cli -p 7001 client pause 4000 write".into()));
     seek(&mut session, 22);
     assert_eq!(state(&session), "Writes paused, on master 7001");
-    session.update(Msg::Act(Action::KillProcess(server(&session, "7002"))));
+    session.update(Message::Act(Action::KillProcess(server(&session, "7002"))));
     seek(&mut session, 23);
     assert_eq!(state(&session), "5462 slots down, on master 7002");
 }
@@ -271,12 +272,12 @@ fn writes_that_wait_are_no_outage() {
 #[test]
 fn nothing_is_down_in_any_chapter_of_a_manual_failover() {
     let mut session = tutorial(20);
-    session.update(Msg::Say("redis-cli -p 7004 cluster failover".into()));
+    session.update(ConsoleMessage::Say("redis-cli -p 7004 cluster failover".into()));
     seek(&mut session, 22);
-    session.update(Msg::Watch(0));
+    session.update(PlaybackMessage::Watch(0));
     let mut states: Vec<String> = Vec::new();
     for _ in 0..400 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
         let told = view::chapter(&session).map(|it| view::text(&it)).unwrap_or_default();
         assert!(!told.contains("unavailable") && !told.contains("is back"), "{told}");
         states.push(state(&session));
@@ -289,7 +290,8 @@ fn nothing_is_down_in_any_chapter_of_a_manual_failover() {
 #[test]
 fn a_master_with_too_few_replicas_refuses_only_writes() {
     let mut session = tutorial(20);
-    session.update(Msg::Say("redis-cli -p 7002 config set min-replicas-to-write 2".into()));
+    session
+        .update(ConsoleMessage::Say("redis-cli -p 7002 config set min-replicas-to-write 2".into()));
     seek(&mut session, 22);
     assert_eq!(state(&session), "5462 slots reject writes, on master 7002");
 }

@@ -10,7 +10,7 @@ use slotlab::app::labs::editor::Workbench;
 use slotlab::app::view::summary_card::StoryCard;
 use slotlab::backend::session_access;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Group};
 
@@ -18,8 +18,8 @@ use slotlab::sim::{Action, Group};
 fn tutorial() -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start.plus_micros(15_000_000)));
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::Seek(start.plus_micros(15_000_000)));
+    session.update(PlaybackMessage::TogglePlay);
     session
 }
 
@@ -31,7 +31,7 @@ fn server(session: &Session, port: &str) -> ContainerIx {
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
 }
 
@@ -42,9 +42,9 @@ fn card(session: &Session) -> StoryCard {
 #[test]
 fn a_key_that_came_after_a_failure_did_not_outlive_it() {
     let mut session = tutorial();
-    session.update(Msg::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("set score 42".into()));
     pass(&mut session, 1);
-    session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
+    session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 30);
     let kept = |session: &Session| {
         let rows = card(session).rows.into_iter();
@@ -54,10 +54,10 @@ fn a_key_that_came_after_a_failure_did_not_outlive_it() {
     };
     assert_eq!(kept(&session), ["1 of 1"]);
     // Slot 3300 was 7001's as well.
-    session.update(Msg::Say("set b late".into()));
+    session.update(ConsoleMessage::Say("set b late".into()));
     pass(&mut session, 1);
     assert_eq!(kept(&session), ["1 of 1"]);
-    session.update(Msg::Say("set score 43".into()));
+    session.update(ConsoleMessage::Say("set score 43".into()));
     pass(&mut session, 1);
     assert!(kept(&session).is_empty(), "what was written again says nothing of the failure");
 }
@@ -66,10 +66,10 @@ fn a_key_that_came_after_a_failure_did_not_outlive_it() {
 fn the_card_says_what_became_of_the_old_master() {
     let mut session = tutorial();
     let first = server(&session, "7001");
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 30);
     assert!(card(&session).returned.is_empty() && card(&session).help.is_none());
-    session.update(Msg::Act(Action::Start(first)));
+    session.update(Message::Act(Action::Start(first)));
     pass(&mut session, 30);
     let card = card(&session);
     let returned: String = card.returned.iter().map(|piece| piece.text.as_str()).collect();
@@ -80,12 +80,12 @@ fn the_card_says_what_became_of_the_old_master() {
 #[test]
 fn pausing_in_a_second_failure_shows_its_chapter() {
     let mut session = tutorial();
-    session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
+    session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 30);
     assert!(card(&session).title.contains("7001"));
-    session.update(Msg::Act(Action::KillProcess(server(&session, "7002"))));
+    session.update(Message::Act(Action::KillProcess(server(&session, "7002"))));
     pass(&mut session, 3);
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     assert!(view::chapter(&session).expect("a chapter").title.contains("7002"));
 }
 
@@ -94,16 +94,16 @@ fn a_node_that_has_returned_answers_the_prompt_at_once() {
     let mut session = tutorial();
     let [first, second] = ["7001", "7002"].map(|port| server(&session, port));
     for (node, line) in [(first, "ping"), (second, "ping")] {
-        session.update(Msg::OpenTerminal(node));
-        session.update(Msg::Say(line.into()));
+        session.update(ConsoleMessage::OpenTerminal(node));
+        session.update(ConsoleMessage::Say(line.into()));
         pass(&mut session, 1);
     }
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 1);
-    session.update(Msg::Act(Action::Start(first)));
+    session.update(Message::Act(Action::Start(first)));
     pass(&mut session, 5);
-    session.update(Msg::OpenTerminal(first));
-    session.update(Msg::Say("ping".into()));
+    session.update(ConsoleMessage::OpenTerminal(first));
+    session.update(ConsoleMessage::Say("ping".into()));
     pass(&mut session, 1);
     let answer = view::of(&session).console.entry.answer;
     assert_eq!(answer.last().map(|line| line.text()).as_deref(), Some("PONG"));
@@ -115,14 +115,14 @@ fn a_cut_at_the_moment_of_healing_starts_a_new_story() {
     let cut = [server(&session, "7003")];
     let part = |session: &mut Session| {
         let (from, to) = (Group::of(cut), Group::all_but(cut));
-        session.update(Msg::Act(Action::partition(from, to, true)));
+        session.update(Message::Act(Action::partition(from, to, true)));
     };
     part(&mut session);
     pass(&mut session, 3);
-    session.update(Msg::TogglePlay);
-    session.update(Msg::Act(Action::Heal));
+    session.update(PlaybackMessage::TogglePlay);
+    session.update(Message::Act(Action::Heal));
     part(&mut session);
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     pass(&mut session, 40);
     let run = session.run.as_ref().expect("it runs");
     let stories: Vec<_> = run.stories().all().collect();
@@ -136,26 +136,26 @@ fn a_cut_at_the_moment_of_healing_starts_a_new_story() {
 fn undo_does_not_narrate_an_earlier_return_again() {
     let mut session = tutorial();
     let [first, second] = ["7001", "7002"].map(|port| server(&session, port));
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 30);
-    session.update(Msg::Act(Action::Start(first)));
+    session.update(Message::Act(Action::Start(first)));
     pass(&mut session, 30);
-    session.update(Msg::Act(Action::Pause(second)));
+    session.update(Message::Act(Action::Pause(second)));
     pass(&mut session, 1);
-    session.update(Msg::Undo);
-    session.update(Msg::Frame { elapsed: 16_000 });
+    session.update(UndoMessage::Undo);
+    session.update(Message::Frame { elapsed: 16_000 });
     assert_eq!(view::card(&session).label, "Last result");
 }
 
 #[test]
 fn a_number_leads_to_its_moment_and_says_why_it_is_so_large() {
     let mut session = tutorial();
-    session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
+    session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 30);
     assert!(card(&session).rows.iter().all(|row| row.why.is_empty()), "nobody asked yet");
     let noticed = card(&session).rows[0].clone();
     assert!(noticed.label.contains("node timeout: 5 s"), "{}", noticed.label);
-    session.update(Msg::Seek(noticed.at.expect("it leads somewhere")));
+    session.update(PlaybackMessage::Seek(noticed.at.expect("it leads somewhere")));
     let why = card(&session).rows[0].why.clone();
     assert!(why.contains("no reply for 5 s"), "{why}");
 }
@@ -164,11 +164,11 @@ fn a_number_leads_to_its_moment_and_says_why_it_is_so_large() {
 fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_over() {
     let mut session = tutorial();
     let (first, second) = (server(&session, "7001"), server(&session, "7004"));
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 30);
-    session.update(Msg::Act(Action::KillProcess(second)));
+    session.update(Message::Act(Action::KillProcess(second)));
     pass(&mut session, 30);
-    session.update(Msg::Act(Action::Start(first)));
+    session.update(Message::Act(Action::Start(first)));
     pass(&mut session, 30);
     let card = card(&session);
     assert!(card.stuck.contains("7001 cannot replace 7004"), "{}", card.stuck);
@@ -182,7 +182,7 @@ fn a_partition_without_a_majority_predicts_no_serving_side() {
         let mut session = tutorial();
         let marked: Vec<_> = marked.iter().map(|port| server(&session, port)).collect();
         let cut = Action::partition(Group::of(marked.clone()), Group::all_but(marked), true);
-        session.update(Msg::Act(cut));
+        session.update(Message::Act(cut));
         pass(&mut session, 20);
         card(&session).plain
     };

@@ -3,8 +3,8 @@
 use crate::tab::{Tab, assert_has};
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::why::Question;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PageMessage};
 use slotlab::protocol::page::ConsoleTab;
 use slotlab::protocol::view::remark::REMARK_CLASS;
 use slotlab::teach::LessonLine;
@@ -12,10 +12,10 @@ use slotlab::teach::LessonLine;
 /// Types the lines as a user does.
 fn typed(lab: &str, lines: &[&str]) -> Tab {
     let mut tab = Tab::at(&format!("lab={lab}"));
-    tab.send(Msg::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
     for line in lines {
-        tab.send(Msg::Input((*line).into()));
-        tab.send(Msg::Submit);
+        tab.send(ConsoleMessage::Input((*line).into()));
+        tab.send(ConsoleMessage::Submit);
         tab.skip(3_000);
     }
     tab
@@ -30,7 +30,7 @@ fn why(tab: &mut Tab) -> String {
     let Some(line) = tab.view().console.lines.pop().filter(|it| it.class == REMARK_CLASS) else {
         return String::new();
     };
-    tab.send(Msg::Why(Some(Question::Remark(line.text(), line.at))));
+    tab.send(Message::Why(Some(Question::Remark(line.text(), line.at))));
     let explanation = tab.view().explanation.expect("an explanation");
     let paragraphs = explanation.paragraphs.iter().map(|it| it.to_text());
     [line.text(), explanation.title].into_iter().chain(paragraphs).collect::<Vec<_>>().join("\n")
@@ -166,7 +166,7 @@ fn a_surprising_reply_stays_exact_and_gets_its_cause() {
         let mut tab = typed(lab, lines);
         assert_has(&screen(&tab), reply);
         assert!(why(&mut tab).contains(cause), "{}\n{}", screen(&tab), why(&mut tab));
-        tab.send(Msg::Lang(Lang::Ko));
+        tab.send(PageMessage::Lang(Lang::Ko));
         let korean = why(&mut tab);
         assert!(korean.contains("다") && !korean.contains("surprise-"), "{korean}");
     }
@@ -218,7 +218,7 @@ fn a_redirection_to_a_containers_address_names_docker_desktop() {
 fn a_replica_that_redirects_a_read_is_said_to_have_a_copy() {
     let mut tab = typed("tutorial-6", &["set b 2", "redis-cli -p 7004", "get b"]);
     let line = tab.view().console.lines.pop().expect("a reply");
-    tab.send(Msg::Why(Some(Question::Line(line.text(), line.at))));
+    tab.send(Message::Why(Some(Question::Line(line.text(), line.at))));
     let text = tab.view().explanation.expect("an explanation").paragraphs[0].to_text();
     assert_has(&text, "7004 is a replica of 127.0.0.1:7001, and has a copy of slot 3300");
 }
@@ -237,7 +237,7 @@ fn a_remark_stays_below_its_reply_with_the_numbers_of_that_moment() {
         ]
     );
     let first = &lines[places[0]];
-    tab.send(Msg::Why(Some(Question::Remark(first.text(), first.at))));
+    tab.send(Message::Why(Some(Question::Remark(first.text(), first.at))));
     assert_eq!(tab.view().explanation.expect("an explanation").line, "keys *");
     tab.say("clear");
     assert!(tab.view().console.lines.iter().all(|it| it.class != REMARK_CLASS));
@@ -246,7 +246,7 @@ fn a_remark_stays_below_its_reply_with_the_numbers_of_that_moment() {
 #[test]
 fn the_counts_are_those_of_the_reply_after_more_keys_are_added() {
     let mut tab = typed("tutorial-6", &["set a 1", "set b 1", "dbsize"]);
-    tab.send(Msg::Class(ClassMsg::Do(LessonLine::Do("add-keys user:1..300".into()))));
+    tab.send(Message::Class(ClassMsg::Do(LessonLine::Do("add-keys user:1..300".into()))));
     tab.skip(3_000);
     assert!(tab.world().nodes().all(|(_, node)| 90 < node.keyspace().len()));
     assert_has(&why(&mut tab), "It has 1 of the cluster’s 2 keys.");
@@ -260,10 +260,10 @@ fn the_redis_command_function_is_not_the_shells_keyword() {
 #[test]
 fn a_slow_loop_over_all_masters_gets_no_remark_after_its_first_reply() {
     let mut tab = typed("tutorial-6", &["set a 1"]);
-    tab.send(Msg::Input(
+    tab.send(ConsoleMessage::Input(
         "for p in 7001 7002 7003; do redis-cli -p $p dbsize; sleep 1; done".into(),
     ));
-    tab.send(Msg::Submit);
+    tab.send(ConsoleMessage::Submit);
     for _ in 0..10 {
         tab.skip(500);
         assert_eq!(why(&mut tab), "", "{}", screen(&tab));

@@ -7,8 +7,8 @@
 use crate::tab::Tab;
 use slotlab::app::labs::editor::FileChange;
 use slotlab::model::files::Upload;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::console::PromptKey;
+use slotlab::protocol::msg::{ConsoleMessage, ProjectMessage};
 use slotlab::protocol::page::ConsoleTab;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -54,37 +54,42 @@ fn finish(tab: &mut Tab) {
 }
 
 fn type_line(tab: &mut Tab, line: &str) {
-    tab.send(Msg::Input(line.into()));
-    tab.send(Msg::Submit);
+    tab.send(ConsoleMessage::Input(line.into()));
+    tab.send(ConsoleMessage::Submit);
 }
 
 /// Takes a step, and returns what it shows.
 fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
     let (name, argument) = step.split_once(' ').unwrap_or((step, ""));
-    tab.send(Msg::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
     if ["@type", "@paste"].contains(&name) {
-        tab.send(Msg::Press(PromptKey::Clear));
+        tab.send(ConsoleMessage::Press(PromptKey::Clear));
     }
     let before = screen(&tab).len();
     match name {
-        "@lab" => tab.send(Msg::OpenLab(argument.into())),
+        "@lab" => tab.send(ProjectMessage::OpenLab(argument.into())),
         "@upload" => {
             let folder = Path::new(ROOT).join(argument);
-            tab.send(Msg::Uploads(uploads(
+            tab.send(ProjectMessage::Uploads(uploads(
                 &folder,
                 &folder.file_name().expect("a name").to_string_lossy(),
             )));
         }
         "@file" => {
-            tab.send(Msg::Files(FileChange::New(argument.into())));
-            tab.send(Msg::Edit { file: tab.session.bench.open_file().into(), text: text.into() });
+            tab.send(ProjectMessage::Files(FileChange::New(argument.into())));
+            tab.send(ProjectMessage::Edit {
+                file: tab.session.bench.open_file().into(),
+                text: text.into(),
+            });
         }
         // A single line stays in the field until Enter.
         "@paste" if text.lines().count() == 1 => type_line(&mut tab, text.trim_end()),
-        "@paste" => tab.send(Msg::PasteInPrompt { text: text.into(), before: String::new() }),
+        "@paste" => {
+            tab.send(ProjectMessage::PasteInPrompt { text: text.into(), before: String::new() })
+        }
         "@type" => type_line(&mut tab, argument),
         "@wait" => tab.play(argument.parse().expect("seconds")),
-        "@interrupt" => tab.send(Msg::Press(PromptKey::Interrupt)),
+        "@interrupt" => tab.send(ConsoleMessage::Press(PromptKey::Interrupt)),
         "@reopen" => tab = tab.reopened(),
         _ => panic!("no such step: {step}"),
     }
@@ -92,7 +97,7 @@ fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
         let notice = tab.view().notice;
         return (tab, notice.into_iter().collect());
     }
-    tab.send(Msg::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
     finish(&mut tab);
     let (view, mut shown) = (tab.view(), screen(&tab));
     shown.drain(..before.min(shown.len()));
@@ -158,7 +163,7 @@ fn the_editor_shows_what_the_shell_wrote_into_a_file() {
         assert_eq!(text(&tab).lines().last(), Some(line));
     }
     let before = text(&tab).replace("maxclients 5\n", "");
-    tab.send(Msg::Edit { file: "redis-master-1.conf".into(), text: before.clone() });
+    tab.send(ProjectMessage::Edit { file: "redis-master-1.conf".into(), text: before.clone() });
     let (tab, shown) = take(tab.reopened(), "@type tail -1 redis-master-1.conf", "");
     assert_eq!((text(&tab), shown[1].as_str()), (before, "maxmemory 1mb"));
 }
@@ -167,7 +172,7 @@ fn the_editor_shows_what_the_shell_wrote_into_a_file() {
 fn enter_after_pasted_lines_types_nothing() {
     let (mut tab, _) = take(Tab::new(), "@paste", "exit\ndocker ps\n");
     assert_ne!(tab.view().console.entry.ghost, "");
-    tab.send(Msg::Submit);
+    tab.send(ConsoleMessage::Submit);
     assert_eq!(tab.view().console.entry.line, "");
 }
 
@@ -178,7 +183,7 @@ fn a_container_that_cannot_start_is_not_said_to_have_started() {
     let undo = format!("{:?}", tab.view().undo);
     assert!(undo.contains("docker run") && !undo.contains("Started"), "{undo}");
     finish(&mut tab);
-    tab.send(Msg::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
     assert!(
         screen(&tab).last().is_some_and(|line| line.contains("Empty lab")),
         "{:?}",
@@ -190,7 +195,10 @@ fn a_container_that_cannot_start_is_not_said_to_have_started() {
 fn an_empty_lab_misses_no_file_and_what_is_typed_becomes_its_compose_file() {
     let (mut tab, _) = take(Tab::new(), "@lab empty", "");
     assert_eq!(tab.session.bench.reading().remarks, []);
-    tab.send(Msg::Edit { file: tab.session.bench.open_file().into(), text: "services:".into() });
+    tab.send(ProjectMessage::Edit {
+        file: tab.session.bench.open_file().into(),
+        text: "services:".into(),
+    });
     assert!(tab.session.bench.files().compose_file().is_some());
 }
 
@@ -204,7 +212,7 @@ fn removing_a_data_file_says_that_it_is_not_simulated() {
         ("touch own.rdb; rm -f own.rdb other.txt", false),
     ] {
         let mut tab = Tab::new();
-        tab.send(Msg::Console(ConsoleTab::Cli));
+        tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
         tab.say(line);
         finish(&mut tab);
         let is_shown = |tab: &Tab| format!("{:?}", tab.view().hints).contains("RDB and AOF files");
@@ -217,7 +225,7 @@ fn removing_a_data_file_says_that_it_is_not_simulated() {
 #[test]
 fn create_cluster_names_commands_that_work() {
     let mut tab = Tab::at("lab=empty");
-    tab.send(Msg::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
     tab.say("./create-cluster start");
     let lines: Vec<String> = tab.view().console.lines.iter().map(|it| it.text()).collect();
     let advice: Vec<&str> = lines

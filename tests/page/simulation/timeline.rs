@@ -6,8 +6,8 @@ use slotlab::app::effects::Effect;
 use slotlab::app::labs::editor::Workbench;
 use slotlab::app::simulation::playback::view::timeline::marks::DisruptionKind;
 use slotlab::app::simulation::playback::zoom::Zoom;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::speed::PlaybackSpeed;
+use slotlab::protocol::msg::{Message, PlaybackMessage};
 use slotlab::protocol::page::Page;
 use slotlab::protocol::view::card::{Block, CardKind};
 use slotlab::sim::Action;
@@ -20,9 +20,9 @@ pub(crate) fn failure() -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, first) = (run.start(), run.servers()[0]);
-    session.update(Msg::Seek(start + Millis::from_s(20)));
-    session.update(Msg::TogglePlay);
-    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(PlaybackMessage::Seek(start + Millis::from_s(20)));
+    session.update(PlaybackMessage::TogglePlay);
+    session.update(Message::Act(Action::KillProcess(first)));
     session
 }
 
@@ -33,7 +33,7 @@ fn now(session: &Session) -> Time {
 /// Plays until this chapter is on the screen, or for 30 wall seconds.
 pub(crate) fn play_to(session: &mut Session, kind: ChapterKind) {
     for _ in 0..600 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
         let run = session.run.as_ref().expect("it runs");
         let beat = session.playback.director.beat();
         let story = beat.and_then(|beat| Some((beat, run.stories().all().nth(beat.of.0)?)));
@@ -46,7 +46,7 @@ pub(crate) fn play_to(session: &mut Session, kind: ChapterKind) {
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
-        session.update(Msg::Frame { elapsed: 50_000 });
+        session.update(Message::Frame { elapsed: 50_000 });
     }
 }
 
@@ -81,7 +81,7 @@ fn the_figures_of_a_failure_link_to_their_moments() {
     assert_eq!(card.reason, "7004 was the only replica of 7001.");
     assert!(card.plain.contains("7004 was elected by 7002 and 7003"), "{}", card.plain);
     let agreed = card.rows[1].at.expect("it leads to its moment");
-    session.update(Msg::Seek(agreed));
+    session.update(PlaybackMessage::Seek(agreed));
     assert_eq!(now(&session), agreed);
     assert!(!session.playback.playing, "who goes to a moment stays there");
     let there = view::figures(&session);
@@ -91,7 +91,7 @@ fn the_figures_of_a_failure_link_to_their_moments() {
     );
     assert!(there.rows[1].is_here && !there.rows[2].is_here);
     assert_eq!(view::card(&session).title, there.title);
-    session.update(Msg::Watch(card.story));
+    session.update(PlaybackMessage::Watch(card.story));
     assert!(session.playback.playing);
     assert_eq!(view::chapter(&session).expect("it is told again").title, "7001 died");
 }
@@ -102,7 +102,7 @@ fn a_click_on_the_votes_leads_to_where_they_are_seen_on_their_way() {
     play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 3);
     let votes = view::summary(&session).expect("the story is told").rows.remove(2);
-    session.update(Msg::Seek(votes.at.expect("it leads to its moment")));
+    session.update(PlaybackMessage::Seek(votes.at.expect("it leads to its moment")));
     let view = view::of(&session);
     let title = view::card(&session).title;
     assert!(title.ends_with(" votes for 7004"), "{title}");
@@ -118,16 +118,16 @@ fn an_outage_has_the_same_duration_in_every_text() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, servers) = (run.start(), run.servers().to_vec());
-    session.update(Msg::Seek(start + Millis::from_s(20)));
+    session.update(PlaybackMessage::Seek(start + Millis::from_s(20)));
     // Nobody can take over from 7001, so it lasts.
-    session.update(Msg::Act(Action::KillProcess(servers[3])));
-    session.update(Msg::Act(Action::KillProcess(servers[0])));
-    session.update(Msg::TogglePlay);
+    session.update(Message::Act(Action::KillProcess(servers[3])));
+    session.update(Message::Act(Action::KillProcess(servers[0])));
+    session.update(PlaybackMessage::TogglePlay);
     pass(&mut session, 25);
-    session.update(Msg::TogglePlay);
+    session.update(PlaybackMessage::TogglePlay);
     let end = now(&session);
     for back in [0, 3, 6] {
-        session.update(Msg::Seek(Time(end.0 - back * 1_000_000)));
+        session.update(PlaybackMessage::Seek(Time(end.0 - back * 1_000_000)));
         let view = view::of(&session);
         let card = view::figures(&session);
         let row = card.rows.iter().find(|row| row.label.starts_with("Unavailable"));
@@ -168,7 +168,7 @@ fn no_mark_lies_on_another_and_zooming_brings_out_what_had_no_room() {
         }
         assert!(track.marks.iter().all(|mark| (0.0..=track.width).contains(&mark.x)));
         most = most.max(track.marks.iter().filter(|mark| mark.at <= promoted).count());
-        session.update(Msg::Zoom(Zoom::By(0.5, promoted)));
+        session.update(PlaybackMessage::Zoom(Zoom::By(0.5, promoted)));
     }
     assert!(session.lens.is_near());
     let parts: Vec<_> = view::of(&session).timeline.marks.iter().map(|mark| mark.part).collect();
@@ -177,7 +177,7 @@ fn no_mark_lies_on_another_and_zooming_brings_out_what_had_no_room() {
         2,
         "the votes and the promotion, a tenth of a millisecond apart: {parts:?}"
     );
-    session.update(Msg::Zoom(Zoom::Toggle));
+    session.update(PlaybackMessage::Zoom(Zoom::Toggle));
     assert!(!session.lens.is_near() && 3 <= most);
 }
 
@@ -185,7 +185,7 @@ fn no_mark_lies_on_another_and_zooming_brings_out_what_had_no_room() {
 fn a_chosen_speed_is_kept_for_the_next_visit() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     session.take_effects();
-    session.update(Msg::Tempo(PlaybackSpeed::Fixed(0)));
+    session.update(PlaybackMessage::Tempo(PlaybackSpeed::Fixed(0)));
     let kept = Effect::Keep { key: "speed".into(), value: "1/10000".into() };
     assert!(session.take_effects().contains(&kept));
     assert_eq!(
@@ -200,11 +200,11 @@ fn a_chosen_speed_is_kept_for_the_next_visit() {
 #[test]
 fn playback_pauses_while_a_text_is_open() {
     let mut session = failure();
-    session.update(Msg::Hold(true));
+    session.update(PlaybackMessage::Hold(true));
     let before = now(&session);
     pass(&mut session, 1);
     assert_eq!(now(&session), before);
-    session.update(Msg::Hold(false));
+    session.update(PlaybackMessage::Hold(false));
     pass(&mut session, 1);
     assert!(before < now(&session));
 }
@@ -213,9 +213,9 @@ fn playback_pauses_while_a_text_is_open() {
 fn without_a_failure_the_next_chapter_is_not_a_minute_away() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start + Millis::from_s(20)));
+    session.update(PlaybackMessage::Seek(start + Millis::from_s(20)));
     let before = now(&session);
-    session.update(Msg::Next);
+    session.update(PlaybackMessage::Next);
     assert_eq!(now(&session), before, "nothing is skipped by accident");
     assert!(view::of(&session).notice.is_some());
 }
@@ -225,7 +225,7 @@ fn the_card_names_both_masters_of_overlapping_failures() {
     let mut session = failure();
     pass(&mut session, 1);
     let second = session.run.as_ref().expect("it runs").servers()[1];
-    session.update(Msg::Act(Action::KillProcess(second)));
+    session.update(Message::Act(Action::KillProcess(second)));
     pass(&mut session, 30);
     let card = view::summary(&session).expect("it is known that nobody can take over");
     assert_eq!(card.title, "7002 has no successor");
@@ -240,12 +240,12 @@ fn a_paused_run_is_still_paused_after_a_reload() {
         let mut session = failure();
         play_to(&mut session, ChapterKind::Asks);
         if stops {
-            session.update(Msg::TogglePlay);
+            session.update(PlaybackMessage::TogglePlay);
         }
-        session.update(Msg::Back);
-        session.update(Msg::Back);
+        session.update(PlaybackMessage::Back);
+        session.update(PlaybackMessage::Back);
         assert!(!session.playback.playing);
-        session.update(Msg::Now);
+        session.update(PlaybackMessage::Now);
         assert_eq!(session.playback.playing, plays);
     }
 }
@@ -256,7 +256,7 @@ fn before_an_action_nothing_is_said_of_it() {
     pass(&mut session, 1);
     assert!(view::of(&session).undo.toast.is_some(), "7001 was killed");
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start + Millis::from_s(18)));
+    session.update(PlaybackMessage::Seek(start + Millis::from_s(18)));
     assert_eq!(view::of(&session).undo.toast, None);
 }
 
@@ -264,10 +264,10 @@ fn before_an_action_nothing_is_said_of_it() {
 fn at_real_time_what_a_long_frame_has_lost_is_made_up_for_but_not_an_absence() {
     let mut session = failure();
     let real = PlaybackSpeed::from_stored("1/1");
-    session.update(Msg::Tempo(real));
+    session.update(PlaybackMessage::Tempo(real));
     for (frame, owed) in [(600_000, 600_000), (60_000_000, 100_000)] {
         let before = now(&session);
-        session.update(Msg::Frame { elapsed: frame });
+        session.update(Message::Frame { elapsed: frame });
         assert_eq!(now(&session).micros_since(before), 100_000, "nothing jumps");
         pass(&mut session, 1);
         assert_eq!(now(&session).micros_since(before), 1_000_000 + owed);

@@ -6,7 +6,7 @@ use slotlab::app::simulation::console::view::transcript;
 use slotlab::app::simulation::run::replay::Replay;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Place};
 
@@ -18,19 +18,19 @@ fn a_transcript_has_commands_replies_and_events() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.playback.playing = false;
-    session.update(Msg::Seek(start.plus_micros(30_000_000)));
-    let pass = |session: &mut Session, ms: i64| session.update(Msg::Nudge(ms * 1000));
-    session.update(Msg::Say("set score 42".into()));
-    session.update(Msg::Say("docker ps -q | wc -l".into()));
-    session.update(Msg::Say("clear".into()));
+    session.update(PlaybackMessage::Seek(start.plus_micros(30_000_000)));
+    let pass = |session: &mut Session, ms: i64| session.update(PlaybackMessage::Nudge(ms * 1000));
+    session.update(ConsoleMessage::Say("set score 42".into()));
+    session.update(ConsoleMessage::Say("docker ps -q | wc -l".into()));
+    session.update(ConsoleMessage::Say("clear".into()));
     pass(&mut session, 1000);
     let ix =
         session.run.as_ref().and_then(|run| run.world().find("redis-master-2")).expect("a master");
     let argv = ["-p", "7001"].map(str::to_owned).into();
     let stdin = Some("set a 1\nget a\n".to_owned());
-    session.update(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin }));
+    session.update(Message::Act(Action::RunJob { at: Place::Host, argv, stdin }));
     pass(&mut session, 1000);
-    session.update(Msg::Act(Action::Kill(ix)));
+    session.update(Message::Act(Action::Kill(ix)));
     pass(&mut session, 10_000);
     let run = session.run.as_ref().expect("it runs");
     let told = transcript(Lang::En, run);
@@ -56,7 +56,7 @@ fn an_empty_run_is_reported_as_empty() {
     let files = Files::new().with("compose.yaml", servers);
     let mut session = Session::new(Workbench::new(files), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
-    session.update(Msg::Seek(start));
+    session.update(PlaybackMessage::Seek(start));
     let told = transcript(Lang::En, session.run.as_ref().expect("it runs"));
     assert!(told.ends_with("\n\nNothing was typed or done yet.\n"), "{told}");
 }

@@ -9,9 +9,10 @@ use slotlab::app::lessons::ClassMsg;
 use slotlab::compose::Files;
 use slotlab::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, Navigation, PageMessage, ProjectMessage, ShareMessage, UndoMessage,
+};
 use slotlab::protocol::page::{NarrationPace, Page, StageKind};
 use slotlab::script::fingerprint;
 
@@ -25,7 +26,7 @@ fn shown(tab: &Tab) -> String {
 
 fn on(profile: Profile) -> Tab {
     let mut tab = Tab::new();
-    tab.send(Msg::Server(profile.name().into()));
+    tab.send(ProjectMessage::Server(profile.name().into()));
     tab
 }
 
@@ -47,11 +48,11 @@ fn notes(tab: &Tab) -> String {
 fn every_built_in_lab_starts_on_7_0_and_switches_with_one_control() {
     for lab in slotlab::compose::labs::LABS {
         let mut tab = Tab::new();
-        tab.send(Msg::OpenLab(lab.name.into()));
+        tab.send(ProjectMessage::OpenLab(lab.name.into()));
         assert_eq!((running(&tab), shown(&tab)), (vec![Redis70], "Redis 7.0".into()));
         let state = tab.view().top.state;
         for &profile in Profile::ALL.iter().rev() {
-            tab.send(Msg::Server(profile.name().into()));
+            tab.send(ProjectMessage::Server(profile.name().into()));
             assert_eq!(
                 (running(&tab), tab.view().top.state),
                 (vec![profile], state.clone()),
@@ -71,10 +72,10 @@ fn a_switch_is_undone_in_one_step_and_survives_closing_the_tab() {
     let mut tab = Tab::new();
     tab.say("set a 1");
     let files = tab.session.bench.files().clone();
-    tab.send(Msg::Server("valkey:9.1".into()));
-    tab.send(Msg::Undo);
+    tab.send(ProjectMessage::Server("valkey:9.1".into()));
+    tab.send(UndoMessage::Undo);
     assert_eq!((running(&tab), tab.session.bench.files()), (vec![Redis70], &files));
-    tab.send(Msg::Redo);
+    tab.send(UndoMessage::Redo);
     let tab = tab.reopened();
     assert_eq!((running(&tab), shown(&tab)), (vec![Valkey91], "Valkey 9.1".into()));
     assert!(!tab.session.is_changed());
@@ -87,7 +88,7 @@ fn a_link_replays_on_its_version() {
     tab.play(30);
     let link = tab.session.recording().expect("a run").to_short_link();
     let mut other = Tab::new();
-    other.send(Msg::Open(link));
+    other.send(ShareMessage::Open(link));
     other.browser.settle(&mut other.session);
     assert_eq!(running(&other), [Valkey91]);
     assert_eq!(fingerprint(other.world(), &[]), fingerprint(tab.world(), &[]));
@@ -101,8 +102,10 @@ fn a_new_project_follows_its_image_tags() {
         (["redis:7.0", "valkey/valkey:9"], vec![Redis70, Valkey91], "Several versions"),
     ] {
         for msg in [
-            Msg::Files(FileChange::Take(project(images))),
-            Msg::Paste(project(images).compose_file().expect("a file").1.into()),
+            Message::Project(ProjectMessage::Files(FileChange::Take(project(images)))),
+            Message::Project(ProjectMessage::Paste(
+                project(images).compose_file().expect("a file").1.into(),
+            )),
         ] {
             let mut tab = Tab::new();
             tab.send(msg);
@@ -117,9 +120,9 @@ fn a_switch_keeps_the_image_that_has_the_programs_of_a_project() {
     let files = project(["valkey/valkey:9.1.0"; 2]);
     let text = files.compose_file().expect("a file").1.replace("redis-server", "valkey-server");
     let mut tab = Tab::new();
-    tab.send(Msg::Paste(text.clone()));
+    tab.send(ProjectMessage::Paste(text.clone()));
     for profile in [Redis88, Valkey91] {
-        tab.send(Msg::Server(profile.name().into()));
+        tab.send(ProjectMessage::Server(profile.name().into()));
         assert_eq!(running(&tab), [profile]);
         assert_eq!(tab.session.bench.files().compose_file().expect("a file").1, text);
     }
@@ -135,18 +138,18 @@ fn a_lab_without_a_choice_follows_its_tags_once_an_image_is_edited() {
         .compose_file()
         .map(|(file, text)| (file.to_owned(), text.to_owned()))
         .expect("a file");
-    tab.send(Msg::Edit { file: file.clone(), text: format!("{text}\n# a comment\n") });
-    tab.send(Msg::Boot);
+    tab.send(ProjectMessage::Edit { file: file.clone(), text: format!("{text}\n# a comment\n") });
+    tab.send(ProjectMessage::Boot);
     assert_eq!(running(&tab), [Redis70]);
-    tab.send(Msg::Edit { file, text: text.replace("redis:latest", "redis:7.4") });
-    tab.send(Msg::Boot);
+    tab.send(ProjectMessage::Edit { file, text: text.replace("redis:latest", "redis:7.4") });
+    tab.send(ProjectMessage::Boot);
     assert_eq!(running(&tab), [Redis74]);
 }
 
 #[test]
 fn docker_run_follows_its_tag_in_the_empty_lab() {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab("empty".into()));
+    tab.send(ProjectMessage::OpenLab("empty".into()));
     assert_eq!(shown(&tab), "By image tag");
     tab.say("docker run -d --name a valkey/valkey:9.1 valkey-server --cluster-enabled yes");
     tab.play(3);
@@ -157,9 +160,9 @@ fn docker_run_follows_its_tag_in_the_empty_lab() {
 fn the_builder_creates_the_version_of_its_address() {
     let mut tab = Tab::at("topic=build&server=valkey:9.1");
     assert_has(&tab.view().navigation.query, "server=valkey:9.1");
-    tab.send(Msg::Server("redis:8.8".into()));
+    tab.send(ProjectMessage::Server("redis:8.8".into()));
     assert_eq!(running(&tab), [Redis70], "the open lab is not touched");
-    tab.send(Msg::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMsg::Create));
     assert_eq!((running(&tab), tab.view().top.state), (vec![Redis88], "Cluster ok".into()));
 }
 
@@ -171,7 +174,7 @@ fn an_embed_plays_its_script_on_the_version_that_it_names() {
         let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
         let kept = BrowserState { article: Article::read(&pairs), ..BrowserState::default() };
         let mut session = Session::start(&kept, Page::default());
-        session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::Quick)));
+        session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::Quick)));
         session
     };
     let session = start("valkey:9.1");
@@ -187,9 +190,9 @@ fn an_embed_plays_its_script_on_the_version_that_it_names() {
 #[test]
 fn a_lesson_shows_its_version_and_keeps_it() {
     let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
-    tab.send(Msg::Class(ClassMsg::Enter("atomic-migration".into())));
-    tab.send(Msg::Server("redis:7.0".into()));
+    tab.send(PageMessage::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
+    tab.send(Message::Class(ClassMsg::Enter("atomic-migration".into())));
+    tab.send(ProjectMessage::Server("redis:7.0".into()));
     assert_eq!((running(&tab), tab.view().navigation.servers.len()), (vec![Redis88], 1));
 }
 
@@ -232,11 +235,11 @@ fn an_atomic_migration_is_drawn_while_it_runs_and_listed_in_the_sequence() {
 #[test]
 fn the_prompt_works_after_its_containers_were_replaced() {
     let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
-    tab.send(Msg::Class(ClassMsg::Enter("redis-and-valkey".into())));
+    tab.send(PageMessage::Dialog(Some(slotlab::protocol::page::Dialog::Lessons)));
+    tab.send(Message::Class(ClassMsg::Enter("redis-and-valkey".into())));
     for _ in 0..2 {
         for msg in [ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
-            tab.send(Msg::Class(msg));
+            tab.send(Message::Class(msg));
         }
     }
     assert_eq!(running(&tab), [Valkey91]);
@@ -262,7 +265,7 @@ fn a_command_of_another_version_and_an_inexact_tag_get_a_note() {
     let mut tab = on(Redis88);
     tab.say("cluster migration status all");
     assert_eq!(notes(&tab), "[]");
-    tab.send(Msg::Files(FileChange::Take(project(["valkey/valkey:8"; 2]))));
+    tab.send(ProjectMessage::Files(FileChange::Take(project(["valkey/valkey:8"; 2]))));
     assert_has(&notes(&tab), "runs as Valkey 9.1.0");
 }
 
@@ -278,10 +281,13 @@ fn a_syntax_error_in_lab_json_is_not_blamed_on_yaml() {
 #[test]
 fn docker_ps_shows_the_tags_of_the_project() {
     let mut tab = Tab::new();
-    tab.send(Msg::Files(FileChange::Take(project(["redis:6.2.14", "redis:7.0-alpine"]))));
+    tab.send(ProjectMessage::Files(FileChange::Take(project([
+        "redis:6.2.14",
+        "redis:7.0-alpine",
+    ]))));
     tab.play(3);
     tab.say("docker ps");
-    tab.send(Msg::Console(slotlab::protocol::page::ConsoleTab::Cli));
+    tab.send(ConsoleMessage::Console(slotlab::protocol::page::ConsoleTab::Cli));
     let shown: String = tab.view().console.lines.iter().map(|line| line.text()).collect();
     assert_has(&shown, "redis:6.2.14");
     assert_has(&shown, "redis:7.0-alpine");
@@ -290,9 +296,9 @@ fn docker_ps_shows_the_tags_of_the_project() {
 #[test]
 fn the_create_steps_of_a_lab_show_its_version() {
     let mut tab = on(Redis74);
-    tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new()))));
+    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new()))));
     assert_eq!((shown(&tab), tab.view().navigation.servers.len()), ("Redis 7.4".into(), 1));
-    tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
-    tab.send(Msg::Topic(slotlab::protocol::page::Topic::Build));
+    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    tab.send(Message::Topic(slotlab::protocol::page::Topic::Build));
     assert_eq!(shown(&tab), "Redis 7.0", "the form has its own version");
 }

@@ -4,8 +4,8 @@ use crate::tab::{Tab, assert_has};
 use slotlab::i18n::Lang;
 use slotlab::model::files::Upload;
 use slotlab::primitives::{Rng, Seed};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg, LayoutField};
+use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage, UndoMessage};
 use slotlab::protocol::page::{StageKind, Topic};
 use slotlab::protocol::view::builder::{BuildView, CreateStepView, LayoutForm};
 
@@ -19,12 +19,12 @@ fn form(tab: &Tab) -> LayoutForm {
 }
 
 fn set(tab: &mut Tab, field: LayoutField, text: &str) -> LayoutForm {
-    tab.send(Msg::Build(BuildMsg::Set(field, text.into())));
+    tab.send(Message::Build(BuildMsg::Set(field, text.into())));
     form(tab)
 }
 
 fn step(tab: &mut Tab, msg: CreateStepsMsg) -> CreateStepView {
-    tab.send(Msg::Build(BuildMsg::Steps(msg)));
+    tab.send(Message::Build(BuildMsg::Steps(msg)));
     match tab.view().builder {
         Some(BuildView::Steps(step)) => step,
         other => panic!("no step: {other:?}"),
@@ -75,7 +75,7 @@ fn the_preview_and_the_steps_agree_with_what_create_then_does() {
         step(&mut tab, CreateStepsMsg::Go(REPLICATE));
         assert_eq!(drawn_roles(&mut tab), preview, "{query}: the steps");
         let planned = step(&mut tab, CreateStepsMsg::AllLines(true)).lines;
-        tab.send(Msg::Build(BuildMsg::Create));
+        tab.send(Message::Build(BuildMsg::Create));
         assert_eq!(real_roles(&tab).0, preview, "{query}: the cluster");
         step(&mut tab, CreateStepsMsg::OfLab(String::new()));
         step(&mut tab, CreateStepsMsg::Go(REPLICATE));
@@ -93,7 +93,7 @@ fn a_moved_node_keeps_its_role_and_is_created_on_its_new_host() {
     let before = drawn_roles(&mut tab);
     assert!(form(&tab).checks.iter().all(|(passes, ..)| *passes));
     assert_eq!(before[4], "7005: replica of 7001");
-    tab.send(Msg::Host(HostMsg::Move(4, 0)));
+    tab.send(Message::Host(HostMsg::Move(4, 0)));
     let moved = form(&tab);
     assert_eq!(moved.checks[0].2, "7005 and its master 7001 both run on host-1.");
     assert_eq!(
@@ -101,7 +101,7 @@ fn a_moved_node_keeps_its_role_and_is_created_on_its_new_host() {
         ("Losing host-1 stops the cluster", None)
     );
     assert_has(&tab.view().navigation.query, "moved=7005:1");
-    tab.send(Msg::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMsg::Create));
     tab.play(10);
     let (roles, addresses) = real_roles(&tab);
     assert_eq!(roles, before);
@@ -112,10 +112,10 @@ fn a_moved_node_keeps_its_role_and_is_created_on_its_new_host() {
 #[test]
 fn a_swapped_replica_is_told_the_reason_that_applies_to_it() {
     let mut tab = Tab::at("topic=build&masters=5&replicas=2&hosts=3");
-    tab.send(Msg::Build(BuildMsg::Select(5)));
+    tab.send(Message::Build(BuildMsg::Select(5)));
     assert_has(&tab.diagram().status, "The draft gave it and 7015, on the same host, to 7005.");
     step(&mut tab, CreateStepsMsg::OfLayout);
-    tab.send(Msg::Build(BuildMsg::Select(5)));
+    tab.send(Message::Build(BuildMsg::Select(5)));
     let title = step(&mut tab, CreateStepsMsg::Go(AFFINITY)).title;
     assert_eq!(title, "7006 replicates 7004, although the output first said 7005");
 }
@@ -123,7 +123,7 @@ fn a_swapped_replica_is_told_the_reason_that_applies_to_it() {
 #[test]
 fn a_generated_project_has_no_warnings() {
     let mut tab = Tab::at("topic=build&masters=3&replicas=1&hosts=3");
-    tab.send(Msg::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMsg::Create));
     assert!(!tab.view().outline.warns);
 }
 
@@ -152,7 +152,7 @@ fn zones_are_checked_and_the_layout_survives_a_closed_tab() {
     assert_eq!(checks[1].1, "Any one host can fail");
     assert_eq!(checks[2].2, "2 of 4 masters would remain, but a failover needs 3.");
     let mut tab = tab.reopened();
-    tab.send(Msg::Topic(Topic::Build));
+    tab.send(Message::Topic(Topic::Build));
     assert_eq!(tab.view().navigation.query, "?topic=build&masters=4&replicas=1&hosts=4&zones=2");
 }
 
@@ -162,9 +162,9 @@ fn only_create_replaces_the_running_cluster_and_undo_brings_it_back() {
     set(&mut tab, LayoutField::Masters, "5");
     assert_eq!(tab.world().nodes().count(), 6);
     assert_eq!(tab.show(StageKind::Beliefs).status, "Create the cluster first.");
-    tab.send(Msg::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMsg::Create));
     assert_eq!(tab.world().nodes().count(), 10);
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(tab.world().nodes().count(), 6);
 }
 
@@ -192,8 +192,8 @@ fn every_step_of_every_built_in_lab_has_a_text_in_both_languages() {
     for lab in ["tutorial-6", "three-hosts", "three-masters", "by-hand", "bus-port-forgotten"] {
         for lang in Lang::ALL {
             let mut tab = Tab::new();
-            tab.send(Msg::Lang(lang));
-            tab.send(Msg::OpenLab(lab.into()));
+            tab.send(PageMessage::Lang(lang));
+            tab.send(ProjectMessage::OpenLab(lab.into()));
             step(&mut tab, CreateStepsMsg::OfLab(String::new()));
             for nth in 0..8 {
                 let shown = step(&mut tab, CreateStepsMsg::Go(nth));
@@ -223,12 +223,12 @@ fn a_pasted_transcript_shows_draft_and_result_and_says_that_the_swaps_are_unknow
 #[test]
 fn a_dropped_transcript_is_decoded_and_other_text_is_refused() {
     let mut tab = Tab::new();
-    tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste("hello".into()))));
+    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::Paste("hello".into()))));
     let Some(BuildView::Paste(error)) = tab.view().builder else { panic!("no field") };
     assert_has(&error, "This is not the output of create.");
     let bytes: Vec<u8> =
         format!("\u{feff}{TUTORIAL}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    tab.send(Msg::Uploads(Upload::read("create.txt", &bytes)));
+    tab.send(ProjectMessage::Uploads(Upload::read("create.txt", &bytes)));
     assert_eq!(step(&mut tab, CreateStepsMsg::Go(0)).title, "3 of 6 nodes become masters");
 }
 
@@ -248,11 +248,11 @@ fn one_card_leads_to_the_compose_file_the_create_log_and_its_steps_and_back() {
     let mut tab = crate::tab::Tab::at("");
     let card = |tab: &crate::tab::Tab| crate::view::card(&tab.session);
     let open = card(&tab).actions.into_iter().find(|it| it.button.label == "Compose");
-    tab.dispatch(open.and_then(|it| it.button.message).expect("a button"));
+    tab.send(open.and_then(|it| it.button.message).expect("a button"));
     let setup = card(&tab);
     let Some(Block::Choices(buttons)) = setup.block.clone() else { panic!("{setup:?}") };
     let press = |tab: &mut crate::tab::Tab, index: usize| {
-        tab.dispatch(buttons[index].message.clone().expect("it is enabled"))
+        tab.send(buttons[index].message.clone().expect("it is enabled"))
     };
     press(&mut tab, 0);
     assert!(tab.session.page.open.files);
@@ -260,16 +260,16 @@ fn one_card_leads_to_the_compose_file_the_create_log_and_its_steps_and_back() {
     let lines = tab.view().console.lines;
     let line = lines.iter().find(|it| it.text().starts_with("Master[0]")).expect("the log");
     assert!(lines.iter().all(|it| !it.text().contains("Ready to accept")));
-    tab.send(Msg::Why(Some(slotlab::protocol::msg::why::Question::Line(line.text(), line.at))));
+    tab.send(Message::Why(Some(slotlab::protocol::msg::why::Question::Line(line.text(), line.at))));
     let picture = format!("{:?}", tab.view().diagram);
     assert!(
         picture.matches("planned-arc").count() == 3 && picture.contains("5461–10922"),
         "{picture}"
     );
-    tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
     assert!(tab.view().console.open && card(&tab).title == setup.title);
     press(&mut tab, 2);
-    tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
-    tab.dispatch(card(&tab).actions.remove(0).button.message.expect("Back"));
+    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    tab.send(card(&tab).actions.remove(0).button.message.expect("Back"));
     assert!(card(&tab).is_tour);
 }

@@ -14,9 +14,10 @@ use slotlab::app::labs::pasted_cluster::PasteMsg;
 use slotlab::app::labs::sharing::view::share_dialog;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::msg::{
+    Message, Navigation, PageMessage, ProjectMessage, SelectionMessage, ShareMessage,
+};
 use slotlab::protocol::page::{Dialog, NarrationPace, Topic};
 use slotlab::protocol::view::partition::Choice;
 use slotlab::protocol::view::what_if::{CaseRow, Field, TextArea, WhatIfView};
@@ -28,7 +29,7 @@ fn column(tab: &Tab) -> WhatIfView {
 }
 
 fn frame(tab: &mut Tab) {
-    tab.send(Msg::Frame { elapsed: 0 });
+    tab.send(Message::Frame { elapsed: 0 });
 }
 
 fn finish(tab: &mut Tab) -> WhatIfView {
@@ -39,7 +40,7 @@ fn finish(tab: &mut Tab) -> WhatIfView {
 }
 
 fn send(tab: &mut Tab, msg: WhatIfMsg) {
-    tab.send(Msg::WhatIf(msg));
+    tab.send(Message::WhatIf(msg));
     tab.browser.settle(&mut tab.session);
 }
 
@@ -102,8 +103,8 @@ fn choose(tab: &mut Tab, label: &str) {
 
 fn pasted(listing: &str) -> Tab {
     let mut tab = Tab::new();
-    tab.send(Msg::Cluster(PasteMsg::Text(listing.into())));
-    tab.send(Msg::Cluster(PasteMsg::Open));
+    tab.send(ProjectMessage::Cluster(PasteMsg::Text(listing.into())));
+    tab.send(ProjectMessage::Cluster(PasteMsg::Open));
     tab.browser.settle(&mut tab.session);
     tab
 }
@@ -119,7 +120,7 @@ fn decode(value: &str) -> String {
 
 fn three_zones() -> Tab {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab("three-zones".into()));
+    tab.send(ProjectMessage::OpenLab("three-zones".into()));
     tab
 }
 
@@ -127,7 +128,7 @@ fn three_zones() -> Tab {
 fn follow(tab: &mut Tab, query: &str) {
     let pairs = query.trim_start_matches('?').split('&').filter_map(|pair| pair.split_once('='));
     let pairs = pairs.map(|(name, value)| (name.to_owned(), decode(value))).collect();
-    tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+    tab.navigate(Navigation::Start(pairs, NarrationPace::Quick));
 }
 
 fn open(options: &str) -> Tab {
@@ -192,7 +193,7 @@ fn an_applied_fix_is_there_after_the_tab_was_closed() {
     finish(&mut tab);
     send(&mut tab, WhatIfMsg::ApplyFix);
     let mut tab = tab.reopened();
-    tab.send(Msg::Topic(Topic::WhatIf));
+    tab.send(Message::Topic(Topic::WhatIf));
     assert_has(&finish(&mut tab).title, "The cluster recovers in the");
 }
 
@@ -237,7 +238,7 @@ fn results_are_marked_when_an_assumption_changes_and_a_bad_one_is_named() {
     assert_has(&finish(&mut tab).settings, "Node timeout 1 s");
 
     let mut tab = tab.reopened();
-    tab.send(Msg::Topic(Topic::WhatIf));
+    tab.send(Message::Topic(Topic::WhatIf));
     assert!(
         matches!(&column(&tab).assumption_fields[0], Field::Text { value, .. } if value == "1 s")
     );
@@ -247,7 +248,7 @@ fn results_are_marked_when_an_assumption_changes_and_a_bad_one_is_named() {
 fn a_cluster_that_is_down_says_so_until_it_is_back() {
     let mut tab = three_zones();
     tab.kill("7001");
-    tab.send(Msg::Topic(Topic::WhatIf));
+    tab.send(Message::Topic(Topic::WhatIf));
     assert_has(&column(&tab).status, "down already");
     tab.play(30);
     assert!(!finish(&mut tab).groups.is_empty());
@@ -278,12 +279,14 @@ fn each_dot_of_a_comparison_opens_its_run() {
 fn a_search_waits_for_its_button_and_ends_in_a_story_with_a_link() {
     for lang in Lang::ALL {
         let mut tab = open("&tool=search&faults=partition");
-        tab.send(Msg::Lang(lang));
+        tab.send(PageMessage::Lang(lang));
         assert!(column(&tab).progress.is_none());
         send(&mut tab, WhatIfMsg::Run);
         let view = finish(&mut tab);
         assert_eq!(view.story.len(), 3, "a client, a partition and the loss: {:?}", view.story);
-        assert!(matches!(&view.buttons[1].msg, Some(Msg::Copy(link)) if link.contains("#run=")));
+        assert!(
+            matches!(&view.buttons[1].msg, Some(Message::Share(ShareMessage::Copy(link))) if link.contains("#run="))
+        );
         send(&mut tab, WhatIfMsg::WatchHit);
         assert!(tab.view().hints.watching.is_some());
     }
@@ -331,22 +334,22 @@ fn the_hosts_of_a_pasted_cluster_keep_their_addresses_and_the_worst_cases_come_f
 #[test]
 fn the_zone_lesson_hides_the_fix_and_is_solved_from_the_menus_of_nodes() {
     let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
-    tab.send(Msg::Class(ClassMsg::Enter("zones".into())));
-    tab.send(Msg::Class(ClassMsg::Next));
-    tab.send(Msg::Topic(Topic::WhatIf));
-    tab.send(Msg::WhatIf(WhatIfMsg::Choose("seeds".into(), "1".into())));
+    tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
+    tab.send(Message::Class(ClassMsg::Enter("zones".into())));
+    tab.send(Message::Class(ClassMsg::Next));
+    tab.send(Message::Topic(Topic::WhatIf));
+    tab.send(Message::WhatIf(WhatIfMsg::Choose("seeds".into(), "1".into())));
     let view = finish(&mut tab);
     assert!(view.title.contains("stays down") && view.fix.is_none());
 
-    tab.send(Msg::Class(ClassMsg::Next));
+    tab.send(Message::Class(ClassMsg::Next));
     for (node, label) in
         [("7005", "Planned"), ("7004", "Replicate 7003"), ("7006", "Replicate 7001")]
     {
-        tab.send(Msg::Pick(tab.node(node)));
+        tab.send(SelectionMessage::Pick(tab.node(node)));
         let entry = view::menu_buttons(&tab.session).into_iter().find(|it| it.label == label);
-        tab.dispatch(entry.and_then(|it| it.message).expect(label));
-        tab.send(Msg::Class(ClassMsg::Do(LessonLine::Wait(10_000_000))));
+        tab.send(entry.and_then(|it| it.message).expect(label));
+        tab.send(Message::Class(ClassMsg::Do(LessonLine::Wait(10_000_000))));
     }
     assert_eq!(tab.session.class.at.expect("a lesson").stage, PartPhase::Solved);
 }
@@ -354,9 +357,9 @@ fn the_zone_lesson_hides_the_fix_and_is_solved_from_the_menus_of_nodes() {
 #[test]
 fn the_search_of_the_lesson_finds_what_its_hints_describe() {
     let mut tab = Tab::new();
-    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
-    tab.send(Msg::Class(ClassMsg::Enter("find-a-failure".into())));
-    tab.send(Msg::Class(ClassMsg::Next));
+    tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
+    tab.send(Message::Class(ClassMsg::Enter("find-a-failure".into())));
+    tab.send(Message::Class(ClassMsg::Next));
     send(&mut tab, WhatIfMsg::Choose("tool".into(), "search".into()));
     send(&mut tab, WhatIfMsg::Run);
     let story = finish(&mut tab).story;

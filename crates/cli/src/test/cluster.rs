@@ -13,8 +13,7 @@ use slotlab::app::effects::BrowserState;
 use slotlab::article::header::BlockOptions;
 use slotlab::compose::diagnostic::LoadedProject;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Navigation;
+use slotlab::protocol::msg::{Message, Navigation};
 use slotlab::protocol::page::{NarrationPace, Page};
 use std::io::ErrorKind;
 use std::path::Path;
@@ -52,7 +51,7 @@ impl Cluster {
         let kept = BrowserState { article: Some(article), link, ..BrowserState::default() };
         let mut session = Session::start(&kept, page);
         let error = slotlab::app::view::notice(&session);
-        session.update(Msg::from(Navigation::Start(pairs, NarrationPace::stored(None))));
+        session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::stored(None))));
         let error = error.or_else(|| slotlab::app::view::notice(&session));
         let mut cluster = Cluster { session, connection: ArticleConnection::default(), error };
         if let Some(source) = source {
@@ -80,7 +79,7 @@ impl Cluster {
             if let Some(results) = runner.poll(&mut self.session) {
                 return Ok(results);
             }
-            self.session.update(Msg::Frame { elapsed: 0 });
+            self.session.update(Message::Frame { elapsed: 0 });
         }
     }
 
@@ -132,7 +131,7 @@ impl Cluster {
             if let Some(reply) = reply {
                 return reply["error"].as_str().map(str::to_owned).map_or(Ok(reply), Err);
             }
-            self.session.update(Msg::Frame { elapsed: 0 });
+            self.session.update(Message::Frame { elapsed: 0 });
         }
     }
 }

@@ -7,8 +7,8 @@ use super::site::{Markup, Site};
 use super::{TestOptions, stills};
 use slotlab::app::{Session, view};
 use slotlab::backend::session_access;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::msg::figure::FigureMessage;
-use slotlab::protocol::msg::message::Message;
 use std::ops::RangeInclusive;
 
 /// The attributes that an element takes besides the options of a block.
@@ -135,7 +135,7 @@ fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
         let mut earlier =
             [None].into_iter().chain((0..labels.len()).filter(|it| *it != index).map(Some));
         let works_after = |first: Option<usize>| {
-            session_access::dispatch(session, Message::Figure(FigureMessage::Again));
+            session.update(Message::Figure(FigureMessage::Again));
             first.is_none_or(|it| press(session, it).is_ok()) && press(session, index).is_ok()
         };
         if is_refused && earlier.any(works_after) {
@@ -152,7 +152,7 @@ fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
 fn press(session: &mut Session, index: usize) -> Result<(), String> {
     session_access::skip_to_end(session);
     let known = session_access::mistyped_lines(session).len();
-    session_access::dispatch(session, Message::Figure(FigureMessage::Press(index)));
+    session.update(Message::Figure(FigureMessage::Press(index)));
     session_access::skip_to_end(session);
     slotlab::app::view::notice(session).map_or_else(|| mistyped(session, known), Err)
 }

@@ -7,7 +7,7 @@ use slotlab::api::ArticleConnection;
 use slotlab::app::Session;
 use slotlab::app::effects::BrowserState;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::page::Page;
 
 const FAILOVER: &str = include_str!("pins/failover.md");
@@ -151,7 +151,7 @@ fn a_shared_run_keeps_its_pins() {
         .receive(&json!({ "id": 1, "do": "article", "blocks": blocks }).to_string(), &mut session);
     connection.receive(r#"{"id":2,"do":"share"}"#, &mut session);
     let link = (0..100).find_map(|_| {
-        session.update(Msg::Frame { elapsed: 0 });
+        session.update(Message::Frame { elapsed: 0 });
         connection.take_outgoing(&mut session).iter().find_map(|message| {
             Some(
                 serde_json::from_str::<serde_json::Value>(message).ok()?["link"]

@@ -8,8 +8,7 @@ use slotlab::api::ArticleConnection;
 use slotlab::app::Session;
 use slotlab::app::effects::BrowserState;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Navigation;
+use slotlab::protocol::msg::{Message, Navigation};
 use slotlab::protocol::page::{NarrationPace, Page};
 
 const COMPOSE: &str = "services:\n  a:\n    image: redis:7.0\n    command: redis-server /a.conf\n    \
@@ -108,7 +107,7 @@ pub(super) fn page(address: &[(&str, &str)]) -> impl FnMut(Value) -> Value + use
     let kept = BrowserState { article: Article::read(&pairs), ..BrowserState::default() };
     let (mut session, mut connection) =
         (Session::start(&kept, Page::default()), ArticleConnection::default());
-    session.update(Msg::from(Navigation::Start(pairs, NarrationPace::stored(None))));
+    session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::stored(None))));
     move |mut request: Value| {
         request["id"] = 1.into();
         connection.receive(&request.to_string(), &mut session);
@@ -118,7 +117,7 @@ pub(super) fn page(address: &[(&str, &str)]) -> impl FnMut(Value) -> Value + use
             {
                 return serde_json::from_str(reply).expect("JSON");
             }
-            session.update(Msg::Frame { elapsed: 0 });
+            session.update(Message::Frame { elapsed: 0 });
         }
     }
 }

@@ -1,5 +1,7 @@
 //! The special keys of the console's prompt, and its readline-style line editing.
 
+use crate::model::spec::ContainerIx;
+use crate::page::ConsoleTab;
 use serde::{Deserialize, Serialize};
 
 /// The storage key for the console panel's height.
@@ -51,4 +53,29 @@ pub fn edit(line: &str, cursor: usize, key: char) -> Option<(String, usize)> {
         }
         _ => return None,
     })
+}
+
+/// Typing into the console and arranging it.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum ConsoleMessage {
+    /// Open a terminal that is connected to this server.
+    OpenTerminal(ContainerIx),
+    /// Focus the prompt.
+    Prompt,
+    /// The text in the console's prompt has changed.
+    Input(String),
+    /// Submit the prompt's line. An empty line does nothing.
+    Submit,
+    /// Type a line into the console and submit it, on behalf of a button.
+    Say(String),
+    /// A special key was pressed in the prompt.
+    Press(PromptKey),
+    /// Whether the console follows redirections.
+    Follow(bool),
+    /// Set the height of the console panel, in pixels.
+    ConsoleHeight(f64),
+    /// Go to the first moment, to watch the containers start.
+    WatchBoot,
+    /// Show this tab of the console.
+    Console(ConsoleTab),
 }

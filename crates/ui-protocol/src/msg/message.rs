@@ -1,32 +1,47 @@
 //! The requests and messages that the page sends to the backend.
 
+use super::application::{ApplicationMsg, ReplayMsg};
+use super::author::AuthorMsg;
+use super::builder::{BuildMsg, HostMsg};
 use super::card::CardMessage;
 use super::challenges::ChallengesMessage;
+use super::class::ClassMsg;
 use super::classes::ClassesMsg;
+use super::classroom::ClassroomMsg;
+use super::course::CourseMsg;
+use super::drill::DrillMsg;
 use super::failures_panel::FailuresMessage;
+use super::feedback::FeedbackMsg;
+use super::figure::FigureMessage;
+use super::hashing::HashMsg;
 use super::keys_panel::KeysMessage;
+use super::lab_store::LabStoreMsg;
+use super::lesson::LessonMsg;
 use super::nodes_panel::NodesMessage;
 use super::outside_work::AcceptWork;
+use super::partition::PartitionMsg;
 use super::pins::PinsMessage;
+use super::requests::RequestsMsg;
+use super::slot_selection::SlotsMsg;
+use super::storage::StorageMsg;
 use super::submitters::SubmittersMessage;
 use super::teacher_tab::TeacherTab;
-use crate::msg::Msg;
-use crate::msg::application::{ApplicationMsg, ReplayMsg};
-use crate::msg::course::CourseMsg;
-use crate::msg::feedback::FeedbackMsg;
-use crate::msg::figure::{EmbedFormMessage, FigureMessage};
-use crate::msg::lab_store::LabId;
-use crate::msg::lesson::LessonMsg;
-use crate::msg::requests::RequestsMsg;
-use crate::page::{NarrationPace, StageKind};
-use crate::view::bar::{BarMessage, ControlTab};
+use super::what_if::WhatIfMsg;
+use super::why::Question;
+use super::{
+    BrowserMessage, ConsoleMessage, Navigation, OperationMessage, PageMessage, PlaybackMessage,
+    ProjectMessage, SelectionMessage, ShareMessage, UndoMessage,
+};
+use crate::model::action::Action;
+use crate::page::Topic;
+use crate::view::bar::BarMessage;
 use crate::view::design::DesignMessage;
 use crate::view::diagnosis::DiagnosisMessage;
 use crate::view::lesson_controls::LessonControlsMessage;
 use crate::view::lesson_input::LessonInputMessage;
-use crate::view::navigation::SideTab;
 use crate::view::presentation::PresentationMessage;
-use crate::wire_format::{WireFormat, impl_wire_format};
+use crate::wire_format::impl_wire_format;
+use crate::{pack, unpack};
 use serde::{Deserialize, Serialize};
 
 /// An input of the backend, after its `Hello`.
@@ -34,8 +49,13 @@ use serde::{Deserialize, Serialize};
 pub enum Request {
     /// A message for the session.
     Message(Message),
-    /// A key was pressed on the node with this name.
-    NodeKey { node: String, key: String },
+    /// A key was pressed on a node.
+    NodeKey {
+        /// The node's name.
+        node: String,
+        /// The key, as the browser names it.
+        key: String,
+    },
     /// The embedding article opened its channel.
     ConnectArticle,
     /// The article sent this JSON.
@@ -44,17 +64,64 @@ pub enum Request {
 
 impl_wire_format!(Request);
 
-/// Everything that the user does or the browser reports. A new feature adds a variant here.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+/// Everything that the user does or the browser reports, with one variant for each feature.
+#[derive(Debug, Serialize, Deserialize)]
 pub enum Message {
-    /// A released message that needs no conversion. Build it with `Message::from`.
-    Basic(Msg),
+    /// A new frame is drawn.
+    Frame {
+        /// The wall-clock time since the last one, in microseconds.
+        elapsed: u64,
+    },
+    /// Playing, pausing and moving through simulated time.
+    Playback(PlaybackMessage),
+    /// Undo and Redo.
+    Undo(UndoMessage),
+    /// Editing, replacing and starting the lab's files.
+    Project(ProjectMessage),
+    /// Events of the window and its storage.
+    Browser(BrowserMessage),
+    /// Sharing a run, and opening a shared one.
+    Share(ShareMessage),
+    /// Changes of the cluster that the session translates into actions.
+    Operation(OperationMessage),
+    /// Selecting a node and opening its menu.
+    Selection(SelectionMessage),
+    /// Typing into the console and arranging it.
+    Console(ConsoleMessage),
+    /// The page's panels, dialogs, notices and preferences.
+    Page(PageMessage),
+    /// An operation on the user's saved labs.
+    Shelf(LabStoreMsg),
+    /// An operation on saved data.
+    Storage(StorageMsg),
+    /// Apply this action to the simulation.
+    Act(Action),
+    /// Select slots on the ring, move them to another master, or cancel.
+    Slots(SlotsMsg),
+    /// Switches the topic; the cluster, the time and the selection stay.
+    Topic(Topic),
+    /// An action in the topic "Hash a key".
+    Hash(HashMsg),
+    /// An action in the topic "Build a cluster".
+    Build(BuildMsg),
+    /// An action in the topic "What if".
+    WhatIf(WhatIfMsg),
+    /// An action on a host of the preview or of the open lab.
+    Host(HostMsg),
+    /// Opens an explanation, or closes it.
+    Why(Option<Question>),
+    /// Draw, change or heal a network partition.
+    Partition(PartitionMsg),
+    /// Enter, move through or leave a lesson.
+    Class(ClassMsg),
+    /// A teacher's action on an exercise or its hand-ins.
+    Desk(ClassroomMsg),
+    /// An action in the practice drills.
+    Drill(DrillMsg),
+    /// An action in the editor that turns a moment into an exercise.
+    Author(AuthorMsg),
     /// Changes the address, the view or a selection.
     Navigate(Navigation),
-    /// Undoes the last change of the lab, even if the topic or the view has changed since.
-    UndoAction,
-    /// Creates the missing configuration files as copies of an existing one, each with its own port.
-    CopyConf,
     /// A control of the bar.
     Bar(BarMessage),
     /// A control of the card.
@@ -67,8 +134,6 @@ pub enum Message {
     Nodes(NodesMessage),
     /// A control of the panel Failures.
     Failures(FailuresMessage),
-    /// Leaves a tab out of the embed that is being prepared, or puts it back.
-    ToggleEmbedTab(ControlTab),
     /// Chooses the client library or its options.
     Application(ApplicationMsg),
     /// Opens or controls a replay.
@@ -105,39 +170,67 @@ pub enum Message {
     Submitters(SubmittersMessage),
     /// A control of a figure.
     Figure(FigureMessage),
-    /// A control of the embed dialog that concerns figures.
-    EmbedForm(EmbedFormMessage),
 }
 
-/// Following the page's address, switching views and tabs, and selecting something in a view.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum Navigation {
-    /// The page has started, with these query parameters and this stored pace.
-    Start(Vec<(String, String)>, NarrationPace),
-    /// The browser's Back or Forward has led to this lab, with these query parameters.
-    Return(LabId, Vec<(String, String)>),
-    /// Shows another view.
-    View(StageKind),
-    /// Shows the view as tables, or as a picture again.
-    AsText(bool),
-    /// Brings a tab of the side panel to the front.
-    Tab(SideTab),
-    /// Selects a slot in the view Slots.
-    Slot(u16),
-    /// Selects a log entry in the view Sequence, by its id, to highlight its causes.
-    Event(Option<u64>),
-    /// Selects something in the view Requests.
-    Requests(RequestsMsg),
+/// Clones through serialization, for which both programs have the code anyway. Derived, this and `eq` would add 14 KB
+/// to each crate that uses them.
+impl Clone for Message {
+    #[inline(never)]
+    fn clone(&self) -> Message {
+        unpack(&pack(self))
+    }
+}
+
+impl PartialEq for Message {
+    #[inline(never)]
+    fn eq(&self, other: &Message) -> bool {
+        pack(self) == pack(other)
+    }
+}
+
+macro_rules! impl_from {
+    ($($variant:ident($feature:ty)),* $(,)?) => {$(
+        impl From<$feature> for Message {
+            fn from(message: $feature) -> Message {
+                Message::$variant(message)
+            }
+        }
+    )*};
+}
+
+impl_from! {
+    Playback(PlaybackMessage),
+    Undo(UndoMessage),
+    Project(ProjectMessage),
+    Browser(BrowserMessage),
+    Share(ShareMessage),
+    Operation(OperationMessage),
+    Selection(SelectionMessage),
+    Console(ConsoleMessage),
+    Page(PageMessage),
+    Navigate(Navigation),
+    Application(ApplicationMsg),
+    Replay(ReplayMsg),
+    Course(CourseMsg),
+    Lesson(LessonMsg),
+    Feedback(FeedbackMsg),
+}
+
+impl From<RequestsMsg> for Message {
+    fn from(message: RequestsMsg) -> Message {
+        Message::Navigate(Navigation::Requests(message))
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Message, Msg, Request, WireFormat};
+    use super::{Message, Request};
+    use crate::WireFormat;
 
-    /// `xtask/src/build/split/timing.mjs` writes these bytes.
+    /// `xtask/src/build/split/timing.mjs` and `tests/browser/clock.mjs` write these bytes.
     #[test]
-    fn a_frame_is_three_zeros_and_a_varint() {
-        let frame = Request::Message(Message::Basic(Msg::Frame { elapsed: 300 }));
-        assert_eq!(frame.to_bytes(), [0, 0, 0, 172, 2]);
+    fn a_frame_is_two_zeros_and_a_varint() {
+        let frame = Request::Message(Message::Frame { elapsed: 300 });
+        assert_eq!(frame.to_bytes(), [0, 0, 172, 2]);
     }
 }

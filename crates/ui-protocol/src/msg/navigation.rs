@@ -1,33 +1,28 @@
-//! The released form of several messages. `compat` converts it.
+//! Navigation messages.
 
-use super::application::{ApplicationMsg, ReplayMsg};
-use super::course::CourseMsg;
-use super::feedback::FeedbackMsg;
-use super::lesson::LessonMsg;
+use super::lab_store::LabId;
 use super::requests::RequestsMsg;
 use crate::page::{NarrationPace, StageKind};
 use crate::view::navigation::SideTab;
 use serde::{Deserialize, Serialize};
 
-/// Navigation, and the released messages that [`Msg`] has no variant for. It gets no more variants.
-#[doc(hidden)]
+/// Following the page's address, switching views and tabs, and selecting something in a view.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
-pub enum NavigationMsg {
+pub enum Navigation {
+    /// The page has started, with these query parameters and this stored pace.
     Start(Vec<(String, String)>, NarrationPace),
-    Return(crate::msg::lab_store::LabId, Vec<(String, String)>),
-    UndoAction,
-    CopyConf,
-    Feedback(FeedbackMsg),
-    Application(ApplicationMsg),
-    Replay(ReplayMsg),
-    Lesson(LessonMsg),
-    Answer(usize, String),
+    /// The browser's Back or Forward has led to this lab, with these query parameters.
+    Return(LabId, Vec<(String, String)>),
+    /// Shows another view.
     View(StageKind),
+    /// Shows the view as tables, or as a picture again.
     AsText(bool),
+    /// Brings a tab of the side panel to the front.
     Tab(SideTab),
+    /// Selects a slot in the view Slots.
     Slot(u16),
+    /// Selects a log entry in the view Sequence, by its id, to highlight its causes.
     Event(Option<u64>),
+    /// Selects something in the view Requests.
     Requests(RequestsMsg),
-    Course(CourseMsg),
 }

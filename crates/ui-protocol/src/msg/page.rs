@@ -1,39 +1,39 @@
-//! Handles the messages that affect only the page's own state: its panels, dialogs and sizes.
+//! Page messages.
 
-use super::Msg;
-use crate::page::{Page, Panel};
+use crate::i18n::Lang;
+use crate::model::spec::ContainerIx;
+use crate::page::{ClaimStatus, Dialog, InspectorTab, OpenTerm, Panel, Theme};
+use serde::{Deserialize, Serialize};
 
-impl Page {
-    /// Applies a message to the page's state. Messages about anything else are ignored.
-    pub fn update(&mut self, msg: Msg) {
-        match msg {
-            Msg::LogsOf(of) => self.logs_of = of,
-            Msg::Console(tab) => {
-                self.console = tab;
-                self.show(Panel::Console, true);
-            }
-            Msg::Inspector(tab) => self.inspector = tab,
-            Msg::Panel(panel) => self.show(panel, !self.open.has(panel)),
-            Msg::Show(panel) => self.show(panel, true),
-            Msg::Dialog(dialog) => (self.dialog, self.asked) = (dialog, None),
-            Msg::LedgerWords(words) => self.ledger.words = words,
-            Msg::LedgerState(state) => self.ledger.state = state,
-            Msg::Explain(asked) => self.asked = Some(asked),
-            Msg::CloseTerm(place) => {
-                // Another term may have been opened in the meantime.
-                self.asked = self.asked.filter(|asked| asked.place != place);
-            }
-            Msg::Resized { window, stage, track } => {
-                self.window = window;
-                // A stage that is hidden behind a panel keeps its size.
-                if 0.0 < stage.0 && 40.0 < stage.1 {
-                    self.stage = (stage.0.max(160.0), stage.1.max(120.0));
-                }
-                if 0.0 < track {
-                    self.track = track.max(80.0);
-                }
-            }
-            _ => {}
-        }
-    }
+/// The page's panels, dialogs, notices and preferences.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum PageMessage {
+    /// Choose the container whose lines `docker compose logs` shows; `None` for all.
+    LogsOf(Option<ContainerIx>),
+    /// Show this tab of the inspector.
+    Inspector(InspectorTab),
+    /// Open a panel, or close it.
+    Panel(Panel),
+    /// Open a panel.
+    Show(Panel),
+    /// Open a dialog, or close the open one.
+    Dialog(Option<Dialog>),
+    /// Set the search words of the ledger of claims.
+    LedgerWords(String),
+    /// Show only the ledger's claims with this status.
+    LedgerState(Option<ClaimStatus>),
+    /// Open the explanation of a glossary term.
+    Explain(OpenTerm),
+    /// Close the explanation of the glossary term at this position.
+    CloseTerm(u32),
+    /// Dismiss the notice.
+    Dismiss,
+    /// Dismiss the notice that another person shared this lab.
+    Greeted,
+    /// Show the first steps, or close them.
+    Steps(bool),
+    /// Change the language.
+    Lang(Lang),
+    /// Change the theme.
+    Theme(Theme),
 }

@@ -1,6 +1,6 @@
 //! A button that can send any message.
 
-use crate::msg::message::Message;
+use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 
 /// A button of a panel or a menu.

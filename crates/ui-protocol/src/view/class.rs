@@ -1,6 +1,6 @@
 //! The view data of one part of a lesson: its text, its question or task, and the outcome.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::primitives::Time;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
@@ -59,7 +59,7 @@ pub struct PartMark {
     /// Whether the learner moved on without solving its exercise.
     pub is_skipped: bool,
     /// The message that goes to its beginning, if the learner has reached it.
-    pub to: Option<Msg>,
+    pub to: Option<Message>,
 }
 
 /// A button.
@@ -68,7 +68,7 @@ pub struct Button {
     /// The button's label.
     pub label: String,
     /// The message to send.
-    pub msg: Msg,
+    pub msg: Message,
     /// Whether it is enabled.
     pub works: bool,
 }
@@ -167,7 +167,7 @@ pub struct MomentLink {
     /// Whether the text is a typed command or program output.
     pub is_code: bool,
     /// The message that goes to that moment.
-    pub msg: Msg,
+    pub msg: Message,
     /// Whether the cursor is there.
     pub is_current: bool,
 }
@@ -189,7 +189,7 @@ pub enum PieceView {
     /// A paragraph.
     Text(Rich),
     /// Lines that can be run, each with its message, and the waits between them.
-    Do(Vec<(String, Option<Msg>)>),
+    Do(Vec<(String, Option<Message>)>),
     /// Program output.
     Output(Vec<String>),
     /// A question about the cause.

@@ -1,7 +1,7 @@
 //! The view data of the teacher's dialog: the exercise to hand out, and the grades of the class.
 
 use crate::i18n::{Arg, Lang, text};
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::view::gradebook::GradebookView;
 use crate::view::grades::{GradeRow, PredictionBars};
 use crate::view::qr::QrCodeView;
@@ -21,7 +21,7 @@ pub struct ClassroomView {
     /// A warning if other people cannot open the link.
     pub only_here: Option<String>,
     /// The message that presents the exercise to a class.
-    pub present: Option<Msg>,
+    pub present: Option<Message>,
     /// Whether the chosen exercise is the teacher's own, saved in this browser, and can be removed.
     pub is_own: bool,
     /// A sentence on what was removed last and can be restored.

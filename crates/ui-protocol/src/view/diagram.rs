@@ -1,6 +1,6 @@
 //! A picture for the stage other than the ring, as shapes in pixels, and its text equivalent.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::view::curve::Point;
 use crate::view::partition::Choice;
 use serde::{Deserialize, Serialize};
@@ -75,7 +75,7 @@ pub struct SearchList {
     /// Buttons beside the field.
     pub filters: Vec<Choice>,
     /// Each row's cells, and what pressing it does.
-    pub rows: Vec<([String; 3], Option<Msg>)>,
+    pub rows: Vec<([String; 3], Option<Message>)>,
     /// Which rows these are, and of how many.
     pub summary: String,
     /// Buttons that lead to other pages.
@@ -92,7 +92,7 @@ pub struct Target {
     /// Its shapes.
     pub shapes: Vec<Shape>,
     /// The message that pressing it sends.
-    pub msg: Msg,
+    pub msg: Message,
     /// Whether it is selected.
     pub is_pressed: bool,
     /// The name of the running node that it represents, if any. That node's shortcuts work on it.

@@ -1,6 +1,6 @@
 //! The view data of a practice drill: one multiple-choice question and its result.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct DrillView {
     /// The topics: each one's label, the message that chooses it, and whether it is chosen.
-    pub topics: Vec<(String, Msg, bool)>,
+    pub topics: Vec<(String, Message, bool)>,
     /// `3 of 4 right`; empty before the first answer.
     pub score: String,
     /// The question.
@@ -33,5 +33,5 @@ pub struct DrillChoice {
     /// Whether the learner chose it.
     pub is_chosen: bool,
     /// The message that chooses it.
-    pub msg: Msg,
+    pub msg: Message,
 }

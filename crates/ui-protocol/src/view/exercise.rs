@@ -1,6 +1,6 @@
 //! The view data of a student's dialogs for starting an exercise that was handed out, and for handing it in.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::view::class::Button;
 use serde::{Deserialize, Serialize};
 
@@ -76,5 +76,5 @@ pub struct HandedTask {
     /// The part's title.
     pub title: String,
     /// The message that returns to it; `None` if it is solved.
-    pub back: Option<Msg>,
+    pub back: Option<Message>,
 }

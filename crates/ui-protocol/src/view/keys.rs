@@ -1,6 +1,6 @@
 //! The view data of the inspector's Keys tab: the keys of a node.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 
 /// The tab of keys.
@@ -39,5 +39,5 @@ pub struct ValueView {
     /// A note on the items that are omitted; empty if there are none.
     pub rest: String,
     /// Other masters that its slot can move to.
-    pub moves: Vec<(String, Msg)>,
+    pub moves: Vec<(String, Message)>,
 }

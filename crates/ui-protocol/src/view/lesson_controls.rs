@@ -1,6 +1,6 @@
 //! The view data and messages of the controls in a lesson's task: score, mistakes, summary and clock.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
@@ -65,5 +65,5 @@ pub struct ScoreView {
     /// `1 over par`; empty until the task is solved.
     pub result: String,
     /// Starts again, if the result is over par.
-    pub retry: Option<Msg>,
+    pub retry: Option<Message>,
 }

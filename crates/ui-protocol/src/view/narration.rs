@@ -1,6 +1,6 @@
 //! The view data of the narration for the current chapter of a failure.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 
 /// A button that brings a master back.
@@ -9,7 +9,7 @@ pub struct RecoveryButton {
     /// `Start 7001 again`
     pub label: String,
     /// The message to send.
-    pub msg: Msg,
+    pub msg: Message,
 }
 
 /// A master and its reply to the candidate.

@@ -2,7 +2,7 @@
 
 use super::button::Button;
 use crate::model::spec::ContainerIx;
-use crate::msg::message::Message;
+use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,6 +1,6 @@
 //! The view data of the note that explains a network partition and offers its options, and the generic `Choice` button.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 
 /// The note about a partition line that exists or is being drawn.
@@ -38,7 +38,7 @@ pub struct Choice {
     /// Its label.
     pub label: String,
     /// The message to send; `None` if it is disabled.
-    pub msg: Option<Msg>,
+    pub msg: Option<Message>,
     /// Whether it is chosen.
     pub on: bool,
 }

@@ -1,6 +1,6 @@
 //! The view data for sharing a run, and for opening one that another person shared.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 
 /// The dialog in which a moment is shared.
@@ -45,7 +45,7 @@ pub struct GuestCard {
     /// A note on the files that came with it.
     pub files: String,
     /// The message that returns to the user's own lab, if there is one.
-    pub back: Option<Msg>,
+    pub back: Option<Message>,
     /// Whether the replay matched the recorded state, with an explanation.
     pub same: Option<(bool, String)>,
 }

@@ -1,6 +1,6 @@
 //! The view data of the slots that the user has selected on the ring to move, and the card that asks for their target.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::msg::slot_selection::SlotsMsg;
 use serde::{Deserialize, Serialize};
 
@@ -27,10 +27,10 @@ pub struct MoveCard {
     /// What the move does, or why it is not possible.
     pub says: String,
     /// The masters that can receive them, each with the message that moves them there.
-    pub takers: Vec<(String, Msg)>,
+    pub takers: Vec<(String, Message)>,
     /// The choice between a part of the range and all of it: label, whether it is chosen, and the message that chooses
     /// it.
-    pub much: Vec<(String, bool, Msg)>,
+    pub much: Vec<(String, bool, Message)>,
     /// Its upper left corner, in pixels of the stage.
     pub at: (f64, f64),
 }
@@ -46,7 +46,7 @@ pub struct Grip {
 
 impl Grip {
     /// The message that selects the slots, for dragging if `carried` is set, and otherwise to open the card.
-    pub fn take(self, carried: bool) -> Msg {
-        Msg::Slots(SlotsMsg::Take { at: self.slot, key: self.key, carried })
+    pub fn take(self, carried: bool) -> Message {
+        Message::Slots(SlotsMsg::Take { at: self.slot, key: self.key, carried })
     }
 }

@@ -1,6 +1,6 @@
 //! The view data of the guided first steps in a lab.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
@@ -53,7 +53,7 @@ pub struct StepButton {
     /// The command that it types, if it types one.
     pub code: String,
     /// The message to send.
-    pub msg: Msg,
+    pub msg: Message,
     /// Whether it breaks something.
     pub danger: bool,
 }

@@ -3,7 +3,7 @@
 pub use crate::msg::teacher_tab::TeacherTab;
 
 use super::button::Button;
-use crate::msg::Msg;
+use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 
 /// The open dialog.
@@ -26,7 +26,7 @@ pub struct GradeChangesView {
     pub summary: String,
     /// The title, which may be empty, and the lower grades of each gradebook that has some.
     pub gradebooks: Vec<(String, Vec<GradeChangeRow>)>,
-    pub confirm: Msg,
+    pub confirm: Message,
 }
 
 /// A grade that would be lower.

@@ -3,7 +3,7 @@
 //! A term's name and its two sentences are in `terms.ftl` as `term-<id>` and `.says`.
 
 use crate::i18n::{Lang, text, word};
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::page::OpenTerm;
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +17,7 @@ pub struct TermCard {
     /// Its definition.
     pub says: String,
     /// A button that shows it in action: the label and the message.
-    pub see: Option<(String, Msg)>,
+    pub see: Option<(String, Message)>,
 }
 
 /// A term.

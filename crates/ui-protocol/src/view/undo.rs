@@ -1,6 +1,6 @@
 //! The view data of the Undo and Redo buttons, and of the toast about the last action.
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
@@ -26,5 +26,5 @@ pub struct Toast {
     #[serde(with = "token")]
     pub keys: Token,
     /// What the button does.
-    pub msg: Msg,
+    pub msg: Message,
 }

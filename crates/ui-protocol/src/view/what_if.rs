@@ -1,6 +1,6 @@
 //! The text column of the topic "What if".
 
-use crate::msg::Msg;
+use crate::msg::Message;
 use crate::view::diagram::{Diagram, Table};
 use crate::view::partition::Choice;
 use serde::{Deserialize, Serialize};
@@ -142,7 +142,7 @@ pub struct CaseRow {
     /// The explanation of the outcome; present if the case is selected.
     pub explanation: Option<String>,
     /// The name of its Watch button, and what that does.
-    pub watch: Option<(String, Msg)>,
+    pub watch: Option<(String, Message)>,
     /// The share of the slots that are down; empty if the cluster stays up.
     pub slots_down: String,
     /// Whether it stays down, loses data or exceeds a limit.

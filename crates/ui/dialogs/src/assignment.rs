@@ -4,7 +4,7 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::view::exercise::{ExerciseList, ExerciseRow};
 use slotlab_protocol::view::scorm_package::ScormView;
@@ -17,7 +17,7 @@ pub(crate) struct AssignmentDialogProps {
     pub(crate) title: String,
     pub(crate) list: ExerciseList,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The list. The first unfinished exercise takes the focus; without one, the hand-in does.
@@ -58,15 +58,15 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
     }
 }
 
-pub(crate) fn send(msg: AssignmentMsg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
-    on_msg.reform(move |_| Msg::Class(ClassMsg::Assignment(msg)))
+pub(crate) fn send(msg: AssignmentMsg, on_msg: &Callback<Message>) -> Callback<MouseEvent> {
+    on_msg.reform(move |_| Message::Class(ClassMsg::Assignment(msg)))
 }
 
 /// Renders the rows. `main` is the index of the row whose button is highlighted, and the node ref for that button.
 pub(crate) fn exercises(
     rows: &[ExerciseRow],
     main: Option<(usize, &NodeRef)>,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let row = |(nth, row): (usize, &ExerciseRow)| {
         let node = main.filter(|(main, _)| *main == nth).map(|(_, node)| node.clone());

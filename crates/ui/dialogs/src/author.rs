@@ -5,7 +5,7 @@ use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
 use slotlab_protocol::view::author::AuthorView;
 use slotlab_ui_kit::view_parts::use_context_parts;
@@ -23,7 +23,7 @@ pub struct AuthorDialogProps {
     /// The language.
     pub lang: Lang,
     /// Receives the author's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The title takes the focus.
@@ -35,10 +35,10 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
     let AuthorView { lights: results, begins: start_description, works: is_valid, .. } = author;
     let context = use_context_parts();
     let title =
-        on_msg.reform(|event: InputEvent| Msg::Author(AuthorMsg::Title(input::value(&event))));
+        on_msg.reform(|event: InputEvent| Message::Author(AuthorMsg::Title(input::value(&event))));
     let task = on_msg.reform(|event: InputEvent| {
         let field = event.target_dyn_into::<HtmlTextAreaElement>();
-        Msg::Author(AuthorMsg::Task(field.map(|field| field.value()).unwrap_or_default()))
+        Message::Author(AuthorMsg::Task(field.map(|field| field.value()).unwrap_or_default()))
     });
     html! {
         <DialogFrame name="author" title={say("author-title")} lang={*lang} {on_msg}>
@@ -75,8 +75,8 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
     }
 }
 
-fn send(on_msg: &Callback<Msg>, msg: AuthorMsg) -> Callback<MouseEvent> {
-    on_msg.reform(move |_: MouseEvent| Msg::Author(msg.clone()))
+fn send(on_msg: &Callback<Message>, msg: AuthorMsg) -> Callback<MouseEvent> {
+    on_msg.reform(move |_: MouseEvent| Message::Author(msg.clone()))
 }
 
 fn check(
@@ -84,12 +84,12 @@ fn check(
     is_last: bool,
     (own, says): &(DraftCheck, String),
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let word = |id: &str| word(lang, id);
     let kind = if own.stays { "lesson-stay" } else { "lesson-must" };
     let change = |make: fn(usize, String) -> AuthorMsg| {
-        on_msg.reform(move |event: InputEvent| Msg::Author(make(nth, input::value(&event))))
+        on_msg.reform(move |event: InputEvent| Message::Author(make(nth, input::value(&event))))
     };
     html! {
         <li key={nth}>

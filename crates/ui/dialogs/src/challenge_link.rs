@@ -4,8 +4,7 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::share::ShareLink;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::challenges::{ChallengesMessage, ReceivedChallenge, ShareChallenge};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -15,7 +14,7 @@ use yew::prelude::*;
 pub(crate) struct LinkProps<T: PartialEq> {
     pub(crate) view: T,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 #[component]

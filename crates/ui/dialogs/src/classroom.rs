@@ -16,9 +16,8 @@ use crate::dialog::DialogFrame;
 use crate::downloads::Downloads;
 use crate::focus::{use_focus, use_refocus_on_change};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
-use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::classroom::ClassroomView;
 use slotlab_protocol::view::teacher::TeacherTab;
 use slotlab_ui_kit::copy_status::use_copy_status;
@@ -42,7 +41,7 @@ pub struct ClassroomDialogProps {
     /// The language.
     pub lang: Lang,
     /// Receives the teacher's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. Its open tab takes the focus. Outside Slotlab's page it has no tabs, and shows Hand out above Grade.
@@ -104,8 +103,8 @@ fn fold(title: String, content: Html) -> Html {
     html! { <details class="desk-more"><summary>{ title }</summary><div>{ content }</div></details> }
 }
 
-fn send(on_msg: &Callback<Msg>, step: ClassroomMsg) -> Callback<MouseEvent> {
-    on_msg.reform(move |_: MouseEvent| Msg::Desk(step.clone()))
+fn send(on_msg: &Callback<Message>, step: ClassroomMsg) -> Callback<MouseEvent> {
+    on_msg.reform(move |_: MouseEvent| Message::Desk(step.clone()))
 }
 
 /// Once a user has chosen an option, a browser ignores its `selected` attribute; the key makes a new element instead.

@@ -5,8 +5,8 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::view_parts::use_context_parts;
@@ -21,7 +21,7 @@ pub struct OfferDialogProps {
     /// The language.
     pub lang: Lang,
     /// Receives the student's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// Asks for the name; for an assignment, lists its exercises once the name is known.
@@ -50,7 +50,7 @@ fn NameDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) -> Ht
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                on_msg.emit(Msg::Class(ClassMsg::Accept(field.value())));
+                on_msg.emit(Message::Class(ClassMsg::Accept(field.value())));
             }
         })
     };
@@ -58,7 +58,7 @@ fn NameDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) -> Ht
         <DialogFrame name="offer" title={offer.title.clone()} lang={*lang} {close} {on_msg}>
             <p class="sec" role={(!offer.works).then_some("alert")}>{ &offer.says }</p>
             if offer.can_retry {
-                <p class="row-of"><button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::Fetch))}>{ say("map-again") }</button></p>
+                <p class="row-of"><button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Class(ClassMsg::Fetch))}>{ say("map-again") }</button></p>
             }
             if offer.works {
                 <form {onsubmit}>
@@ -84,7 +84,7 @@ pub struct HandInDialogProps {
     /// The language.
     pub lang: Lang,
     /// Receives the student's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog that offers the hand-in as a link, a code or a file. The button that copies the link takes the focus.
@@ -96,7 +96,7 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
     let say = |id: &str| word(*lang, id);
     let copy = |text: &str| {
         let text = text.to_owned();
-        on_msg.reform(move |_: MouseEvent| Msg::Copy(text.clone()))
+        on_msg.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(text.clone())))
     };
     let says = copied.message("hand-in-copied").unwrap_or("hand-in-note");
     let is_set = !hand.exercises.is_empty();
@@ -117,14 +117,14 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
             <p class="row-of">
                 <button class="btn pri" ref={button} aria-describedby={is_set.then_some("hand-in-summary")} onclick={copy(&hand.link)}>{ say("share-copy") }</button>
                 <button class="btn" onclick={copy(&hand.code)}>{ say("hand-in-code") }</button>
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::SaveHandIn))}>{ say("share-save") }</button>
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Class(ClassMsg::SaveHandIn))}>{ say("share-save") }</button>
                 if is_set { <button class="btn bare" onclick={send(AssignmentMsg::List, on_msg)}>{ say("assignment-list") }</button> }
             </p>
         </DialogFrame>
     }
 }
 
-fn task(HandedTask { title, back }: &HandedTask, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn task(HandedTask { title, back }: &HandedTask, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let solved = back.is_none();
     let stands = if solved { "grade-solved" } else { "grade-not-yet" };
     html! {

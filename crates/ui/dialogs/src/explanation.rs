@@ -4,7 +4,7 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::term::RichText;
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::view::explanation::Explanation;
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::choice::buttons;
@@ -18,7 +18,7 @@ pub struct ExplanationProps {
     /// The language.
     pub lang: Lang,
     /// Receives what the user does.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. Its links close it first.
@@ -30,7 +30,7 @@ pub fn ExplanationDialog(
     use_focus(&close);
     let send = on_msg.clone();
     let follow = Callback::from(move |msg| {
-        send.emit(Msg::Dialog(None));
+        send.emit(Message::Page(PageMessage::Dialog(None)));
         send.emit(msg);
     });
     let field = |(name, value, meaning): &(String, String, Rich)| {

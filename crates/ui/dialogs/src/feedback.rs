@@ -4,10 +4,9 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -21,7 +20,7 @@ pub struct FeedbackProps {
     /// The language.
     pub lang: Lang,
     /// Receives its messages.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The open feedback, if there is any.
@@ -36,7 +35,7 @@ pub fn FeedbackDialog(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
 struct ReportProps {
     report: FeedbackReport,
     lang: Lang,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 #[component]
@@ -78,10 +77,17 @@ fn ReportDialog(ReportProps { report, lang, on_msg }: &ReportProps) -> Html {
     }
 }
 
-fn link(editor: &FeedbackEditor, copied: &CopyStatus, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn link(
+    editor: &FeedbackEditor,
+    copied: &CopyStatus,
+    lang: Lang,
+    on_msg: &Callback<Message>,
+) -> Html {
     let status = editor.link.as_ref().and_then(|it| copied.message_for(it, "share-code-copied"));
     let label = status.unwrap_or("share-copy");
-    let copy = |link: String| on_msg.reform(move |_: MouseEvent| Msg::Copy(link.clone()));
+    let copy = |link: String| {
+        on_msg.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(link.clone())))
+    };
     html! {
         <>
             if let Some(link) = &editor.link {
@@ -105,7 +111,7 @@ fn override_field(
     let oninput = dispatch.reform(move |event: InputEvent| {
         Message::Feedback(FeedbackMsg::Score(index, input::value(&event)))
     });
-    let end = dispatch.reform(|()| Msg::Desk(ClassroomMsg::EndTyping).into());
+    let end = dispatch.reform(|()| Message::Desk(ClassroomMsg::EndTyping).into());
     let (onblur, onchange) = (end.reform(|_| ()), end.reform(|_| ()));
     let (id, error) = (format!("override-{index}"), format!("override-error-{index}"));
     html! {

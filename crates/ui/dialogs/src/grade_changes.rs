@@ -3,7 +3,7 @@
 use crate::browser;
 use crate::focus::{trap_focus, use_focus};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 use yew::prelude::*;
@@ -16,7 +16,7 @@ pub struct GradeChangesProps {
     /// The language.
     pub lang: Lang,
     /// Receives the answer.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. Its list takes the focus, so that a key that was meant for the page behind it presses no button.
@@ -52,7 +52,7 @@ pub fn GradeChangesDialog(
                     { for question.gradebooks.iter().map(|(title, rows)| table(title, rows, *lang)) }
                 </div>
                 <p class="row-of">
-                    <button class="btn pri" onclick={on_msg.reform(|_| Msg::Desk(ClassroomMsg::CancelChange))}>{ say("grade-changes-cancel") }</button>
+                    <button class="btn pri" onclick={on_msg.reform(|_| Message::Desk(ClassroomMsg::CancelChange))}>{ say("grade-changes-cancel") }</button>
                     <button class="btn" onclick={confirm}>{ say("grade-changes-confirm") }</button>
                 </p>
             </section>

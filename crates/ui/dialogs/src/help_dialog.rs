@@ -8,7 +8,7 @@ use crate::keyboard::SHORTCUTS;
 use crate::legend::Legend;
 use crate::term::Term;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::terms;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct HelpDialogProps {
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
     /// Content to show above the legend.
     #[prop_or_default]
     pub children: Html,
@@ -61,7 +61,7 @@ pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) 
             </div>
             <h3>{ say("ledger-open") }</h3>
             <p class="sec">{ say("ledger-note") }</p>
-            <button class="btn" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Ledger)))}>{ say("ledger-see") }</button>
+            <button class="btn" onclick={on_msg.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Ledger))))}>{ say("ledger-see") }</button>
         </DialogFrame>
     }
 }

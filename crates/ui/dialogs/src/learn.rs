@@ -10,11 +10,10 @@ use crate::icon::{Icon, IconView};
 use crate::input;
 use chapter::Chapter;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::msg::drill::DrillMsg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::challenges::{ChallengesDialog, ChallengesMessage};
@@ -40,7 +39,7 @@ pub struct LearnPageProps {
     #[prop_or_default]
     pub practice: Option<DrillView>,
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The page, or the dialog of a shared challenge in its place.
@@ -109,7 +108,7 @@ fn header(props: &LearnPageProps) -> Html {
             { logo.clone() }<b>{ word(*lang, "brand") }</b>
             { button(props, "learn-playground", "btn bare to-playground", Message::Challenges(ChallengesMessage::Leave)) }
             { languages.clone() }
-            <button class="ib" aria-label={word(*lang, "close")} onclick={on_msg.reform(|_| Msg::Dialog(None))}><IconView icon={Icon::Cross} /></button>
+            <button class="ib" aria-label={word(*lang, "close")} onclick={on_msg.reform(|_| Message::Page(PageMessage::Dialog(None)))}><IconView icon={Icon::Cross} /></button>
         </div>
     }
 }
@@ -122,7 +121,7 @@ fn heading(props: &LearnPageProps, view: &LearnView, title: &NodeRef, search: &N
         None => "learn-title",
     };
     let oninput =
-        on_msg.reform(|event: InputEvent| Msg::Class(ClassMsg::Search(input::value(&event))));
+        on_msg.reform(|event: InputEvent| Message::Class(ClassMsg::Search(input::value(&event))));
     let label = word(*lang, "learn-search");
     html! {
         <div class="learn-top">
@@ -135,7 +134,7 @@ fn heading(props: &LearnPageProps, view: &LearnView, title: &NodeRef, search: &N
                 if let Some(button) = view.main.clone() { <ActionButton {button} class="btn pri" {on_msg} /> }
             }
             <p class="learn-status" role="status">{ &view.status }</p>
-            if view.can_retry { { button(props, "map-again", "btn learn-retry", Msg::Class(ClassMsg::Fetch)) } }
+            if view.can_retry { { button(props, "map-again", "btn learn-retry", Message::Class(ClassMsg::Fetch)) } }
         </div>
     }
 }
@@ -187,13 +186,13 @@ fn footer(props: &LearnPageProps, view: &LearnView) -> Html {
     html! {
         <p class="row-of learn-footer">
             if !view.shows_challenges { { button(props, "challenges-all", "btn to-challenges", Message::Course(CourseMsg::Challenges)) } }
-            if practice.is_none() { { button(props, "drill-open", "btn", Msg::Drill(DrillMsg::Begin(None))) } }
+            if practice.is_none() { { button(props, "drill-open", "btn", Message::Drill(DrillMsg::Begin(None))) } }
             if practice.is_none() && !view.shows_challenges && view.found.is_none() {
                 <button class="btn" onclick={|_| _ = web_sys::window().map(|it| it.print())}>{ word(*lang, "learn-print") }</button>
             }
-            { button(props, "map-save", "btn", Msg::Class(ClassMsg::SaveProgress)) }
+            { button(props, "map-save", "btn", Message::Class(ClassMsg::SaveProgress)) }
             <ChooseFiles label={word(*lang, "map-load")} accept=".json,application/json" {on_msg} />
-            { button(props, "desk-open", "btn", Msg::Dialog(Some(Dialog::Desk))) }
+            { button(props, "desk-open", "btn", Message::Page(PageMessage::Dialog(Some(Dialog::Desk)))) }
             { ManualPage::Course.link(*lang) }
         </p>
     }

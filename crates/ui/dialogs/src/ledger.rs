@@ -4,7 +4,7 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::LedgerFilter;
 use slotlab_protocol::view::ledger;
 use slotlab_protocol::view::ledger::{ClaimArea, StateFilter};
@@ -19,7 +19,7 @@ pub struct LedgerProps {
     /// The search filter.
     pub filter: LedgerFilter,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The search field takes the focus.
@@ -42,7 +42,7 @@ pub fn Ledger(LedgerProps { lang, filter, on_msg }: &LedgerProps) -> Html {
             <p class="sec">{ word(*lang, "ledger-note") }</p>
             <input type="search" ref={search} value={filter.words.clone()} aria-label={word(*lang, "ledger-search")}
                 placeholder={word(*lang, "ledger-search")}
-                oninput={on_msg.reform(|event: InputEvent| Msg::LedgerWords(input::value(&event)))} />
+                oninput={on_msg.reform(|event: InputEvent| Message::Page(PageMessage::LedgerWords(input::value(&event))))} />
             if let Some(shown) = &*shown {
                 <div class="chips" role="group" aria-label={word(*lang, "ledger-states")}>
                     { for shown.states.iter().map(|choice| chip(choice, on_msg)) }
@@ -54,11 +54,11 @@ pub fn Ledger(LedgerProps { lang, filter, on_msg }: &LedgerProps) -> Html {
     }
 }
 
-fn chip(choice: &StateFilter, on_msg: &Callback<Msg>) -> Html {
+fn chip(choice: &StateFilter, on_msg: &Callback<Message>) -> Html {
     let which = choice.which;
     html! {
         <button aria-pressed={choice.chosen.to_string()}
-            onclick={on_msg.reform(move |_| Msg::LedgerState(which))}>{ &choice.text }</button>
+            onclick={on_msg.reform(move |_| Message::Page(PageMessage::LedgerState(which)))}>{ &choice.text }</button>
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::focus::{trap_focus, use_focus};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::share::OpeningView;
 use yew::prelude::*;
 
@@ -14,7 +14,7 @@ pub struct OpeningDialogProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. Its only button takes the focus.
@@ -37,7 +37,7 @@ pub fn OpeningDialog(OpeningDialogProps { opening, lang, on_msg }: &OpeningDialo
                     <progress max="100" value={percent.to_string()} aria-label={word(*lang, "opening-progress")} />
                 }
                 <p class="row-of">
-                    <button class="btn" ref={close} onclick={on_msg.reform(|_| Msg::CloseOpening)}>{ &opening.close }</button>
+                    <button class="btn" ref={close} onclick={on_msg.reform(|_| Message::Share(ShareMessage::CloseOpening))}>{ &opening.close }</button>
                 </p>
             </section>
         </div>

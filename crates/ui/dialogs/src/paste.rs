@@ -4,8 +4,8 @@ use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::paste::PasteMsg;
+use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::paste::Paste;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ pub struct PasteDialogProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The text field takes the focus. It is uncontrolled, so that megabytes of pasted text are not rendered
@@ -38,9 +38,12 @@ pub fn PasteDialog(PasteDialogProps { paste, lang, on_msg }: &PasteDialogProps) 
     }
     let typed = on_msg.reform(|event: InputEvent| {
         let field = event.target_dyn_into::<HtmlTextAreaElement>();
-        Msg::Cluster(PasteMsg::Text(field.map(|field| field.value()).unwrap_or_default()))
+        Message::Project(ProjectMessage::Cluster(PasteMsg::Text(
+            field.map(|field| field.value()).unwrap_or_default(),
+        )))
     });
-    let open = on_msg.reform(|_: MouseEvent| Msg::Cluster(PasteMsg::Open));
+    let open =
+        on_msg.reform(|_: MouseEvent| Message::Project(ProjectMessage::Cluster(PasteMsg::Open)));
     html! {
         <DialogFrame name="paste" title={say("paste-title")} lang={*lang} {on_msg}>
             <p class="sec" id="paste-note">{ say("paste-note") }</p>

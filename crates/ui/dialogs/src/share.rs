@@ -6,8 +6,8 @@ use crate::downloads::Downloads;
 use crate::focus::use_focus;
 use crate::transfer;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::AuthorMsg;
+use slotlab_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::share::Share;
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
@@ -22,7 +22,7 @@ pub struct ShareDialogProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The button that copies the link takes the focus.
@@ -39,8 +39,8 @@ pub fn ShareDialog(ShareDialogProps { share, lang, on_msg }: &ShareDialogProps) 
                 <h2>{ say("share-article") }</h2>
                 <p class="sec">{ say("share-article-says") }</p>
                 <p class="row-of">
-                    <button class="btn" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Embed)))}>{ say("embed-title") }</button>
-                    <button class="btn" onclick={on_msg.reform(|_| Msg::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
+                    <button class="btn" onclick={on_msg.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Embed))))}>{ say("embed-title") }</button>
+                    <button class="btn" onclick={on_msg.reform(|_| Message::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
                 </p>
             }
             <h2>{ say("record-title") }</h2>
@@ -59,7 +59,7 @@ pub(crate) struct ShareLinkProps {
     /// The message ID of the link field's label.
     pub(crate) label: &'static str,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The link with a note on its length, and the buttons that copy it or save the run.
@@ -81,7 +81,7 @@ pub(crate) fn ShareLink(
             }
         })
     };
-    let tell = on_msg.reform(|_: MouseEvent| Msg::Transcript);
+    let tell = on_msg.reform(|_: MouseEvent| Message::Share(ShareMessage::Transcript));
     let says = match (told.message("export-copied"), *copied) {
         (Some(id), _) => say(id),
         (None, None) => share.says.clone(),
@@ -104,8 +104,8 @@ pub(crate) fn ShareLink(
                 }
                 if share.works {
                     <button class={classes!("btn", share.link.is_none().then_some("pri"))}
-                        onclick={on_msg.reform(|_| Msg::Save)}>{ say("share-save") }</button>
-                    <button class="btn" onclick={on_msg.reform(|_| Msg::Export)}>{ say("export-open") }</button>
+                        onclick={on_msg.reform(|_| Message::Share(ShareMessage::Save))}>{ say("share-save") }</button>
+                    <button class="btn" onclick={on_msg.reform(|_| Message::Share(ShareMessage::Export))}>{ say("export-open") }</button>
                     <button class="btn" onclick={tell}>{ say("export-copy") }</button>
                 }
             </p>
@@ -123,7 +123,7 @@ pub fn select(event: FocusEvent) {
 #[derive(Properties, PartialEq)]
 struct OpenRecordingProps {
     lang: Lang,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 /// The controls that open a recording: a field for a link, and a file chooser.
@@ -135,7 +135,7 @@ fn OpenRecording(OpenRecordingProps { lang, on_msg }: &OpenRecordingProps) -> Ht
         let (field, on_msg) = (field.clone(), on_msg.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-                on_msg.emit(Msg::Open(field.value()));
+                on_msg.emit(Message::Share(ShareMessage::Open(field.value())));
             }
         })
     };

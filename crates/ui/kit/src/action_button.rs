@@ -4,7 +4,7 @@ use super::command_preview::{CommandPreviewState, Preview};
 use crate::dispatch::use_dispatch;
 use crate::icon::{Icon, IconView};
 use crate::transfer;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::button::Button;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -26,7 +26,7 @@ pub struct ActionButtonProps {
     /// Content to show after the label.
     #[prop_or_default]
     pub children: Html,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 #[component]

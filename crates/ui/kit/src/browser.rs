@@ -10,9 +10,9 @@ use js_sys::{Function, Reflect};
 use slotlab_protocol::article::Article;
 use slotlab_protocol::effect::{BrowserState, Effect};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::console::HEIGHT;
 use slotlab_protocol::msg::storage::StorageMsg;
+use slotlab_protocol::msg::{BrowserMessage, Message};
 use slotlab_protocol::page::{Page, Theme};
 use slotlab_protocol::primitives::order::Gather;
 use slotlab_protocol::storage::StorageBackend;
@@ -94,7 +94,7 @@ impl StorageBackend for Local {
 }
 
 /// Carries out a storage effect. Returns a message if that failed, or if the session asked for a confirmation.
-pub fn store(effect: Effect) -> Option<Msg> {
+pub fn store(effect: Effect) -> Option<Message> {
     let done = match &effect {
         Effect::Keep { key, value } => set_or_remove(local_storage(), key, Some(value)),
         Effect::Forget(key) => set_or_remove(local_storage(), key, None),
@@ -106,9 +106,14 @@ pub fn store(effect: Effect) -> Option<Msg> {
     };
     match effect {
         Effect::Store(write) if done => {
-            write.confirm.then_some(Msg::Storage(StorageMsg::Saved(write.key)))
+            write.confirm.then_some(Message::Storage(StorageMsg::Saved(write.key)))
         }
-        effect => (!done).then(|| Msg::NotKept { wish: effect, full: local_storage().is_some() }),
+        effect => (!done).then(|| {
+            Message::Browser(BrowserMessage::NotKept {
+                wish: effect,
+                full: local_storage().is_some(),
+            })
+        }),
     }
 }
 
@@ -136,10 +141,10 @@ pub fn to_top() {
 }
 
 /// The message for a change that another window made to `localStorage`.
-pub fn storage_event_message(event: &StorageEvent) -> Option<Msg> {
+pub fn storage_event_message(event: &StorageEvent) -> Option<Message> {
     let key = event.key()?.strip_prefix(KEY_PREFIX)?.to_owned();
     let here = event.storage_area().is_some_and(|area| Some(area) == local_storage());
-    here.then(|| Msg::Elsewhere { key, value: event.new_value() })
+    here.then(|| Message::Browser(BrowserMessage::Elsewhere { key, value: event.new_value() }))
 }
 
 /// Whether the page is in a frame that does not have the focus. It must then not move the focus or scroll the article.
@@ -211,7 +216,7 @@ pub fn apply_to_document(lang: Lang, theme: Theme) {
 }
 
 /// The sizes of the window, of the stage and of the timeline's track.
-pub fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
+pub fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Message> {
     let side = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64());
     let window = window()?;
     let window = (side(window.inner_width())?, side(window.inner_height())?);
@@ -220,7 +225,7 @@ pub fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
     let stage = (f64::from(stage.client_width()), f64::from(stage.client_height()));
     // A lesson may have no timeline.
     let track = track.cast::<Element>().map_or(stage.0, |it| it.get_bounding_client_rect().width());
-    Some(Msg::Resized { window, stage, track })
+    Some(Message::Browser(BrowserMessage::Resized { window, stage, track }))
 }
 
 /// Converts a pointer position to the coordinates of an element that is `width` units wide, however it is scaled.

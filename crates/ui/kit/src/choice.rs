@@ -1,26 +1,26 @@
 //! Buttons and drop-down lists for the choices that a view offers.
 
 use crate::input::{filter_messages, value};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::partition::Choice;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// A button; the primary one if the choice is on.
-pub fn button(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
+pub fn button(choice: &Choice, on_msg: &Callback<Message>) -> Html {
     let msg = choice.msg.clone();
     let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());
     html! { <button class={classes!("btn", choice.on.then_some("pri"))} {onclick}>{ &choice.label }</button> }
 }
 
 /// A row of buttons. Each keeps its element when one is added: without keys, Yew matches a list from its end.
-pub fn buttons(choices: &[Choice], on_msg: &Callback<Msg>) -> Html {
+pub fn buttons(choices: &[Choice], on_msg: &Callback<Message>) -> Html {
     let keyed = |(index, choice)| html! { <key={index}>{ button(choice, on_msg) }</> };
     html! { <p class="row-of">{ for choices.iter().enumerate().map(keyed) }</p> }
 }
 
 /// One of several buttons in a `.seg` group.
-pub fn segment(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
+pub fn segment(choice: &Choice, on_msg: &Callback<Message>) -> Html {
     let msg = choice.msg.clone();
     let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());
     html! { <button aria-pressed={choice.on.to_string()} {onclick}>{ &choice.label }</button> }
@@ -34,7 +34,7 @@ pub struct ChoiceSelectProps {
     /// Its entries; the one that is on is selected.
     pub choices: Vec<Choice>,
     /// Receives the message of the chosen entry.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// A labelled drop-down list.

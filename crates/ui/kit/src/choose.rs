@@ -1,7 +1,7 @@
 //! A button that opens the browser's file chooser. Files can also be dropped on the page.
 
 use crate::transfer;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub struct ChooseFilesProps {
     #[prop_or_default]
     pub says: String,
     /// Receives the chosen files.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The button.

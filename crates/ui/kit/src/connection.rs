@@ -5,9 +5,8 @@
 
 use crate::browser;
 use js_sys::Promise;
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
-use slotlab_protocol::msg::message::{Message, Request};
+use slotlab_protocol::msg::{BrowserMessage, Message, Request};
 use slotlab_protocol::update::Update;
 use slotlab_protocol::{FrameCadence, Hello, WireFormat};
 use std::collections::VecDeque;
@@ -109,12 +108,10 @@ impl Connection {
     /// Sends a request to the engine.
     pub fn send(&mut self, request: &Request) {
         self.is_measured |=
-            matches!(request, Request::Message(Message::Basic(Msg::Resized { .. })));
+            matches!(request, Request::Message(Message::Browser(BrowserMessage::Resized { .. })));
         self.sent.push_back(match request {
-            Request::Message(Message::Basic(Msg::Frame { .. })) => PendingRequest::Frame,
-            Request::Message(Message::Basic(Msg::Class(ClassMsg::Book(..)))) => {
-                PendingRequest::Lessons
-            }
+            Request::Message(Message::Frame { .. }) => PendingRequest::Frame,
+            Request::Message(Message::Class(ClassMsg::Book(..))) => PendingRequest::Lessons,
             Request::ConnectArticle | Request::Article(_) => PendingRequest::Call,
             _ if browser::is_input() => PendingRequest::TextInput,
             _ if browser::is_typing() => PendingRequest::FieldAction,
@@ -132,7 +129,7 @@ impl Connection {
         let now = browser::wall_clock_micros();
         let elapsed = self.last_frame_at.zip(now).map_or(0, |(last, now)| now.saturating_sub(last));
         self.last_frame_at = now;
-        self.send(&Request::Message(Message::Basic(Msg::Frame { elapsed })));
+        self.send(&Request::Message(Message::Frame { elapsed }));
     }
 
     /// Takes an update, and returns the updates that can be shown now, in order.

@@ -13,8 +13,7 @@ use crate::view_parts::use_context_parts;
 use crate::{choice, input};
 use gestures::{Gestures, item_id, use_gestures};
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::design::{
     Board, DesignMessage, Editing, Item, PlaybackView, SettingField, Target,
 };
@@ -23,7 +22,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct DesignProps {
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The editor, in place of the stage.

@@ -4,7 +4,7 @@ use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
 use crate::manual::DialogManualLink;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PageMessage};
 use yew::prelude::*;
 
 /// Properties of [`DialogFrame`].
@@ -22,7 +22,7 @@ pub struct DialogFrameProps {
     /// The dialog's content.
     pub children: Children,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The frame of a dialog. A click beside it closes it; so does Esc (`keyboard`).
@@ -30,7 +30,7 @@ pub struct DialogFrameProps {
 pub fn DialogFrame(props: &DialogFrameProps) -> Html {
     let DialogFrameProps { name, title, lang, close, children, on_msg } = props;
     let id = format!("{name}-title");
-    let leave = on_msg.reform(|_: MouseEvent| Msg::Dialog(None));
+    let leave = on_msg.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(None)));
     html! {
         <div class="dialog" onclick={leave.clone()}>
             <section class={*name} role="dialog" aria-modal="true" aria-labelledby={id.clone()}

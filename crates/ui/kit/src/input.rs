@@ -1,6 +1,6 @@
 //! Helpers that turn browser events into messages.
 
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, EventTarget, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::Callback;
@@ -22,8 +22,8 @@ fn of(target: &EventTarget) -> String {
 
 /// A callback that sends a message only for the events for which `message` returns one.
 pub fn filter_messages<E: 'static>(
-    on_msg: &Callback<Msg>,
-    message: impl Fn(E) -> Option<Msg> + 'static,
+    on_msg: &Callback<Message>,
+    message: impl Fn(E) -> Option<Message> + 'static,
 ) -> Callback<E> {
     let on_msg = on_msg.clone();
     Callback::from(move |event: E| {

@@ -5,8 +5,7 @@
 //! does.
 
 use crate::browser;
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Request;
+use slotlab_protocol::msg::{ConsoleMessage, Message, Request, UndoMessage};
 use slotlab_protocol::view::actions;
 use slotlab_protocol::view::keymap::Keymap;
 use web_sys::KeyboardEvent;
@@ -68,7 +67,7 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Request> {
         return None;
     }
     if key == "`" {
-        return Some(Request::Message(Msg::Prompt.into()));
+        return Some(Request::Message(Message::Console(ConsoleMessage::Prompt).into()));
     }
     // A node's shortcut acts only on the focused node.
     let node = browser::node_in_focus().filter(|_| actions::is_key(&key));
@@ -117,10 +116,10 @@ pub fn name(event: &KeyboardEvent) -> String {
 }
 
 /// The message for Ctrl or ⌘ plus this key: undo or redo.
-pub fn undo(event: &KeyboardEvent) -> Option<Msg> {
+pub fn undo(event: &KeyboardEvent) -> Option<Message> {
     match (name(event).to_ascii_lowercase().as_str(), event.shift_key()) {
-        ("z", false) => Some(Msg::Undo),
-        ("z", true) | ("y", false) => Some(Msg::Redo),
+        ("z", false) => Some(Message::Undo(UndoMessage::Undo)),
+        ("z", true) | ("y", false) => Some(Message::Undo(UndoMessage::Redo)),
         _ => None,
     }
 }

@@ -4,7 +4,7 @@ use crate::action_button::ActionButton;
 use crate::browser;
 use crate::shared::Shared;
 use crate::view_parts::use_context_parts;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::partition::PartitionMsg;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::curve::Point;
@@ -21,7 +21,7 @@ pub struct LineLayerProps {
     /// The stage that the line is drawn on.
     pub stage: Shared<Stage>,
     /// Receives the nodes that were put behind the line.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// A pointer that moves less than this many pixels makes a click, not a stroke.
@@ -77,7 +77,7 @@ pub fn LineLayer(LineLayerProps { stage, on_msg }: &LineLayerProps) -> Html {
                     None => return,
                 }
             };
-            on_msg.emit(Msg::Partition(step));
+            on_msg.emit(Message::Partition(step));
         })
     };
     html! {
@@ -103,7 +103,7 @@ pub struct PartitionNoteProps {
     /// The note's content.
     pub note: PartitionNote,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The note that explains a partition, with its options and the button that heals it.
@@ -150,7 +150,7 @@ pub fn PartitionNoteView(PartitionNoteProps { note, on_msg }: &PartitionNoteProp
 
 /// The selected nodes, how to select others, and the kind of fault.
 #[doc(hidden)]
-pub fn editor(note: &PartitionNote, on_msg: &Callback<Msg>) -> Html {
+pub fn editor(note: &PartitionNote, on_msg: &Callback<Message>) -> Html {
     html! {
         <>
             <p class="who" role="status" id="partition-who">{ &note.who }</p>
@@ -161,7 +161,7 @@ pub fn editor(note: &PartitionNote, on_msg: &Callback<Msg>) -> Html {
 }
 
 /// The controls for the partition's effect, direction and scope.
-fn choices(note: &PartitionNote, on_msg: &Callback<Msg>) -> Html {
+fn choices(note: &PartitionNote, on_msg: &Callback<Message>) -> Html {
     html! {
         <>
             <p class="since">{ &note.does }</p>
@@ -171,7 +171,7 @@ fn choices(note: &PartitionNote, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn segments(choices: &[Choice], label: &str, on_msg: &Callback<Msg>) -> Html {
+fn segments(choices: &[Choice], label: &str, on_msg: &Callback<Message>) -> Html {
     html! {
         <div class="seg" role="group" aria-label={label.to_owned()}>
             { for choices.iter().map(|one| choice(one, "", true, on_msg)) }
@@ -179,7 +179,7 @@ fn segments(choices: &[Choice], label: &str, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn choice(choice: &Choice, class: &'static str, one_of: bool, on_msg: &Callback<Msg>) -> Html {
+fn choice(choice: &Choice, class: &'static str, one_of: bool, on_msg: &Callback<Message>) -> Html {
     let (on_msg, msg) = (on_msg.clone(), choice.msg.clone());
     let off = msg.is_none();
     let onclick = Callback::from(move |_: MouseEvent| {

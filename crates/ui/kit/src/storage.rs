@@ -1,27 +1,27 @@
 //! Asks the browser not to evict this site's saved data.
 
 use js_sys::{Function, Promise, Reflect};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::storage::StorageMsg;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Callback;
 
 /// Requests persistent storage, and reports whether it was granted.
-pub fn request_persistence(on_msg: Callback<Msg>) {
+pub fn request_persistence(on_msg: Callback<Message>) {
     let Some(request) = call_storage_manager("persist") else { return };
     spawn_local(async move {
         let granted = JsFuture::from(request).await.is_ok_and(|answer| answer.is_truthy());
-        on_msg.emit(Msg::Storage(StorageMsg::Persistent(granted)));
+        on_msg.emit(Message::Storage(StorageMsg::Persistent(granted)));
     });
 }
 
 /// Reports persistent storage that was granted on an earlier visit. It never shows a prompt.
-pub fn check_persistence(on_msg: Callback<Msg>) {
+pub fn check_persistence(on_msg: Callback<Message>) {
     let Some(query) = call_storage_manager("persisted") else { return };
     spawn_local(async move {
         if JsFuture::from(query).await.is_ok_and(|answer| answer.is_truthy()) {
-            on_msg.emit(Msg::Storage(StorageMsg::Persistent(true)));
+            on_msg.emit(Message::Storage(StorageMsg::Persistent(true)));
         }
     });
 }

@@ -3,7 +3,7 @@
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::class::Button;
 use slotlab_protocol::view::feedback::TaskFeedback;
 use slotlab_protocol::view::rich::Rich;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// The task.
 #[inline(never)]
-pub fn task_card(task: &TaskFeedback, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub fn task_card(task: &TaskFeedback, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let check = |(text, holds): &(Rich, bool)| {
         let label = if *holds { "feedback-met" } else { "feedback-not-met" };
         html! {
@@ -37,7 +37,7 @@ pub fn task_card(task: &TaskFeedback, lang: Lang, on_msg: &Callback<Msg>) -> Htm
 }
 
 /// Buttons in a row that wraps.
-pub fn button_row(buttons: &[Button], on_msg: &Callback<Msg>) -> Html {
+pub fn button_row(buttons: &[Button], on_msg: &Callback<Message>) -> Html {
     let button = |Button { label, msg, .. }: Button| {
         html! { <button class="btn" onclick={on_msg.reform(move |_| msg.clone())}>{ label }</button> }
     };

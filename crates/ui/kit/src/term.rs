@@ -10,7 +10,7 @@ use crate::shared::Shared;
 use crate::term_card::TermCardView;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::OpenTerm;
 use slotlab_protocol::view::rich::{Rich, RichPiece};
 use slotlab_protocol::view::terms;
@@ -30,7 +30,7 @@ pub struct Glossary {
     /// The card that is open.
     pub card: Shared<Option<TermCard>>,
     /// Receives the user's actions on terms.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// Properties of [`Term`].
@@ -96,7 +96,7 @@ struct TermHandlers {
     is_open: bool,
     hover: Rc<RefCell<HoverState>>,
     button: NodeRef,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 impl TermHandlers {
@@ -106,10 +106,10 @@ impl TermHandlers {
         Callback::from(move |event| act(&word, event))
     }
     fn ask(&self) {
-        self.on_msg.emit(Msg::Explain(self.of));
+        self.on_msg.emit(Message::Page(PageMessage::Explain(self.of)));
     }
     fn close(&self) {
-        self.on_msg.emit(Msg::CloseTerm(self.of.place));
+        self.on_msg.emit(Message::Page(PageMessage::CloseTerm(self.of.place)));
     }
     /// Closes the card and takes the focus back.
     fn back(&self) {

@@ -1,7 +1,7 @@
 //! The popover card with a glossary term's definition. It is placed beside the term and kept inside the window.
 
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::view::popup_position::{ScreenRect, beside};
 use slotlab_protocol::view::terms::TermCard;
 use wasm_bindgen::closure::Closure;
@@ -23,7 +23,7 @@ pub(super) struct TermCardViewProps {
     /// Closes it and gives the focus back to the word.
     pub back: Callback<()>,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The card. It is mounted for as long as it is open.
@@ -70,12 +70,12 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
     }
 }
 
-fn see(msg: &Msg, back: &Callback<()>, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+fn see(msg: &Message, back: &Callback<()>, on_msg: &Callback<Message>) -> Callback<MouseEvent> {
     let (msg, back, on_msg) = (msg.clone(), back.clone(), on_msg.clone());
     Callback::from(move |_| {
         back.emit(());
         // Close any dialog, so that the effect of the message is visible.
-        on_msg.emit(Msg::Dialog(None));
+        on_msg.emit(Message::Page(PageMessage::Dialog(None)));
         on_msg.emit(msg.clone());
     })
 }

@@ -13,7 +13,7 @@ use crate::shared::Shared;
 use crate::splitter::Splitter;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::model::spec::ContainerIx;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{ConsoleMessage, Message, PageMessage};
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::view::console::Console;
 use web_sys::{Element, HtmlElement};
@@ -27,7 +27,7 @@ pub struct ConsoleViewProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 impl PartialEq for ConsoleViewProps {
@@ -98,7 +98,7 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
     }
     let go = {
         let on_msg = on_msg.clone();
-        Callback::from(move |msg: Msg| {
+        Callback::from(move |msg: Message| {
             went.replace(true);
             on_msg.emit(msg);
         })
@@ -143,7 +143,7 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
                 if console.tab == ConsoleTab::Cli { { cli_toolbar(console, *lang, on_msg) } }
                 if console.tab == ConsoleTab::Compose { { compose_toolbar(console, *lang, on_msg) } }
                 <button class="ib" aria-label={say("shell-close")} title={say("shell-close")}
-                    onclick={on_msg.reform(|_| Msg::Panel(Panel::Console))}><IconView icon={Icon::Cross} /></button>
+                    onclick={on_msg.reform(|_| Message::Page(PageMessage::Panel(Panel::Console)))}><IconView icon={Icon::Cross} /></button>
             </div>
             <div class="body" ref={body} role="tabpanel" tabindex="0" aria-label={say("console")} onscroll={scrolled} onkeydown={read}>
                 <Lines console={console.clone()} on_msg={go} />
@@ -173,22 +173,22 @@ fn empty_text_id(tab: ConsoleTab) -> &'static str {
     }
 }
 
-fn cli_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn cli_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let follow = !console.follow;
     let label = word(lang, "follow");
     let choose = filter_messages(on_msg, |event: Event| {
         let chosen = value(&event);
         Some(match chosen.parse() {
-            Ok(node) => Msg::OpenTerminal(ContainerIx(node)),
+            Ok(node) => Message::Console(ConsoleMessage::OpenTerminal(ContainerIx(node))),
             // The option is a command line that opens a shell inside an unreachable node.
-            Err(_) if chosen.contains(' ') => Msg::Say(chosen),
+            Err(_) if chosen.contains(' ') => Message::Console(ConsoleMessage::Say(chosen)),
             Err(_) => return None,
         })
     });
     html! {
         <div class="tools">
             <button class="switch" role="switch" aria-checked={console.follow.to_string()}
-                aria-label={label.clone()} title={label} onclick={on_msg.reform(move |_| Msg::Follow(follow))}>
+                aria-label={label.clone()} title={label} onclick={on_msg.reform(move |_| Message::Console(ConsoleMessage::Follow(follow)))}>
                 <i /><code>{ "-c" }</code>
             </button>
             <select class="select" aria-label={word(lang, "ask-node")} onchange={choose}>
@@ -207,17 +207,17 @@ fn cli_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 }
 
 /// The toolbar of the `docker compose logs` tab: a button that replays the boot, and a filter by service.
-fn compose_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn compose_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Message>) -> Html {
     if console.services.is_empty() {
         return html! {};
     }
     let choose = filter_messages(on_msg, |event: Event| {
-        Some(Msg::LogsOf(value(&event).parse().ok().map(ContainerIx)))
+        Some(Message::Page(PageMessage::LogsOf(value(&event).parse().ok().map(ContainerIx))))
     });
     let all = console.services.iter().all(|(.., chosen)| !chosen);
     html! {
         <div class="tools">
-            <button class="btn" onclick={on_msg.reform(|_| Msg::WatchBoot)}>
+            <button class="btn" onclick={on_msg.reform(|_| Message::Console(ConsoleMessage::WatchBoot))}>
                 <IconView icon={Icon::Start} /><span>{ word(lang, "shell-watch-boot") }</span>
             </button>
             <select class="select" aria-label={word(lang, "logs-of")} onchange={choose}>

@@ -1,7 +1,7 @@
 //! The tabs of the panel above the prompt: the console, the two logs and the files.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{ConsoleMessage, Message, PageMessage};
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
@@ -11,14 +11,18 @@ pub(crate) struct ConsoleTabsProps {
     /// The open tab; `None` for the files.
     pub(crate) open: Option<ConsoleTab>,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 #[component]
 pub(crate) fn ConsoleTabs(ConsoleTabsProps { open, lang, on_msg }: &ConsoleTabsProps) -> Html {
     let screen = use_context_parts().screen;
     let tab = |tab: Option<ConsoleTab>, label: String| {
-        let onclick = on_msg.reform(move |_| tab.map_or(Msg::Show(Panel::Files), Msg::Console));
+        let onclick = on_msg.reform(move |_| {
+            tab.map_or(Message::Page(PageMessage::Show(Panel::Files)), |it| {
+                Message::Console(ConsoleMessage::Console(it))
+            })
+        });
         html! { <button role="tab" aria-selected={(*open == tab).to_string()} {onclick}>{ label }</button> }
     };
     html! {

@@ -10,8 +10,8 @@ use crate::indent::{self, TextEdit};
 use crate::input::value;
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab::FileChange;
+use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::files_panel::{FilesPanelView, SourceLine};
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -24,7 +24,7 @@ pub struct EditorProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// A line's height in pixels, as in the style sheet.
@@ -45,8 +45,9 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
     }
     let edit = {
         let file = rail.open.clone();
-        on_msg
-            .reform(move |event: InputEvent| Msg::Edit { file: file.clone(), text: value(&event) })
+        on_msg.reform(move |event: InputEvent| {
+            Message::Project(ProjectMessage::Edit { file: file.clone(), text: value(&event) })
+        })
     };
     let press = press(rail.open.clone(), on_msg.clone());
     let label = text(*lang, "editor", &[("file", rail.open.as_str().into())]);
@@ -68,7 +69,7 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
         </p>
         if let Some(spread) = &rail.spread {
             <p class="ed-spread">
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Files(FileChange::Spread))}>{ &spread.label }</button>
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Project(ProjectMessage::Files(FileChange::Spread)))}>{ &spread.label }</button>
                 <code>{ &spread.settings }</code>
             </p>
         }
@@ -77,7 +78,7 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
 }
 
 /// The key handler: Enter and Tab indent, and Esc moves the focus to the diagnostics below the field.
-fn press(file: String, on_msg: Callback<Msg>) -> Callback<KeyboardEvent> {
+fn press(file: String, on_msg: Callback<Message>) -> Callback<KeyboardEvent> {
     let yaml = file.ends_with(".yml") || file.ends_with(".yaml");
     Callback::from(move |event: KeyboardEvent| {
         // Ignore shortcuts, and keys that belong to an IME composition.
@@ -103,7 +104,10 @@ fn press(file: String, on_msg: Callback<Msg>) -> Callback<KeyboardEvent> {
         event.prevent_default();
         // An edit that the browser typed fires an input event; any other must be sent here.
         if edit.is_some_and(|edit| !apply_edit(&field, &edit)) {
-            on_msg.emit(Msg::Edit { file: file.clone(), text: field.value() });
+            on_msg.emit(Message::Project(ProjectMessage::Edit {
+                file: file.clone(),
+                text: field.value(),
+            }));
         }
     })
 }

@@ -2,7 +2,7 @@
 
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::bar::{Section, Sections};
 use slotlab_protocol::view::failures_panel::{FailuresPanelView, FaultTarget};
 use slotlab_ui_kit::action_button::ActionButton;
@@ -13,7 +13,7 @@ pub struct FailuresPanelProps {
     pub view: Shared<Option<FailuresPanelView>>,
     #[prop_or_default]
     pub sections: Sections,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 #[component]
@@ -31,7 +31,7 @@ pub fn FailuresPanel(FailuresPanelProps { view, sections, on_msg }: &FailuresPan
     }
 }
 
-fn targets(targets: &[FaultTarget], on_msg: &Callback<Msg>) -> Html {
+fn targets(targets: &[FaultTarget], on_msg: &Callback<Message>) -> Html {
     html! {
         <div class="fault-targets">
             { for targets.iter().map(|it| html! {
@@ -42,7 +42,7 @@ fn targets(targets: &[FaultTarget], on_msg: &Callback<Msg>) -> Html {
 }
 
 /// The nodes, while "Fail a node…" is open.
-pub fn node_list(view: &FailuresPanelView, on_msg: &Callback<Msg>) -> Html {
+pub fn node_list(view: &FailuresPanelView, on_msg: &Callback<Message>) -> Html {
     html! {
         if !view.nodes.is_empty() {
             <div class="fault-picker" role="group" aria-label={view.fail_node.label.clone()}>
@@ -54,7 +54,7 @@ pub fn node_list(view: &FailuresPanelView, on_msg: &Callback<Msg>) -> Html {
 }
 
 /// Buttons that each isolate one master, shown while the user draws a partition.
-pub fn quick_cuts(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub fn quick_cuts(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     html! {
         if !view.quick_cuts.is_empty() {
             <div class="quick-cuts"><span>{ word(lang, "failures-quick-cut") }</span>{ targets(&view.quick_cuts, on_msg) }</div>
@@ -63,7 +63,7 @@ pub fn quick_cuts(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Msg>) 
 }
 
 /// The active faults, each with the button that ends it.
-pub fn fault_list(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub fn fault_list(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     html! {
         if !view.faults.is_empty() {
             <ul class="active-faults" aria-label={word(lang, "failures-active")}>

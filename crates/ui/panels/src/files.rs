@@ -5,8 +5,8 @@ use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab::FileChange;
+use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::files_panel::{FileTab, FilesPanelView};
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub struct FilesProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The purpose of the path field: closed, naming a new file, or renaming the open file.
@@ -68,13 +68,15 @@ pub fn FileTools(FilesProps { rail, lang, on_msg }: &FilesProps) -> Html {
             if let Some(path) = path {
                 let rename = |to| FileChange::Rename { from: from.clone(), to };
                 let change = if is_new { FileChange::New(path) } else { rename(path) };
-                on_msg.emit(Msg::Files(change));
+                on_msg.emit(Message::Project(ProjectMessage::Files(change)));
             }
         })
     };
     let name = if *naming == Naming::Open { rail.open.clone() } else { String::new() };
     let open = rail.open.clone();
-    let delete = on_msg.reform(move |_: MouseEvent| Msg::Files(FileChange::Delete(open.clone())));
+    let delete = on_msg.reform(move |_: MouseEvent| {
+        Message::Project(ProjectMessage::Files(FileChange::Delete(open.clone())))
+    });
     let on = |id: &str| text(*lang, id, &[("name", rail.open.as_str().into())]);
     html! {
         <div class="file-tools">
@@ -96,9 +98,10 @@ fn tool(icon: Icon, label: String, onclick: Callback<MouseEvent>) -> Html {
     html! { <button class="ib" aria-label={label.clone()} title={label} {onclick}><IconView {icon} /></button> }
 }
 
-fn tab(file: &FileTab, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn tab(file: &FileTab, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let path = file.path.clone();
-    let onclick = on_msg.reform(move |_: MouseEvent| Msg::OpenFile(path.clone()));
+    let onclick = on_msg
+        .reform(move |_: MouseEvent| Message::Project(ProjectMessage::OpenFile(path.clone())));
     html! {
         <button role="tab" key={file.path.clone()} aria-selected={file.open.to_string()} {onclick}>
             <IconView icon={Icon::File} />

@@ -6,8 +6,7 @@ use crate::shared::Shared;
 use crate::toast::UndoButton;
 use crate::top::Logo;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::diagnosis::DiagnosisMessage;
 use slotlab_protocol::view::screen::ScreenOptions;
@@ -31,7 +30,7 @@ pub struct HeaderProps {
     #[prop_or_default]
     pub clock: Html,
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 #[component]
@@ -41,7 +40,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let link = |class: &'static str, icon: Icon, id: &str, dialog: Dialog| {
         html! {
             <button class={classes!("btn", "bare", class)} aria-haspopup="dialog" aria-label={say(id)} title={say(id)}
-                onclick={on_msg.reform(move |_: MouseEvent| Msg::Dialog(Some(dialog)))}>
+                onclick={on_msg.reform(move |_: MouseEvent| Message::Page(PageMessage::Dialog(Some(dialog))))}>
                 <IconView {icon} /><span>{ say(id) }</span>
             </button>
         }
@@ -62,7 +61,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                     { action.clone().unwrap_or_else(|| link("to-share", Icon::Share, "share", Dialog::Share)) }
                 } else if options.has_exits {
                     <button class="ib" aria-label={say("window-open")} title={say("window-open")}
-                        onclick={on_msg.reform(|_: MouseEvent| Msg::Window)}><IconView icon={Icon::Window} /></button>
+                        onclick={on_msg.reform(|_: MouseEvent| Message::Share(ShareMessage::Window))}><IconView icon={Icon::Window} /></button>
                 }
                 <Languages lang={*lang} {on_msg} />
                 { link("to-more", Icon::Menu, "more-title", Dialog::More) }
@@ -73,7 +72,7 @@ pub fn Header(props: &HeaderProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct DiagnosisButtonProps {
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 /// A button over the status pill that opens the diagnosis. It exists only while there is one.

@@ -7,8 +7,8 @@ use crate::shared::Shared;
 use crate::term::RichText;
 use crate::why::WhyButton;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::why::Question;
+use slotlab_protocol::msg::{Message, PageMessage, SelectionMessage};
 use slotlab_protocol::page::{InspectorTab, Panel};
 use slotlab_protocol::view::disc::Disc;
 use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
@@ -26,7 +26,7 @@ pub struct InspectorPanelProps {
     /// The nodes to choose from while none is selected.
     pub nodes: Shared<Vec<ServerChoice>>,
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
     /// Extra content below the heading.
     #[prop_or_default]
     pub above_values: Html,
@@ -45,7 +45,7 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
     use_refocus_on_change(&frame, *open, inspector.as_ref().map(|node| node.title.clone()));
     let close = html! {
         <button class="ib" aria-label={say("close")} title={say("close")}
-            onclick={on_msg.reform(|_| Msg::Panel(Panel::Node))}><IconView icon={Icon::Cross} /></button>
+            onclick={on_msg.reform(|_| Message::Page(PageMessage::Panel(Panel::Node)))}><IconView icon={Icon::Cross} /></button>
     };
     let Some(inspector) = &**inspector else {
         return html! {
@@ -61,7 +61,7 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
                 { inspector.disc.as_ref().map(portrait).unwrap_or_default() }
                 <div><h2>{ &inspector.title }</h2><p>{ &inspector.sub }</p></div>
                 <button class="ib" aria-label={say("inspector-all")} title={say("inspector-all")}
-                    onclick={on_msg.reform(|_| Msg::Deselect)}><IconView icon={Icon::Menu} /></button>
+                    onclick={on_msg.reform(|_| Message::Selection(SelectionMessage::Deselect))}><IconView icon={Icon::Menu} /></button>
                 { close }
             </div>
             { props.above_values.clone() }
@@ -85,11 +85,11 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
 }
 
 /// A list entry that selects its node.
-fn entry(node: &ServerChoice, on_msg: &Callback<Msg>) -> Html {
+fn entry(node: &ServerChoice, on_msg: &Callback<Message>) -> Html {
     let ix = node.node;
     html! {
         <li key={ix.0}>
-            <button onclick={on_msg.reform(move |_: MouseEvent| Msg::Select(ix))}>
+            <button onclick={on_msg.reform(move |_: MouseEvent| Message::Selection(SelectionMessage::Select(ix)))}>
                 { node.disc.as_ref().map(portrait).unwrap_or_default() }
                 <b>{ &node.name }</b><span>{ &node.says }</span>
             </button>
@@ -111,10 +111,10 @@ fn tab(
     tab: InspectorTab,
     label: String,
     count: &str,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let selected = inspector.tab == tab;
-    let onclick = on_msg.reform(move |_: MouseEvent| Msg::Inspector(tab));
+    let onclick = on_msg.reform(move |_: MouseEvent| Message::Page(PageMessage::Inspector(tab)));
     html! {
         <button role="tab" aria-selected={selected.to_string()} {onclick}>
             { label }
@@ -123,7 +123,7 @@ fn tab(
     }
 }
 
-fn body(body: &TabView, has_details: bool, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn body(body: &TabView, has_details: bool, lang: Lang, on_msg: &Callback<Message>) -> Html {
     match body {
         TabView::Empty(why) => html! { <p class="empty">{ why }</p> },
         TabView::Keys(keys) => node_keys::view(keys, lang, on_msg),

@@ -4,7 +4,7 @@ use crate::choose::ChooseFiles;
 use crate::icon::{Icon, IconView};
 use crate::input::value;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::view::hashing::{
     FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
@@ -19,15 +19,15 @@ pub struct KeyListProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The panel.
 #[component]
 pub fn KeyListPanel(KeyListProps { list, lang, on_msg }: &KeyListProps) -> Html {
     let say = |id: &str| word(*lang, id);
-    let send = |msg: HashMsg| on_msg.reform(move |_: MouseEvent| Msg::Hash(msg.clone()));
-    let oninput = on_msg.reform(|event: InputEvent| Msg::Hash(HashMsg::List(value(&event))));
+    let send = |msg: HashMsg| on_msg.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
+    let oninput = on_msg.reform(|event: InputEvent| Message::Hash(HashMsg::List(value(&event))));
     html! {
         <aside class="key-list" id="key-list" tabindex="-1" aria-labelledby="key-list-title">
             <header>
@@ -91,12 +91,12 @@ fn share(row: &MasterShare, equal: f64) -> Html {
     }
 }
 
-fn full_slot(row: &FullSlot, on_msg: &Callback<Msg>) -> Html {
+fn full_slot(row: &FullSlot, on_msg: &Callback<Message>) -> Html {
     html! {
         <tr>
             <th scope="row">{ row.slot }</th>
             <td>if let Some(key) = row.key.clone() {
-                <button class="link" onclick={on_msg.reform(move |_: MouseEvent| Msg::Hash(HashMsg::Show(key.clone())))}>{ &row.label }</button>
+                <button class="link" onclick={on_msg.reform(move |_: MouseEvent| Message::Hash(HashMsg::Show(key.clone())))}>{ &row.label }</button>
             } else {
                 { &row.label }
             }</td>

@@ -5,8 +5,7 @@ use crate::browser;
 use crate::input::value;
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::bar::{Section, Sections};
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::keys_panel::{AddKeysView, KeysMessage, KeysPanelView, TrafficView};
@@ -21,7 +20,7 @@ pub struct KeysPanelProps {
     #[prop_or_default]
     pub sections: Sections,
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The panel.
@@ -56,7 +55,7 @@ pub fn KeysPanel(KeysPanelProps { view, sections, lang, on_msg }: &KeysPanelProp
 
 struct Panel<'a> {
     lang: Lang,
-    on_msg: &'a Callback<Msg>,
+    on_msg: &'a Callback<Message>,
     dispatch: Callback<Message>,
 }
 

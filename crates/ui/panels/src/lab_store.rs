@@ -10,9 +10,9 @@ use crate::name_field::NameField;
 use crate::shared::Shared;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab_store::LabStoreMsg;
 use slotlab_protocol::msg::storage::StorageMsg;
+use slotlab_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 use slotlab_ui_kit::manual::ManualPage;
@@ -26,11 +26,11 @@ pub struct LabButtonProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
-fn send_on_click(on_msg: &Callback<Msg>, ask: LabStoreMsg) -> Callback<MouseEvent> {
-    on_msg.reform(move |_: MouseEvent| Msg::Shelf(ask.clone()))
+fn send_on_click(on_msg: &Callback<Message>, ask: LabStoreMsg) -> Callback<MouseEvent> {
+    on_msg.reform(move |_: MouseEvent| Message::Shelf(ask.clone()))
 }
 
 /// The button, and the list while it is open.
@@ -59,7 +59,7 @@ pub fn LabButton(LabButtonProps { shelf: lab_store, lang, on_msg }: &LabButtonPr
 struct LabListProps {
     list: LabListing,
     lang: Lang,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 #[component]
@@ -71,9 +71,10 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
     let open = |dialog| {
         let on_msg = on_msg.clone();
         Callback::from(move |_: MouseEvent| {
-            on_msg.emit(Msg::Shelf(LabStoreMsg::List(false)));
+            on_msg.emit(Message::Shelf(LabStoreMsg::List(false)));
             let on_msg = on_msg.clone();
-            Timeout::new(0, move || on_msg.emit(Msg::Dialog(Some(dialog)))).forget();
+            Timeout::new(0, move || on_msg.emit(Message::Page(PageMessage::Dialog(Some(dialog)))))
+                .forget();
         })
     };
     let dialog_entry = |dialog, title: &str, says: &str| {
@@ -83,8 +84,8 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
     };
     let take = {
         let on_msg = on_msg.clone();
-        Callback::from(move |files: Msg| {
-            on_msg.emit(Msg::Shelf(LabStoreMsg::List(false)));
+        Callback::from(move |files: Message| {
+            on_msg.emit(Message::Shelf(LabStoreMsg::List(false)));
             on_msg.emit(files);
         })
     };
@@ -93,7 +94,7 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Escape" => {
                 event.prevent_default();
-                on_msg.emit(Msg::Shelf(LabStoreMsg::List(false)));
+                on_msg.emit(Message::Shelf(LabStoreMsg::List(false)));
             }
             _ => trap_focus(&event),
         })
@@ -132,9 +133,9 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
     }
 }
 
-fn saved_data(lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn saved_data(lang: Lang, on_msg: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let export = on_msg.reform(|_: MouseEvent| Msg::Storage(StorageMsg::Export));
+    let export = on_msg.reform(|_: MouseEvent| Message::Storage(StorageMsg::Export));
     html! {
         <>
             <h2>{ say("storage-title") }</h2>
@@ -145,16 +146,16 @@ fn saved_data(lang: Lang, on_msg: &Callback<Msg>) -> Html {
 }
 
 /// Saved data that cannot be opened; a press downloads it.
-fn unreadable((key, reason): &(String, String), lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn unreadable((key, reason): &(String, String), lang: Lang, on_msg: &Callback<Message>) -> Html {
     let label = text(lang, "storage-download", &[("key", key.as_str().into())]);
     let key = key.clone();
     let onclick =
-        on_msg.reform(move |_: MouseEvent| Msg::Storage(StorageMsg::Download(key.clone())));
+        on_msg.reform(move |_: MouseEvent| Message::Storage(StorageMsg::Download(key.clone())));
     html! { <li><button class="lab unreadable" {onclick}><b>{ label }</b><span>{ reason }</span></button></li> }
 }
 
 /// A deleted lab; a press brings it back.
-fn deleted_lab(lab: &OwnLabRow, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn deleted_lab(lab: &OwnLabRow, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let label = text(lang, "lab-restore", &[("name", lab.title.as_str().into())]);
     html! {
         <li key={lab.id.0.to_string()}>
@@ -163,9 +164,10 @@ fn deleted_lab(lab: &OwnLabRow, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn preset_lab(lab: &BuiltInLabRow, on_msg: &Callback<Msg>) -> Html {
+fn preset_lab(lab: &BuiltInLabRow, on_msg: &Callback<Message>) -> Html {
     let name = lab.name;
-    let onclick = on_msg.reform(move |_: MouseEvent| Msg::OpenLab(name.into()));
+    let onclick =
+        on_msg.reform(move |_: MouseEvent| Message::Project(ProjectMessage::OpenLab(name.into())));
     html! {
         <li key={name}><button class="lab" {onclick}><b>{ &lab.title }</b><span>{ &lab.learn }</span></button></li>
     }
@@ -175,7 +177,7 @@ fn preset_lab(lab: &BuiltInLabRow, on_msg: &Callback<Msg>) -> Html {
 struct SavedLabProps {
     lab: OwnLabRow,
     lang: Lang,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 #[component]
@@ -185,7 +187,8 @@ fn SavedLabRow(SavedLabProps { lab, lang, on_msg }: &SavedLabProps) -> Html {
         let (id, on_msg, naming) = (lab.id, on_msg.clone(), naming.clone());
         Callback::from(move |name: Option<String>| {
             naming.set(false);
-            name.into_iter().for_each(|name| on_msg.emit(Msg::Shelf(LabStoreMsg::Name(id, name))));
+            name.into_iter()
+                .for_each(|name| on_msg.emit(Message::Shelf(LabStoreMsg::Name(id, name))));
         })
     };
     let on = |id: &str| text(*lang, id, &[("name", lab.title.as_str().into())]);

@@ -3,7 +3,7 @@
 use crate::shared::Shared;
 use crate::term::RichText;
 use crate::why;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::console::{Console, ConsoleLine, StyledSpan};
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::non_empty::non_empty;
@@ -20,7 +20,7 @@ pub struct LinesProps {
     /// The console whose lines are shown.
     pub console: Shared<Console>,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// Renders all lines of the console.
@@ -38,7 +38,7 @@ pub fn Lines(LinesProps { console, on_msg }: &LinesProps) -> Html {
 struct BlockProps {
     nth: usize,
     console: Shared<Console>,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 impl BlockProps {
@@ -108,14 +108,14 @@ fn focus_adjacent_line(body: &NodeRef, down: bool) -> Option<()> {
 }
 
 /// Renders one line. A log line is a button that seeks to its time.
-fn view(line: &ConsoleLine, on_msg: &Callback<Msg>) -> Html {
+fn view(line: &ConsoleLine, on_msg: &Callback<Message>) -> Html {
     let body = html! { <><time>{ &line.time }</time>{ text(line) }</> };
     if line.class != "say" {
         return html! { <div class="l">{ body }{ why::button_for_line(line) }</div> };
     }
     let at = line.at;
     html! {
-        <button class="l row" tabindex="-1" onclick={on_msg.reform(move |_: MouseEvent| Msg::Seek(at))}>{ body }</button>
+        <button class="l row" tabindex="-1" onclick={on_msg.reform(move |_: MouseEvent| Message::Playback(PlaybackMessage::Seek(at)))}>{ body }</button>
     }
 }
 

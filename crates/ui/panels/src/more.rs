@@ -2,7 +2,7 @@
 
 use crate::icon::Icon;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Theme;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::ChoiceSelect;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Shows the running server version, as a selector if there are several.
 #[doc(hidden)]
-pub fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Message>) -> Html {
     let label = word(lang, "server-version");
     match choices {
         [] => html! {},
@@ -25,11 +25,11 @@ pub fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
 
 /// A click handler that closes the menu and then sends `msg`. A theme change leaves the menu open.
 #[doc(hidden)]
-pub fn close_and_send(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
+pub fn close_and_send(on_msg: &Callback<Message>, msg: Message) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |_| {
-        if !matches!(msg, Msg::Theme(_)) {
-            on_msg.emit(Msg::Dialog(None));
+        if !matches!(msg, Message::Page(PageMessage::Theme(_))) {
+            on_msg.emit(Message::Page(PageMessage::Dialog(None)));
         }
         on_msg.emit(msg.clone());
     })
@@ -49,7 +49,7 @@ pub fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
 pub fn Languages(LanguagesProps { lang, on_msg }: &LanguagesProps) -> Html {
     html! {
         { for Lang::ALL.into_iter().filter(|one| one != lang).map(|one| html! {
-            <button class="btn bare lang" lang={one.tag()} onclick={on_msg.reform(move |_: MouseEvent| Msg::Lang(one))}>
+            <button class="btn bare lang" lang={one.tag()} onclick={on_msg.reform(move |_: MouseEvent| Message::Page(PageMessage::Lang(one)))}>
                 { word(*lang, name_of(one)) }
             </button>
         }) }
@@ -69,5 +69,5 @@ pub struct LanguagesProps {
     /// The current language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }

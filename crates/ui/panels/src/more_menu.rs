@@ -7,10 +7,9 @@ use crate::icon::{Icon, IconView};
 use crate::more::{Languages, close_and_send, server, theme_switch};
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::course::CourseMsg;
-use slotlab_protocol::msg::message::Navigation;
 use slotlab_protocol::msg::speed::PlaybackSpeed;
+use slotlab_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
 use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_protocol::view::partition::Choice;
@@ -31,14 +30,14 @@ pub struct MoreMenuProps {
     pub tempo: Option<PlaybackSpeed>,
     pub lang: Lang,
     pub theme: Theme,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
     /// The entries of a lesson's step, which come first.
     #[prop_or_default]
     pub children: Html,
 }
 
 /// An entry, which closes the menu before it sends its message.
-pub fn more_entry(icon: Icon, label: &str, msg: Msg, on_msg: &Callback<Msg>) -> Html {
+pub fn more_entry(icon: Icon, label: &str, msg: Message, on_msg: &Callback<Message>) -> Html {
     html! { <button class="btn" onclick={close_and_send(on_msg, msg)}><IconView {icon} />{ label }</button> }
 }
 
@@ -49,7 +48,7 @@ pub fn MoreMenu(props: &MoreMenuProps) -> Html {
     let close = use_node_ref();
     use_focus(&close);
     let (other, icon, id) = theme_switch(*theme);
-    let row = |icon: Icon, id: &str, msg: Msg| more_entry(icon, &word(*lang, id), msg, on_msg);
+    let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, on_msg);
     html! {
         <DialogFrame name="more" title={word(*lang, "more-title")} lang={*lang} {close} {on_msg}>
             { children.clone() }
@@ -57,8 +56,8 @@ pub fn MoreMenu(props: &MoreMenuProps) -> Html {
             { lab_entries(props) }
             { site_entries(props) }
             <div class="more-group">
-                { row(Icon::Help, "help-title", Msg::Dialog(Some(Dialog::Help))) }
-                { row(icon, id, Msg::Theme(other)) }
+                { row(Icon::Help, "help-title", Message::Page(PageMessage::Dialog(Some(Dialog::Help)))) }
+                { row(icon, id, Message::Page(PageMessage::Theme(other))) }
                 if options.has_site_links && options.follows_run { <ShowCommands lang={*lang} class="btn" /> }
                 <Languages lang={*lang} {on_msg} />
             </div>
@@ -68,22 +67,22 @@ pub fn MoreMenu(props: &MoreMenuProps) -> Html {
 
 fn lab_entries(props: &MoreMenuProps) -> Html {
     let MoreMenuProps { options, navigation, tempo, lang, on_msg, .. } = props;
-    let row = |icon: Icon, id: &str, msg: Msg| more_entry(icon, &word(*lang, id), msg, on_msg);
+    let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, on_msg);
     let speed = |it: PlaybackSpeed| Choice {
         label: transport::speed(*lang, it),
-        msg: Some(Msg::Tempo(it)),
+        msg: Some(Message::Playback(PlaybackMessage::Tempo(it))),
         on: Some(it) == *tempo,
     };
     html! {
         <div class="more-group panels">
             { for navigation.iter().filter(|it| it.has_views).map(|it| view_entries(it, props)) }
             if options.has_prompt {
-                <button class="btn if-small" onclick={close_and_send(on_msg, Msg::Console(ConsoleTab::Cli))}><IconView icon={Icon::Play} />{ word(*lang, "console") }</button>
+                <button class="btn if-small" onclick={close_and_send(on_msg, Message::Console(ConsoleMessage::Console(ConsoleTab::Cli)))}><IconView icon={Icon::Play} />{ word(*lang, "console") }</button>
             }
-            if options.has_files { { row(Icon::File, "files", Msg::Show(Panel::Files)) } }
+            if options.has_files { { row(Icon::File, "files", Message::Page(PageMessage::Show(Panel::Files))) } }
             if options.has_log {
-                { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
-                { row(Icon::Eye, "more-node", Msg::Panel(Panel::Node)) }
+                { row(Icon::Layers, "console-log", Message::Console(ConsoleMessage::Console(ConsoleTab::Log))) }
+                { row(Icon::Eye, "more-node", Message::Page(PageMessage::Panel(Panel::Node))) }
             }
             if options.has_start_over {
                 <button class="btn" onclick={|_| slotlab_ui_kit::resume::start_over()}><IconView icon={Icon::Start} />{ word(*lang, "lesson-again") }</button>
@@ -119,14 +118,14 @@ fn view_entries(navigation: &NavigationView, props: &MoreMenuProps) -> Html {
 
 fn site_entries(props: &MoreMenuProps) -> Html {
     let MoreMenuProps { options, navigation, lang, on_msg, .. } = props;
-    let row = |icon: Icon, id: &str, msg: Msg| more_entry(icon, &word(*lang, id), msg, on_msg);
-    let topic = |icon: Icon, topic: Topic| row(icon, topic.label(), Msg::Topic(topic));
+    let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, on_msg);
+    let topic = |icon: Icon, topic: Topic| row(icon, topic.label(), Message::Topic(topic));
     let (is_site, is_lab) = (options.has_site_links, options.follows_run);
     html! {
         if options.has_exits && (is_site || is_lab) {
             <h3>{ word(*lang, "more-explore") }</h3>
             <div class="more-group">
-                if is_site && is_lab { { row(Icon::Play, "more-tour", Msg::Steps(true)) } }
+                if is_site && is_lab { { row(Icon::Play, "more-tour", Message::Page(PageMessage::Steps(true))) } }
                 // The tabs also open these topics, but an embed that names a topic may have no tabs.
                 if !is_site && navigation.iter().any(|it| it.has_topics) {
                     { topic(Icon::Lens, Topic::Hash) }
@@ -154,7 +153,7 @@ fn dialog_entry(
     dialog: Dialog,
 ) -> Html {
     html! {
-        <button class={classes!("btn", is_in_header.then_some("in-header"))} onclick={close_and_send(on_msg, Msg::Dialog(Some(dialog)))}>
+        <button class={classes!("btn", is_in_header.then_some("in-header"))} onclick={close_and_send(on_msg, Message::Page(PageMessage::Dialog(Some(dialog))))}>
             <IconView {icon} />{ word(*lang, id) }
         </button>
     }

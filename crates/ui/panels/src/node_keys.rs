@@ -1,13 +1,13 @@
 //! The Node panel's Keys tab: lists a node's keys and shows the value of the selected one.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::msg::keys::KeysMsg;
+use slotlab_protocol::msg::{Message, OperationMessage};
 use slotlab_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 
-pub(crate) fn view(keys: &KeysListing, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(crate) fn view(keys: &KeysListing, lang: Lang, on_msg: &Callback<Message>) -> Html {
     html! {
         <>
             if let Some(open) = &keys.open { { value_view(open, lang, on_msg) } }
@@ -17,10 +17,11 @@ pub(crate) fn view(keys: &KeysListing, lang: Lang, on_msg: &Callback<Msg>) -> Ht
     }
 }
 
-fn key_row(row: &KeyRow, on_msg: &Callback<Msg>) -> Html {
+fn key_row(row: &KeyRow, on_msg: &Callback<Message>) -> Html {
     let (key, open) = (row.key.clone(), row.open);
-    let onclick =
-        on_msg.reform(move |_: MouseEvent| Msg::Keys(KeysMsg::Open((!open).then(|| key.clone()))));
+    let onclick = on_msg.reform(move |_: MouseEvent| {
+        Message::Operation(OperationMessage::Keys(KeysMsg::Open((!open).then(|| key.clone()))))
+    });
     html! {
         <li key={row.key.clone()}>
             <button aria-expanded={row.open.to_string()} {onclick}>
@@ -30,12 +31,14 @@ fn key_row(row: &KeyRow, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn value_view(open: &ValueView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn value_view(open: &ValueView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let hash = Msg::Hash(HashMsg::Show(open.key.clone()));
+    let hash = Message::Hash(HashMsg::Show(open.key.clone()));
     let hash = on_msg.reform(move |_: MouseEvent| hash.clone());
     let key = open.key.clone();
-    let delete = on_msg.reform(move |_: MouseEvent| Msg::Keys(KeysMsg::Delete(key.clone())));
+    let delete = on_msg.reform(move |_: MouseEvent| {
+        Message::Operation(OperationMessage::Keys(KeysMsg::Delete(key.clone())))
+    });
     html! {
         <section class="value" aria-label={open.key.clone()}>
             <h3>{ &open.key }</h3>
@@ -54,7 +57,7 @@ fn value_view(open: &ValueView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                 }) }
                 <button class="btn" onclick={hash}>{ say("hash-this-key") }</button>
                 <button class="btn danger" onclick={delete}>{ say("keys-delete") }</button>
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Keys(KeysMsg::Open(None)))}>{ say("close") }</button>
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Operation(OperationMessage::Keys(KeysMsg::Open(None))))}>{ say("close") }</button>
             </div>
         </section>
     }

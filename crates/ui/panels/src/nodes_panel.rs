@@ -8,8 +8,7 @@ pub use move_form::fields as move_fields;
 
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::bar::{Section, Sections};
 use slotlab_protocol::view::nodes_panel::NodesPanelView;
 use slotlab_ui_kit::action_button::ActionButton;
@@ -22,7 +21,7 @@ pub struct NodesPanelProps {
     #[prop_or_default]
     pub sections: Sections,
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 #[component]
@@ -59,7 +58,7 @@ pub fn masters(
     view: &NodesPanelView,
     sections: Sections,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     html! {

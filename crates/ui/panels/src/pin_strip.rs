@@ -4,8 +4,7 @@ use super::dropdown::Dropdown;
 use super::keys_panel::on_enter;
 use crate::input::value;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::pins::{
     CopyNode, CopyRow, PinnedKeyView, PinsMessage, PinsView, SELECTED_KEY_ID,
@@ -19,7 +18,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct PinStripProps {
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The strip, if a key is pinned.
@@ -42,7 +41,7 @@ pub fn PinStrip(PinStripProps { lang, on_msg }: &PinStripProps) -> Html {
 struct Strip<'a> {
     view: &'a PinsView,
     lang: Lang,
-    on_msg: &'a Callback<Msg>,
+    on_msg: &'a Callback<Message>,
     dispatch: Callback<Message>,
 }
 

@@ -13,9 +13,11 @@ use crate::transfer;
 use crate::why;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::console::{PromptKey, edit};
 use slotlab_protocol::msg::why::error_of;
+use slotlab_protocol::msg::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+};
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::view::console::{Console, PromptSuggestion, PromptView};
 use slotlab_protocol::view::remark::REMARK_CLASS;
@@ -33,7 +35,7 @@ pub struct PromptProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The prompt row.
@@ -42,8 +44,13 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let entry = &console.entry;
     let say = |id: &str| word(*lang, id);
     let shown = console.open && console.tab == ConsoleTab::Cli;
-    let toggle = if shown { Msg::Panel(Panel::Console) } else { Msg::Console(ConsoleTab::Cli) };
-    let more = on_msg.reform(|_: MouseEvent| Msg::Console(ConsoleTab::Cli));
+    let toggle = if shown {
+        Message::Page(PageMessage::Panel(Panel::Console))
+    } else {
+        Message::Console(ConsoleMessage::Console(ConsoleTab::Cli))
+    };
+    let more =
+        on_msg.reform(|_: MouseEvent| Message::Console(ConsoleMessage::Console(ConsoleTab::Cli)));
     let error = entry
         .answer
         .iter()
@@ -74,9 +81,12 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
 }
 
 /// The choices when a node does not reply: continue without it, or open a shell inside it.
-fn unreachable_choices(choice: &PromptSuggestion, on_msg: &Callback<Msg>) -> Html {
-    let go =
-        if choice.plays { play(on_msg) } else { on_msg.reform(|_| Msg::Press(PromptKey::Offer)) };
+fn unreachable_choices(choice: &PromptSuggestion, on_msg: &Callback<Message>) -> Html {
+    let go = if choice.plays {
+        play(on_msg)
+    } else {
+        on_msg.reform(|_| Message::Console(ConsoleMessage::Press(PromptKey::Offer)))
+    };
     html! {
         <div class="choice">
             <span>{ &choice.why }</span>
@@ -92,22 +102,22 @@ fn unreachable_choices(choice: &PromptSuggestion, on_msg: &Callback<Msg>) -> Htm
 
 /// Toggles playback and focuses the prompt, so that Enter can retry after a failover. A touch does not focus it,
 /// because a phone's keyboard would hide the failover.
-fn play(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+fn play(on_msg: &Callback<Message>) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |event| {
-        on_msg.emit(Msg::TogglePlay);
+        on_msg.emit(Message::Playback(PlaybackMessage::TogglePlay));
         if !browser::is_touch(&event) {
-            on_msg.emit(Msg::Prompt);
+            on_msg.emit(Message::Console(ConsoleMessage::Prompt));
         }
     })
 }
 
 /// Runs the command that enters a container, and focuses the prompt.
-fn enter_container(on_msg: &Callback<Msg>, line: String) -> Callback<MouseEvent> {
+fn enter_container(on_msg: &Callback<Message>, line: String) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |_| {
-        on_msg.emit(Msg::Say(line.clone()));
-        on_msg.emit(Msg::Prompt);
+        on_msg.emit(Message::Console(ConsoleMessage::Say(line.clone())));
+        on_msg.emit(Message::Console(ConsoleMessage::Prompt));
     })
 }
 
@@ -136,7 +146,8 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
             field.set_scroll_left(field.scroll_width());
         }
     });
-    let typed = on_msg.reform(|event: InputEvent| Msg::Input(value(&event)));
+    let typed =
+        on_msg.reform(|event: InputEvent| Message::Console(ConsoleMessage::Input(value(&event))));
     // A single-line field drops line breaks, so the pasted text (commands, or the output of `CLUSTER NODES`) is sent to
     // the engine directly.
     let paste = {
@@ -150,7 +161,10 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
             let (on_msg, before) =
                 (on_msg.clone(), event.target_unchecked_into::<HtmlInputElement>().value());
             // The timeout fires after the browser has inserted the text.
-            Timeout::new(0, move || on_msg.emit(Msg::PasteInPrompt { text, before })).forget();
+            Timeout::new(0, move || {
+                on_msg.emit(Message::Project(ProjectMessage::PasteInPrompt { text, before }))
+            })
+            .forget();
         })
     };
     use_effect_with((field.clone(), on_msg.clone()), |(field, on_msg)| {
@@ -173,7 +187,7 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     }
 }
 
-fn on_key(console: Shared<Console>, on_msg: Callback<Msg>) -> Callback<KeyboardEvent> {
+fn on_key(console: Shared<Console>, on_msg: Callback<Message>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         if let Some(msg) = key_message(&event, &console.entry) {
             event.prevent_default();
@@ -192,7 +206,7 @@ fn prompt(text: &str) -> Html {
 }
 
 /// The message for a key pressed in the field, or `None` to leave the key to the browser.
-fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Msg> {
+fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Message> {
     if event.is_composing() && !event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
@@ -205,17 +219,19 @@ fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Msg> {
         "Enter" => {
             // Clear the field at once: the next letter may arrive before the engine's reply.
             field.set_value("");
-            Msg::Submit
+            Message::Console(ConsoleMessage::Submit)
         }
-        "ArrowUp" => Msg::Press(PromptKey::Older),
-        "ArrowDown" => Msg::Press(PromptKey::Newer),
-        "ArrowRight" if entry.searches => Msg::Press(PromptKey::Take),
+        "ArrowUp" => Message::Console(ConsoleMessage::Press(PromptKey::Older)),
+        "ArrowDown" => Message::Console(ConsoleMessage::Press(PromptKey::Newer)),
+        "ArrowRight" if entry.searches => Message::Console(ConsoleMessage::Press(PromptKey::Take)),
         "ArrowRight" if line.is_empty() && !entry.ghost.is_empty() => {
-            Msg::Input(entry.ghost.clone())
+            Message::Console(ConsoleMessage::Input(entry.ghost.clone()))
         }
-        "Tab" if entry.searches => Msg::Press(PromptKey::Take),
-        "Tab" if !event.shift_key() && !line.is_empty() => Msg::Press(PromptKey::Complete),
-        "Escape" if entry.searches => Msg::Press(PromptKey::Forget),
+        "Tab" if entry.searches => Message::Console(ConsoleMessage::Press(PromptKey::Take)),
+        "Tab" if !event.shift_key() && !line.is_empty() => {
+            Message::Console(ConsoleMessage::Press(PromptKey::Complete))
+        }
+        "Escape" if entry.searches => Message::Console(ConsoleMessage::Press(PromptKey::Forget)),
         "Escape" => {
             event.prevent_default();
             browser::focus("stage");
@@ -230,19 +246,23 @@ fn ctrl_key_message(
     event: &KeyboardEvent,
     field: &HtmlInputElement,
     entry: &PromptView,
-) -> Option<Msg> {
+) -> Option<Message> {
     let line = field.value();
     let at = |end: Result<Option<u32>, _>| end.ok().flatten().unwrap_or(0) as usize;
     let (from, to) = (at(field.selection_start()), at(field.selection_end()));
     match slotlab_ui_kit::keyboard::name(event).as_str() {
         // With a selection, Ctrl+C copies instead.
-        "c" if from == to => Some(Msg::Press(PromptKey::Interrupt)),
+        "c" if from == to => Some(Message::Console(ConsoleMessage::Press(PromptKey::Interrupt))),
         // At the start of the line Ctrl+A would do nothing, so let the browser select the line.
         "a" if to == 0 => None,
-        "d" if line.is_empty() => Some(Msg::Press(PromptKey::EndOfInput)),
-        "l" => Some(Msg::Press(PromptKey::Clear)),
+        "d" if line.is_empty() => {
+            Some(Message::Console(ConsoleMessage::Press(PromptKey::EndOfInput)))
+        }
+        "l" => Some(Message::Console(ConsoleMessage::Press(PromptKey::Clear))),
         // A second Ctrl+R with an empty search is left to the browser, which reloads the page.
-        "r" if !(entry.searches && line.is_empty()) => Some(Msg::Press(PromptKey::Search)),
+        "r" if !(entry.searches && line.is_empty()) => {
+            Some(Message::Console(ConsoleMessage::Press(PromptKey::Search)))
+        }
         key => {
             let key = key.chars().next().filter(|_| key.len() == 1)?;
             let letters = |units: usize| {
@@ -255,7 +275,7 @@ fn ctrl_key_message(
             field.set_value(&line);
             // This cannot fail: the offset is within the field's text.
             let _ = field.set_selection_range(units as u32, units as u32);
-            Some(Msg::Input(line))
+            Some(Message::Console(ConsoleMessage::Input(line)))
         }
     }
 }
@@ -266,7 +286,7 @@ struct TouchKeysProps {
     /// A description of the typed command, for which the field has no room.
     does: String,
     playing: bool,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 impl PartialEq for TouchKeysProps {
@@ -280,7 +300,7 @@ impl PartialEq for TouchKeysProps {
 /// resume.
 #[component]
 fn TouchKeys(TouchKeysProps { lang, does, playing, on_msg }: &TouchKeysProps) -> Html {
-    let key = |label: Html, name: &str, msg: Msg| {
+    let key = |label: Html, name: &str, msg: Message| {
         let hold = Callback::from(|event: PointerEvent| event.prevent_default());
         let press = on_msg.reform(move |_: MouseEvent| msg.clone());
         html! {
@@ -292,17 +312,17 @@ fn TouchKeys(TouchKeysProps { lang, does, playing, on_msg }: &TouchKeysProps) ->
     html! {
         <div class={classes!("touch-keys", (!playing).then_some("stands"))}>
             if !does.is_empty() { <span class="does" aria-hidden="true">{ does }</span> }
-            { key(html! { "Tab" }, "shell-key-tab", Msg::Press(PromptKey::Complete)) }
-            { key(html! { <IconView icon={Icon::Up} /> }, "shell-key-older", Msg::Press(PromptKey::Older)) }
-            { key(html! { <IconView icon={Icon::Down} /> }, "shell-key-newer", Msg::Press(PromptKey::Newer)) }
-            { key(html! { "Ctrl C" }, "shell-key-interrupt", Msg::Press(PromptKey::Interrupt)) }
-            { key(html! { <IconView {icon} /> }, play, Msg::TogglePlay) }
+            { key(html! { "Tab" }, "shell-key-tab", Message::Console(ConsoleMessage::Press(PromptKey::Complete))) }
+            { key(html! { <IconView icon={Icon::Up} /> }, "shell-key-older", Message::Console(ConsoleMessage::Press(PromptKey::Older))) }
+            { key(html! { <IconView icon={Icon::Down} /> }, "shell-key-newer", Message::Console(ConsoleMessage::Press(PromptKey::Newer))) }
+            { key(html! { "Ctrl C" }, "shell-key-interrupt", Message::Console(ConsoleMessage::Press(PromptKey::Interrupt))) }
+            { key(html! { <IconView {icon} /> }, play, Message::Playback(PlaybackMessage::TogglePlay)) }
         </div>
     }
 }
 
 /// Sends a text of several lines in place of putting it into the field; false if it has only one.
-fn send_lines(event: &Event, text: &str, on_msg: &Callback<Msg>) -> bool {
+fn send_lines(event: &Event, text: &str, on_msg: &Callback<Message>) -> bool {
     let field = event
         .target_dyn_into::<HtmlInputElement>()
         .filter(|_| text.trim_end().contains(['\n', '\r']));
@@ -311,13 +331,13 @@ fn send_lines(event: &Event, text: &str, on_msg: &Callback<Msg>) -> bool {
     let kept = field.selection_start().ok().flatten().map_or(usize::MAX, |start| start as usize);
     let before =
         String::from_utf16_lossy(&field.value().encode_utf16().take(kept).collect::<Vec<_>>());
-    on_msg.emit(Msg::PasteInPrompt { text: text.to_owned(), before });
+    on_msg.emit(Message::Project(ProjectMessage::PasteInPrompt { text: text.to_owned(), before }));
     true
 }
 
 /// Listens for `beforeinput`, because a phone's keyboard inserts the clipboard without a paste event. Returns a
 /// function that removes the listener.
-fn listen_for_insertions(field: &NodeRef, on_msg: Callback<Msg>) -> impl FnOnce() + use<> {
+fn listen_for_insertions(field: &NodeRef, on_msg: Callback<Message>) -> impl FnOnce() + use<> {
     let listener = Closure::<dyn Fn(InputEvent)>::new(move |event: InputEvent| {
         send_lines(&event, &event.data().unwrap_or_default(), &on_msg);
     });

@@ -7,8 +7,8 @@ use crate::focus::use_overlay_focus;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab::FileChange;
+use slotlab_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_protocol::page::ConsoleTab;
 use slotlab_protocol::page::{Dialog, Panel};
 use slotlab_protocol::view::files_panel::{DiagnosticView, FilesPanelView};
@@ -30,7 +30,7 @@ pub struct RailViewProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The files panel.
@@ -53,7 +53,7 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
                 <ConsoleTabs open={None::<ConsoleTab>} lang={*lang} {on_msg} />
                 <FileTools rail={rail.clone()} lang={*lang} on_msg={on_msg} />
                 <button class="ib" aria-label={say("rail-toggle")} title={say("rail-toggle")}
-                    onclick={on_msg.reform(|_| Msg::Panel(Panel::Files))}><IconView icon={Icon::Cross} /></button>
+                    onclick={on_msg.reform(|_| Message::Page(PageMessage::Panel(Panel::Files)))}><IconView icon={Icon::Cross} /></button>
             </div>
             { guest_view(guest, *lang, on_msg) }
             <FileTabs rail={rail.clone()} lang={*lang} on_msg={on_msg} />
@@ -65,10 +65,10 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
             <p class="foot-says" id="boot-says">{ &rail.boot_says }</p>
             <div class="foot">
                 <button class="btn pri" id="boot" aria-describedby="boot-says"
-                    onclick={on_msg.reform(|_| Msg::Boot)}>{ &rail.boot }</button>
+                    onclick={on_msg.reform(|_| Message::Project(ProjectMessage::Boot))}>{ &rail.boot }</button>
                 if context.screen.has_exits {
                     <button class="ib" aria-label={say("share-open")} title={say("share-open")}
-                        onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Share)))}><IconView icon={Icon::Share} /></button>
+                        onclick={on_msg.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Share))))}><IconView icon={Icon::Share} /></button>
                 }
             </div>
         </aside>
@@ -76,7 +76,7 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
 }
 
 /// A notice that the open run does not come from the files below, with a button that returns to them.
-fn guest_view(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn guest_view(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let Some(card) = guest else { return html! {} };
     html! {
         <details class="guest" open={card.same.as_ref().is_some_and(|(same, _)| !same)}>
@@ -96,7 +96,7 @@ fn guest_view(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> 
 }
 
 /// The diagnostics, collapsed to leave room for the editor. The most severe one is always visible.
-fn diagnostics_view(rail: &FilesPanelView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn diagnostics_view(rail: &FilesPanelView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let gravest = rail.gravest.and_then(|nth| rail.remarks.get(nth));
     html! {
         <details class="remarks">
@@ -116,13 +116,17 @@ fn diagnostics_view(rail: &FilesPanelView, lang: Lang, on_msg: &Callback<Msg>) -
     }
 }
 
-fn diagnostic_view(diagnostic: &DiagnosticView, on_msg: &Callback<Msg>) -> Html {
+fn diagnostic_view(diagnostic: &DiagnosticView, on_msg: &Callback<Message>) -> Html {
     let (icon, class) = severity_style(diagnostic.severity);
     let (file, line) = (diagnostic.file.clone(), diagnostic.line);
-    let onclick = on_msg.reform(move |_: MouseEvent| Msg::ShowRemark { file: file.clone(), line });
+    let onclick = on_msg.reform(move |_: MouseEvent| {
+        Message::Project(ProjectMessage::ShowRemark { file: file.clone(), line })
+    });
     let make = |file: &String| {
         let file = file.clone();
-        on_msg.reform(move |_: MouseEvent| Msg::Files(FileChange::New(file.clone())))
+        on_msg.reform(move |_: MouseEvent| {
+            Message::Project(ProjectMessage::Files(FileChange::New(file.clone())))
+        })
     };
     html! {
         <li>

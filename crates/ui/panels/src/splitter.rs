@@ -1,7 +1,7 @@
 //! The handle that resizes the console panel from its upper edge, by dragging or with keys.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{ConsoleMessage, Message};
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ pub struct SplitterProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The height change per arrow key press, in pixels: a little more than one line.
@@ -41,7 +41,9 @@ pub fn Splitter(SplitterProps { height, most, lang, on_msg }: &SplitterProps) ->
         let (held, on_msg) = (held.clone(), on_msg.clone());
         Callback::from(move |event: PointerEvent| {
             if let Some((from, height)) = *held.borrow() {
-                on_msg.emit(Msg::ConsoleHeight(height + from - f64::from(event.client_y())));
+                on_msg.emit(Message::Console(ConsoleMessage::ConsoleHeight(
+                    height + from - f64::from(event.client_y()),
+                )));
             }
         })
     };
@@ -59,12 +61,12 @@ pub fn Splitter(SplitterProps { height, most, lang, on_msg }: &SplitterProps) ->
                 _ => return,
             };
             event.prevent_default();
-            on_msg.emit(Msg::ConsoleHeight(height));
+            on_msg.emit(Message::Console(ConsoleMessage::ConsoleHeight(height)));
         })
     };
     let most_or_least = {
         let height = if height < most { most } else { 0.0 };
-        on_msg.reform(move |_: MouseEvent| Msg::ConsoleHeight(height))
+        on_msg.reform(move |_: MouseEvent| Message::Console(ConsoleMessage::ConsoleHeight(height)))
     };
     html! {
         <div class="splitter" role="separator" tabindex="0" aria-orientation="horizontal" aria-label={word(*lang, "shell-height")}

@@ -2,7 +2,7 @@
 
 use crate::term::Glossary;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::why::{Question, has_explanation};
 use slotlab_protocol::view::console::ConsoleLine;
 use slotlab_protocol::view::remark::REMARK_CLASS;
@@ -42,6 +42,6 @@ pub(crate) fn WhyButton(WhyButtonProps { question }: &WhyButtonProps) -> Html {
     let label = word(lang, "ask-why");
     let spoken = format!("{label} {}", subject.chars().take(SPOKEN_CHARS).collect::<String>());
     let question = question.clone();
-    let onclick = on_msg.reform(move |_| Msg::Why(Some(question.clone())));
+    let onclick = on_msg.reform(move |_| Message::Why(Some(question.clone())));
     html! { <button class="ask-why" data-label={label} aria-label={spoken} {onclick} /> }
 }

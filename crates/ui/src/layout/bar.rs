@@ -2,8 +2,7 @@
 
 use crate::browser;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::bar::{BarMessage, ControlTab, Tabs};
 use slotlab_ui_kit::control_icon::ControlIcon;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -18,7 +17,7 @@ pub(super) struct BarProps {
     pub(super) tabs: Tabs,
     pub(super) open: Option<ControlTab>,
     pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Msg>,
+    pub(super) on_msg: Callback<Message>,
 }
 
 /// The tab bar. It is a single tab stop, and the arrow keys open the other tabs.

@@ -12,7 +12,7 @@ use crate::rail::RailView;
 use crate::shared::Shared;
 use crate::timeline::TimelineRow;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::page::{Panel, Topic};
 use slotlab_protocol::view::bar::{ControlTab, PanelPlacement};
 use slotlab_protocol::view::card::CardPlacement;
@@ -102,7 +102,7 @@ pub(super) fn shows_step(parts: &Parts) -> bool {
 }
 
 /// The open tab's controls and the card, or else the text of a topic.
-fn column(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+fn column(parts: &Parts, on_msg: &Callback<Message>) -> Html {
     let lang = parts.outline.lang;
     if parts.what_if.is_some() {
         let task = parts.outline.article.as_ref().map(|it| it.task.clone());
@@ -135,13 +135,13 @@ fn CardColumn(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     }
 }
 
-fn replay(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+fn replay(parts: &Parts, on_msg: &Callback<Message>) -> Html {
     html! {
         if parts.replay.is_some() { <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} lang={parts.outline.lang} {on_msg} /> }
     }
 }
 
-fn controls(tab: ControlTab, parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+fn controls(tab: ControlTab, parts: &Parts, on_msg: &Callback<Message>) -> Html {
     let (lang, sections) = (parts.outline.lang, parts.screen.sections);
     match tab {
         ControlTab::Nodes => {

@@ -5,8 +5,7 @@ mod details;
 use crate::browser;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, PageMessage, SelectionMessage};
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::card::{
     ActionStyle, Block, CARD_ID, Card, CardAction, CardKind, CardMessage,
@@ -26,7 +25,7 @@ pub(super) const EVENT_ID: &str = "step-event";
 #[derive(Properties, PartialEq)]
 pub(super) struct CardProps {
     pub(super) parts: Parts,
-    pub(super) on_msg: Callback<Msg>,
+    pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
@@ -99,7 +98,7 @@ fn header(card: &Card, lang: Lang, dispatch: &Callback<Message>) -> Html {
             if card.kind.has_details() { { details_link(is_open, lang, dispatch) } }
             if card.is_tour {
                 <button class="ib tour-close" aria-label={close.clone()} title={close}
-                    onclick={dispatch.reform(|_| Msg::Steps(false).into())}><IconView icon={Icon::Cross} /></button>
+                    onclick={dispatch.reform(|_| Message::Page(PageMessage::Steps(false)).into())}><IconView icon={Icon::Cross} /></button>
             }
         </header>
     }
@@ -115,7 +114,7 @@ pub(super) fn details_link(is_open: bool, lang: Lang, dispatch: &Callback<Messag
 pub(super) fn event(
     card: &Card,
     parts: &Parts,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     html! {
@@ -141,7 +140,7 @@ fn hop(button: &Button, tone: &'static str, dispatch: &Callback<Message>) -> Htm
 fn block(
     block: &Block,
     parts: &Parts,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let lang = parts.outline.lang;
@@ -177,7 +176,7 @@ fn block(
     }
 }
 
-fn action((index, action): (usize, &CardAction), on_msg: &Callback<Msg>) -> Html {
+fn action((index, action): (usize, &CardAction), on_msg: &Callback<Message>) -> Html {
     let (class, icon) = match action.style {
         ActionStyle::Main => ("btn pri main-action", None),
         ActionStyle::Danger => ("btn danger main-action", Some(Icon::Power)),
@@ -194,7 +193,7 @@ fn action((index, action): (usize, &CardAction), on_msg: &Callback<Msg>) -> Html
     let (close_menu, is_main) = (on_msg.clone(), action.style.is_main());
     let onclick = move |event: MouseEvent| {
         // An open node menu would keep the simulation paused.
-        close_menu.emit(Msg::CloseMenu);
+        close_menu.emit(Message::Selection(SelectionMessage::CloseMenu));
         // Leave the focus in the prompt while the user types, unless the on-screen keyboard would cover the result.
         if is_main && (browser::is_touch(&event) || !browser::is_typing()) {
             browser::focus_on(".main-action");

@@ -2,8 +2,8 @@
 
 use super::{ScreenProps, stage};
 use slotlab_protocol::i18n::{Lang, word};
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::figure::FigureMessage;
-use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::figure::{BUTTON_IDS, FigureView, PLAY_ID, Player};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};

@@ -2,10 +2,9 @@
 
 use super::{ScreenProps, has_board, presentation};
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::msg::lesson::LessonMsg;
-use slotlab_protocol::msg::message::{Message, Navigation};
+use slotlab_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_protocol::page::{Dialog, Topic};
 use slotlab_protocol::view::bar::BarMessage;
 use slotlab_protocol::view::class::{ClassView, PartMark};
@@ -19,7 +18,7 @@ use slotlab_ui_panels::more::server;
 use slotlab_ui_panels::more_menu::{MoreMenu, more_entry};
 use yew::prelude::*;
 
-pub(super) fn view(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn view(parts: &Parts, on_msg: &Callback<Message>) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let (place, action) = match (&*parts.presentation, &*parts.class) {
         (Some(it), _) => (presentation::position(it), Some(presentation::end_button(it, on_msg))),
@@ -52,7 +51,7 @@ fn HeaderClock(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     let (icon, id) = if is_playing { (Icon::Pause, "go-pause") } else { (Icon::Play, "go-play") };
     html! {
         <div class="header-clock">
-            <button class="ib" aria-label={word(lang, id)} title={word(lang, id)} onclick={on_msg.reform(|_| Msg::TogglePlay)}><IconView {icon} class="solid" /></button>
+            <button class="ib" aria-label={word(lang, id)} title={word(lang, id)} onclick={on_msg.reform(|_| Message::Playback(PlaybackMessage::TogglePlay))}><IconView {icon} class="solid" /></button>
             <button class={classes!("to-timeline", parts.moment.past.then_some("is-past"))} title={word(lang, "timeline")}
                 aria-expanded={parts.bar.shows_timeline.to_string()} onclick={toggle}><span class="vh">{ word(lang, "timeline") }{ " " }</span>{ &parts.moment.clock }</button>
         </div>
@@ -60,7 +59,7 @@ fn HeaderClock(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
 }
 
 #[inline(never)]
-fn open_copy(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+fn open_copy(parts: &Parts, on_msg: &Callback<Message>) -> Html {
     let label = word(parts.outline.lang, "lesson-open-playground");
     html! {
         <button class="btn bare to-playground" aria-label={label.clone()} title={label.clone()} onclick={on_msg.reform(|_| LessonMsg::OpenInPlayground.into())}>
@@ -71,9 +70,9 @@ fn open_copy(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
 
 /// The open chapter, challenge or lesson, as a button that opens the list that it belongs to.
 #[inline(never)]
-fn position(parts: &Parts, class: &ClassView, on_msg: &Callback<Msg>) -> Html {
+fn position(parts: &Parts, class: &ClassView, on_msg: &Callback<Message>) -> Html {
     let challenge = parts.lesson_controls.iter().find_map(|it| it.challenge.as_ref());
-    let lessons = Msg::Dialog(Some(Dialog::Lessons));
+    let lessons = Message::Page(PageMessage::Dialog(Some(Dialog::Lessons)));
     let (prefix, title, list, detail) = match (&parts.course.header, &class.assignment, challenge) {
         (Some(it), ..) => (&*it.prefix, &it.button.label, it.button.msg.clone(), &*it.detail),
         (_, Some(nav), _) => (&*nav.position, &class.lesson, nav.list.msg.clone(), &*class.place),
@@ -117,11 +116,11 @@ pub(super) fn More(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
 fn step_entries(
     parts: &Parts,
     class: &ClassView,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let lang = parts.outline.lang;
-    let row = |icon: Icon, id: &str, msg: Msg| more_entry(icon, &word(lang, id), msg, on_msg);
+    let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(lang, id), msg, on_msg);
     let step = |part: &PartMark| {
         let icon = if part.is_behind && !part.is_skipped { Icon::Check } else { Icon::Next };
         Some(more_entry(icon, &part.title, part.to.clone()?, on_msg))
@@ -133,19 +132,19 @@ fn step_entries(
     };
     let current = class.parts.iter().position(|part| part.is_current).unwrap_or(0);
     let is_table = parts.navigation.is_text;
-    let hand_in = Msg::Class(ClassMsg::Assignment(AssignmentMsg::HandIn));
+    let hand_in = Message::Class(ClassMsg::Assignment(AssignmentMsg::HandIn));
     html! {
         <>
             <div class="more-group step">
                 if class.assignment.is_some() { { row(Icon::Check, "hand-in", hand_in.clone()) } }
-                { row(Icon::Undo, "lesson-part-again", Msg::Class(ClassMsg::Part(current))) }
-                { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Msg::from(Navigation::AsText(!is_table))) }
+                { row(Icon::Undo, "lesson-part-again", Message::Class(ClassMsg::Part(current))) }
+                { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Message::Navigate(Navigation::AsText(!is_table))) }
                 if parts.screen.has_exits { { row(Icon::Window, "lesson-open-playground", LessonMsg::OpenInPlayground.into()) } }
                 if let Some(nav) = &class.assignment {
                     if nav.next.msg != hand_in { { more_entry(Icon::Next, &nav.next.label, nav.next.msg.clone(), on_msg) } }
                     { row(Icon::Left, "assignment-back", nav.list.msg.clone()) }
                 } else if parts.screen.has_exits && !is_only_lesson(&parts.outline) {
-                    { row(Icon::Left, "lesson-back", Msg::Class(ClassMsg::Leave)) }
+                    { row(Icon::Left, "lesson-back", Message::Class(ClassMsg::Leave)) }
                 }
             </div>
             if !steps.is_empty() { <h3>{ word(lang, "lesson-parts") }</h3><div class="more-group">{ for steps }</div> }

@@ -3,9 +3,8 @@
 mod remote;
 mod slide;
 
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::class::ClassMsg;
-use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::presentation::{PresentationMessage, PresentationView, SlideContent};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
@@ -15,7 +14,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct PresentationProps {
     pub(super) parts: Parts,
-    pub(super) on_msg: Callback<Msg>,
+    pub(super) on_msg: Callback<Message>,
 }
 
 /// Whether a slide of text takes the place of the column and the stage.
@@ -52,9 +51,9 @@ pub(super) fn position(view: &PresentationView) -> Html {
 }
 
 #[inline(never)]
-pub(super) fn end_button(view: &PresentationView, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn end_button(view: &PresentationView, on_msg: &Callback<Message>) -> Html {
     html! {
-        <button class="btn bare" id="end-presentation" aria-label={view.end_label.clone()} onclick={on_msg.reform(|_| Msg::Class(ClassMsg::Leave))}>
+        <button class="btn bare" id="end-presentation" aria-label={view.end_label.clone()} onclick={on_msg.reform(|_| Message::Class(ClassMsg::Leave))}>
             <IconView icon={Icon::Cross} /><span>{ &view.end_label }</span>
         </button>
     }

@@ -3,9 +3,8 @@
 use super::{ScreenProps, card, has_board};
 use crate::browser;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lesson::LessonMsg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::card::{CardMessage, CardPlacement};
 use slotlab_protocol::view::class::{ClassView, MomentLink, TaskView};
 use slotlab_protocol::view::lesson_controls::LessonControlsMessage;
@@ -71,8 +70,10 @@ pub(super) fn StepTime(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html 
     let (lang, moment) = (parts.outline.lang, &parts.moment);
     let has_clock = parts.lesson_controls.iter().any(|it| it.has_clock);
     // Here Next advances one second and pauses if no chapter is ahead.
-    let on_transport = dispatch.reform(|msg: Msg| match msg {
-        Msg::Next => Message::LessonControls(LessonControlsMessage::Step),
+    let on_transport = dispatch.reform(|msg: Message| match msg {
+        Message::Playback(PlaybackMessage::Next) => {
+            Message::LessonControls(LessonControlsMessage::Step)
+        }
         other => other.into(),
     });
     let (css_class, content) = match class.body {
@@ -100,7 +101,7 @@ pub(super) fn StepTime(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html 
 
 /// The Replay button and one button per moment. The moments are omitted if a request diagram has its own buttons for
 /// the hops.
-fn moments(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+fn moments(parts: &Parts, on_msg: &Callback<Message>) -> Html {
     let has_hops = parts.diagram.iter().filter_map(|it| it.steps()).any(|it| !it.steps.is_empty());
     let moment = |it: &MomentLink| {
         let msg = it.msg.clone();

@@ -1,8 +1,7 @@
 //! Keyboard sliders for the boundaries between masters' slot ranges. Arrow keys select slots as a drag does, and Enter
 //! moves them.
 
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
 use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::data::Boundary;
@@ -20,7 +19,7 @@ pub(crate) type FocusedBoundary = Option<(usize, i16)>;
 pub(crate) struct BoundariesProps {
     pub(crate) focused: UseStateHandle<FocusedBoundary>,
     pub(crate) on_grip: Callback<(Option<MouseEvent>, Grip)>,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The boundaries that can be moved now.
@@ -49,7 +48,7 @@ pub(crate) fn Boundaries(BoundariesProps { focused, on_grip, on_msg }: &Boundari
                 focused.set(next.map(|next| (index, next)));
                 match next.unwrap_or(0) {
                     0 if offset == 0 => {}
-                    0 => dispatch.emit(Msg::Slots(end).into()),
+                    0 => dispatch.emit(Message::Slots(end).into()),
                     next => {
                         if offset == 0 {
                             dispatch.emit(Grip { slot, key: None }.take(true).into());

@@ -4,7 +4,7 @@ use crate::focus::step_among;
 use crate::long_press;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
 use crate::term::has_moved;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_protocol::view::disc::{Disc, DiscMark};
 use slotlab_protocol::view::width::{Typeface, width};
 use web_sys::{KeyboardEvent, PointerEvent};
@@ -16,7 +16,7 @@ pub struct DiscViewProps {
     /// The node's position, label and state marks.
     pub disc: Disc,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
     /// Receives changes of the node's hover and focus state.
     pub on_point: Callback<Pointing>,
 }
@@ -28,19 +28,29 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
     let on_msg = &if is_control { on_msg.clone() } else { Callback::noop() };
     // A disc that represents a whole shard expands into its nodes first.
     let folded = disc.count.is_some();
-    let pick = if folded { Msg::Unfold(Some(ix)) } else { Msg::Pick(ix) };
+    let pick = if folded {
+        Message::Selection(SelectionMessage::Unfold(Some(ix)))
+    } else {
+        Message::Selection(SelectionMessage::Pick(ix))
+    };
     let select = {
         let pick = pick.clone();
         on_msg.reform(move |_: MouseEvent| pick.clone())
     };
-    let open = on_msg.reform(move |_: MouseEvent| Msg::OpenTerminal(ix));
+    let open =
+        on_msg.reform(move |_: MouseEvent| Message::Console(ConsoleMessage::OpenTerminal(ix)));
     let menu = on_msg.reform(move |event: MouseEvent| {
         event.prevent_default();
-        Msg::Menu(ix)
+        Message::Selection(SelectionMessage::Menu(ix))
     });
     let hold = {
         let on_msg = on_msg.clone();
-        move |event: PointerEvent| long_press::watch(&event, on_msg.reform(move |()| Msg::Menu(ix)))
+        move |event: PointerEvent| {
+            long_press::watch(
+                &event,
+                on_msg.reform(move |()| Message::Selection(SelectionMessage::Menu(ix))),
+            )
+        }
     };
     let point = |by: TipTrigger| on_point.reform(move |()| Some((Pointed::Node(ix), by)));
     let off = on_point.reform(|()| None);
@@ -51,10 +61,10 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
         Callback::from(move |event: KeyboardEvent| {
             let msg = match event.key().as_str() {
                 " " => pick.clone(),
-                "Enter" if folded => Msg::EnterShard(ix),
-                "Enter" => Msg::Enter(ix),
-                "ContextMenu" => Msg::Menu(ix),
-                "F10" if event.shift_key() => Msg::Menu(ix),
+                "Enter" if folded => Message::Selection(SelectionMessage::EnterShard(ix)),
+                "Enter" => Message::Selection(SelectionMessage::Enter(ix)),
+                "ContextMenu" => Message::Selection(SelectionMessage::Menu(ix)),
+                "F10" if event.shift_key() => Message::Selection(SelectionMessage::Menu(ix)),
                 _ => return step_among(&event, ".node", true),
             };
             event.prevent_default();

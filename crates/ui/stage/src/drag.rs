@@ -9,9 +9,8 @@ use crate::place::use_place;
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::model::spec::ContainerIx;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::hashing::HashMsg;
-use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
 use slotlab_protocol::view::curve::{Point, angle_of};
 use slotlab_protocol::view::data::Boundary;
@@ -121,7 +120,7 @@ impl DragState {
             && *over != stage.drop_target_at(to)
         {
             *over = stage.drop_target_at(to);
-            messages.push(Msg::Slots(SlotsMsg::Over(*over)).into());
+            messages.push(Message::Slots(SlotsMsg::Over(*over)).into());
         }
         messages
     }
@@ -130,10 +129,10 @@ impl DragState {
     fn released(&mut self, stage: &Stage, at: Option<Point>) -> Option<Message> {
         let message = match (&self, at) {
             (DragState::DragsSlots(_) | DragState::DragsBoundary(..), Some(_)) => {
-                Some(Msg::Slots(SlotsMsg::Drop).into())
+                Some(Message::Slots(SlotsMsg::Drop).into())
             }
             (DragState::DragsSlots(_) | DragState::DragsBoundary(..), None) => {
-                Some(Msg::Slots(SlotsMsg::Leave).into())
+                Some(Message::Slots(SlotsMsg::Leave).into())
             }
             (DragState::DragsReplica, _) => Some(Message::Nodes(NodesMessage::DropReplica(
                 at.and_then(|at| stage.drop_target_at(at)),
@@ -166,7 +165,7 @@ pub struct DragHandlers {
 pub fn use_ring_drag(
     layer: &NodeRef,
     stage: &Shared<Stage>,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> DragHandlers {
     let state = use_mut_ref(DragState::default);
     let dispatch = use_dispatch(on_msg);
@@ -297,7 +296,7 @@ pub struct SlotCardProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The card that asks which master to move slots to. It has the focus while it is open.
@@ -308,16 +307,16 @@ pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
     use_temporary_focus(&frame);
     let dispatch = use_dispatch(on_msg);
     let is_key_by_key = use_context_parts().node_drag.is_key_by_key;
-    let give = |msg: &Msg| {
+    let give = |msg: &Message| {
         let (on_msg, msg) = (on_msg.clone(), msg.clone());
         Callback::from(move |_: MouseEvent| {
-            on_msg.emit(Msg::Slots(SlotsMsg::Leave));
+            on_msg.emit(Message::Slots(SlotsMsg::Leave));
             on_msg.emit(msg.clone());
         })
     };
     html! {
         <div class="menu slots" role="dialog" tabindex="-1" aria-labelledby="hand-title" ref={frame.clone()}
-            onkeydown={keys(&frame, on_msg)} onfocusout={on_left(&frame, on_msg.reform(|()| Msg::Slots(SlotsMsg::Leave)))}>
+            onkeydown={keys(&frame, on_msg)} onfocusout={on_left(&frame, on_msg.reform(|()| Message::Slots(SlotsMsg::Leave)))}>
             <header><h2 id="hand-title">{ &card.title }</h2><p>{ &card.sub }</p></header>
             if !card.much.is_empty() {
                 <div class="seg" role="group" aria-label={card.title.clone()}>
@@ -328,7 +327,7 @@ pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
                 </div>
             }
             if let Some(key) = card.key.clone() {
-                <button class="btn" onclick={give(&Msg::Hash(HashMsg::Show(key)))}>{ word(*lang, "hash-this-key") }</button>
+                <button class="btn" onclick={give(&Message::Hash(HashMsg::Show(key)))}>{ word(*lang, "hash-this-key") }</button>
             }
             <p>{ &card.says }</p>
             if !card.takers.is_empty() {
@@ -348,13 +347,13 @@ pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
     }
 }
 
-fn keys(frame: &NodeRef, on_msg: &Callback<Msg>) -> Callback<KeyboardEvent> {
+fn keys(frame: &NodeRef, on_msg: &Callback<Message>) -> Callback<KeyboardEvent> {
     let (frame, on_msg) = (frame.clone(), on_msg.clone());
     Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
             "ArrowDown" | "ArrowRight" => step(&frame, 1),
             "ArrowUp" | "ArrowLeft" => step(&frame, -1),
-            "Escape" => on_msg.emit(Msg::Slots(SlotsMsg::Leave)),
+            "Escape" => on_msg.emit(Message::Slots(SlotsMsg::Leave)),
             _ => return,
         }
         event.prevent_default();

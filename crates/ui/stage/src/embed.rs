@@ -9,10 +9,9 @@ use crate::snippet_picker::SnippetPicker;
 use crate::still::PictureFormat;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::embedding::EmbedMsg;
 use slotlab_protocol::msg::figure::EmbedFormMessage;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::embed::EmbedView;
 use slotlab_protocol::view::figure::EmbedFormView;
@@ -33,7 +32,7 @@ pub struct EmbedDialogProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The preview is last in the tab order, because it has many tab stops of its own.
@@ -91,7 +90,7 @@ fn use_debounced(address: Option<String>) -> Option<String> {
 struct ChoicesProps {
     embed: EmbedView,
     lang: Lang,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 /// The embed options. A component whose field shows the engine's text must have no state of its own: a render caused by
@@ -126,10 +125,10 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
                 <label for="embed-task">{ word(lang, task_label) }</label>
                 <input class="field" id="embed-task" value={task} maxlength="400" autocomplete="off"
                     placeholder={word(lang, "embed-task-like")}
-                    oninput={on_msg.reform(|event: InputEvent| Msg::Embed(EmbedMsg::Task(value(&event))))} />
+                    oninput={on_msg.reform(|event: InputEvent| Message::Share(ShareMessage::Embed(EmbedMsg::Task(value(&event)))))} />
             } else {
                 <label for="embed-lesson">{ word(lang, "embed-which") }</label>
-                <select class="field" id="embed-lesson" onchange={on_msg.reform(|event: Event| Msg::Embed(EmbedMsg::Lesson(value(&event))))}>
+                <select class="field" id="embed-lesson" onchange={on_msg.reform(|event: Event| Message::Share(ShareMessage::Embed(EmbedMsg::Lesson(value(&event)))))}>
                     { for embed.lessons.iter().map(|(name, title, chosen)| html! {
                         <option value={name.clone()} selected={*chosen}>{ title }</option>
                     }) }
@@ -150,7 +149,7 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
     }
 }
 
-fn toggles(name: String, buttons: &[Button], on_msg: &Callback<Msg>) -> Html {
+fn toggles(name: String, buttons: &[Button], on_msg: &Callback<Message>) -> Html {
     html! {
         <>
             <b>{ &name }</b>
@@ -162,8 +161,9 @@ fn toggles(name: String, buttons: &[Button], on_msg: &Callback<Msg>) -> Html {
 }
 
 fn buttons_field(form: &EmbedFormView, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let oninput =
-        dispatch.reform(|it: InputEvent| Message::EmbedForm(EmbedFormMessage::Buttons(value(&it))));
+    let oninput = dispatch.reform(|it: InputEvent| {
+        Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Buttons(value(&it))))
+    });
     html! {
         if let Some(text) = form.buttons.clone() {
             <label for="embed-buttons">{ word(lang, "embed-buttons") }</label>

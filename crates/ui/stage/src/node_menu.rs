@@ -4,8 +4,7 @@
 use crate::browser;
 use crate::focus::on_left;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, SelectionMessage};
 use slotlab_protocol::view::node_menu::{MenuItem, NodeMenuView};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState, ShowCommands};
@@ -20,7 +19,7 @@ use yew::prelude::*;
 pub struct OpenMenuProps {
     pub menu: NodeMenuView,
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 #[component]
@@ -33,7 +32,7 @@ pub fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
     let dispatch = use_dispatch(on_msg);
     // An action closes the menu first, so that the simulation resumes if it was playing.
     let act = Callback::from(move |message: Message| {
-        dispatch.emit(Msg::CloseMenu.into());
+        dispatch.emit(Message::Selection(SelectionMessage::CloseMenu).into());
         dispatch.emit(message);
     });
     let open = |to: Vec<usize>| {
@@ -58,7 +57,7 @@ pub fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
     };
     html! {
         <div class="menu node-menu" role="dialog" tabindex="-1" aria-labelledby="menu-title" ref={frame.clone()}
-            onkeydown={keys(&frame, menu, on_msg, &act)} onfocusout={on_left(&frame, on_msg.reform(|()| Msg::CloseMenu))}>
+            onkeydown={keys(&frame, menu, on_msg, &act)} onfocusout={on_left(&frame, on_msg.reform(|()| Message::Selection(SelectionMessage::CloseMenu)))}>
             if previews.is_some_and(|it| it.is_on()) { <div class="menu-preview"><CommandPreview lang={*lang} /></div> }
             <header>
                 <h2 id="menu-title">{ &menu.title }</h2>
@@ -118,7 +117,7 @@ fn take_focus(frame: &NodeRef) {
 fn keys(
     frame: &NodeRef,
     menu: &NodeMenuView,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     act: &Callback<Message>,
 ) -> Callback<KeyboardEvent> {
     let (frame, shortcuts) = (frame.clone(), menu.shortcuts.clone());
@@ -129,7 +128,7 @@ fn keys(
             "Enter" | " " if is_target(&event, &frame) => step(&frame, 1),
             "ArrowDown" => step(&frame, 1),
             "ArrowUp" => step(&frame, -1),
-            "Escape" => on_msg.emit(Msg::CloseMenu),
+            "Escape" => on_msg.emit(Message::Selection(SelectionMessage::CloseMenu)),
             _ => match shortcuts
                 .iter()
                 .find(|(own, _)| own.eq_ignore_ascii_case(&keyboard::name(&event)))

@@ -3,7 +3,7 @@
 
 use crate::focus::{on_left, use_temporary_focus};
 use crate::place::use_place;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::packets::Flight;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
@@ -14,7 +14,7 @@ pub struct PacketMenuProps {
     /// The packet.
     pub flight: Flight,
     /// Receives the chosen action.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
     /// Called when the menu should close.
     pub on_close: Callback<()>,
 }

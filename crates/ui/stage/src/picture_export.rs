@@ -8,9 +8,8 @@ use crate::still::{self, PictureFormat, RenderedFrames, ShotView};
 use crate::{picture, transfer};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::figure::EmbedFormMessage;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::article::PICTURE;
 use slotlab_protocol::view::figure::ReelDetails;
 use slotlab_protocol::view::reel::PictureFrames;
@@ -43,7 +42,7 @@ pub(super) enum Export {
 #[hook]
 pub(super) fn use_picture_export(
     reel: &Shared<Option<PictureFrames>>,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> (Callback<Export>, ExportProgress) {
     let state = use_state_eq(|| ExportProgress::Idle);
     let data = use_context::<Shared<ReelDetails>>().unwrap_or_default();
@@ -62,8 +61,13 @@ pub(super) fn use_picture_export(
     let (now, dispatch) = ((*state).clone(), use_dispatch(on_msg));
     let ask = Callback::from(move |export| {
         let (format, message) = match export {
-            Export::Picture(format, moves) => (format, Msg::Shoot { moves }.into()),
-            Export::Still => (PictureFormat::Svg, Message::EmbedForm(EmbedFormMessage::SaveStill)),
+            Export::Picture(format, moves) => {
+                (format, Message::Share(ShareMessage::Shoot { moves }).into())
+            }
+            Export::Still => (
+                PictureFormat::Svg,
+                Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::SaveStill)),
+            ),
         };
         if !matches!(*state, ExportProgress::Busy(_)) {
             wanted.replace(Some(format));

@@ -2,7 +2,7 @@
 
 use crate::still::PictureFormat;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::article::{Snippet, SnippetPreparation};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use web_sys::HtmlTextAreaElement;
@@ -21,7 +21,7 @@ pub struct SnippetPickerProps {
     /// Starts a picture export: its format, and whether it is animated.
     pub on_picture: Callback<(PictureFormat, bool)>,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The platform buttons, and the instructions and code for the selected platform.
@@ -38,7 +38,7 @@ pub fn SnippetPicker(
     };
     let Some(way) = ways.get(*chosen) else { return Html::from("") };
     let code = way.code.clone();
-    let copy = on_msg.reform(move |_: MouseEvent| Msg::Copy(code.clone()));
+    let copy = on_msg.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(code.clone())));
     html! {
         <>
             <h3>{ say("article-where") }</h3>

@@ -11,7 +11,7 @@ use crate::partition::LineLayer;
 use crate::pointed::{Explained, Pointed, Pointing, use_tip};
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_protocol::view::client::ClientSign;
 use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::rails::{ReplicationRail, Stem};
@@ -33,7 +33,7 @@ pub struct StageViewProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The stage. From bottom to top: the ring, keys, replication links, partition walls, packet paths, nodes, packets and
@@ -44,7 +44,7 @@ pub fn StageView(props: &StageViewProps) -> Html {
     let (on_point, tip) = use_tip(stage, packets, *acts);
     let layer = use_node_ref();
     let drag = use_ring_drag(&layer, stage, on_msg);
-    let fold = on_msg.reform(|_: MouseEvent| Msg::Unfold(None));
+    let fold = on_msg.reform(|_: MouseEvent| Message::Selection(SelectionMessage::Unfold(None)));
     let focused = use_state_eq(FocusedBoundary::default);
     let opened = use_state_eq(|| None::<u64>);
     let on_open = {
@@ -100,13 +100,13 @@ struct StaticLayerProps {
     stage: Shared<Stage>,
     on_point: Callback<Pointing>,
     on_grip: Callback<(Option<MouseEvent>, Grip)>,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 /// The layer below the packets. It is rendered again only when the stage changes.
 #[component]
 fn StaticLayer(StaticLayerProps { stage, on_point, on_grip, on_msg }: &StaticLayerProps) -> Html {
-    let press = on_msg.reform(|_: Option<MouseEvent>| Msg::Prompt);
+    let press = on_msg.reform(|_: Option<MouseEvent>| Message::Console(ConsoleMessage::Prompt));
     let take = |slot: u16, key: Option<String>| {
         on_grip.reform(move |event| (event, Grip { slot, key: key.clone() }))
     };

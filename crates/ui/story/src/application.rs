@@ -3,9 +3,8 @@
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::application::ApplicationMsg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
@@ -19,7 +18,7 @@ use yew::prelude::*;
 pub fn picker(
     libraries: &[Choice],
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let onclick = dispatch.reform(|_| Message::Application(ApplicationMsg::Show(true)));
@@ -37,7 +36,7 @@ pub(crate) struct ApplicationProps {
     /// The switch for the client's side of a partition.
     pub(crate) sides: Html,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The card says how the application is doing. Details has the library's options and their code.
@@ -72,7 +71,7 @@ pub(crate) fn ApplicationCard(
     }
 }
 
-fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let row = |row: &OptionRow| {
         html! {
             <tr key={row.name.clone()} class={classes!(row.is_changed.then_some("changed"))}>
@@ -98,14 +97,14 @@ fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 struct SnippetProps {
     view: SnippetView,
     lang: Lang,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 #[component]
 fn Snippet(SnippetProps { view, lang, on_msg }: &SnippetProps) -> Html {
     let status = use_copy_status().message_for(&view.code, "application-copied");
     let (label, code) = (status.unwrap_or("application-copy"), view.code.clone());
-    let onclick = on_msg.reform(move |_| Msg::Copy(code.clone()));
+    let onclick = on_msg.reform(move |_| Message::Share(ShareMessage::Copy(code.clone())));
     html! {
         <div class="client-snippet">
             <div class="head">

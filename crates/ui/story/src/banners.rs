@@ -5,11 +5,10 @@ use crate::challenge_links::ChallengeLinks;
 use crate::hints::watching;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::msg::lesson::LessonMsg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::hints::Hints;
 use slotlab_protocol::view::share::GuestCard;
@@ -23,7 +22,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct BannersProps {
     pub parts: Parts,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The banners.
@@ -54,7 +53,7 @@ impl BannerSource<'_> {
     pub(crate) fn view(
         &self,
         context: &ContextParts,
-        on_msg: &Callback<Msg>,
+        on_msg: &Callback<Message>,
         dispatch: &Callback<Message>,
     ) -> Html {
         let lang = self.lang;
@@ -67,7 +66,7 @@ impl BannerSource<'_> {
                 if self.has_assignment { { back_to_assignment(lang, on_msg) } }
                 if context.lesson.can_return { { return_button(lang, dispatch) } }
                 if self.is_drafting {
-                    <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(AuthorMsg::Open))}>{ word(lang, "author-back") }</button></p>
+                    <p><button class="btn" onclick={on_msg.reform(|_| Message::Author(AuthorMsg::Open))}>{ word(lang, "author-back") }</button></p>
                 }
                 if let Some(offer) = &context.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
             </>
@@ -77,13 +76,13 @@ impl BannerSource<'_> {
 
 /// Not inlined, so that it stays out of the code that the first screen needs.
 #[inline(never)]
-fn back_to_assignment(lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let onclick = on_msg.reform(|_| Msg::Class(ClassMsg::Assignment(AssignmentMsg::List)));
+fn back_to_assignment(lang: Lang, on_msg: &Callback<Message>) -> Html {
+    let onclick = on_msg.reform(|_| Message::Class(ClassMsg::Assignment(AssignmentMsg::List)));
     html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
 }
 
 /// A notice that another person's lab is open, with a button that returns to the user's own.
-fn guest_banner(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn guest_banner(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let Some((card, says)) = guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
     else {
         return html! {};
@@ -93,13 +92,13 @@ fn guest_banner(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -
             <p>{ says }</p>
             <ChallengeLinks {on_msg} />
             if card.is_hand_in {
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Desk)))}>{ word(lang, "guest-to-desk") }</button>
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(Some(Dialog::Desk))))}>{ word(lang, "guest-to-desk") }</button>
             }
             if let Some(back) = card.back.clone() {
                 <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
             }
             <button class="ib" aria-label={word(lang, "close")} title={word(lang, "close")}
-                onclick={on_msg.reform(|_: MouseEvent| Msg::Greeted)}><IconView icon={Icon::Cross} /></button>
+                onclick={on_msg.reform(|_: MouseEvent| Message::Page(PageMessage::Greeted))}><IconView icon={Icon::Cross} /></button>
         </div>
     }
 }

@@ -3,7 +3,7 @@
 use crate::phase_icon::symbol;
 use crate::shared::Shared;
 use crate::writes;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::action_marks::ActionMark;
 use slotlab_protocol::view::branches::{OtherBranch, THIS_RUN};
 use slotlab_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
@@ -19,7 +19,7 @@ pub struct BranchProps {
     /// The marks, outages and branches on the track.
     pub timeline: Shared<TimelineView>,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The height that each other branch adds to the track, in pixels.
@@ -71,8 +71,8 @@ fn share(x: f64, width: f64) -> String {
 
 /// Click and key handlers that make an SVG element send `msg` like a button.
 fn press_handlers(
-    on_msg: &Callback<Msg>,
-    msg: Msg,
+    on_msg: &Callback<Message>,
+    msg: Message,
 ) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
     let (click, press) = (on_msg.clone(), on_msg.clone());
     let (clicked, pressed) = (msg.clone(), msg);
@@ -93,7 +93,8 @@ fn press_handlers(
 fn ActionMarks(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
     let context = use_context_parts();
     let view = |mark: &ActionMark| {
-        let (onclick, onkeydown) = press_handlers(on_msg, Msg::Seek(mark.at));
+        let (onclick, onkeydown) =
+            press_handlers(on_msg, Message::Playback(PlaybackMessage::Seek(mark.at)));
         let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
         html! {
             <svg class="ev action-mark" x={share(mark.x, timeline.width)} y={THIS_RUN.to_string()} overflow="visible"
@@ -108,9 +109,10 @@ fn ActionMarks(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
     non_empty(context.action_marks.iter().map(view).collect())
 }
 
-fn mark_view(mark: &TrackMark, width: f64, on_msg: &Callback<Msg>) -> Html {
+fn mark_view(mark: &TrackMark, width: f64, on_msg: &Callback<Message>) -> Html {
     let (story, chapter) = mark.of;
-    let (onclick, onkeydown) = press_handlers(on_msg, Msg::Chapter(story, chapter));
+    let (onclick, onkeydown) =
+        press_handlers(on_msg, Message::Playback(PlaybackMessage::Chapter(story, chapter)));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
         <svg class="ev" x={share(mark.x, width)} y={THIS_RUN.to_string()} overflow="visible" role="button" tabindex="0"
@@ -140,14 +142,15 @@ fn window_view(window: &DisruptionSpan, width: f64, y: f64, height: f64) -> Html
 struct OtherBranchProps {
     lane: OtherBranch,
     width: f64,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 /// Another branch, drawn as one button with a thin line and small marks.
 #[component]
 fn OtherBranchView(OtherBranchProps { lane: branch, width, on_msg }: &OtherBranchProps) -> Html {
     let at = |x: f64| share(x, *width);
-    let (onclick, onkeydown) = press_handlers(on_msg, Msg::Lane(branch.id));
+    let (onclick, onkeydown) =
+        press_handlers(on_msg, Message::Playback(PlaybackMessage::Lane(branch.id)));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     let ((from, to), y) = (branch.reach, branch.y.to_string());
     let (begins, ends) = (at(branch.ends.0), at(branch.ends.1));

@@ -5,8 +5,8 @@ use crate::icon::{Icon, IconView};
 use crate::input::{filter_messages, value};
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::builder::{BuildView, LayoutForm, NumberField};
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::choose::ChooseFiles;
@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub(crate) struct BuilderProps {
     pub(crate) builder: Shared<Option<BuildView>>,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 #[component]
@@ -39,12 +39,12 @@ pub(crate) fn Builder(BuilderProps { builder, lang, on_msg }: &BuilderProps) -> 
     html! { <div class="builder">{ content }</div> }
 }
 
-fn steps(msg: CreateStepsMsg) -> Msg {
-    Msg::Build(BuildMsg::Steps(msg))
+fn steps(msg: CreateStepsMsg) -> Message {
+    Message::Build(BuildMsg::Steps(msg))
 }
 
-fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let button = |class: &'static str, id: &str, msg: Msg| {
+fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Message>) -> Html {
+    let button = |class: &'static str, id: &str, msg: Message| {
         html! { <button {class} onclick={on_msg.reform(move |_| msg.clone())}>{ word(lang, id) }</button> }
     };
     html! {
@@ -55,7 +55,7 @@ fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             <div class="build-server"><ChoiceSelect label={word(lang, "server-version")} choices={form.servers.clone()} {on_msg} /></div>
             <div class="build-actions">
                 <p class="bad" id="build-error" tabindex="-1" role="alert">{ &form.error }</p>
-                { button("btn pri", "build-create", Msg::Build(BuildMsg::Create)) }
+                { button("btn pri", "build-create", Message::Build(BuildMsg::Create)) }
                 { button("btn", "build-steps", steps(CreateStepsMsg::OfLayout)) }
             </div>
             <p class="mut">{ word(lang, "build-replaces") }</p>
@@ -63,11 +63,11 @@ fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             <p class="build-links">
                 { button("link", "build-of-lab", steps(CreateStepsMsg::OfLab(String::new()))) }
                 { button("link", "build-paste", steps(CreateStepsMsg::Paste(String::new()))) }
-                { button("link", "build-download", Msg::Build(BuildMsg::Download)) }
+                { button("link", "build-download", Message::Build(BuildMsg::Download)) }
             </p>
             if let Some(command) = &form.command {
                 <code class="build-command" tabindex="0">{ command }</code>
-                { button("btn", "build-copy", Msg::Copy(command.clone())) }
+                { button("btn", "build-copy", Message::Share(ShareMessage::Copy(command.clone()))) }
             } else {
                 <p class="sec">{ word(lang, "build-script") }</p>
             }
@@ -75,9 +75,9 @@ fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn field(number: &NumberField, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn field(number: &NumberField, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let (field, [lower, higher]) = (number.field, number.neighbours);
-    let set = move |text: String| Msg::Build(BuildMsg::Set(field, text));
+    let set = move |text: String| Message::Build(BuildMsg::Set(field, text));
     let step = |id: &str, sign: char, to: usize| {
         let label = text(lang, id, &[("field", number.label.as_str().into())]);
         html! { <button tabindex="-1" aria-label={label} onclick={on_msg.reform(move |_| set(to.to_string()))}>{ sign }</button> }
@@ -115,7 +115,7 @@ fn paste(
     text: String,
     (oninput, explain): (Callback<InputEvent>, Callback<MouseEvent>),
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     html! {
         <>

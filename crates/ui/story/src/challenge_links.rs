@@ -1,13 +1,13 @@
 //! The row of a challenge's scores and links.
 
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ChallengeLinksProps {
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The score to beat, the learner's best, and links that share the challenge and list the others.

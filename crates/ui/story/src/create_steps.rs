@@ -6,7 +6,7 @@ use crate::input::filter_messages;
 use crate::shared::Shared;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
 use slotlab_protocol::view::partition::Choice;
@@ -14,15 +14,15 @@ use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
 use slotlab_ui_kit::topic_card::TopicCard;
 use yew::prelude::*;
 
-fn steps(msg: CreateStepsMsg) -> Msg {
-    Msg::Build(BuildMsg::Steps(msg))
+fn steps(msg: CreateStepsMsg) -> Message {
+    Message::Build(BuildMsg::Steps(msg))
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct CreateStepProps {
     pub(crate) step: CreateStepView,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The card has a step's first paragraph and its lines of output. Details has the other paragraphs.
@@ -64,7 +64,7 @@ pub struct StepBarProps {
     /// The language.
     pub lang: Lang,
     /// Receives what the user does.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The bar of all steps, which replaces the timeline. It is empty while no step is shown.

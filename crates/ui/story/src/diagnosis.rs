@@ -4,8 +4,7 @@ use crate::browser;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::effect::Effect;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::diagnosis::{
@@ -23,7 +22,7 @@ pub struct DiagnosisProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The card, the button that opens it, or nothing.
@@ -48,7 +47,7 @@ pub fn DiagnosisCard(DiagnosisProps { lang, on_msg }: &DiagnosisProps) -> Html {
 struct Card<'a> {
     lang: Lang,
     send: &'a Callback<DiagnosisMessage>,
-    on_msg: &'a Callback<Msg>,
+    on_msg: &'a Callback<Message>,
 }
 
 impl Card<'_> {
@@ -83,9 +82,14 @@ impl Card<'_> {
     }
 
     fn command(&self, command: &str) -> Html {
-        let copy = Button::new(word(self.lang, "down-copy-command"), Msg::Copy(command.into()));
-        let paste =
-            Button::new(word(self.lang, "down-paste-output"), Msg::Dialog(Some(Dialog::Paste)));
+        let copy = Button::new(
+            word(self.lang, "down-copy-command"),
+            Message::Share(ShareMessage::Copy(command.into())),
+        );
+        let paste = Button::new(
+            word(self.lang, "down-paste-output"),
+            Message::Page(PageMessage::Dialog(Some(Dialog::Paste))),
+        );
         html! {
             <>
                 <pre tabindex="0" role="group" aria-label={word(self.lang, "down-command")}>{ command }</pre>
@@ -128,7 +132,10 @@ impl Card<'_> {
             }
         };
         let commands = view.commands.join("\n");
-        let copy = Button::new(word(lang, "down-copy"), Msg::Copy(commands.clone()));
+        let copy = Button::new(
+            word(lang, "down-copy"),
+            Message::Share(ShareMessage::Copy(commands.clone())),
+        );
         html! {
             <div class="remedies">
                 <div class="panel-heading"><h3 id="remedies-title">{ word(lang, "down-remedies") }</h3><small>{ &view.moment }</small></div>

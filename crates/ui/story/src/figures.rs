@@ -1,13 +1,13 @@
 //! The summary figures of a failure or an operation. Each time is a link that seeks to that moment.
 
 use slotlab_protocol::i18n::{Lang, StoryPiece, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab_protocol::primitives::Time;
 use slotlab_protocol::view::story_card::{FigureRow, StoryCard};
 use yew::prelude::*;
 
 /// Renders when it began, the reason, and the table of figures.
-pub fn figures(card: &StoryCard, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub fn figures(card: &StoryCard, lang: Lang, on_msg: &Callback<Message>) -> Html {
     html! {
         <div class="figures">
             if !card.began.is_empty() { <p>{ for card.began.iter().map(|piece| part(piece, on_msg)) }</p> }
@@ -22,34 +22,34 @@ pub fn figures(card: &StoryCard, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 }
 
 /// A click handler that returns to the present and then sends `msg`, because a link may have moved to the past.
-fn send_at_present(msg: Msg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+fn send_at_present(msg: Message, on_msg: &Callback<Message>) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |_| {
-        on_msg.emit(Msg::Now);
+        on_msg.emit(Message::Playback(PlaybackMessage::Now));
         on_msg.emit(msg.clone());
     })
 }
 
 /// A button that types a command for the learner.
-fn command_button(line: &str, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let onclick = send_at_present(Msg::Say(line.to_owned()), on_msg);
+fn command_button(line: &str, lang: Lang, on_msg: &Callback<Message>) -> Html {
+    let onclick = send_at_present(Message::Console(ConsoleMessage::Say(line.to_owned())), on_msg);
     html! { <button class="link" {onclick}>{ word(lang, "card-run") }{ " " }<code>{ line.to_owned() }</code></button> }
 }
 
 /// A fragment of a sentence. One that has a time is a link to that moment.
-fn part(piece: &StoryPiece, on_msg: &Callback<Msg>) -> Html {
+fn part(piece: &StoryPiece, on_msg: &Callback<Message>) -> Html {
     match piece.at {
         Some(at) => to_moment(&piece.text, at, on_msg),
         None => html! { { &piece.text } },
     }
 }
 
-fn to_moment(text: &str, at: Time, on_msg: &Callback<Msg>) -> Html {
-    let onclick = on_msg.reform(move |_: MouseEvent| Msg::Seek(at));
+fn to_moment(text: &str, at: Time, on_msg: &Callback<Message>) -> Html {
+    let onclick = on_msg.reform(move |_: MouseEvent| Message::Playback(PlaybackMessage::Seek(at)));
     html! { <button class="link" {onclick}>{ text.to_owned() }</button> }
 }
 
-fn figure_row(row: &FigureRow, on_msg: &Callback<Msg>) -> Html {
+fn figure_row(row: &FigureRow, on_msg: &Callback<Message>) -> Html {
     html! {
         <div key={row.label.clone()} class={classes!(row.is_here.then_some("here"))}>
             <dt>{ &row.label }</dt>

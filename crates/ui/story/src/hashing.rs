@@ -3,7 +3,7 @@
 use crate::icon::{Icon, IconView};
 use crate::input::value;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::hashing::{HashView, HashedByte};
@@ -16,13 +16,13 @@ const SLOT_BITS: u32 = Slot::COUNT.ilog2();
 pub(crate) struct HashStepsProps {
     pub(crate) view: HashView,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 #[component]
 pub(crate) fn HashSteps(HashStepsProps { view, lang, on_msg }: &HashStepsProps) -> Html {
     let say = |id: &str| word(*lang, id);
-    let send = |msg: HashMsg| on_msg.reform(move |_: MouseEvent| Msg::Hash(msg.clone()));
+    let send = |msg: HashMsg| on_msg.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
     let example = |key: &str| {
         html! { <button class="link mono" onclick={send(HashMsg::Key(view.selected, key.into()))}>{ key }</button> }
     };
@@ -46,13 +46,13 @@ pub(crate) fn HashSteps(HashStepsProps { view, lang, on_msg }: &HashStepsProps) 
     }
 }
 
-fn field(view: &HashView, index: usize, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn field(view: &HashView, index: usize, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let ((key, slot), is_selected) = (&view.keys[index], index == view.selected);
     let label = text(lang, "hash-key", &[("nth", (index + 1).into())]);
     let oninput =
-        on_msg.reform(move |event: InputEvent| Msg::Hash(HashMsg::Key(index, value(&event))));
-    let onfocus = on_msg.reform(move |_: FocusEvent| Msg::Hash(HashMsg::Select(index)));
-    let remove = on_msg.reform(move |_: MouseEvent| Msg::Hash(HashMsg::Remove(index)));
+        on_msg.reform(move |event: InputEvent| Message::Hash(HashMsg::Key(index, value(&event))));
+    let onfocus = on_msg.reform(move |_: FocusEvent| Message::Hash(HashMsg::Select(index)));
+    let remove = on_msg.reform(move |_: MouseEvent| Message::Hash(HashMsg::Remove(index)));
     html! {
         <p class={classes!("hash-field", is_selected.then_some("selected"))}>
             <input id={is_selected.then_some("hash-key")} value={key.clone()} aria-label={label} {oninput} {onfocus}

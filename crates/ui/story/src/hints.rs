@@ -2,7 +2,7 @@
 //! leaves a "What if" run.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::page::NarrationPace;
 use slotlab_protocol::view::hints::Hints;
 use slotlab_protocol::view::partition::Choice;
@@ -12,21 +12,26 @@ use yew::prelude::*;
 /// Names the "What if" run that is being watched, with a button to go back. Not inlined: the first screen does not need
 /// it.
 #[inline(never)]
-pub(crate) fn watching((title, back): &(String, Choice), on_msg: &Callback<Msg>) -> Html {
+pub(crate) fn watching((title, back): &(String, Choice), on_msg: &Callback<Message>) -> Html {
     html! { <div class="watching"><p>{ title }</p>{ button(back, on_msg) }</div> }
 }
 
 /// The client's side of a partition, if there is one, and the button that writes there.
-pub fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Message>) -> Html {
     sides(&hints.sides, hints.write.as_ref(), lang, on_msg)
 }
 
 /// The switch for the client's side of a partition, without the write button.
-pub fn side_switch(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub fn side_switch(choices: &[Choice], lang: Lang, on_msg: &Callback<Message>) -> Html {
     sides(choices, None, lang, on_msg)
 }
 
-fn sides(choices: &[Choice], write: Option<&Choice>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn sides(
+    choices: &[Choice],
+    write: Option<&Choice>,
+    lang: Lang,
+    on_msg: &Callback<Message>,
+) -> Html {
     html! {
         if !choices.is_empty() {
             <div class="client-side" role="group" aria-labelledby="client-side">
@@ -43,7 +48,7 @@ pub fn pace_buttons(
     pace: NarrationPace,
     has_next: bool,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let paces = [
         (NarrationPace::Step, "pace-step"),
@@ -52,14 +57,14 @@ pub fn pace_buttons(
     ];
     let link = |(other, label): (NarrationPace, &str)| {
         html! {
-            <button class="link quiet" onclick={on_msg.reform(move |_| Msg::Pace(other))}>{ word(lang, label) }</button>
+            <button class="link quiet" onclick={on_msg.reform(move |_| Message::Playback(PlaybackMessage::Pace(other)))}>{ word(lang, label) }</button>
         }
     };
     html! {
         <p class="pace">
             if has_next && pace != NarrationPace::Quick {
                 <button class={classes!("btn", (pace == NarrationPace::Step).then_some("pri"))}
-                    onclick={on_msg.reform(|_| Msg::Continue)}>{ word(lang, "pace-next") }</button>
+                    onclick={on_msg.reform(|_| Message::Playback(PlaybackMessage::Continue))}>{ word(lang, "pace-next") }</button>
             }
             { for paces.into_iter().filter(|(other, _)| *other != pace).map(link) }
         </p>

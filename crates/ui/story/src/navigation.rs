@@ -3,8 +3,7 @@
 use crate::picker::{Dropdown, MenuAction, PickerItem, PickerProps};
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Navigation;
+use slotlab_protocol::msg::{Message, Navigation};
 use slotlab_protocol::page::{StageKind, Topic};
 use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_ui_kit::non_empty::non_empty;
@@ -21,7 +20,7 @@ pub struct NavigationBarProps {
     /// The language.
     pub lang: Lang,
     /// Receives what the user does.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The bar. An embed has the menu only if it names a topic or a view.
@@ -31,20 +30,20 @@ pub fn NavigationBar(props: &NavigationBarProps) -> Html {
     non_empty(html! {
         <>
             if *in_lesson && navigation.topic != Topic::Failover {
-                <button class="btn pri" onclick={on_msg.reform(|_| Msg::Topic(Topic::Failover))}>{ word(*lang, "topic-lesson") }</button>
+                <button class="btn pri" onclick={on_msg.reform(|_| Message::Topic(Topic::Failover))}>{ word(*lang, "topic-lesson") }</button>
             }
             if navigation.has_views { <div class="views">{ views(navigation, *lang, on_msg) }</div> }
         </>
     })
 }
 
-fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let (open, is_text) = (navigation.view, navigation.is_text);
     let item = |&view: &StageKind| PickerItem {
         name: word(lang, view.label()),
         says: String::new(),
         chosen: view == open,
-        msg: Msg::from(Navigation::View(view)),
+        msg: Message::Navigate(Navigation::View(view)),
     };
     let (name, shows) = (word(lang, "views"), word(lang, open.label()));
     let picker = PickerProps {
@@ -59,7 +58,7 @@ fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Htm
         label: word(lang, "view-as-text"),
         is_checked: Some(is_text),
         keeps_open: false,
-        run: on_msg.reform(move |()| Msg::from(Navigation::AsText(!is_text))),
+        run: on_msg.reform(move |()| Message::Navigate(Navigation::AsText(!is_text))),
     }];
     actions.extend((!is_text).then(|| MenuAction {
         label: word(lang, "view-save"),

@@ -2,7 +2,7 @@
 
 use crate::focus::{focus_child, focused_child, on_left};
 use crate::icon::{Icon, IconView};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ pub struct PickerItem {
     /// Whether it is the selected item.
     pub chosen: bool,
     /// The message sent when it is chosen.
-    pub msg: Msg,
+    pub msg: Message,
 }
 
 /// Properties of [`Picker`].
@@ -33,7 +33,7 @@ pub struct PickerProps {
     /// The items.
     pub all: Vec<PickerItem>,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The button, and the list if it is open.
@@ -69,7 +69,7 @@ pub(crate) fn Dropdown(DropdownProps { picker, actions }: &DropdownProps) -> Htm
         let (open, on_msg) = (open.clone(), on_msg.clone());
         Callback::from(move |on: bool| {
             open.set(on);
-            on_msg.emit(Msg::Hold(on));
+            on_msg.emit(Message::Playback(PlaybackMessage::Hold(on)));
         })
     };
     let onclick = {
@@ -95,7 +95,7 @@ struct ListProps {
     name: String,
     all: Vec<PickerItem>,
     actions: Vec<MenuAction>,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
     turn: Callback<bool>,
     /// The button, which gets the focus back when the list closes.
     button: NodeRef,

@@ -5,9 +5,8 @@ use crate::input::value;
 use crate::shared::Shared;
 use crate::transport::Transport;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::application::ReplayMsg;
-use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
@@ -27,7 +26,7 @@ pub struct ReplayPanelProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The comparison, if one is open.

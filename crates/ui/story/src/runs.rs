@@ -2,7 +2,7 @@
 
 use crate::picker::{Picker, PickerItem};
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::branches::BranchesLabel;
 use yew::prelude::*;
 
@@ -14,7 +14,7 @@ pub struct RunMenuProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The button, and the list if it is open; nothing while there is one run only.
@@ -28,7 +28,7 @@ pub fn RunMenu(RunMenuProps { label, lang, on_msg }: &RunMenuProps) -> Html {
         name: run.name.clone(),
         says: text(*lang, "run-until", &[("at", run.until.as_str().into())]),
         chosen: run.is_here,
-        msg: Msg::Lane(run.lane),
+        msg: Message::Playback(PlaybackMessage::Lane(run.lane)),
     });
     let all: Vec<PickerItem> = all.collect();
     html! { <Picker class="run" shows={label.text.clone()} {spoken} name={word(*lang, "runs")} {all} {on_msg} /> }

@@ -2,8 +2,8 @@
 
 use crate::picker::{Dropdown, PickerItem, PickerProps};
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed, Speed};
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::transport;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ pub struct SpeedMenuProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The button, and the list if it is open.
@@ -38,7 +38,7 @@ pub fn SpeedMenu(SpeedMenuProps { tempo, lang, on_msg }: &SpeedMenuProps) -> Htm
             String::new()
         },
         chosen: one == *tempo,
-        msg: Msg::Tempo(one),
+        msg: Message::Playback(PlaybackMessage::Tempo(one)),
     };
     let is_listed = |it: &PlaybackSpeed| {
         [PlaybackSpeed::Auto, *tempo].contains(it)

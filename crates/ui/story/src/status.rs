@@ -3,7 +3,7 @@
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::view::caption::Caption;
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ pub struct NoticeProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// An error toast, shown until it is dismissed.
@@ -47,7 +47,7 @@ pub fn Notice(NoticeProps { notice, lang, on_msg }: &NoticeProps) -> Html {
         <div class="toast" role="alert">
             <IconView icon={Icon::Warning} class="wrn" />
             <span>{ notice }</span>
-            <button class="ib" aria-label={word(*lang, "close")} onclick={on_msg.reform(|_| Msg::Dismiss)}>
+            <button class="ib" aria-label={word(*lang, "close")} onclick={on_msg.reform(|_| Message::Page(PageMessage::Dismiss))}>
                 <IconView icon={Icon::Cross} />
             </button>
         </div>

@@ -11,8 +11,8 @@ use crate::track::Track;
 use crate::transport::{Clock, Transport};
 use crate::writes::WritesLegend;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::zoom::Zoom;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::timeline::TimelineView;
 use slotlab_protocol::view::transport;
@@ -32,7 +32,7 @@ pub struct TimelineRowProps {
     /// A reference to the track's element, whose width is measured.
     pub track: NodeRef,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The row.
@@ -42,7 +42,8 @@ pub fn TimelineRow(props: &TimelineRowProps) -> Html {
     let clock: AttrValue = moment.clock.clone().into();
     let branches = (!timeline.lanes.is_empty()).then(|| format!("lanes-{}", timeline.lanes.len()));
     let writes = !timeline.writes.legend.is_empty();
-    let near = on_msg.reform(|_: MouseEvent| Msg::Zoom(Zoom::Toggle));
+    let near =
+        on_msg.reform(|_: MouseEvent| Message::Playback(PlaybackMessage::Zoom(Zoom::Toggle)));
     html! {
         <section class={classes!("time", branches, writes.then_some("has-writes"))} aria-label={word(*lang, "timeline")}>
             <Transport playing={transport.playing} lang={*lang} {on_msg} />

@@ -8,7 +8,7 @@ use crate::hashing::HashSteps;
 use crate::hints::side_switch;
 use crate::status::Status;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::builder::BuildView;
 use slotlab_ui_kit::view_parts::Parts;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct TopicTextProps {
     pub parts: Parts,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The open topic's text.

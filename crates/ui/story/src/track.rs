@@ -6,8 +6,8 @@ use crate::branches::BranchView;
 use crate::input::filter_messages;
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::zoom::Zoom;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::branches::THIS_RUN;
 use slotlab_protocol::view::timeline::TimelineView;
 use std::collections::BTreeMap;
@@ -30,7 +30,7 @@ pub struct TrackProps {
     /// A reference to the track's element, whose width is measured.
     pub track: NodeRef,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The pointers that are down on the track: their x positions in pixels, by pointer id.
@@ -62,11 +62,11 @@ pub fn Track(props: &TrackProps) -> Html {
             fingers.down.insert(event.pointer_id(), x);
             if let Some(zoom) = pinch(&before, &fingers.down, &timeline) {
                 (fingers.is_seek_pending, fingers.pinched) = (false, true);
-                on_msg.emit(Msg::Zoom(zoom));
+                on_msg.emit(Message::Playback(PlaybackMessage::Zoom(zoom)));
             } else if fingers.down.len() == 1 && !fingers.pinched {
                 fingers.is_seek_pending = down && event.pointer_type() == "touch";
                 if !fingers.is_seek_pending {
-                    on_msg.emit(Msg::Seek(timeline.time_at(x)));
+                    on_msg.emit(Message::Playback(PlaybackMessage::Seek(timeline.time_at(x))));
                 }
             }
         }
@@ -90,7 +90,7 @@ pub fn Track(props: &TrackProps) -> Html {
             fingers.pinched &= !fingers.down.is_empty();
             if let Some(x) = x.filter(|_| fingers.is_seek_pending && event.type_() == "pointerup") {
                 fingers.is_seek_pending = false;
-                on_msg.emit(Msg::Seek(timeline.time_at(x)));
+                on_msg.emit(Message::Playback(PlaybackMessage::Seek(timeline.time_at(x))));
             }
         })
     };
@@ -126,7 +126,7 @@ fn pinch(
 /// The wheel zooms, and pans if it scrolls sideways or Shift is held. It needs its own listener, because Yew's could
 /// not stop the browser from zooming the page.
 #[hook]
-fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback<Msg>) {
+fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback<Message>) {
     let deps = (timeline.clone(), on_msg.clone());
     let track = track.clone();
     use_effect_with(deps, move |(timeline, on_msg)| {
@@ -146,7 +146,7 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback
             } else {
                 Zoom::By((up * 0.002).clamp(-0.5, 0.5).exp(), timeline.time_at(x))
             };
-            on_msg.emit(Msg::Zoom(zoom));
+            on_msg.emit(Message::Playback(PlaybackMessage::Zoom(zoom)));
         });
         let element = track.cast::<Element>();
         if let Some(element) = &element {
@@ -170,7 +170,7 @@ struct PlayheadProps {
     head: f64,
     clock: AttrValue,
     lang: Lang,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 /// The playhead: arrow keys scrub, with Shift by a millisecond; plus and minus zoom.
@@ -183,13 +183,13 @@ fn Playhead(PlayheadProps { timeline, head, clock, lang, on_msg }: &PlayheadProp
         filter_messages(on_msg, move |event: KeyboardEvent| {
             let step = if event.shift_key() { MILLISECOND } else { step };
             let msg = match event.key().as_str() {
-                "ArrowLeft" | "ArrowDown" => Msg::Nudge(-step),
-                "ArrowRight" | "ArrowUp" => Msg::Nudge(step),
-                "PageDown" => Msg::Nudge(-10 * step),
-                "PageUp" => Msg::Nudge(10 * step),
-                "+" | "=" => Msg::Zoom(Zoom::By(0.5, now)),
-                "-" => Msg::Zoom(Zoom::By(2.0, now)),
-                "0" => Msg::Zoom(Zoom::Toggle),
+                "ArrowLeft" | "ArrowDown" => Message::Playback(PlaybackMessage::Nudge(-step)),
+                "ArrowRight" | "ArrowUp" => Message::Playback(PlaybackMessage::Nudge(step)),
+                "PageDown" => Message::Playback(PlaybackMessage::Nudge(-10 * step)),
+                "PageUp" => Message::Playback(PlaybackMessage::Nudge(10 * step)),
+                "+" | "=" => Message::Playback(PlaybackMessage::Zoom(Zoom::By(0.5, now))),
+                "-" => Message::Playback(PlaybackMessage::Zoom(Zoom::By(2.0, now))),
+                "0" => Message::Playback(PlaybackMessage::Zoom(Zoom::Toggle)),
                 _ => return None,
             };
             event.prevent_default();

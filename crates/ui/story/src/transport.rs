@@ -2,7 +2,7 @@
 
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use yew::prelude::*;
 
 /// Properties of [`Transport`].
@@ -13,13 +13,13 @@ pub struct TransportProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The buttons that go to the start, play or pause, and go to the next chapter.
 #[component]
 pub fn Transport(TransportProps { playing, lang, on_msg }: &TransportProps) -> Html {
-    let button = |class: &'static str, icon: Icon, id: &str, msg: Msg| {
+    let button = |class: &'static str, icon: Icon, id: &str, msg: Message| {
         let label = word(*lang, id);
         let solid = if class == "play" { "solid" } else { "" };
         let paused = (class == "play" && !*playing).then_some("");
@@ -33,9 +33,9 @@ pub fn Transport(TransportProps { playing, lang, on_msg }: &TransportProps) -> H
     let (icon, play) = if *playing { (Icon::Pause, "go-pause") } else { (Icon::Play, "go-play") };
     html! {
         <div class="transport" role="group" aria-label={word(*lang, "transport")}>
-            { button("first", Icon::Start, "go-start", Msg::Start) }
-            { button("play", icon, play, Msg::TogglePlay) }
-            { button("next", Icon::Next, "go-next", Msg::Next) }
+            { button("first", Icon::Start, "go-start", Message::Playback(PlaybackMessage::Start)) }
+            { button("play", icon, play, Message::Playback(PlaybackMessage::TogglePlay)) }
+            { button("next", Icon::Next, "go-next", Message::Playback(PlaybackMessage::Next)) }
         </div>
     }
 }
@@ -52,7 +52,7 @@ pub struct ClockProps {
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The clock and the playback speed.
@@ -62,7 +62,7 @@ pub fn Clock(ClockProps { clock, pace, past, lang, on_msg }: &ClockProps) -> Htm
         <div class="clock" role="timer" aria-label={word(*lang, "virtual-time")}>
             <b>{ clock }</b>
             if *past {
-                <button class="link" onclick={on_msg.reform(|_: MouseEvent| Msg::Now)}>{ word(*lang, "go-now") }</button>
+                <button class="link" onclick={on_msg.reform(|_: MouseEvent| Message::Playback(PlaybackMessage::Now))}>{ word(*lang, "go-now") }</button>
             } else {
                 <span>{ pace }</span>
             }

@@ -22,7 +22,7 @@ use crate::article::skipped::unpacked_folder;
 use crate::article::wait::{MAX_WAIT_S, is_change, sleep_us, without_comment};
 use crate::i18n;
 use crate::primitives::{Millis, Time};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{ConsoleMessage, Message};
 use crate::sim::ClientId;
 use std::ops::Range;
 
@@ -129,7 +129,7 @@ fn type_at_prompt(command: &BlockCommand, session: &mut Session) {
 /// Sends Ctrl-C.
 pub(in crate::api::connection) fn interrupt(session: &mut Session) {
     session.typing.set(String::new());
-    session.update(Msg::Press(PromptKey::Interrupt));
+    session.update(ConsoleMessage::Press(PromptKey::Interrupt));
 }
 
 /// Skips a command: creates the folder that it would have unpacked, and returns the note for the reader.
@@ -229,7 +229,7 @@ impl Execution {
         if session.run.as_ref().is_some_and(|run| self.started + MAX_NARRATED < run.world().now()) {
             skip_narration(session);
         }
-        session.update(Msg::Frame { elapsed: 0 });
+        session.update(Message::Frame { elapsed: 0 });
         self.reply.open = session.is_busy();
         Some(std::mem::take(&mut self.reply))
     }

@@ -7,7 +7,7 @@ use crate::app::classroom::classes::{ImportOutcome, file, own_exercises};
 use crate::app::lessons::presentation::saved::Source;
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView};

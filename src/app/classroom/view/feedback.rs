@@ -13,8 +13,8 @@ use crate::app::links;
 use crate::app::links::length_warning;
 use crate::i18n::{Lang, moment, text, word};
 use crate::primitives::Time;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::feedback::FeedbackMsg;
+use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::Dialog;
 use crate::protocol::view::class::Button;
 use crate::protocol::view::feedback::{
@@ -37,7 +37,7 @@ pub(crate) fn draw(session: &Session) -> FeedbackView {
     })
 }
 
-fn button(lang: Lang, id: &str, msg: impl Into<Msg>) -> Button {
+fn button(lang: Lang, id: &str, msg: impl Into<Message>) -> Button {
     Button { label: word(lang, id), msg: msg.into(), works: true }
 }
 
@@ -85,7 +85,7 @@ fn editor(session: &Session) -> Option<FeedbackEditor> {
         session.storage.has_unsaved().then(|| word(lang, "gradebook-not-saved")),
     ];
     let buttons = [
-        Some(button(lang, "guest-to-desk", Msg::Dialog(Some(Dialog::Desk)))),
+        Some(button(lang, "guest-to-desk", Message::Page(PageMessage::Dialog(Some(Dialog::Desk))))),
         row.checked_sub(1).map(|row| button(lang, "feedback-previous", FeedbackMsg::Edit(row))),
         (row + 1 < count).then(|| button(lang, "feedback-next", FeedbackMsg::Edit(row + 1))),
     ];

@@ -6,7 +6,7 @@ use crate::app::classroom::change_review::GradeQuestion;
 use crate::app::classroom::gradebook::{GradeKind, LoweredGrade};
 use crate::app::classroom::labels::assignment_title;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 use crate::teach::points::rounded;
 
@@ -23,7 +23,7 @@ fn question(lang: Lang, GradeQuestion { books, id }: &GradeQuestion) -> GradeCha
     GradeChangesView {
         summary: text(lang, "grade-changes-summary", &[("count", students.count().into())]),
         gradebooks: books.iter().map(table).collect(),
-        confirm: Msg::Desk(ClassroomMsg::ConfirmChange(*id)),
+        confirm: Message::Desk(ClassroomMsg::ConfirmChange(*id)),
     }
 }
 

@@ -6,7 +6,7 @@ use crate::app::classroom::gradebook::scoring::{CountedEntry, Scoring};
 use crate::app::classroom::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
 use crate::app::classroom::labels::{assignment_titles, names, title};
 use crate::i18n::{Lang, text, word};
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::teacher::Prompt;
 use crate::teach::points::{Points, points_text};

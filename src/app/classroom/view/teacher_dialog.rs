@@ -15,7 +15,7 @@ use crate::app::links;
 use crate::app::links::length_warning;
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::author::AuthorView;
 use crate::protocol::view::classroom::HandOutView;
@@ -48,7 +48,7 @@ pub fn draw(session: &Session) -> Option<ClassroomView> {
         title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
         handout: handout.unwrap_or_default(),
         only_here: links::note(&session.page),
-        present: chosen.map(|own| Msg::Class(ClassMsg::Present(own.id.clone()))),
+        present: chosen.map(|own| Message::Class(ClassMsg::Present(own.id.clone()))),
         is_own: classroom.chosen_own().is_some(),
         taken: classroom.drawer.taken.as_ref().map(|own| {
             let args = [("title", own.title.as_str().into()), ("count", own.hand_ins.len().into())];

@@ -8,7 +8,7 @@ use crate::model::message::Flags;
 use crate::node::Node;
 use crate::node::keyspace::Value;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, OperationMessage};
 use crate::protocol::view::keys::{KeyRow, KeysListing, ValueView};
 
 /// The maximum number of keys, and of elements of a value, that are listed.
@@ -81,7 +81,14 @@ fn value(
     });
     let number = slot.number();
     let moves = masters.map(|other| {
-        (other.name.clone(), Msg::MoveSlots { first: number, last: number, to: other.ix })
+        (
+            other.name.clone(),
+            Message::Operation(OperationMessage::MoveSlots {
+                first: number,
+                last: number,
+                to: other.ix,
+            }),
+        )
     });
     let lines: Vec<(String, String)> = content(&entry.value).take(MAX).collect();
     let left = parts.saturating_sub(lines.len());

@@ -16,7 +16,7 @@ use crate::app::simulation::run::view::blocked_links::BlockedLinks;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Arg, Lang, text, word};
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::disc::Disc;
 use crate::protocol::view::stage::Stage;
@@ -45,8 +45,8 @@ pub(crate) fn commands(session: &Session) -> Vec<String> {
     rule.iter().map(|rule| network_commands::of(lang, run, rule, is_added)).collect()
 }
 
-fn step(step: PartitionMsg) -> Option<Msg> {
-    Some(Msg::Partition(step))
+fn step(step: PartitionMsg) -> Option<Message> {
+    Some(Message::Partition(step))
 }
 
 /// Builds the option rows for effect, direction and scope. `pair` holds the node names if there are exactly two. During
@@ -58,7 +58,7 @@ fn choices(
     drawing: bool,
 ) -> Vec<Vec<Choice>> {
     let choice =
-        |label, step: PartitionMsg, on| Choice { label, msg: Some(Msg::Partition(step)), on };
+        |label, step: PartitionMsg, on| Choice { label, msg: Some(Message::Partition(step)), on };
     let named = |id, step, on| choice(word(lang, id), step, on);
     let harms = [
         (PartitionEffect::Stop, "harm-stop"),

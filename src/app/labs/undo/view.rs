@@ -13,7 +13,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::action_impact::changes;
 use crate::app::simulation::run::log_importance::{Weight, weight};
 use crate::i18n::{Arg, Lang, text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, PlaybackMessage, UndoMessage};
 use crate::sim::Entry;
 use crate::sim::entry::kind::{EntryExt, EntryKind};
 
@@ -143,7 +143,12 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
             let number = session.run.as_ref()?.number_of(branch);
             let on = |id| text(lang, id, &[("number", number.into())]);
             let (says, button) = (on("toast-parted"), on("toast-to-run"));
-            Some(Toast { says, button, keys: "Alt B", msg: Msg::Lane(branch) })
+            Some(Toast {
+                says,
+                button,
+                keys: "Alt B",
+                msg: Message::Playback(PlaybackMessage::Lane(branch)),
+            })
         }
         UndoToast::Asked => {
             (still && session.is_busy()).then(|| play(lang, word(lang, "toast-asked-still")))
@@ -156,7 +161,12 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
         UndoToast::Undone { stays } => {
             let id = if stays { "toast-undone-stays" } else { "toast-undone" };
             let says = text(lang, id, &[("deed", undone?.into())]);
-            Some(Toast { says, button: word(lang, "redo"), keys: "Ctrl Y", msg: Msg::Redo })
+            Some(Toast {
+                says,
+                button: word(lang, "redo"),
+                keys: "Ctrl Y",
+                msg: Message::Undo(UndoMessage::Redo),
+            })
         }
         UndoToast::Arrived(arrival) => Some(arrived(session, &arrival)),
         UndoToast::Redone => {
@@ -223,17 +233,27 @@ fn arrived(session: &Session, Arrival { slots, from, to, keys }: &Arrival) -> To
     if is_last && session.past.can_extend() {
         undo(session.page.lang, says)
     } else {
-        Toast { says, button: String::new(), keys: "", msg: Msg::Undo }
+        Toast { says, button: String::new(), keys: "", msg: Message::Undo(UndoMessage::Undo) }
     }
 }
 
 fn undo(lang: Lang, says: String) -> Toast {
-    Toast { says, button: word(lang, "undo"), keys: "Ctrl Z", msg: Msg::Undo }
+    Toast {
+        says,
+        button: word(lang, "undo"),
+        keys: "Ctrl Z",
+        msg: Message::Undo(UndoMessage::Undo),
+    }
 }
 
 /// A toast with a Play button, for an action that has no effect until time advances.
 fn play(lang: Lang, says: String) -> Toast {
-    Toast { says, button: word(lang, "toast-play"), keys: "Space", msg: Msg::TogglePlay }
+    Toast {
+        says,
+        button: word(lang, "toast-play"),
+        keys: "Space",
+        msg: Message::Playback(PlaybackMessage::TogglePlay),
+    }
 }
 
 /// Whether the action gets a toast. A command does not, because its reply appears in the console.

@@ -8,8 +8,7 @@ use crate::app::effects::Effect;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::branch_switch::RunMark;
 use crate::app::simulation::run::operations::sample::running_manager;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::view::bar::Section;
 use crate::protocol::view::lesson_controls::LessonControlsMessage;
@@ -67,7 +66,7 @@ pub(crate) fn begin_part(session: &mut Session) {
 /// In a step with a rule, delays a fault until a running layout change ends, so that the result does not depend on how
 /// quickly the learner presses.
 pub(crate) fn before(session: &mut Session, message: &Message) {
-    if let Message::Basic(Msg::Act(action)) = message
+    if let Message::Act(action) = message
         && session.lesson_state().part().is_some_and(|it| it.rule.is_some())
         && injects_fault(&SimAction::decode(action))
         && session.nodes_panel.is_changing()

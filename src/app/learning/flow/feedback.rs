@@ -11,7 +11,7 @@ use crate::app::classroom::labels::titles;
 use crate::app::effects::Effect;
 use crate::app::labs::sharing::article_script::ANSWER_US;
 use crate::app::links;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::PlaybackMessage;
 use crate::protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
 use crate::protocol::page::{Dialog, Topic};
 use crate::teach::feedback_link::{ExerciseResult, StudentFeedback};
@@ -172,7 +172,7 @@ fn follow_run(session: &mut Session, watched: WatchedTask) {
     guest.greets = state.origin == Some(FeedbackOrigin::Details);
     session.navigation.open(Topic::Failover);
     if let Some(moment) = watched.stop_at.map(|at| run.zero().plus_micros(at)) {
-        session.route_basic(Msg::Seek(moment));
+        session.route(PlaybackMessage::Seek(moment).into());
         session.playback.pause();
     }
     session.past.hide_toast();

@@ -4,7 +4,7 @@ use crate::app::Session;
 use crate::app::classroom::score_replay::regraded;
 use crate::app::lessons::resume::state;
 use crate::app::lessons::{ClassMsg, StudentAttempt};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::class::AssignmentMsg;
 use crate::teach::Lesson;
 use crate::teach::hand_in::HandInError;
@@ -40,7 +40,7 @@ pub(crate) fn read(session: &Session, texts: &[&str]) -> Result<Vec<StudentAttem
 pub(crate) fn start(session: &mut Session, name: &str, attempts: &[StudentAttempt]) {
     attempts.iter().for_each(|given| session.records().save_copy(&given.id(), given, &[]));
     let name = attempts.first().map_or(name, |it| &it.hand.name);
-    session.update(Msg::Class(ClassMsg::Accept(name.to_owned())));
+    session.update(Message::Class(ClassMsg::Accept(name.to_owned())));
     let Some(assignment) = &session.class.assignment else { return };
     let unfinished = assignment.exercises.iter().position(|assigned| {
         assigned.lesson(&session.class).is_ok_and(|lesson| !assigned.is_finished(lesson))
@@ -48,7 +48,7 @@ pub(crate) fn start(session: &mut Session, name: &str, attempts: &[StudentAttemp
     // Closing the list must lead to an exercise, not to the playground.
     let list = (1 < assignment.exercises.len()).then_some(AssignmentMsg::List);
     for msg in [AssignmentMsg::Begin(unfinished.unwrap_or(0))].into_iter().chain(list) {
-        session.update(Msg::Class(ClassMsg::Assignment(msg)));
+        session.update(Message::Class(ClassMsg::Assignment(msg)));
     }
 }
 

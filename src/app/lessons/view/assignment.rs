@@ -7,7 +7,7 @@ use crate::app::lessons::ClassMsg;
 use crate::app::lessons::assignment::{AssignedExercise, OpenAssignment, UnavailableExercise};
 use crate::app::links;
 use crate::i18n::{Arg, Lang, text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::class::AssignmentMsg;
 use crate::teach::Submission;
 use crate::teach::assignment::{AssignmentError, MAX_EXERCISES, MAX_POINTS_EXERCISES};
@@ -87,7 +87,7 @@ fn title(lang: Lang, assignment: &OpenAssignment) -> String {
 }
 
 fn button(label: String, msg: AssignmentMsg) -> Button {
-    Button { label, msg: Msg::Class(ClassMsg::Assignment(msg)), works: true }
+    Button { label, msg: Message::Class(ClassMsg::Assignment(msg)), works: true }
 }
 
 fn rows(session: &Session, assignment: &OpenAssignment) -> Vec<ExerciseRow> {

@@ -5,9 +5,9 @@ use super::steps;
 use crate::app::Session;
 use crate::app::lessons::{ClassMsg, Lessons};
 use crate::i18n::{Arg, Lang, text, word};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::class::AssignmentMsg;
 use crate::protocol::msg::course::CourseMsg;
+use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::Dialog;
 use crate::protocol::view::class::Button;
 use crate::protocol::view::course::{CourseLink, CourseView};
@@ -45,7 +45,7 @@ pub(crate) fn progress(class: &Lessons) -> Vec<(usize, usize)> {
     (0..count).map(share).collect()
 }
 
-pub(crate) fn button(label: String, msg: Msg) -> Button {
+pub(crate) fn button(label: String, msg: Message) -> Button {
     Button { label, msg, works: true }
 }
 
@@ -78,11 +78,14 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
 #[inline(never)]
 fn header(session: &Session, at: CourseStep, progress: &[(usize, usize)]) -> CourseLink {
     let (msg, detail) = match (session.open_attempt(), session.assigned_position()) {
-        (None, _) => (Msg::Dialog(Some(Dialog::Lessons)), time_left(session, progress)),
+        (None, _) => (
+            Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))),
+            time_left(session, progress),
+        ),
         (Some(given), assigned) => {
             let msg =
                 assigned.map_or(ClassMsg::HandIn, |_| ClassMsg::Assignment(AssignmentMsg::List));
-            (Msg::Class(msg), super::hand_in::place(session, given))
+            (Message::Class(msg), super::hand_in::place(session, given))
         }
     };
     let id = if session.page.is_tight() { "course-chapter-short" } else { "course-chapter" };

@@ -5,7 +5,7 @@ pub use slotlab_protocol::view::drill::{DrillChoice, DrillView};
 use crate::app::Session;
 use crate::app::lessons::drill::DrillMsg;
 use crate::i18n::{Arg, text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::rich;
 use crate::protocol::view::rich::Rich;
@@ -20,13 +20,13 @@ pub fn draw(session: &Session) -> Option<DrillView> {
         drill.args.iter().map(|(name, value)| (*name, value.as_str().into())).collect();
     let topic = |topic: Option<Topic>| {
         let id = topic.map_or("drill-all", Topic::id);
-        (word(lang, id), Msg::Drill(DrillMsg::Begin(topic)), topic == practice.topic)
+        (word(lang, id), Message::Drill(DrillMsg::Begin(topic)), topic == practice.topic)
     };
     let choice = |(nth, text): (usize, &String)| DrillChoice {
         text: text.clone(),
         is_right: practice.answer.map(|_| nth == drill.right),
         is_chosen: practice.answer == Some(nth),
-        msg: Msg::Drill(DrillMsg::Answer(nth)),
+        msg: Message::Drill(DrillMsg::Answer(nth)),
     };
     let is_right = practice.answer.map(|answer| answer == drill.right);
     let score = [

@@ -9,7 +9,7 @@ use crate::app::Session;
 use crate::app::lessons::{ClassMsg, StudentAttempt};
 use crate::app::links;
 use crate::i18n::{Arg, text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::Dialog;
 use crate::teach::points::points_text;
 use crate::teach::{Part, Submission, Task};
@@ -78,7 +78,11 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
     let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
     let task = |(nth, part): (usize, &Part)| {
         // For the open part, only close the dialog, so that the student continues where they were.
-        let back = if nth == at.part { Msg::Dialog(None) } else { Msg::Class(ClassMsg::Part(nth)) };
+        let back = if nth == at.part {
+            Message::Page(PageMessage::Dialog(None))
+        } else {
+            Message::Class(ClassMsg::Part(nth))
+        };
         let is_solved = fits && given.has_solved(nth);
         HandedTask { title: part.title.clone(), back: (!is_solved).then_some(back) }
     };

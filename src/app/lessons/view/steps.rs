@@ -5,7 +5,7 @@ use crate::app::address::query;
 use crate::app::lessons::ClassMsg;
 use crate::app::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::i18n::{text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::view::class::Button;
 use crate::teach::editions;
@@ -35,7 +35,7 @@ pub(crate) fn next(session: &Session) -> Option<Button> {
         None if session.open_attempt().is_some() => word(lang, "hand-in"),
         None => word(lang, "course-finish"),
     };
-    Some(Button { label, msg: Msg::Class(ClassMsg::Next), works: true })
+    Some(Button { label, msg: Message::Class(ClassMsg::Next), works: true })
 }
 
 fn next_lesson(session: &Session) -> Option<Button> {
@@ -51,9 +51,11 @@ fn next_lesson(session: &Session) -> Option<Button> {
 }
 
 /// The message that opens the previous step.
-pub(crate) fn back(session: &Session) -> Option<Msg> {
+pub(crate) fn back(session: &Session) -> Option<Message> {
     if session.class.course_step().is_none() {
-        return Some(Msg::Class(ClassMsg::Part(session.class.at.as_ref()?.part.checked_sub(1)?)));
+        return Some(Message::Class(ClassMsg::Part(
+            session.class.at.as_ref()?.part.checked_sub(1)?,
+        )));
     }
     let previous = session.lesson_state().adjacent_steps().0?;
     Some(CourseMsg::Step(previous.chapter, previous.step).into())

@@ -16,7 +16,7 @@ use crate::app::{Notice, Session};
 use crate::i18n::{text, word};
 use crate::model::fault::FaultKind;
 use crate::primitives::{Millis, Time};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::OperationMessage;
 use crate::protocol::page::Topic;
 use crate::script::ScriptRequest;
 use crate::sim::{Action, What};
@@ -186,7 +186,7 @@ fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), Notice> {
 /// Runs after a line of a figure's script or button. `cut-off` keeps the client with the nodes that it names.
 pub(crate) fn place_client(session: &mut Session, line: &LessonLine, before: Option<&RunMark>) {
     if cuts_off(line) {
-        session.route_basic(Msg::ClientBehind(true));
+        session.route(OperationMessage::ClientBehind(true).into());
     }
     follow_client_side(session, before, cuts_off(line));
 }

@@ -25,7 +25,6 @@ use crate::app::simulation::run::log_index::until;
 use crate::compose::Files;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};
-use crate::protocol::msg::Msg;
 use crate::protocol::page::{ConsoleTab, Panel};
 use crate::sim::{Action, ClientId, EntryId, Place, What};
 
@@ -253,7 +252,7 @@ impl ConsoleHandler<'_> {
         // In a lesson the panel would cover the text and the questions.
         if *self.panel_auto_open == PanelAutoOpen::May && !self.in_lesson && has_long_answer(run) {
             *self.panel_auto_open = PanelAutoOpen::Did;
-            self.cx.page.update(Msg::Console(ConsoleTab::Cli));
+            self.cx.page.show_console(ConsoleTab::Cli);
         }
     }
 
@@ -268,7 +267,7 @@ impl ConsoleHandler<'_> {
         if self.cx.page.open.console && *self.panel_auto_open == PanelAutoOpen::Did {
             *self.panel_auto_open = PanelAutoOpen::Never;
         }
-        self.cx.page.update(Msg::Panel(Panel::Console));
+        self.cx.page.toggle(Panel::Console);
     }
 
     /// Starts `redis-cli` for a node. If it would run in a container that is down, Docker's error is shown instead.
@@ -374,7 +373,7 @@ impl ConsoleHandler<'_> {
 
     /// Rewinds to the start of the run and plays it, showing the output of Docker Compose.
     pub(crate) fn watch_boot(&mut self) {
-        self.cx.page.update(Msg::Console(ConsoleTab::Compose));
+        self.cx.page.show_console(ConsoleTab::Compose);
         if let Some(run) = &mut self.cx.run {
             run.seek(run.start());
             self.cx.playback.play();
@@ -384,7 +383,7 @@ impl ConsoleHandler<'_> {
     /// Opens a tab of the panel. The terminal tab also focuses the prompt, except in a narrow window, where a phone's
     /// keyboard would cover the panel.
     pub(crate) fn show_tab(&mut self, tab: ConsoleTab) {
-        self.cx.page.update(Msg::Console(tab));
+        self.cx.page.show_console(tab);
         if tab == ConsoleTab::Cli && MIN_WINDOW_FOR_PANEL.0 <= self.cx.page.window.0 {
             self.cx.effects.push(Effect::Focus("cli"));
         }

@@ -16,7 +16,7 @@ use crate::app::simulation::run::log_importance::Weight;
 use crate::app::simulation::run::story_steps::{Beat, view_of};
 use crate::client::Library;
 use crate::primitives::{Millis, Time};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::PlaybackMessage;
 use crate::protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use crate::protocol::page::NarrationPace;
 use crate::sim::Action;
@@ -93,32 +93,35 @@ impl PlaybackHandler<'_> {
         }
     }
 
-    pub(crate) fn handle(&mut self, msg: Msg) {
+    pub(crate) fn handle(&mut self, msg: PlaybackMessage) {
         self.note_pause();
         match msg {
-            Msg::Next => self.next_chapter_or_notice(),
-            Msg::Continue => self.cx.playback.go_on(),
-            Msg::Pace(pace) => {
+            PlaybackMessage::Next => self.next_chapter_or_notice(),
+            PlaybackMessage::Continue => self.cx.playback.go_on(),
+            PlaybackMessage::Pace(pace) => {
                 self.cx.playback.set_pace(pace, self.cx.effects);
                 match pace {
                     NarrationPace::Quick => self.cx.playback.go_on(),
                     _ => self.cx.playback.play(),
                 }
             }
-            Msg::Back => self.previous_chapter(),
-            Msg::Chapter(story, chapter) => self.go_to_chapter(story, chapter),
-            Msg::Now => self.go_to_now(),
-            Msg::Event(true) => self.next_event(),
-            Msg::Event(false) => self.previous_event(),
-            Msg::Watch(story) => self.watch(story),
-            Msg::Hold(held) => self.cx.playback.held = held,
-            Msg::Zoom(zoom) => self.cx.run.iter().for_each(|run| self.zoom.zoom(run, zoom)),
-            Msg::Start => self.back_to_start(),
-            Msg::Seek(to) => self.seek(to),
-            Msg::Nudge(micros) => self.nudge(micros),
-            Msg::Tempo(tempo) => self.set_tempo(tempo),
-            Msg::Faster(faster) => self.set_tempo(self.cx.playback.tempo.step(faster)),
-            _ => {}
+            PlaybackMessage::Back => self.previous_chapter(),
+            PlaybackMessage::Chapter(story, chapter) => self.go_to_chapter(story, chapter),
+            PlaybackMessage::Now => self.go_to_now(),
+            PlaybackMessage::Event(true) => self.next_event(),
+            PlaybackMessage::Event(false) => self.previous_event(),
+            PlaybackMessage::Watch(story) => self.watch(story),
+            PlaybackMessage::Hold(held) => self.cx.playback.held = held,
+            PlaybackMessage::Zoom(zoom) => {
+                self.cx.run.iter().for_each(|run| self.zoom.zoom(run, zoom))
+            }
+            PlaybackMessage::Start => self.back_to_start(),
+            PlaybackMessage::Seek(to) => self.seek(to),
+            PlaybackMessage::Nudge(micros) => self.nudge(micros),
+            PlaybackMessage::Tempo(tempo) => self.set_tempo(tempo),
+            PlaybackMessage::Faster(faster) => self.set_tempo(self.cx.playback.tempo.step(faster)),
+            // The session handles these, because they concern more than the cursor.
+            PlaybackMessage::TogglePlay | PlaybackMessage::Lane(_) => {}
         }
     }
 
@@ -139,7 +142,7 @@ impl PlaybackHandler<'_> {
         const STEP_US: i64 = 1_000_000;
         self.note_pause();
         if !self.next_chapter() {
-            self.handle(Msg::Nudge(STEP_US));
+            self.handle(PlaybackMessage::Nudge(STEP_US));
         }
     }
 

@@ -5,7 +5,7 @@ use crate::client::ClientConfig;
 use crate::i18n::{Lang, text};
 use crate::model::{Config, Profile, Spec};
 use crate::primitives::{Millis, duration};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::application::ReplayMsg;
 use crate::what_if::{NODE_TIMEOUT, configure};
 use std::fmt;
@@ -56,7 +56,7 @@ impl Change {
         }
     }
 
-    pub(crate) fn msg(&self) -> Msg {
+    pub(crate) fn msg(&self) -> Message {
         ReplayMsg::Change(self.to_string()).into()
     }
 

@@ -6,7 +6,7 @@ use crate::browser::Browser;
 use slotlab::app::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::model::files::{Upload, zip};
 use slotlab::primitives::{Rng, Seed};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
 
 fn case(names: &[&str]) -> Vec<Upload> {
@@ -27,7 +27,7 @@ pub(super) fn roster_message(msg: RosterMsg) -> ClassroomMsg {
 
 /// The students' scores in this column of the file for upload; None if no file is saved.
 pub(super) fn uploaded(teacher: &mut Teacher, column: &str) -> Option<Vec<String>> {
-    teacher.send(Msg::Desk(roster_message(RosterMsg::Download)));
+    teacher.send(Message::Desk(roster_message(RosterMsg::Download)));
     let (_, text) = teacher.0.files.pop_first()?;
     let mut reader = csv::Reader::from_reader(text.as_bytes());
     let header = reader.headers().expect("a header");

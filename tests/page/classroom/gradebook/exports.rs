@@ -6,11 +6,10 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab::app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
 use slotlab::model::files::Upload;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg, ScoreSource};
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{Message, PageMessage};
 use slotlab::protocol::page::Dialog;
 
 /// 2027-01-06 07:00:30 UTC.
@@ -22,7 +21,7 @@ fn add(teacher: &mut Teacher, path: &str, text: &str, modified: Option<u64>) {
 }
 
 fn upload(teacher: &mut Teacher) -> String {
-    teacher.download(Msg::Desk(roster_message(RosterMsg::Download)))
+    teacher.download(Message::Desk(roster_message(RosterMsg::Download)))
 }
 
 #[test]
@@ -105,15 +104,15 @@ fn each_grade_file_comes_with_a_backup_of_its_gradebook_unless_storage_is_persis
     teacher.paste(&set("Ada", &[true, false]));
     teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster("Ada".into())));
     for save in [
-        Msg::Desk(roster_message(RosterMsg::Download)).into(),
-        Msg::Desk(ClassroomMsg::Gradebook(GradebookMsg::Download("a".into()))).into(),
-        Msg::Desk(ClassroomMsg::Save("a".into())).into(),
+        Message::Desk(roster_message(RosterMsg::Download)).into(),
+        Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Download("a".into()))).into(),
+        Message::Desk(ClassroomMsg::Save("a".into())).into(),
         Message::Feedback(FeedbackMsg::SaveLinks),
     ] {
-        teacher.send(Msg::Storage(StorageMsg::Persistent(true)));
+        teacher.send(Message::Storage(StorageMsg::Persistent(true)));
         teacher.deliver(save.clone());
         assert_eq!(std::mem::take(&mut teacher.0.files).len(), 1, "{save:?}");
-        teacher.send(Msg::Storage(StorageMsg::Persistent(false)));
+        teacher.send(Message::Storage(StorageMsg::Persistent(false)));
         teacher.deliver(save.clone());
         let files = std::mem::take(&mut teacher.0.files);
         assert_eq!(files.len(), 2, "{save:?}");
@@ -121,7 +120,7 @@ fn each_grade_file_comes_with_a_backup_of_its_gradebook_unless_storage_is_persis
         assert!(!backup.contains("Zed") && !backup.contains("Start 3"), "it has other data");
         let mut emptied = Teacher::of(Browser::new());
         emptied.paste(backup);
-        emptied.send(Msg::Dialog(Some(Dialog::Desk)));
+        emptied.send(PageMessage::Dialog(Some(Dialog::Desk)));
         assert_eq!((emptied.rows(), emptied.1.desk.drawer.exercises.len()), (teacher.rows(), 2));
     }
 }
@@ -143,7 +142,7 @@ fn a_comment_is_not_sent_with_a_later_assignment() {
         if n == 1 {
             teacher.deliver(Message::Feedback(FeedbackMsg::Edit(0)));
             teacher.deliver(Message::Feedback(FeedbackMsg::Comment("See me".into())));
-            teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+            teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
         }
     }
     teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster("Ada".into())));

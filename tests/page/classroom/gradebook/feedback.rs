@@ -9,10 +9,9 @@ use slotlab::app::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
 use slotlab::primitives::Slot;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::feedback::{FeedbackReport, FeedbackView};
 use slotlab::teach::AnswerValue::{Typed, Why};
@@ -29,13 +28,13 @@ impl Page {
         let mut browser = Browser::new();
         let session = browser.load_at(Some(link.into()));
         let mut page = Teacher(browser, session);
-        page.act(Msg::Frame { elapsed: 0 });
+        page.act(Message::Frame { elapsed: 0 });
         page
     }
-    fn act(&mut self, msg: impl Into<Msg>) {
-        self.send(msg.into());
+    fn act(&mut self, msg: impl Into<Message>) {
+        self.send(msg);
         while self.1.desk.is_busy() || self.1.opening.is_some() {
-            self.send(Msg::Frame { elapsed: 0 });
+            self.send(Message::Frame { elapsed: 0 });
         }
     }
     fn feedback(&self) -> FeedbackView {
@@ -62,14 +61,14 @@ fn hashing(name: &str, guess: usize, hints: usize, lines: &[&str]) -> ExerciseAt
     let (mut browser, mut session) = student("#exercise=hashing", name, Lang::En);
     let predict = [ClassMsg::Guess(guess), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next];
     for step in [&predict[..], &predict, &vec![ClassMsg::Hint; hints]].concat() {
-        browser.send(&mut session, Msg::Class(step));
+        browser.send(&mut session, Message::Class(step));
     }
     does(&mut browser, &mut session, lines);
     attempt_of(Teacher(browser, session))
 }
 
 fn attempt_of(mut page: Page) -> ExerciseAttempt {
-    page.send(Msg::Class(ClassMsg::HandIn));
+    page.send(Message::Class(ClassMsg::HandIn));
     ExerciseAttempt::read(&view::of(&page.1).hand_in.expect("it is shown").code).expect("a hand-in")
 }
 
@@ -136,8 +135,8 @@ fn comments_and_overrides_reach_the_backup_and_the_student() {
     teacher.act(FeedbackMsg::Score(1, "60".into()));
     teacher.act(FeedbackMsg::Comment("=Close.\n다시 해 보세요".into()));
     let mut other = Teacher::of(Browser::new());
-    other.paste(&teacher.download(Msg::Storage(StorageMsg::Export)));
-    other.act(Msg::Dialog(Some(Dialog::Desk)));
+    other.paste(&teacher.download(Message::Storage(StorageMsg::Export)));
+    other.act(Message::Page(PageMessage::Dialog(Some(Dialog::Desk))));
     assert_eq!(
         other.rows()[0],
         "Ada,100,60,80,Start 2: Score set by the teacher (automatic score: 0). Comment: =Close. 다시 해 보세요"
@@ -178,12 +177,12 @@ fn the_link_stops_the_run_at_the_first_mistake_and_survives_a_reload() {
         );
         assert_eq!(ada.feedback().watched.expect("the task").checks, task.checks);
         ada.1 = ada.0.reload(ada.1);
-        ada.act(Msg::Frame { elapsed: 0 });
+        ada.act(Message::Frame { elapsed: 0 });
     }
     ada.act(FeedbackMsg::Return);
     assert_eq!(ada.report().title, "Feedback for Ada");
-    ada.act(Msg::Dialog(None));
-    ada.act(Msg::OpenLab("tutorial-6".into()));
+    ada.act(Message::Page(PageMessage::Dialog(None)));
+    ada.act(Message::Project(ProjectMessage::OpenLab("tutorial-6".into())));
     assert_eq!(ada.feedback(), FeedbackView::default());
 }
 
@@ -194,8 +193,9 @@ fn a_watched_hand_in_has_its_task_and_the_rule_that_it_broke() {
     teacher.paste(
         &hand_in("Ada", Lang::En, &["$ redis-cli -p 7004 cluster failover takeover"], 1).to_text(),
     );
-    teacher
-        .act(Msg::Desk(ClassroomMsg::Watch(teacher.view().rows[0].link.clone().expect("a run"))));
+    teacher.act(Message::Desk(ClassroomMsg::Watch(
+        teacher.view().rows[0].link.clone().expect("a run"),
+    )));
     let task = teacher.feedback().watched.expect("the task");
     assert_eq!(task.title, "Part 2: Bring every slot back");
     assert!(task.mistake.is_some_and(|it| it.ends_with("takeover: breaks “Nobody forces it”")));
@@ -213,7 +213,7 @@ fn individual_answers_are_grouped_by_question_and_returned_with_the_students_val
         let text = &session.class.open_lesson().expect("it is open").0.text;
         key =
             text.split("$ set ").nth(1).and_then(|it| it.split(' ').next()).expect("a key").into();
-        browser.send(&mut session, Msg::Navigate(NavigationMsg::Answer(0, answer.into())));
+        browser.send(&mut session, Message::Answer(0, answer.into()));
         let mut attempt = attempt_of(Teacher(browser, session));
         attempt.log.answers.push(RecordedAnswer::new(0, Typed(99, "no such question".into())));
         attempt.log.answers[0].at = u64::MAX;

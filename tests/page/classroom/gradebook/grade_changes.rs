@@ -5,14 +5,13 @@ mod random;
 use super::{Teacher, digest, file, set};
 use crate::view;
 use slotlab::app::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{BrowserMessage, Message};
 
 impl Teacher {
     /// Sends a message and waits for the replays, but answers no question.
     fn ask(&mut self, msg: ClassroomMsg) {
-        self.send(Msg::Desk(msg));
+        self.send(Message::Desk(msg));
         self.finish_replays();
     }
     /// The rows of the question, as `student, grade: before > after`.
@@ -66,7 +65,7 @@ fn the_question_covers_closed_gradebooks_and_returns_after_a_reload() {
     break_exercise_1(&mut teacher);
     assert_eq!(teacher.lowered(), BROKEN);
     teacher.1 = teacher.0.reload(teacher.1);
-    teacher.send(Msg::Frame { elapsed: 0 });
+    teacher.send(Message::Frame { elapsed: 0 });
     teacher.finish_replays();
     assert_eq!(teacher.lowered(), BROKEN);
 }
@@ -113,7 +112,7 @@ fn what_another_tab_saves_during_the_question_is_kept() {
     second.paste(&set("Bob", &[false, true]));
     first.0.always.clone_from(&second.0.always);
     for (key, value) in second.0.always {
-        first.send(Msg::Elsewhere { key, value: Some(value) });
+        first.send(BrowserMessage::Elsewhere { key, value: Some(value) });
     }
     first.settle();
     assert_eq!(first.saved_rows(), ["Ada,0,100,50,", "Bob,100,100,100,"]);

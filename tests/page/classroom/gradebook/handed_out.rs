@@ -4,9 +4,8 @@ use super::{Teacher, assigned, digest, file, hand};
 use crate::browser::Browser;
 use slotlab::app::classroom::draft::{AuthorMsg, DraftCheck};
 use slotlab::app::classroom::{ClassroomMsg, HandOutMsg};
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{Message, PageMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::classes::ClassesMsg;
 use slotlab::protocol::view::presentation::{PresentationMessage, Subject};
@@ -40,10 +39,10 @@ fn homework(teacher: &mut Teacher) -> String {
 }
 
 /// The messages that make an exercise of the present moment and hand it out.
-pub(super) fn new_exercise() -> [Msg; 4] {
+pub(super) fn new_exercise() -> [Message; 4] {
     let check = DraftCheck { says: "Four".into(), ask: "masters == 4".into(), stays: false };
     [AuthorMsg::Open, AuthorMsg::Title("Grow".into()), AuthorMsg::Add(check), AuthorMsg::HandOut]
-        .map(Msg::Author)
+        .map(Message::Author)
 }
 
 #[test]
@@ -51,7 +50,7 @@ fn a_new_exercise_gets_its_own_assignment_even_before_the_lessons_have_loaded() 
     for reloads in [false, true] {
         let mut teacher = Teacher::of(Browser::new());
         let link = homework(&mut teacher);
-        teacher.send(Msg::Dialog(None));
+        teacher.send(PageMessage::Dialog(None));
         if reloads {
             teacher.1 = teacher.0.reload(teacher.1);
         }
@@ -140,12 +139,12 @@ fn the_link_that_the_students_got_removes_an_exercise_that_joined_later() {
 #[test]
 fn a_backup_of_an_earlier_draft_adds_no_second_assignment() {
     let (mut teacher, _) = week_1();
-    let backup = teacher.download(Msg::Storage(StorageMsg::Export));
+    let backup = teacher.download(Message::Storage(StorageMsg::Export));
     change(&mut teacher, HandOutMsg::Title("First week".into()));
     change(&mut teacher, HandOutMsg::Toggle(digest(&file(2))));
     let link = teacher.view().handout;
     teacher.paste(&backup);
-    teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
     assert_eq!(titles(&mut teacher), ["First week"]);
     assert_eq!(teacher.view().handout, link);
 }

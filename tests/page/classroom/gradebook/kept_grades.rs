@@ -6,8 +6,7 @@ use super::{Teacher, set};
 use crate::view;
 use slotlab::app::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::model::files::Upload;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::msg::roster::RosterMsg;
 use slotlab::protocol::msg::submitters::SubmittersMessage;
 
@@ -28,7 +27,7 @@ fn class(grade: &str) -> Teacher {
 
 /// What the file writes for Ann and Bob. `None` if it lacks their row, so that Canvas keeps the grade.
 fn grades(teacher: &mut Teacher) -> [Option<u32>; 2] {
-    let csv = teacher.download(Msg::Desk(roster_message(RosterMsg::Download)));
+    let csv = teacher.download(Message::Desk(roster_message(RosterMsg::Download)));
     ["Ann", "Bob"].map(|name| {
         let row = csv.lines().find(|it| it.starts_with(name))?;
         Some(row.rsplit(',').next()?.parse().expect("a whole number"))

@@ -7,8 +7,8 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab::app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
 use slotlab::model::files::{Upload, UploadBatch, UploadError, zip};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
+use slotlab::protocol::msg::{Message, ProjectMessage};
 use slotlab::protocol::view::roster::RosterView;
 use slotlab::protocol::workbook;
 use slotlab::teach::{AnswerLog, ExerciseAttempt, Handout, Homework};
@@ -60,7 +60,7 @@ impl Teacher {
         self.classroom(message(RosterMsg::Choose(choice)));
     }
     fn upload(&mut self) -> Vec<String> {
-        let text = self.download(Msg::Desk(message(RosterMsg::Download)));
+        let text = self.download(Message::Desk(message(RosterMsg::Download)));
         text.trim_start_matches('\u{feff}').lines().map(str::to_owned).collect()
     }
     fn obstacle(&self) -> String {
@@ -214,10 +214,10 @@ fn a_grading_worksheet_is_filled_in_on_its_own_scale_and_runs_no_formula() {
 #[test]
 fn a_dropped_workbook_becomes_the_roster_but_replaces_none() {
     let mut teacher = Teacher::new();
-    teacher.send(Msg::Uploads(uploads("class.xlsx", WORKBOOK)));
+    teacher.send(ProjectMessage::Uploads(uploads("class.xlsx", WORKBOOK)));
     let students = "가나다=20260003|강산들=00006006|Four, Delta=20260004";
     assert_eq!(teacher.students(), students);
-    teacher.send(Msg::Uploads(uploads("other.csv", KOREAN.as_bytes())));
+    teacher.send(ProjectMessage::Uploads(uploads("other.csv", KOREAN.as_bytes())));
     assert!(teacher.view().gradebook.problems[0].contains("looks like a roster"));
     for (path, bytes) in
         [("a.xlsx", &WORKBOOK[..900]), ("a.xls", b"\xd0\xcf\x11\xe0\0\0\0\0"), ("a.csv", b"")]

@@ -6,12 +6,11 @@ use super::{Teacher, file, hand, set};
 use crate::browser::Browser;
 use slotlab::app::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::model::files::Upload;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg, ScoreSource};
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::msg::submitters::SubmittersMessage;
+use slotlab::protocol::msg::{Message, PageMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::teach::HandIn;
 
@@ -117,11 +116,11 @@ fn a_choice_survives_a_fresh_roster_a_reload_and_a_backup_until_it_is_undone() {
     assert!(teacher.view().gradebook.account.contains("sheet.csv replaced the roster"));
     assert_eq!(scores(&mut Teacher::of(teacher.0.window())), "10 0 0 0");
 
-    let backup = teacher.download(Msg::Storage(StorageMsg::Export));
+    let backup = teacher.download(Message::Storage(StorageMsg::Export));
     teacher.answer_prompt("Shadow", "Undo");
     for (mut page, expected) in [(Teacher::of(Browser::new()), "10 0 0 0"), (teacher, "asks")] {
         page.paste(&backup);
-        page.send(Msg::Dialog(Some(Dialog::Desk)));
+        page.send(PageMessage::Dialog(Some(Dialog::Desk)));
         assert_eq!(scores(&mut page), expected);
     }
 }
@@ -144,8 +143,8 @@ fn work_comments_and_overrides_follow_a_namesake_to_other_participant_numbers() 
         FeedbackMsg::Comment("Ill".into()),
         FeedbackMsg::Score(0, "40".into()),
     ];
-    edits.into_iter().for_each(|msg| teacher.send(msg.into()));
-    teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+    edits.into_iter().for_each(|msg| teacher.send(msg));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
     add(&mut teacher, &[worksheet(103, &[0, 3, 2])]);
     assert_eq!(scores(&mut teacher), "0 4 10");
     assert!(teacher.view().gradebook.rows[1].notes.contains("Ill"));
@@ -206,7 +205,7 @@ fn a_worksheet_tells_who_was_late_and_whose_file_is_missing() {
     );
     let sheet = sheet.replace("Maximum Grade", "Maximum Grade,Feedback comments");
     add(&mut teacher, &[upload("a.csv", &sheet.replace(",10", ",10,"))]);
-    teacher.send(Msg::Desk(roster_message(RosterMsg::Download)));
+    teacher.send(Message::Desk(roster_message(RosterMsg::Download)));
     let (_, saved) = teacher.0.files.pop_first().expect("the file");
     assert!(saved.lines().nth(3).is_some_and(|it| it.contains("send its whole link")), "{saved}");
 }

@@ -5,8 +5,7 @@ use crate::parallel;
 use crate::tab::Tab;
 use serde_json::{Value, json};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, PageMessage, PlaybackMessage, SelectionMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::nodes_panel::NodesMessage;
 use slotlab::teach::loose_line;
@@ -32,20 +31,20 @@ fn button(tab: &Tab, label: &str) -> Option<Message> {
 fn step(tab: &mut Tab, line: &str, id: &str) {
     let (verb, rest) = line.split_once(' ').unwrap_or((line, ""));
     match verb {
-        "menu" => tab.send(Msg::Menu(tab.node(rest))),
+        "menu" => tab.send(SelectionMessage::Menu(tab.node(rest))),
         "press" => {
-            tab.dispatch(button(tab, rest).unwrap_or_else(|| panic!("{id}: {line}")));
-            tab.send(Msg::CloseMenu);
+            tab.send(button(tab, rest).unwrap_or_else(|| panic!("{id}: {line}")));
+            tab.send(SelectionMessage::CloseMenu);
         }
         "absent" => assert_eq!(button(tab, rest), None, "{id}"),
-        "first" => tab.dispatch(Message::Nodes(NodesMessage::SetFirst(rest.into()))),
-        "last" => tab.dispatch(Message::Nodes(NodesMessage::SetLast(rest.into()))),
-        "target" => tab.dispatch(Message::Nodes(NodesMessage::SetTarget(tab.node(rest)))),
-        "key-by-key" => tab.dispatch(Message::Nodes(NodesMessage::SetKeyByKey(true))),
+        "first" => tab.send(Message::Nodes(NodesMessage::SetFirst(rest.into()))),
+        "last" => tab.send(Message::Nodes(NodesMessage::SetLast(rest.into()))),
+        "target" => tab.send(Message::Nodes(NodesMessage::SetTarget(tab.node(rest)))),
+        "key-by-key" => tab.send(Message::Nodes(NodesMessage::SetKeyByKey(true))),
         // Seconds of wall time, without pressing Play.
         "idle" => tab.browser.wait(&mut tab.session, rest.parse().expect(line)),
-        "play" => tab.send(Msg::TogglePlay),
-        "submit" => tab.send(Msg::Class(ClassMsg::Do(loose_line(line)))),
+        "play" => tab.send(PlaybackMessage::TogglePlay),
+        "submit" => tab.send(Message::Class(ClassMsg::Do(loose_line(line)))),
         "score" => {
             let at = tab.session.class.at.as_ref().expect(id);
             assert_eq!(
@@ -79,8 +78,8 @@ fn the_panels_reach_par_without_haste() {
     let routes: Vec<_> = routes.filter(|(id, _)| id.contains(&only)).collect();
     parallel::map(&routes, |(id, lines)| {
         let mut tab = Tab::new();
-        tab.send(Msg::Dialog(Some(Dialog::Lessons)));
-        tab.send(Msg::Class(ClassMsg::Enter((*id).into())));
+        tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
+        tab.send(Message::Class(ClassMsg::Enter((*id).into())));
         lines.lines().for_each(|line| step(&mut tab, line, id));
     });
 }

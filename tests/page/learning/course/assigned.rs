@@ -6,20 +6,19 @@ use slotlab::app::classroom::gradebook::Grader;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
 use slotlab::model::files::Upload;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::teach::{Course, Handout, Homework, LessonLine, Piece, Task};
 
 /// Assigns the course, does `work` in each step as a student, and returns the link and each step's exercise.
 fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
-    tab.send(Msg::Dialog(Some(Dialog::Desk)));
-    (0..2).for_each(|_| tab.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Course))));
+    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
+    (0..2).for_each(|_| tab.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Course))));
     let classroom = view::of(&tab.session).desk.expect("the teacher's dialog");
     assert_eq!(classroom.assignment.map(|form| form.saved.len()), Some(1));
-    tab.send(Msg::Open(classroom.handout.clone()));
+    tab.send(ShareMessage::Open(classroom.handout.clone()));
     tab.class(ClassMsg::Accept("Ada".into()));
     tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(0)));
     let mut visited = Vec::new();
@@ -30,7 +29,7 @@ fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
         let panel = view::of(&tab.session).class.expect("a step");
         let mut buttons = panel.main.into_iter().chain(panel.side).map(|it| it.msg);
         let leads_on =
-            |it: &Msg| matches!(it, Msg::Class(ClassMsg::Next | ClassMsg::Assignment(_)));
+            |it: &Message| matches!(it, Message::Class(ClassMsg::Next | ClassMsg::Assignment(_)));
         tab.send(buttons.find(leads_on).unwrap_or_else(|| panic!("no way on: {visited:?}")));
     }
     assert!(tab.session.class.progress.0.is_empty(), "the next visitor may be another student");
@@ -43,7 +42,7 @@ fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
 
 fn solve(tab: &mut Tab) {
     for (index, answer) in tab.session.class.expected_answers().to_vec().iter().enumerate() {
-        tab.send(Msg::Navigate(NavigationMsg::Answer(index, answer.to_string())));
+        tab.send(Message::Answer(index, answer.to_string()));
     }
     if tab.phase() != PartPhase::Solved {
         tab.answer();

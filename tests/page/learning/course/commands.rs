@@ -4,7 +4,7 @@ use super::{Tab, steps};
 use crate::view;
 use slotlab::app::labs::editor::FileChange;
 use slotlab::app::lessons::ClassMsg;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{ConsoleMessage, OperationMessage, ProjectMessage};
 use slotlab::protocol::page::ConsoleTab;
 use slotlab::teach::LessonLine;
 
@@ -22,11 +22,11 @@ fn every_real_command_runs_on_the_cluster_of_its_step() {
         tab.session.page.console = ConsoleTab::Cli;
         let wait = |tab: &mut Tab| tab.class(ClassMsg::Do(LessonLine::Wait(20_000_000)));
         if commands.iter().any(|it| it.contains("add-node")) {
-            tab.send(Msg::AddServer);
+            tab.send(OperationMessage::AddServer);
             wait(&mut tab);
         }
         for line in &commands {
-            tab.send(Msg::Say(line.clone()));
+            tab.send(ConsoleMessage::Say(line.clone()));
             wait(&mut tab);
             let lines = view::of(&tab.session).console.lines;
             // A long output pushes the typed line out of the console.
@@ -70,6 +70,6 @@ fn a_progress_file_that_is_cut_short_is_called_damaged() {
     let mut tab = Tab::at("course");
     let file = slotlab::compose::Files::new()
         .with("progress.json", "{\n  \"slotlab\": \"progress\",\n  \"vers");
-    tab.send(Msg::Files(FileChange::Take(file)));
+    tab.send(ProjectMessage::Files(FileChange::Take(file)));
     assert!(tab.learn().status.contains("progress file is damaged"));
 }

@@ -5,9 +5,9 @@ use crate::tab::assert_has;
 use crate::view;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{Message, PageMessage};
 use slotlab::protocol::view::learn::{LearnLink, LinkState};
 
 fn step(tab: &Tab, chapter: usize, step: usize) -> LearnLink {
@@ -51,7 +51,7 @@ fn a_wrong_prediction_is_marked_until_it_is_made_correctly_but_a_wrong_try_is_no
     assert_eq!(step(&tab, 1, 2).note, "");
     assert_has(&step(&tab, 3, 2).note, "you expected “MOVED");
     let mut korean = Tab::open(tab.browser.window(), "course");
-    korean.send(Msg::Lang(Lang::Ko));
+    korean.send(PageMessage::Lang(Lang::Ko));
     assert_has(&korean.learn().chapters[3].steps[2].note, "다시 보세요");
     tab.class(ClassMsg::Part(3));
     predict(&mut tab, 2);
@@ -130,7 +130,7 @@ fn the_end_keeps_the_design_after_the_tab_is_closed() {
     (0..2).for_each(|_| tab.class(ClassMsg::Next));
     let end = ending(&tab);
     assert_eq!(end.title, "You built this cluster");
-    tab.send(Msg::Storage(StorageMsg::Export));
+    tab.send(Message::Storage(StorageMsg::Export));
     let mut elsewhere = Tab::at("");
     elsewhere.import(&tab.browser.files["slotlab-backup.json"]);
     elsewhere.send(CourseMsg::Ending);

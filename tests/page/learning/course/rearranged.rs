@@ -7,11 +7,10 @@ use crate::labs::stored::scores;
 use crate::view;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
 use slotlab::protocol::msg::course::CourseMsg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{BrowserMessage, Message, Navigation, ShareMessage};
 use slotlab::protocol::page::NarrationPace;
 use slotlab::teach::bundle;
 
@@ -32,7 +31,7 @@ fn later_build(mut browser: Browser, query: &str) -> Tab {
     }
     let mut tab = Tab { session: browser.load(), browser };
     tab.class(ClassMsg::Book(Lang::En, Some(book)));
-    tab.send(Msg::Navigate(NavigationMsg::Start(pairs(query), NarrationPace::stored(None))));
+    tab.send(Message::Navigate(Navigation::Start(pairs(query), NarrationPace::stored(None))));
     tab
 }
 
@@ -138,7 +137,7 @@ fn hand_ins_and_saved_gradebooks_keep_their_grades() {
 #[test]
 fn an_assignment_keeps_its_steps_and_its_open_work() {
     let begin = |tab: &mut Tab, link, nth| {
-        tab.send(Msg::Open(link));
+        tab.send(ShareMessage::Open(link));
         tab.class(ClassMsg::Accept("Ada".into()));
         tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(nth)));
     };
@@ -151,7 +150,7 @@ fn an_assignment_keeps_its_steps_and_its_open_work() {
         tab.answer();
         tab.class(ClassMsg::Next);
         tab.answer();
-        tab.send(Msg::Leave);
+        tab.send(BrowserMessage::Leave);
         let mut reopened = later_build(tab.browser.window(), "");
         begin(&mut reopened, link, nth);
         for tab in [reopened, later_build(tab.browser, "")] {
@@ -160,7 +159,7 @@ fn an_assignment_keeps_its_steps_and_its_open_work() {
     }
     let mut tab = later_build(Browser::new(), "");
     tab.gradebook(&[]);
-    tab.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
+    tab.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
     let link = view::of(&tab.session).desk.expect("it is open").handout;
     begin(&mut tab, link, 0);
     assert_eq!(title(&tab), "New", "a new assignment has the new steps");

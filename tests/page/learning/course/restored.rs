@@ -5,11 +5,12 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::app::simulation::ids::LabId;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::lesson::LessonMsg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab::protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage,
+};
 use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::teach::{LessonLine, Piece, Task};
 
@@ -56,7 +57,7 @@ impl Tab {
 
     pub(crate) fn pop_state(&mut self, (lab, query): &HistoryEntry) {
         self.browser.steps = vec![*lab];
-        self.send(Msg::Navigate(NavigationMsg::Return(LabId(*lab), pairs(query))));
+        self.send(Message::Navigate(Navigation::Return(LabId(*lab), pairs(query))));
     }
 
     /// Moving thousands of slots takes seconds, so such a run is restored in fewer ways unless `SLOTLAB_SEEDS` is set.
@@ -104,7 +105,7 @@ impl Tab {
     fn wait_until_solved(&mut self) {
         self.session.playback.tempo = PlaybackSpeed::Fixed(REAL_TIME);
         if self.controls().awaits_play {
-            self.send(Msg::TogglePlay);
+            self.send(PlaybackMessage::TogglePlay);
         }
         let is_solved = (0..120).any(|_| {
             self.browser.wait(&mut self.session, 1);
@@ -137,7 +138,7 @@ impl Tab {
                     self.class(ClassMsg::Do(LessonLine::Wait(400_000)));
                     self.class(ClassMsg::Do(line.clone()));
                     // The backend adds a frame to every action.
-                    self.send(Msg::Frame { elapsed: 0 });
+                    self.send(Message::Frame { elapsed: 0 });
                 }
                 self.assert_restored(previous, "midway").wait_until_solved();
                 self.wait_until_solved();
@@ -213,7 +214,7 @@ fn back_in_a_library_lesson_leaves_no_second_copy_of_unfinished_work() {
         tab.pop_state(&first);
         tab.class(ClassMsg::Next);
         assert_eq!(tab.phase(), PartPhase::Work);
-        tab.send(Msg::Say(line.into()));
+        tab.send(ConsoleMessage::Say(line.into()));
         tab.class(ClassMsg::Leave);
     }
     tab.class(ClassMsg::Enter("ask".into()));
@@ -242,8 +243,8 @@ fn a_paused_step_keeps_its_play_button_and_an_open_report_stays_open() {
     tab.class(ClassMsg::Do(LessonLine::Do("what-if".into())));
     assert_eq!(view::of(&tab.reloaded().session).navigation.topic, Topic::WhatIf);
     tab.class(ClassMsg::Next);
-    tab.send(Msg::Say("set a 1".into()));
-    tab.send(Msg::TogglePlay);
+    tab.send(ConsoleMessage::Say("set a 1".into()));
+    tab.send(PlaybackMessage::TogglePlay);
     tab.assert_restored(&previous, "paused");
     assert!(view::of(&tab.session).lesson.time_button.is_some());
 }
@@ -251,11 +252,11 @@ fn a_paused_step_keeps_its_play_button_and_an_open_report_stays_open() {
 #[test]
 fn a_topic_in_the_address_stays_open_when_the_step_is_restored() {
     let mut tab = Tab::at("course=1.4");
-    tab.send(Msg::Say("set a 1".into()));
-    tab.send(Msg::Leave);
+    tab.send(ConsoleMessage::Say("set a 1".into()));
+    tab.send(BrowserMessage::Leave);
     let mut session = tab.browser.start(None);
-    session.update(Msg::Navigate(NavigationMsg::Start(pairs("topic=hash"), NarrationPace::Quick)));
-    tab.browser.send(&mut session, Msg::Frame { elapsed: 0 });
+    session.update(Message::Navigate(Navigation::Start(pairs("topic=hash"), NarrationPace::Quick)));
+    tab.browser.send(&mut session, Message::Frame { elapsed: 0 });
     tab.browser.settle(&mut session);
     assert!(session.class.open_lesson().is_some());
     assert_eq!(view::of(&session).navigation.topic, Topic::Hash);
@@ -264,11 +265,11 @@ fn a_topic_in_the_address_stays_open_when_the_step_is_restored() {
 #[test]
 fn finished_steps_do_not_push_the_own_run_out_of_memory() {
     let mut tab = Tab::at("");
-    tab.send(Msg::Say("set a 1".into()));
+    tab.send(ConsoleMessage::Say("set a 1".into()));
     let own = tab.session.shelf.open().lab.0;
     for chapter in 1..=5 {
         tab.pop_state(&(own, format!("course={chapter}")));
     }
-    tab.session.update(Msg::Class(ClassMsg::Leave));
+    tab.session.update(Message::Class(ClassMsg::Leave));
     assert_eq!((tab.session.shelf.open().lab.0, tab.session.is_opening()), (own, false));
 }

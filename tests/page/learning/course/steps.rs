@@ -8,10 +8,10 @@ use slotlab::app::lessons::view::lesson_panel::TaskView;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::backend::session_access;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::course::CourseMsg;
-use slotlab::protocol::msg::message::Message;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{
+    BrowserMessage, Message, Navigation, OperationMessage, PlaybackMessage, UndoMessage,
+};
 use slotlab::protocol::page::StageKind;
 use slotlab::protocol::view::failures_panel::FailuresMessage;
 use slotlab::protocol::view::keys_panel::KeysMessage;
@@ -44,7 +44,7 @@ impl Tab {
         *run.servers().iter().find(|ix| run.name_of(**ix) == name).expect(name)
     }
     fn kill(&mut self, name: &str) {
-        self.send(Msg::Act(Action::KillProcess(self.server(name))));
+        self.send(Message::Act(Action::KillProcess(self.server(name))));
     }
     /// Lets seconds of wall time pass.
     fn idle(&mut self, seconds: u64) {
@@ -52,9 +52,9 @@ impl Tab {
     }
     /// Presses Write or Read, and returns the hops.
     fn pin(&mut self, message: PinsMessage) -> String {
-        self.send(Msg::Navigate(NavigationMsg::View(StageKind::Ring)));
+        self.send(Message::Navigate(Navigation::View(StageKind::Ring)));
         self.dispatch(Message::Pins(message));
-        self.dispatch(view::finish_hops().into());
+        self.dispatch(view::finish_hops());
         view::hops(&self.session)
     }
     /// Whether the step is solved, with its result and its rule.
@@ -83,7 +83,7 @@ fn every_step_has_a_rule_and_keeps_its_result() {
             tab.send(view::of(&tab.session).class.and_then(|it| it.back).expect("Previous").msg);
             assert_eq!(tab.result(), result, "{step}: after Previous");
         }
-        tab.send(Msg::Leave);
+        tab.send(BrowserMessage::Leave);
         let tab = Tab::open(tab.browser.window(), &step);
         assert_eq!(tab.result(), result, "{step}: in a new tab");
     }
@@ -113,7 +113,7 @@ fn the_last_step_breaks_the_learners_own_design_however_slowly_they_press() {
     tab.idle(30);
     assert!(tab.controls().awaits_play);
     tab.kill("7002");
-    tab.send(Msg::TogglePlay);
+    tab.send(PlaybackMessage::TogglePlay);
     tab.idle(30);
     assert_eq!(tab.phase(), PartPhase::Solved);
 }
@@ -131,7 +131,7 @@ fn a_fault_right_after_adding_the_spare_waits_until_it_has_joined() {
 #[test]
 fn a_drained_master_is_removed_although_the_rebalance_goes_on_and_fails() {
     let mut tab = Tab::at("course=shop-slots.one-too-many");
-    tab.send(Msg::Drain(tab.server("7004")));
+    tab.send(OperationMessage::Drain(tab.server("7004")));
     tab.idle(40);
     assert_eq!(tab.phase(), PartPhase::Solved);
 }
@@ -187,7 +187,7 @@ fn wait_reports_an_uncopied_payment_while_time_waits_for_play() {
     );
     tab.idle(30);
     assert!(tab.controls().awaits_play && tab.phase() == PartPhase::Work);
-    tab.send(Msg::TogglePlay);
+    tab.send(PlaybackMessage::TogglePlay);
     tab.idle(30);
     assert_eq!(tab.phase(), PartPhase::Solved);
 }
@@ -277,7 +277,7 @@ fn the_timeout_field_returns_to_the_value_in_force() {
     assert_eq!(shown(&tab).as_deref(), Some("3"));
     tab.dispatch(Message::LessonInput(LessonInputMessage::Submit("kill".into())));
     assert_eq!(shown(&tab).as_deref(), Some("3"));
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(shown(&tab).as_deref(), Some("15"));
 }
 

@@ -10,11 +10,10 @@ use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::ClassroomMsg;
 use slotlab::protocol::msg::lab::FileChange;
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{Message, Navigation, PageMessage, ProjectMessage, ShareMessage};
 use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::teach::{Handout, Homework, LessonLine, parse_exercise};
 
@@ -28,20 +27,20 @@ pub(super) fn stored() -> Browser {
 
 impl Tab {
     pub(crate) fn import(&mut self, text: &str) {
-        self.send(Msg::Files(FileChange::Take(Files::new().with("file.json", text))));
+        self.send(ProjectMessage::Files(FileChange::Take(Files::new().with("file.json", text))));
     }
 
     /// The gradebook as CSV, after these texts were added.
     pub(super) fn gradebook(&mut self, texts: &[String]) -> String {
-        self.send(Msg::Dialog(Some(Dialog::Desk)));
-        texts.iter().for_each(|text| self.send(Msg::Desk(ClassroomMsg::Take(text.clone()))));
+        self.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        texts.iter().for_each(|text| self.send(Message::Desk(ClassroomMsg::Take(text.clone()))));
         self.finish_grading();
         view::of(&self.session).desk.expect("it is open").gradebook.csv
     }
 
     pub(super) fn finish_grading(&mut self) {
         while self.session.desk.is_busy() {
-            self.send(Msg::Frame { elapsed: 0 });
+            self.send(Message::Frame { elapsed: 0 });
         }
     }
 }
@@ -59,7 +58,7 @@ pub(super) fn first_edition(browser: &Browser) -> Vec<(usize, usize)> {
 #[test]
 fn the_first_editions_assignment_is_worked_through_to_its_hand_in() {
     let mut tab = Tab::at("");
-    tab.send(Msg::Open(read("course-assignment.txt")));
+    tab.send(ShareMessage::Open(read("course-assignment.txt")));
     tab.class(ClassMsg::Accept("Ada".into()));
     tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(0)));
     for _ in 0..29 {
@@ -73,7 +72,7 @@ fn the_first_editions_assignment_is_worked_through_to_its_hand_in() {
 
 fn open_run(name: &str) -> crate::tab::Tab {
     let mut tab = Tab::at("");
-    tab.send(Msg::Open(read(name)));
+    tab.send(ShareMessage::Open(read(name)));
     assert_eq!(tab.session.guest.as_ref().expect(name).same, Some(true), "{name}");
     crate::tab::Tab { browser: tab.browser, session: tab.session }
 }
@@ -122,7 +121,7 @@ fn the_assignment_has_its_exercises_without_solutions() {
 #[test]
 fn the_feedback_has_its_score_comment_and_mistake() {
     let mut tab = Tab::at("");
-    tab.send(Msg::Open(read("feedback.txt")));
+    tab.send(ShareMessage::Open(read("feedback.txt")));
     tab.finish_grading();
     let report = format!("{:?}", view::of(&tab.session).feedback);
     for text in ["Delta Four", "55 / 100", "Give the keys one tag.", "mset a 1 b 2"] {
@@ -136,27 +135,27 @@ fn assert_saved_data(browser: &Browser) {
     assert_eq!(first_edition(browser)[..2], [(4, 4), (3, 4)]);
     // These steps have left the course. The unfinished one continues in the library.
     tab.press_offer("Continue chapter 2");
-    tab.send(Msg::Navigate(NavigationMsg::Start(pairs("course=2.4"), NarrationPace::Quick)));
+    tab.send(Message::Navigate(Navigation::Start(pairs("course=2.4"), NarrationPace::Quick)));
     assert_eq!((&*tab.address(), tab.phase()), ("?lesson=crossslot&step=2", PartPhase::Work));
     tab.class(ClassMsg::Do(LessonLine::Type("set {pen}:c 3".into())));
     tab.browser.wait(&mut tab.session, 1);
     assert_eq!(tab.phase(), PartPhase::Solved);
     assert_eq!(scores(&tab.gradebook(&[])), scores(&read("gradebook.csv")));
 
-    tab.send(Msg::Dialog(None));
-    tab.send(Msg::Open(read("assignment.txt")));
+    tab.send(PageMessage::Dialog(None));
+    tab.send(ShareMessage::Open(read("assignment.txt")));
     tab.class(ClassMsg::Accept("Beta Two".into()));
     tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(2)));
-    tab.send(Msg::Navigate(NavigationMsg::Answer(0, "0".repeat(501))));
+    tab.send(Message::Answer(0, "0".repeat(501)));
     let screen = view::of(&tab.session).lesson;
     assert_has(&format!("{:?}", screen.answer_fields), "at most 500 characters. 1 try left");
-    tab.send(Msg::Navigate(NavigationMsg::Answer(0, "10271".into())));
+    tab.send(Message::Answer(0, "10271".into()));
     assert_eq!(tab.phase(), PartPhase::Solved);
 
     for title in ["Six nodes, one laptop", "Three zones, six hosts"] {
         let labs = tab.session.shelf.used();
         let lab = labs.iter().find(|it| it.1.title(tab.session.page.lang) == title).expect(title).0;
-        tab.send(Msg::Shelf(LabStoreMsg::Go(lab)));
+        tab.send(Message::Shelf(LabStoreMsg::Go(lab)));
     }
     assert_value(
         &crate::tab::Tab { browser: tab.browser, session: tab.session },

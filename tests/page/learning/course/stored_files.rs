@@ -9,8 +9,8 @@ use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::app::view;
 use slotlab::model::files::Upload;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
+use slotlab::protocol::msg::{Message, ProjectMessage, ShareMessage};
 use slotlab::teach::{Handout, parse_exercise};
 
 /// The gradebook without the column that tells namesakes apart, which the releases lacked.
@@ -93,7 +93,7 @@ impl Release {
 
     fn open(&self, browser: Browser, name: &str) -> Tab {
         let mut tab = Tab::open(browser, "");
-        tab.send(Msg::Open(self.read(name)));
+        tab.send(ShareMessage::Open(self.read(name)));
         tab
     }
 
@@ -125,7 +125,7 @@ impl Release {
         let (labs, lang) = (tab.session.shelf.used(), tab.session.page.lang);
         let lab =
             labs.iter().find(|it| it.1.title(lang) == "Six nodes, one laptop").expect("a lab").0;
-        tab.send(Msg::Shelf(LabStoreMsg::Go(lab)));
+        tab.send(Message::Shelf(LabStoreMsg::Go(lab)));
         let (Tab { browser, session }, (key, value)) = (tab, self.saved_entry);
         assert_value(&crate::tab::Tab { browser, session }, key, value);
     }
@@ -209,7 +209,7 @@ fn the_feedback_has_its_score_and_comment() {
 fn the_class_file_is_listed() {
     for release in &RELEASES {
         let mut tab = Tab::at("");
-        tab.send(Msg::Uploads(vec![Upload {
+        tab.send(ProjectMessage::Uploads(vec![Upload {
             path: "class.md".into(),
             text: Ok(release.read("class.md")),
             modified: None,

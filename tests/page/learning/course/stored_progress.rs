@@ -5,7 +5,7 @@ use crate::browser::Browser;
 use crate::labs::stored::with_storage;
 use crate::view;
 use slotlab::app::lessons::ClassMsg;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::ShareMessage;
 use slotlab::protocol::view::learn::{LearnChapter, LinkState};
 
 /// The outline in a new tab.
@@ -22,7 +22,7 @@ fn opened(file: &str) -> Tab {
             let both: serde_json::Value = serde_json::from_str(&text).expect("JSON");
             return outline_of(&with_storage(&both["localStorage"].to_string()));
         }
-        "run-1.link" => tab.send(Msg::Open(text)),
+        "run-1.link" => tab.send(ShareMessage::Open(text)),
         _ => tab.import(&text),
     }
     outline_of(&tab.browser)

@@ -5,7 +5,7 @@ use crate::lessons::does;
 use crate::tab::{Tab, assert_has};
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::Shape;
 use slotlab::teach::loose_line;
@@ -33,8 +33,8 @@ fn prediction(before: &str, lines: &[&str], after: &str) -> String {
 }
 
 fn answer(tab: &mut Tab) {
-    tab.send(Msg::Class(ClassMsg::Lock));
-    tab.send(Msg::Class(ClassMsg::End));
+    tab.send(Message::Class(ClassMsg::Lock));
+    tab.send(Message::Class(ClassMsg::End));
     // The hops play once.
     tab.browser.wait(&mut tab.session, 5);
 }
@@ -272,7 +272,7 @@ fn built_in(id: &str, part: usize) -> Tab {
     let mut tab = Tab { browser, session };
     for _ in 1..part {
         answer(&mut tab);
-        tab.send(Msg::Class(ClassMsg::Next));
+        tab.send(Message::Class(ClassMsg::Next));
     }
     assert_eq!(tab.session.class.at.as_ref().map(|at| at.part + 1), Some(part));
     tab.session.page.stage = LAPTOP;

@@ -7,7 +7,7 @@ use crate::view;
 use slotlab::app::Session;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::{Shape, Target};
 use slotlab::teach::{Lesson, Task};
@@ -54,7 +54,7 @@ fn play(lesson: &Lesson) -> Positions {
             Task::Read => {}
             Task::Predict(_) => {
                 for msg in [ClassMsg::Lock, ClassMsg::End] {
-                    browser.send(&mut session, Msg::Class(msg));
+                    browser.send(&mut session, Message::Class(msg));
                     // The hops of a request play in this time.
                     for _ in 0..4 {
                         browser.wait(&mut session, 1);
@@ -69,7 +69,7 @@ fn play(lesson: &Lesson) -> Positions {
                 }
             }
         }
-        browser.send(&mut session, Msg::Class(ClassMsg::Next));
+        browser.send(&mut session, Message::Class(ClassMsg::Next));
     }
     positions
 }

@@ -6,11 +6,9 @@ use slotlab::app::Session;
 use slotlab::app::lessons::view::lesson_panel::presentation;
 use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::app::view;
-use slotlab::backend::session_access::dispatch;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab::protocol::msg::message::{Message, Navigation};
+use slotlab::protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage};
 use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::protocol::view::classes::{ClassesMsg, ClassesView};
 use slotlab::protocol::view::presentation::{
@@ -27,22 +25,22 @@ impl Teacher {
     fn open(mut browser: Browser) -> Teacher {
         let mut session = browser.load();
         browser.settle(&mut session);
-        browser.send(&mut session, Msg::Frame { elapsed: 0 });
+        browser.send(&mut session, Message::Frame { elapsed: 0 });
         session.page.address = "https://example.org/".into();
         Teacher { browser, session }
     }
     fn presenting(id: &str, lang: Lang) -> Teacher {
         let mut teacher = Teacher::open(Browser::new());
-        teacher.send(Msg::Lang(lang));
+        teacher.send(PageMessage::Lang(lang));
         teacher.start(id);
         teacher
     }
     fn start(&mut self, id: &str) {
-        self.send(Msg::Dialog(Some(Dialog::Desk)));
+        self.send(PageMessage::Dialog(Some(Dialog::Desk)));
         self.control(PresentationMessage::Start(Subject::Class(id.into())));
     }
     fn send(&mut self, message: impl Into<Message>) {
-        dispatch(&mut self.session, message.into());
+        self.session.update(message.into());
         self.browser.serve(&mut self.session);
     }
     fn control(&mut self, message: PresentationMessage) {
@@ -148,7 +146,7 @@ fn next_alone_leads_through_each_class_to_its_homework() {
 #[test]
 fn the_whole_course_is_presented_without_changing_the_teachers_lab_or_progress() {
     let mut teacher = Teacher::open(Browser::new());
-    teacher.send(Msg::Say("set mine 1".into()));
+    teacher.send(ConsoleMessage::Say("set mine 1".into()));
     let own = |it: &Teacher| {
         (it.session.recording().expect("a run").actions, it.session.class.progress.clone())
     };
@@ -157,7 +155,7 @@ fn the_whole_course_is_presented_without_changing_the_teachers_lab_or_progress()
     let history = teacher.browser.steps.len();
     teacher.walk();
     assert_eq!(teacher.browser.steps.len(), history, "one entry in the browser's history");
-    teacher.send(Msg::Class(ClassMsg::Leave));
+    teacher.send(Message::Class(ClassMsg::Leave));
     teacher.browser.settle(&mut teacher.session);
     assert_eq!(view::of(&teacher.session).presentation, None);
     assert_eq!(own(&teacher), before);
@@ -166,7 +164,7 @@ fn the_whole_course_is_presented_without_changing_the_teachers_lab_or_progress()
 #[test]
 fn an_assignment_is_presented_with_its_graded_questions_and_ends_with_its_link() {
     let mut teacher = Teacher::open(Browser::new());
-    teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
     let toggle = |id: &str| HandOutMsg::Toggle(id.into());
     for msg in [
         HandOutMsg::Assignment(0),
@@ -174,7 +172,7 @@ fn an_assignment_is_presented_with_its_graded_questions_and_ends_with_its_link()
         toggle("exercise-missing-slots"),
         HandOutMsg::WithholdSolutions(true),
     ] {
-        teacher.send(Msg::Desk(ClassroomMsg::HandOut(msg)));
+        teacher.send(Message::Desk(ClassroomMsg::HandOut(msg)));
     }
     let link = view::of(&teacher.session).desk.expect("the dialog").link;
     teacher.control(PresentationMessage::Start(Subject::Assignment(0)));
@@ -212,7 +210,7 @@ fn both_votes_survive_a_reload_a_closed_tab_and_another_language_but_not_a_new_s
     teacher.go_to("Two at the same moment");
     // The second count is typed during the discussion.
     for (choice, hands) in [(0, 12), (1, 5), (2, 20)] {
-        teacher.send(Msg::Class(ClassMsg::Hands(choice, hands)));
+        teacher.send(Message::Class(ClassMsg::Hands(choice, hands)));
         teacher.turn(true);
     }
     let has_verdict = |it: &SlideContent| matches!(it, SlideContent::Vote(it) if it.choices.iter().any(|it| it.verdict.is_some()));
@@ -238,7 +236,7 @@ fn both_votes_survive_a_reload_a_closed_tab_and_another_language_but_not_a_new_s
 
     let mut teacher = Teacher::open(teacher.browser);
     assert_eq!(teacher.view(), shown);
-    teacher.send(Msg::Lang(Lang::Ko));
+    teacher.send(PageMessage::Lang(Lang::Ko));
     assert!(!teacher.view().title.is_ascii() && !teacher.vote().question.to_text().is_ascii());
     assert_eq!(rows(&teacher), expected);
 
@@ -282,7 +280,7 @@ fn a_timer_follows_the_real_clock_through_a_pause_and_a_reload() {
     press(&mut teacher, TimerAction::Run, 1000);
     teacher.turn(false);
     press(&mut teacher, TimerAction::Leave, 1010);
-    teacher.send(Msg::Class(ClassMsg::Next));
+    teacher.send(Message::Class(ClassMsg::Next));
     let mut teacher = Teacher::open(teacher.browser);
     assert_eq!((left(&teacher, 1040), left(&teacher, 9000)), (whole - 10, 0));
     press(&mut teacher, TimerAction::AddMinute, 9000);
@@ -294,7 +292,9 @@ fn a_solution_works_after_a_wrong_try_and_with_long_pauses() {
     let mut teacher = Teacher::presenting("course", Lang::En);
     teacher.go_to("Lose a payment");
     let slide = teacher.view().slide;
-    teacher.send(Msg::Class(ClassMsg::Do(slotlab::teach::LessonLine::Do("kill 7001 7002".into()))));
+    teacher.send(Message::Class(ClassMsg::Do(slotlab::teach::LessonLine::Do(
+        "kill 7001 7002".into(),
+    ))));
     while teacher.phase() != PartPhase::Solved {
         teacher.turn(true);
         assert_eq!(teacher.view().slide, slide, "it was left unsolved");
@@ -309,7 +309,7 @@ fn a_stored_presentation_resumes_unless_its_steps_have_changed() {
         let mut browser = Browser::new();
         browser.always.insert("presentation".into(), text);
         let mut teacher = Teacher::open(browser);
-        teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+        teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
         teacher.control(PresentationMessage::Resume);
         teacher
     };
@@ -321,7 +321,7 @@ fn a_stored_presentation_resumes_unless_its_steps_have_changed() {
 #[test]
 fn an_own_class_shows_a_lone_question_hides_a_skipped_answer_and_continues_from_its_card() {
     let mut teacher = Teacher::open(Browser::new());
-    teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
     let edit = |id: &str, msg| Message::Classes(ClassesMsg::Editor(id.into(), msg));
     teacher.send(edit("class-slots", ExerciseEditorMsg::Copy));
     let Some(ClassesView::Editor(editor)) = view::of(&teacher.session).classes else {
@@ -336,12 +336,12 @@ fn an_own_class_shows_a_lone_question_hides_a_skipped_answer_and_continues_from_
     teacher.turn(true);
     teacher.turn(true);
     let discussion = teacher.view();
-    teacher.send(Msg::Class(ClassMsg::Next));
+    teacher.send(Message::Class(ClassMsg::Next));
     teacher.turn(false);
     assert_eq!(teacher.view(), discussion);
 
     let continues = |it: &mut Teacher| {
-        it.send(Msg::Dialog(Some(Dialog::Desk)));
+        it.send(PageMessage::Dialog(Some(Dialog::Desk)));
         let Some(ClassesView::List(list)) = view::of(&it.session).classes else {
             panic!("no cards")
         };
@@ -362,7 +362,7 @@ fn a_released_presentation_resumes_with_its_votes() {
         (include_str!("../../../stored/d2e998d6/local-storage.json"), [23, 8]),
     ] {
         let mut teacher = Teacher::open(crate::labs::stored::with_storage(storage));
-        teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+        teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
         teacher.control(PresentationMessage::Resume);
         let hands = teacher.vote().choices.into_iter().flat_map(|choice| choice.counts);
         assert_eq!(Vec::from_iter(hands.filter(|count| 0 < *count)), votes);

@@ -5,10 +5,9 @@ use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::teach::{Handout, Homework, LessonLine, Submission, Task};
 
@@ -42,7 +41,7 @@ fn assignment(id: u32) -> String {
 
 fn teacher() -> Tab {
     let mut tab = Tab::at("");
-    tab.send(Msg::Dialog(Some(Dialog::Desk)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
     tab
 }
 
@@ -62,11 +61,11 @@ impl Frame {
         self.last(field).as_str().expect("a text")
     }
     pub(super) fn answer(&mut self, question: usize, text: &str) {
-        self.send(Msg::Navigate(NavigationMsg::Answer(question, text.into())));
+        self.send(Message::Answer(question, text.into()));
     }
     pub(super) fn run(&mut self, line: &str) {
-        self.send(Msg::Say(line.into()));
-        self.send(Msg::Nudge(500_000));
+        self.send(ConsoleMessage::Say(line.into()));
+        self.send(PlaybackMessage::Nudge(500_000));
     }
     fn solve_part(&mut self) {
         let (lesson, at) = self.session.class.open_lesson().expect("it has begun");
@@ -82,7 +81,7 @@ impl Frame {
         // The test of a design takes frames.
         for _ in 0..2000 {
             if self.place().1 == PartPhase::Work {
-                self.send(Msg::Frame { elapsed: 0 });
+                self.send(Message::Frame { elapsed: 0 });
             }
         }
         assert_eq!(self.place().1, PartPhase::Solved);
@@ -179,7 +178,7 @@ fn work_on_anything_else_is_neither_resumed_nor_saved() {
     assert!(retake.events("save").is_empty() && retake.session.open_attempt().is_none());
     let (saves, place) = (frame.events("save").len(), frame.session.class.at.clone());
     for link in ["#exercise=moved".into(), assignment(8)] {
-        frame.send(Msg::Open(link));
+        frame.send(ShareMessage::Open(link));
         assert_eq!(frame.session.page.dialog, None);
     }
     assert_eq!(frame.events("save").len(), saves);
@@ -189,7 +188,7 @@ fn work_on_anything_else_is_neither_resumed_nor_saved() {
 #[test]
 fn a_released_package_of_one_exercise_resumes_without_solutions() {
     let mut tab = teacher();
-    tab.send(Msg::Desk(ClassroomMsg::Take("#exercise=exercise-hash-tags".into())));
+    tab.send(Message::Desk(ClassroomMsg::Take("#exercise=exercise-hash-tags".into())));
     let exercise = tab.session.desk.chosen.as_ref().expect("it is chosen");
     let mut alone = Homework::new(&exercise.title, vec![Handout::Known(exercise.key().into())]);
     alone.withholds_solutions = true;
@@ -205,7 +204,7 @@ fn a_released_package_of_one_exercise_resumes_without_solutions() {
 #[test]
 fn the_course_reaches_100_across_browsers_within_the_limit() {
     let mut tab = teacher();
-    tab.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
+    tab.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
     let link = view::of(&tab.session).desk.expect("the dialog").handout;
     let count = Homework::read(&link).expect("a link").expect("the course").exercises.len();
     let mut frame = Frame::launch(&link, LIMIT, "", "");

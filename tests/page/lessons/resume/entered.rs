@@ -5,9 +5,8 @@ use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
 use slotlab::app::lessons::{ClassMsg, PartPhase};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::teach::{HandIn, Handout, Homework, Submission};
 
 const TWO_PARTS: &str = r#"---
@@ -54,11 +53,8 @@ fn assignment(has_points: bool) -> String {
 
 impl Frame {
     fn enter(&mut self, text: &str) {
-        slotlab::backend::session_access::dispatch(
-            &mut self.session,
-            Message::DraftAnswer(0, text.into()),
-        );
-        self.send(Msg::Frame { elapsed: 0 });
+        self.session.update(Message::DraftAnswer(0, text.into()));
+        self.send(Message::Frame { elapsed: 0 });
     }
     fn assignment(&mut self, msg: AssignmentMsg) {
         self.class([ClassMsg::Assignment(msg)]);

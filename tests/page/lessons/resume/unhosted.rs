@@ -10,7 +10,7 @@ use slotlab::app::effects::BrowserState;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::i18n::Lang;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{BrowserMessage, ConsoleMessage, Message};
 use slotlab::protocol::page::Page;
 
 const LINK: &str = "#exercise=exercise-hash-tags";
@@ -36,7 +36,7 @@ fn open(browser: &mut Browser, request: &Value) -> Frame {
 fn visit(browser: &mut Browser, (order, name): (&str, &str), answer: &str) -> usize {
     let mut frame = open(browser, &json!({ "id": 1, "do": order, "name": name }));
     frame.answer(0, answer);
-    browser.send(&mut frame.session, Msg::Leave);
+    browser.send(&mut frame.session, BrowserMessage::Leave);
     frame.session.open_attempt().expect("it has begun").attempt().log.answers.len()
 }
 
@@ -64,16 +64,16 @@ fn work_that_the_host_stores_is_neither_read_from_the_browser_nor_written_to_it(
 fn the_visitors_labs_are_neither_shown_nor_changed() {
     let mut browser = Browser::new();
     let mut playground = browser.load();
-    browser.send(&mut playground, Msg::Say("set mine 1".into()));
-    browser.send(&mut playground, Msg::Leave);
+    browser.send(&mut playground, ConsoleMessage::Say("set mine 1".into()));
+    browser.send(&mut playground, BrowserMessage::Leave);
     let before = (browser.always.clone(), browser.noted.clone());
 
     let mut frame = open(&mut browser, &json!({ "id": 1, "do": "begin", "name": "Ada" }));
     for (key, value) in before.0.clone() {
-        frame.send(Msg::Elsewhere { key, value: Some(value) });
+        frame.send(BrowserMessage::Elsewhere { key, value: Some(value) });
     }
     assert_eq!(frame.session.shelf.used().len(), 0);
-    browser.send(&mut frame.session, Msg::Leave);
+    browser.send(&mut frame.session, BrowserMessage::Leave);
     browser.always.retain(|key, _| !key.starts_with("saved.attempt."));
     browser.noted.remove("frame-student");
     assert_eq!((browser.always, browser.noted), before);
@@ -86,7 +86,7 @@ fn the_student_is_warned_only_if_saving_fails() {
         let mut frame = open(&mut browser, &json!({ "id": 1, "do": "begin", "name": "Ada" }));
         frame.answer(0, "wrong");
         browser.serve(&mut frame.session);
-        frame.send(Msg::Frame { elapsed: 0 });
+        frame.send(Message::Frame { elapsed: 0 });
         let shown = view::of(&frame.session);
         assert_eq!(shown.notice, None);
         assert_eq!(format!("{:?}", shown.class).contains("not being saved"), quota.is_none());

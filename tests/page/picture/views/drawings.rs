@@ -1,10 +1,11 @@
 //! Lines, arrows and marks show what happens, and cover no name.
 
 use crate::tab::{Tab, assert_has};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::hashing::HashMsg;
-use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::paste::PasteMsg;
+use slotlab::protocol::msg::{
+    BrowserMessage, Message, Navigation, OperationMessage, ProjectMessage,
+};
 use slotlab::protocol::page::StageKind;
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::{Diagram, Shape};
@@ -60,7 +61,11 @@ fn a_replication_link_touches_only_its_replica_and_its_master() {
 #[test]
 fn a_slot_range_is_shown_whole_or_not_at_all() {
     let mut tab = Tab::at("topic=build&masters=6&replicas=1&hosts=7");
-    tab.send(Msg::Resized { window: (390.0, 664.0), stage: (390.0, 236.0), track: 300.0 });
+    tab.send(BrowserMessage::Resized {
+        window: (390.0, 664.0),
+        stage: (390.0, 236.0),
+        track: 300.0,
+    });
     let shapes = tab.diagram().targets.into_iter().flat_map(|it| it.shapes);
     let text = |shape| if let Shape::Text(.., text) = shape { Some(text) } else { None };
     let cut: Vec<String> =
@@ -71,7 +76,7 @@ fn a_slot_range_is_shown_whole_or_not_at_all() {
 #[test]
 fn the_link_of_an_isolated_master_is_broken_at_once() {
     let mut tab = Tab::new();
-    tab.send(Msg::Isolate(tab.node("7001")));
+    tab.send(OperationMessage::Isolate(tab.node("7001")));
     let diagram = tab.show(StageKind::Hosts);
     assert_eq!(
         (lines(&diagram, "replication cut").len(), lines(&diagram, "replication").len()),
@@ -95,7 +100,7 @@ fn a_promoted_replica_is_called_new_for_a_minute() {
     tab.session.page.stage = SIZES[0];
     tab.kill("7001");
     for (millis, is_new) in [(20_000, true), (60_000, false)] {
-        tab.navigate(NavigationMsg::View(StageKind::Ring));
+        tab.navigate(Navigation::View(StageKind::Ring));
         tab.skip(millis);
         assert_eq!(tab.labels().contains(&"promoted".into()), is_new);
         assert_eq!(format!("{:?}", tab.show(StageKind::Requests)).contains("promoted"), is_new);
@@ -108,10 +113,10 @@ fn pasted() -> Tab {
         format!("{nth:040} 10.120.13.1{nth}:6379@16379 master - 0 0 {nth} connected {slots}\n")
     };
     let mut tab = Tab::new();
-    tab.send(Msg::Cluster(PasteMsg::Text(
+    tab.send(ProjectMessage::Cluster(PasteMsg::Text(
         (1..).zip(["0-99", "100-199", "200-16383"]).map(line).collect(),
     )));
-    tab.send(Msg::Cluster(PasteMsg::Open));
+    tab.send(ProjectMessage::Cluster(PasteMsg::Open));
     tab.play(1);
     tab
 }
@@ -129,7 +134,7 @@ fn three_hosts_fit_on_a_phone() {
 fn a_node_that_is_named_by_its_address_gets_its_new_one() {
     let mut tab = pasted();
     let node = tab.node("10.120.13.11");
-    tab.send(Msg::Act(Action::new_address(&[node], true)));
+    tab.send(Message::Act(Action::new_address(&[node], true)));
     tab.skip(10_000);
     let address = tab.world().spec().address_of(node).expect("an address").to_string();
     assert_ne!(address, "10.120.13.11");
@@ -161,7 +166,7 @@ fn hashed_keys_are_named_and_their_marks_cover_no_node() {
         let keys = [slot, slot + 691].map(|slot| key_in(slot).expect("a key"));
         for msg in [HashMsg::Show(keys[0].clone()), HashMsg::Add, HashMsg::Key(1, keys[1].clone())]
         {
-            tab.send(Msg::Hash(msg));
+            tab.send(Message::Hash(msg));
         }
         for size in SIZES {
             tab.session.page.stage = size;

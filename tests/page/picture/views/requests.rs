@@ -4,9 +4,11 @@ use crate::tab::{Tab, assert_has};
 use slotlab::app::controls::partition_draft::PartitionMsg;
 use slotlab::client::{ApplicationSpec, ClientConfig, WorkloadKind};
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::BuildMsg;
 use slotlab::protocol::msg::requests::{RequestFilter, RequestsMsg};
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage,
+};
 use slotlab::protocol::page::{Dialog, StageKind};
 use slotlab::protocol::view::diagram::{SearchList, Shape};
 use slotlab::sim::{Action, Place};
@@ -19,7 +21,7 @@ fn open() -> Tab {
 }
 
 fn send(tab: &mut Tab, msg: RequestsMsg) {
-    tab.send(msg.into());
+    tab.send(msg);
 }
 
 fn press(tab: &mut Tab, key: &str) {
@@ -57,13 +59,13 @@ fn start(tab: &mut Tab, client: &str, workload: WorkloadKind) {
     let seeds = ["7001", "7002", "7003"].map(|name| tab.node(name)).into();
     let mut spec = ApplicationSpec::new(ClientConfig::parse(client).expect(client), seeds);
     spec.workload = workload;
-    tab.send(Msg::Act(spec.start(Place::Host)));
+    tab.send(Message::Act(spec.start(Place::Host)));
     tab.skip(1050);
 }
 
 fn pipe(tab: &mut Tab, lines: impl Iterator<Item = String>) {
     let argv = ["-c", "-p", "7001"].map(str::to_owned).into();
-    tab.send(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin: Some(lines.collect()) }));
+    tab.send(Message::Act(Action::RunJob { at: Place::Host, argv, stdin: Some(lines.collect()) }));
     tab.skip(10_000);
 }
 
@@ -100,7 +102,7 @@ fn the_view_has_a_digit_an_address_and_an_embed() {
     assert_eq!(tab.view().navigation.query, "?view=requests");
     assert_eq!(tab.diagram().title, "Send a command to follow it.");
     assert_complete(&mut tab);
-    tab.send(Msg::Dialog(Some(Dialog::Embed)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Embed)));
     assert_has(&format!("{:?}", tab.view().embed), "view=requests");
 }
 
@@ -132,10 +134,10 @@ fn the_hops_of_a_typed_command_play_in_order_unless_motion_is_reduced() {
     for (is_still, expected) in [(false, vec![0, 1, 2, 3, 4]), (true, vec![4])] {
         let mut tab = open();
         tab.session.page.still = is_still;
-        tab.send(Msg::Say("set user:1 ada".into()));
+        tab.send(ConsoleMessage::Say("set user:1 ada".into()));
         let mut seen = Vec::new();
         for _ in 0..120 {
-            tab.send(Msg::Frame { elapsed: 50_000 });
+            tab.send(Message::Frame { elapsed: 50_000 });
             seen.extend(
                 selected(&tab).filter(|_| hops(&tab).last().is_some_and(|it| it == "Replication")),
             );
@@ -174,9 +176,9 @@ fn a_write_behind_a_partition_is_never_drawn_as_replicated() {
     let mut tab = open();
     tab.say("set user:1 old");
     tab.mark(&["7002"]);
-    tab.send(Msg::ClientBehind(true));
-    tab.send(Msg::Partition(PartitionMsg::Cut));
-    tab.send(Msg::Say("set user:1 new".into()));
+    tab.send(OperationMessage::ClientBehind(true));
+    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(ConsoleMessage::Say("set user:1 new".into()));
     tab.skip(100);
     assert_eq!(hops(&tab), ["SET to 7002", "Reply", "No copy"]);
     tab.skip(20_000);
@@ -186,7 +188,7 @@ fn a_write_behind_a_partition_is_never_drawn_as_replicated() {
     {
         assert_has(&picture(&tab), part);
     }
-    tab.send(Msg::Partition(PartitionMsg::Heal));
+    tab.send(Message::Partition(PartitionMsg::Heal));
     tab.skip(20_000);
     assert_complete(&mut tab);
     assert_eq!(hops(&tab), ["SET to 7002", "Reply", "No copy", "Lost"]);
@@ -236,11 +238,11 @@ fn a_stale_map_is_marked_and_was_current_for_an_earlier_call() {
 fn a_retry_after_a_freeze_is_applied_twice() {
     let mut tab = open();
     start(&mut tab, "jedis", WorkloadKind::Incr("user:1".into()));
-    tab.send(Msg::Act(Action::Pause(tab.node("7002"))));
+    tab.send(Message::Act(Action::Pause(tab.node("7002"))));
     tab.skip(1500);
     assert_eq!(tab.diagram().title, "INCR waits for a reply.");
     tab.skip(1000);
-    tab.send(Msg::Act(Action::Resume(tab.node("7002"))));
+    tab.send(Message::Act(Action::Resume(tab.node("7002"))));
     tab.skip(1000);
     click(&mut tab, "applied twice");
     assert_eq!(tab.diagram().title, "INCR was applied twice.");
@@ -258,7 +260,7 @@ fn every_hop_of_every_library_s_failed_calls_can_be_selected() {
         for fault in [Action::KillProcess, Action::Pause] {
             let mut tab = open();
             start(&mut tab, preset.name(), WorkloadKind::Incr("user:1".into()));
-            tab.send(Msg::Act(fault(tab.node("7002"))));
+            tab.send(Message::Act(fault(tab.node("7002"))));
             tab.skip(15_000);
             send(&mut tab, RequestsMsg::ListRequests(RequestFilter::Problems));
             tab.send(list(&tab).rows[0].1.clone().expect("a request"));
@@ -290,7 +292,7 @@ fn any_of_thousands_of_requests_and_keys_is_found() {
     assert_has(&picture(&tab), "7003: master, 777 keys");
     send(&mut tab, RequestsMsg::Follow(u64::MAX));
     assert_has(&picture(&tab), "SET {a}:1999");
-    tab.send(Msg::Start);
+    tab.send(PlaybackMessage::Start);
     assert!(hops(&tab).is_empty());
 }
 
@@ -314,7 +316,7 @@ fn large_clusters_are_folded() {
         ("masters=12&replicas=1&hosts=3", ["+11 shards", "+7 ranges"]),
     ] {
         let mut tab = Tab::at(&format!("topic=build&{layout}"));
-        tab.send(Msg::Build(BuildMsg::Create));
+        tab.send(Message::Build(BuildMsg::Create));
         tab.browser.settle(&mut tab.session);
         tab.show(StageKind::Requests);
         start(&mut tab, "jedis", WorkloadKind::Push("user:1".into()));

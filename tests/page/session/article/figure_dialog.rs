@@ -3,16 +3,14 @@
 use super::{pass, screens};
 use crate::tab::Tab;
 use slotlab::app::{Session, view};
-use slotlab::backend::session_access;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::embedding::EmbedMsg;
 use slotlab::protocol::msg::figure::EmbedFormMessage;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, OperationMessage, PageMessage, ShareMessage};
 use slotlab::protocol::page::Dialog;
 
 /// The element and the frame's address.
 fn snippets(author: &mut Session) -> [String; 2] {
-    author.update(Msg::Dialog(Some(Dialog::Embed)));
+    author.update(PageMessage::Dialog(Some(Dialog::Embed)));
     let ways = view::of(author).embed.expect("the dialog").ways;
     let code = |place: &str| ways.iter().find(|it| it.place == place).expect(place).code.clone();
     [code("HTML"), code("Notion")]
@@ -48,7 +46,7 @@ fn the_figure_of_a_lost_write_loses_it_too() {
     tab.session = screens::open(
         "?embed&lab=tutorial-6&pin=order:pen&script=set order:pen unpaid; cut-off 7001",
     );
-    tab.send(Msg::ClientBehind(true));
+    tab.send(OperationMessage::ClientBehind(true));
     tab.say("set order:pen paid");
     tab.skip(15_000);
     let [element, address] = snippets(&mut tab.session);
@@ -68,10 +66,9 @@ fn buttons_stay_text_and_a_mistake_in_them_is_named() {
         ("A: GET a; $ ls; redis-cli ping; heal", false),
         (r#""><b>: set a "1""#, false),
     ] {
-        session_access::dispatch(
-            &mut author,
-            Message::EmbedForm(EmbedFormMessage::Buttons(buttons.into())),
-        );
+        author.update(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Buttons(
+            buttons.into(),
+        ))));
         assert_eq!(view::of(&author).embed_form.error.is_some(), has_error);
     }
     assert!(snippets(&mut author)[0].contains(r#"buttons="&quot;>&lt;b>: set a &quot;1&quot;""#));
@@ -86,7 +83,7 @@ fn the_hashing_topic_offers_the_widget_first() {
         "{element}"
     );
     assert!(address.contains("/hash/?figure=&key=cart%3A42&masters=3"), "{address}");
-    session_access::dispatch(&mut author, Message::EmbedForm(EmbedFormMessage::Compact(false)));
+    author.update(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Compact(false))));
     assert!(snippets(&mut author)[0].contains(r#"topic="hash""#));
 }
 
@@ -95,9 +92,11 @@ fn the_caption_the_buttons_and_the_height_return_with_their_lab() {
     let mut tab = Tab::at("lab=tutorial-6");
     tab.say("set a 1");
     snippets(&mut tab.session);
-    tab.send(Msg::Embed(EmbedMsg::Task("키를 읽어 보세요.".into())));
-    tab.dispatch(Message::EmbedForm(EmbedFormMessage::Buttons("Read: get a".into())));
-    tab.send(Msg::Embed(EmbedMsg::Height(360)));
+    tab.send(ShareMessage::Embed(EmbedMsg::Task("키를 읽어 보세요.".into())));
+    tab.send(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Buttons(
+        "Read: get a".into(),
+    ))));
+    tab.send(ShareMessage::Embed(EmbedMsg::Height(360)));
     let mut tab = tab.reopened();
     let [element, _] = snippets(&mut tab.session);
     for part in [

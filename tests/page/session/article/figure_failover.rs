@@ -6,7 +6,7 @@ use crate::view;
 use serde_json::json;
 use slotlab::api::ArticleConnection;
 use slotlab::app::Session;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::BrowserMessage;
 use slotlab::protocol::msg::figure::FigureMessage;
 use slotlab::protocol::view::packets::Glyph;
 
@@ -14,7 +14,7 @@ const SIZES: [(f64, f64); 3] = [(680.0, 380.0), (388.0, 364.0), (356.0, 364.0)];
 
 fn open_at(options: &str, stage: (f64, f64)) -> Session {
     let mut session = open(options);
-    session.update(Msg::Resized { window: (stage.0, 480.0), stage, track: 0.0 });
+    session.update(BrowserMessage::Resized { window: (stage.0, 480.0), stage, track: 0.0 });
     session
 }
 

@@ -6,9 +6,8 @@ use serde_json::json;
 use slotlab::api::{ArticleConnection, ClusterStatus};
 use slotlab::app::Session;
 use slotlab::backend::session_access;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::figure::FigureMessage;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{BrowserMessage, Message};
 use slotlab::protocol::view::figure::FigureView;
 
 pub(super) const LOST_WRITE: &str = "lab=tutorial-6&pin=order:pen&script=set order:pen unpaid&task=Press them.&buttons=\
@@ -20,7 +19,11 @@ pub(super) const REPLAY: &str =
 
 pub(crate) fn open(options: &str) -> Session {
     let mut session = screens::open(&format!("?embed&figure&{options}"));
-    session.update(Msg::Resized { window: (680.0, 480.0), stage: (680.0, 380.0), track: 0.0 });
+    session.update(BrowserMessage::Resized {
+        window: (680.0, 480.0),
+        stage: (680.0, 380.0),
+        track: 0.0,
+    });
     while session.is_preparing_article() {
         pass(&mut session, 50);
     }
@@ -37,7 +40,7 @@ pub(super) fn caption(session: &Session) -> String {
 }
 
 pub(super) fn send(session: &mut Session, message: FigureMessage) {
-    session_access::dispatch(session, Message::Figure(message));
+    session.update(Message::Figure(message));
 }
 
 /// Plays until the figure pauses, and returns the wall time in milliseconds.
@@ -397,7 +400,11 @@ fn a_semicolon_inside_a_quoted_argument_does_not_split_a_script() {
 fn a_pinned_key_shows_its_value_at_every_press_and_its_setup_is_not_drawn() {
     for (width, stage) in [(680.0, 380.0), (388.0, 364.0), (356.0, 364.0), (356.0, 318.0)] {
         let mut session = open(LOST_WRITE);
-        session.update(Msg::Resized { window: (width, 480.0), stage: (width, stage), track: 0.0 });
+        session.update(BrowserMessage::Resized {
+            window: (width, 480.0),
+            stage: (width, stage),
+            track: 0.0,
+        });
         let values = ["unpaid", "unpaid", "paid on 7001 only", "unpaid “paid” was lost"];
         for (index, value) in values.into_iter().enumerate() {
             let view = slotlab::app::view::of(&session);
@@ -415,7 +422,11 @@ fn a_pinned_key_shows_its_value_at_every_press_and_its_setup_is_not_drawn() {
 fn three_pinned_keys_show_their_values_on_a_phone() {
     let script = "set {u}:a one; set {u}:b two; set c three";
     let mut session = open(&format!("pin={{u}}:a {{u}}:b c&script={script}&buttons=Read: get c"));
-    session.update(Msg::Resized { window: (356.0, 480.0), stage: (356.0, 364.0), track: 0.0 });
+    session.update(BrowserMessage::Resized {
+        window: (356.0, 480.0),
+        stage: (356.0, 364.0),
+        track: 0.0,
+    });
     let labels = slotlab::app::view::of(&session).stage.labels;
     for value in ["one", "two", "three"] {
         assert!(labels.iter().flat_map(|it| &it.lines).any(|it| it.text == value), "{value}");

@@ -3,14 +3,12 @@
 use super::pass;
 use super::screens::open;
 use slotlab::app::{Session, view};
-use slotlab::backend::session_access;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{BrowserMessage, Message};
 use slotlab::protocol::view::bar::ControlTab::{Failures, Keys, Nodes};
 use slotlab::protocol::view::bar::{BarMessage, ControlTab, Section};
 
 fn press(session: &mut Session, tab: ControlTab) {
-    session_access::dispatch(session, Message::Bar(BarMessage::Open(tab)));
+    session.update(Message::Bar(BarMessage::Open(tab)));
 }
 
 #[test]
@@ -68,7 +66,7 @@ fn without_room_or_text_a_tab_opens_and_closes_its_panel_over_the_picture() {
         ("?lab=tutorial-6", (360.0, 300.0), [Column; 4]),
     ] {
         let mut session = open(address);
-        session.update(Msg::Resized { window, stage: (360.0, 200.0), track: 100.0 });
+        session.update(BrowserMessage::Resized { window, stage: (360.0, 200.0), track: 100.0 });
         let found = [Keys, Nodes, Nodes, Keys].map(|tab| {
             let placement = view::of(&session).bar.placement;
             press(&mut session, tab);

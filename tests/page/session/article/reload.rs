@@ -10,9 +10,8 @@ use slotlab::app::lessons::{ClassMsg, PartPhase};
 use slotlab::backend::{Backend, Gauges};
 use slotlab::i18n::Lang;
 use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::{Message, Navigation, Request};
 use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, Navigation, Request};
 use slotlab::protocol::page::{NarrationPace, Page};
 use slotlab::protocol::update::EmbedWork;
 
@@ -55,10 +54,10 @@ impl Frame {
     }
 
     /// Does something as the reader, and lets a second pass.
-    fn press(&mut self, msg: Msg) {
+    fn press(&mut self, msg: Message) {
         self.send(Request::Message(msg.into()));
         for _ in 0..20 {
-            self.send(Request::Message(Msg::Frame { elapsed: 50_000 }.into()));
+            self.send(Request::Message(Message::Frame { elapsed: 50_000 }.into()));
         }
     }
 
@@ -70,7 +69,7 @@ impl Frame {
         while self.replies.iter().all(|reply| reply["id"] != request["id"]) {
             assert!(meanwhile.len() < 1000, "{request} is never answered");
             meanwhile.push(self.work.clone());
-            self.send(Request::Message(Msg::Frame { elapsed: 50_000 }.into()));
+            self.send(Request::Message(Message::Frame { elapsed: 50_000 }.into()));
         }
         meanwhile
     }
@@ -97,9 +96,9 @@ impl Frame {
 #[test]
 fn the_readers_lab_is_restored_without_running_the_authors_script_on_it_again() {
     let mut frame = Frame::open(&[("script", "incr visits"), ("keys", "user:1..30")]);
-    frame.press(Msg::Frame { elapsed: 0 });
+    frame.press(Message::Frame { elapsed: 0 });
     assert_eq!(frame.work, EmbedWork::Nothing, "a reload plays the author's script again");
-    frame.press(Msg::Say("incr visits".into()));
+    frame.press(Message::Console(ConsoleMessage::Say("incr visits".into())));
     for count in 3..5 {
         frame = frame.reload(EmbedWork::SAVED_KEY);
         assert_eq!(frame.run("incr visits"), format!("(integer) {count}"));
@@ -112,7 +111,7 @@ fn the_readers_lab_is_restored_without_running_the_authors_script_on_it_again() 
 fn a_project_is_restored_whole_unless_its_author_has_changed_it() {
     let mut frame = Frame::open(&[("src", "")]);
     frame.load("first");
-    frame.press(Msg::Say("set mine 1".into()));
+    frame.press(Message::Console(ConsoleMessage::Say("set mine 1".into())));
     for (password, mine) in [("first", "\"1\""), ("second", "(nil)")] {
         let mut later = frame.reload(EmbedWork::SAVED_KEY);
         later.load(password);
@@ -131,7 +130,7 @@ fn a_project_is_restored_whole_unless_its_author_has_changed_it() {
 fn a_lab_that_the_pages_script_prepares_is_only_restored_in_its_frame() {
     let mut frame = Frame::open(&[]);
     frame.run("incr visits");
-    frame.press(Msg::Say("incr visits".into()));
+    frame.press(Message::Console(ConsoleMessage::Say("incr visits".into())));
     let mut later = frame.reload(EmbedWork::RESUMED_KEY);
     assert_eq!(later.run("get visits"), "\"2\"");
     for frame in [frame, later] {
@@ -169,11 +168,11 @@ fn the_lab_includes_a_request_exactly_when_it_has_been_answered() {
 
 #[test]
 fn a_lesson_continues_where_it_was() {
-    let book = || Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en"))));
+    let book = || Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en"))));
     let mut frame = Frame::open(&[("lesson", "two-masters")]);
     frame.press(book());
     for msg in [ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next, ClassMsg::Hint] {
-        frame.press(Msg::Class(msg));
+        frame.press(Message::Class(msg));
     }
     let mut later = frame.reload(EmbedWork::SAVED_KEY);
     later.press(book());
@@ -185,7 +184,7 @@ fn a_lesson_continues_where_it_was() {
 fn the_reader_is_told_only_while_the_lab_cannot_be_saved() {
     let mut frame = Frame::open(&[]);
     for is_saved in [false, true] {
-        frame.press(Msg::Storage(StorageMsg::FrameSaved(is_saved)));
+        frame.press(Message::Storage(StorageMsg::FrameSaved(is_saved)));
         assert_eq!(crate::view::of(frame.backend.session()).notice.is_none(), is_saved);
     }
 }

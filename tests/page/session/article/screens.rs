@@ -10,14 +10,12 @@ use slotlab::api::ArticleConnection;
 use slotlab::app::Session;
 use slotlab::app::effects::{BrowserState, Effect};
 use slotlab::app::labs::sharing::embed_options::EmbedMsg;
-use slotlab::backend::session_access;
 use slotlab::compose::labs;
 use slotlab::i18n::Lang;
 use slotlab::protocol::article::Article;
 use slotlab::protocol::links::{options, split_fragment};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, ShareMessage};
 use slotlab::protocol::page::{Dialog, NarrationPace, Page, Topic};
 use slotlab::timeline::link::unpack;
 
@@ -50,7 +48,7 @@ pub(crate) fn open(address: &str) -> Session {
     let link = Some(split_fragment(link).1).filter(|it| !it.is_empty());
     let kept = BrowserState { article: Article::read(&pairs), link, ..BrowserState::default() };
     let mut session = Session::start(&kept, Page::default());
-    session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::default())));
+    session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::default())));
     while session.is_opening() {
         pass(&mut session, 50);
     }
@@ -60,9 +58,9 @@ pub(crate) fn open(address: &str) -> Session {
 /// The address of the frame, and the element.
 fn snippets(author: &mut Session) -> (String, String) {
     super::choose_playground(author);
-    author.update(Msg::Dialog(Some(Dialog::Embed)));
+    author.update(PageMessage::Dialog(Some(Dialog::Embed)));
     let embed = view::of(author).embed.expect("it is open");
-    author.update(Msg::Dialog(None));
+    author.update(PageMessage::Dialog(None));
     (embed.preview.expect("it fits"), embed.ways[0].code.clone())
 }
 
@@ -70,10 +68,10 @@ fn snippets(author: &mut Session) -> (String, String) {
 fn the_embed_dialog_limits_the_tabs_and_keeps_the_last() {
     let mut author = open("?view=ring");
     super::choose_playground(&mut author);
-    author.update(Msg::Dialog(Some(Dialog::Embed)));
+    author.update(PageMessage::Dialog(Some(Dialog::Embed)));
     for index in [0, 1] {
         let message = slotlab::app::view::of(&author).embed_tabs[index].message.clone();
-        session_access::dispatch(&mut author, message.expect("it can be left out"));
+        author.update(message.expect("it can be left out"));
     }
     let last = slotlab::app::view::of(&author).embed_tabs.pop().expect("there are three");
     assert!(last.is_on && last.message.is_none() && !last.reason.is_empty(), "{last:?}");
@@ -85,7 +83,7 @@ fn the_embed_dialog_limits_the_tabs_and_keeps_the_last() {
 }
 
 fn steps(session: &mut Session, msg: CreateStepsMsg) {
-    session.update(Msg::Build(BuildMsg::Steps(msg)));
+    session.update(Message::Build(BuildMsg::Steps(msg)));
 }
 
 fn load<'a>(address: &str, files: impl Iterator<Item = (&'a str, &'a str)>) -> Session {
@@ -136,7 +134,7 @@ fn a_snippet_has_all_compared_keys_and_the_selected_one() {
     use slotlab::protocol::msg::hashing::HashMsg::{Add, Key, Select};
     let mut author = open("?topic=hash&key=a");
     for msg in [Add, Key(1, "{가} \"b\", c\\".into()), Add, Select(1)] {
-        author.update(Msg::Hash(msg));
+        author.update(Message::Hash(msg));
     }
     let reader = open(&snippets(&mut author).0);
     assert_eq!(view::of(&reader).hashing, view::of(&author).hashing);
@@ -159,12 +157,12 @@ fn a_snippet_and_a_link_open_the_same_step_of_the_same_create() {
         vec![Paste(OUTPUT.into()), Go(2)],
     ] {
         let mut author = open("?topic=build&masters=5");
-        author.update(Msg::Say("set a 1".into()));
+        author.update(ConsoleMessage::Say("set a 1".into()));
         pass(&mut author, 500);
         messages.iter().for_each(|msg| steps(&mut author, msg.clone()));
         let (picture, frame) = (view::of(&author).diagram, snippets(&mut author).0);
         assert!(picture.is_some() && frame.contains("#run="), "{frame}");
-        author.update(Msg::Dialog(Some(Dialog::Share)));
+        author.update(PageMessage::Dialog(Some(Dialog::Share)));
         let link = view::of(&author).share.and_then(|share| share.link).expect("it fits");
         for address in [frame, link] {
             assert!(view::of(&open(&address)).diagram == picture, "{messages:?}: {address}");
@@ -219,8 +217,8 @@ fn the_element_has_a_height_only_if_one_is_chosen_and_a_replay_has_no_topic() {
     let element = snippets(&mut author).1;
     assert!(element.contains(r#"seed="7" topic="hash" data-key="a""#), "{element}");
     assert!(!element.contains("height"), "{element}");
-    author.update(Msg::Embed(EmbedMsg::Height(360)));
-    author.update(Msg::Embed(EmbedMsg::Beginning));
+    author.update(ShareMessage::Embed(EmbedMsg::Height(360)));
+    author.update(ShareMessage::Embed(EmbedMsg::Beginning));
     let element = snippets(&mut author).1;
     assert!(element.contains(r#"height="360""#) && !element.contains("topic"), "{element}");
 }
@@ -240,7 +238,7 @@ fn only_a_snippet_of_the_ring_waits_behind_a_picture_of_the_ring() {
         let mut author = open(query);
         let start = if is_ring { r#"start="click""# } else { r#"start="seen""# };
         assert!(snippets(&mut author).1.contains(start), "{query}");
-        author.update(Msg::Say("set a 1".into()));
+        author.update(ConsoleMessage::Say("set a 1".into()));
         pass(&mut author, 500);
         if query.contains("build") {
             // A command leaves the builder.
@@ -281,7 +279,7 @@ fn share_says_that_a_pasted_output_reaches_the_web_server() {
     {
         let mut author = open("?topic=build");
         steps(&mut author, msg);
-        author.update(Msg::Dialog(Some(Dialog::Share)));
+        author.update(PageMessage::Dialog(Some(Dialog::Share)));
         assert_eq!(
             view::of(&author).share.expect("it is open").says.contains("web server"),
             is_sent

@@ -5,7 +5,7 @@ use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
 use crate::tab::Tab;
 use slotlab::primitives::Reply;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{PageMessage, PlaybackMessage, ShareMessage};
 use slotlab::protocol::view::card::{Card, CardKind};
 
 pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
@@ -53,8 +53,8 @@ fn wording(card: Card) -> (CardKind, String, String) {
 }
 
 pub(super) fn check_link(tab: &mut Tab, findings: &mut Findings) {
-    tab.send(Msg::Steps(false));
-    tab.send(Msg::Seek(tab.world().now()));
+    tab.send(PageMessage::Steps(false));
+    tab.send(PlaybackMessage::Seek(tab.world().now()));
     // Until there is a cluster, only the owner of the files gets advice on them.
     let has_cluster = tab.session.run.as_ref().is_some_and(|run| run.zero() <= run.world().now());
     let is_own_run = |_: &Card| tab.view().replay.is_none() && tab.view().hints.watching.is_none();
@@ -65,9 +65,9 @@ pub(super) fn check_link(tab: &mut Tab, findings: &mut Findings) {
         .filter(is_own_run);
     let Some(shown) = shown.map(wording) else { return };
     let mut other = Tab::new();
-    other.send(Msg::Open(tab.session.recording().expect("it runs").to_link()));
+    other.send(ShareMessage::Open(tab.session.recording().expect("it runs").to_link()));
     other.browser.settle(&mut other.session);
-    other.send(Msg::Steps(false));
+    other.send(PageMessage::Steps(false));
     let opened = other.view().main_card.map(wording);
     findings.require(opened.as_ref() == Some(&shown), "card: shared link", shown, opened);
 }

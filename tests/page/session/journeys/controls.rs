@@ -2,9 +2,8 @@
 
 use crate::tab::Tab;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
 use slotlab::sim::Action;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{ConsoleMessage, Message, OperationMessage};
 use slotlab_protocol::view::failures_panel::{FailuresMessage, FaultKind};
 use slotlab_protocol::view::keys_panel::{KeysMessage, TrafficMode};
 use slotlab_protocol::view::nodes_panel::{NodesMessage, Role};
@@ -44,7 +43,7 @@ pub(super) enum Control {
 impl Control {
     pub(super) fn take(self, tab: &mut Tab) {
         for message in self.messages(tab) {
-            tab.dispatch(message);
+            tab.send(message);
             tab.browser.settle(&mut tab.session);
         }
     }
@@ -62,7 +61,12 @@ impl Control {
             }
             Control::Expire(ms) => {
                 let at = tab.world().now().unix_ms() + ms;
-                vec![Msg::Say(format!("set {EXPIRING_PREFIX}{at} 1 pxat {at}")).into()]
+                vec![
+                    Message::Console(ConsoleMessage::Say(format!(
+                        "set {EXPIRING_PREFIX}{at} 1 pxat {at}"
+                    )))
+                    .into(),
+                ]
             }
             Control::Traffic(mode, from_replicas) => {
                 keys(&[KeysMessage::Traffic(mode), KeysMessage::ReplicaReads(from_replicas)])
@@ -71,7 +75,9 @@ impl Control {
             Control::AddReplica => nodes(&[NodesMessage::Add(Role::Replica(None))]),
             Control::Rebalance => nodes(&[NodesMessage::Rebalance]),
             Control::StopMoving => nodes(&[NodesMessage::Stop]),
-            Control::Drain(node) => vec![Msg::Drain(server(tab, node)).into()],
+            Control::Drain(node) => {
+                vec![Message::Operation(OperationMessage::Drain(server(tab, node))).into()]
+            }
             Control::OpenSlot(target) => nodes(&[
                 NodesMessage::OpenForm(server(tab, 1)),
                 NodesMessage::SetFirst("3300".into()),
@@ -98,11 +104,13 @@ pub(super) fn server(tab: &Tab, node: Node) -> ContainerIx {
 
 fn fault(tab: &Tab, kind: FaultKind, node: ContainerIx) -> Message {
     match kind {
-        FaultKind::Kill => Msg::Act(Action::KillProcess(node)).into(),
-        FaultKind::Freeze => Msg::Act(Action::Pause(node)).into(),
+        FaultKind::Kill => Message::Act(Action::KillProcess(node)).into(),
+        FaultKind::Freeze => Message::Act(Action::Pause(node)).into(),
         FaultKind::CutOff => Message::Failures(FailuresMessage::CutOff(node)),
-        FaultKind::LoseHost => Msg::Act(Action::LosePower(tab.world().servers_beside(node))).into(),
-        FaultKind::WipeDisk => Msg::LoseDisk(node).into(),
+        FaultKind::LoseHost => {
+            Message::Act(Action::LosePower(tab.world().servers_beside(node))).into()
+        }
+        FaultKind::WipeDisk => Message::Operation(OperationMessage::LoseDisk(node)).into(),
         other => panic!("no journey has {other:?}"),
     }
 }

@@ -2,9 +2,8 @@
 
 use crate::view::View;
 use serde_json::{Value, from_value, json};
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::Message;
 use slotlab::protocol::msg::figure::FigureMessage;
-use slotlab::protocol::msg::message::Message;
 
 pub(super) struct Offer {
     pub(super) label: String,
@@ -48,6 +47,6 @@ fn buttons(value: &Value) -> Vec<Offer> {
 
 fn button(value: &Value) -> Option<Offer> {
     let label = value["label"].as_str().filter(|_| value["works"] != false)?.to_owned();
-    let basic = || from_value::<Msg>(value["msg"].clone()).ok().map(Message::from);
+    let basic = || from_value::<Message>(value["msg"].clone()).ok().map(Message::from);
     Some(Offer { label, message: from_value(value["message"].clone()).ok().or_else(basic)? })
 }

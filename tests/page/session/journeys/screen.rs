@@ -9,7 +9,7 @@ use crate::tab::Tab;
 use crate::view::View;
 use slotlab::app::simulation::run::Run;
 use slotlab::backend::session_access::drawn_client;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PageMessage, PlaybackMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::card::CardKind;
 use slotlab::protocol::view::diagram::Shape;
@@ -143,17 +143,17 @@ pub(super) fn check_reopened(tab: &mut Tab, step: Step, findings: &mut Findings)
     if !is_own_run || view.figure.is_some() || tab.session.drawing.is_some() {
         return;
     }
-    tab.send(Msg::Seek(tab.world().now()));
+    tab.send(PlaybackMessage::Seek(tab.world().now()));
     let shown = appearance(tab);
     let mut other = Tab::new();
     if step == Step::Reload {
         *tab = std::mem::replace(tab, other).reopened();
-        tab.send(Msg::Frame { elapsed: 0 });
+        tab.send(Message::Frame { elapsed: 0 });
         return findings.require(appearance(tab) == shown, "reload", appearance(tab), shown);
     }
-    tab.send(Msg::Dialog(Some(Dialog::Share)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Share)));
     let link = tab.view().share.and_then(|it| it.link);
-    tab.send(Msg::Dialog(None));
+    tab.send(PageMessage::Dialog(None));
     if let Some(link) = link.filter(|_| view.class.is_none()) {
         other.session = screens::open(&if link.contains('?') { link } else { format!("?{link}") });
         findings.require(appearance(&other) == shown, "link", appearance(&other), shown);

@@ -9,13 +9,14 @@ use slotlab::app::lessons::ClassMsg;
 use slotlab::backend::session_access;
 use slotlab::model::action::ClockChange;
 use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use slotlab::protocol::msg::builder::{BuildMsg, LayoutField};
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::partition::{CutDirection, PartitionEffect, PartitionMsg};
 use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, UndoMessage,
+};
 use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::protocol::view::card::CardKind;
@@ -121,14 +122,14 @@ impl Step {
                 play(tab, FRAME_MS);
             }
             Step::Figure(options) => tab.session = figures::open(options),
-            Step::OpenTab(it) => tab.dispatch(Message::Bar(BarMessage::Open(it))),
+            Step::OpenTab(it) => tab.send(Message::Bar(BarMessage::Open(it))),
             Step::Press(label) => press(tab, label, 1),
             Step::DoublePress(label) => press(tab, label, 2),
             Step::UntilSlotsMove => play_until_slots_move(tab),
             Step::Wait(ms) => play(tab, ms),
             Step::Set(_) | Step::Push(_) => play(tab, FRAME_MS),
             Step::Next | Step::Summary => play_chapter(tab),
-            Step::WhatIf => (0..2).for_each(|_| tab.send(Msg::Frame { elapsed: 0 })),
+            Step::WhatIf => (0..2).for_each(|_| tab.send(Message::Frame { elapsed: 0 })),
             _ => {}
         }
     }
@@ -137,37 +138,45 @@ impl Step {
     pub(super) fn close_tools(tab: &mut Tab) {
         let view = tab.view();
         if view.builder.is_some() || view.what_if.is_some() {
-            tab.send(Msg::Topic(Topic::Failover));
+            tab.send(Message::Topic(Topic::Failover));
         }
     }
 
     #[expect(clippy::too_many_lines, reason = "a table: one line for each step")]
-    fn messages(self, tab: &Tab, serial: usize) -> Vec<Msg> {
-        let act = |action: fn(ContainerIx) -> Action, at| vec![Msg::Act(action(server(tab, at)))];
-        let way = |node, way| partition(tab, &[node], Msg::Partition(PartitionMsg::Way(way)));
-        let harm = |node, harm| partition(tab, &[node], Msg::Partition(PartitionMsg::Harm(harm)));
+    fn messages(self, tab: &Tab, serial: usize) -> Vec<Message> {
+        let act =
+            |action: fn(ContainerIx) -> Action, at| vec![Message::Act(action(server(tab, at)))];
+        let way = |node, way| partition(tab, &[node], Message::Partition(PartitionMsg::Way(way)));
+        let harm =
+            |node, harm| partition(tab, &[node], Message::Partition(PartitionMsg::Harm(harm)));
         let jump = |node| Action::Clock { node, change: ClockChange::Jump(20_000) };
         match self {
-            Step::Lab(name) => vec![Msg::OpenLab(name.into())],
-            Step::Version(name) => vec![Msg::Server(name.into())],
-            Step::Lesson(id) => vec![Msg::Class(ClassMsg::Enter(id.into()))],
+            Step::Lab(name) => vec![Message::Project(ProjectMessage::OpenLab(name.into()))],
+            Step::Version(name) => vec![Message::Project(ProjectMessage::Server(name.into()))],
+            Step::Lesson(id) => vec![Message::Class(ClassMsg::Enter(id.into()))],
             Step::Create(masters) => {
                 [BuildMsg::Set(LayoutField::Masters, masters.into()), BuildMsg::Create]
-                    .map(Msg::Build)
+                    .map(Message::Build)
                     .into()
             }
             Step::Tour | Step::Figure(_) | Step::OpenTab(_) | Step::Press(_) => Vec::new(),
             Step::DoublePress(_) | Step::Reload | Step::Share => Vec::new(),
-            Step::KeepWriting(is_on) => vec![Msg::Application(is_on)],
+            Step::KeepWriting(is_on) => {
+                vec![Message::Operation(OperationMessage::Application(is_on))]
+            }
             Step::Client(name) => {
                 vec![ApplicationMsg::Start(name.into()).into(), ApplicationMsg::Show(false).into()]
             }
             Step::Replay(change) => {
                 vec![ReplayMsg::Change(change.into()).into(), ReplayMsg::Stage(true).into()]
             }
-            Step::Set(tag) => vec![Msg::Say(format!("set {{{tag}}}{serial} 99"))],
-            Step::Push(list) => vec![Msg::Say(format!("rpush {list} {serial}"))],
-            Step::Type(line) => vec![Msg::Say(line.into())],
+            Step::Set(tag) => {
+                vec![Message::Console(ConsoleMessage::Say(format!("set {{{tag}}}{serial} 99")))]
+            }
+            Step::Push(list) => {
+                vec![Message::Console(ConsoleMessage::Say(format!("rpush {list} {serial}")))]
+            }
+            Step::Type(line) => vec![Message::Console(ConsoleMessage::Say(line.into()))],
             Step::KillProcess(node) => act(Action::KillProcess, node),
             Step::KillContainer(node) => act(Action::Kill, node),
             Step::Crash(node) => act(Action::Crash, node),
@@ -176,34 +185,50 @@ impl Step {
             Step::Restart(node) => act(Action::Restart, node),
             Step::Pause(node) => act(Action::Pause, node),
             Step::LosePower(node) => act(|ix| Action::LosePower(vec![ix]), node),
-            Step::LoseDisk(node) => vec![Msg::LoseDisk(server(tab, node))],
+            Step::LoseDisk(node) => {
+                vec![Message::Operation(OperationMessage::LoseDisk(server(tab, node)))]
+            }
             Step::ClockJump(node) => act(jump, node),
             Step::Failover(node, option) => vec![failover(server(tab, node), option)],
-            Step::Isolate(node) => vec![Msg::Isolate(server(tab, node))],
-            Step::Partition(node) => partition(tab, &[node], Msg::ClientBehind(false)),
-            Step::PartitionTwo(a, b) => partition(tab, &[a, b], Msg::ClientBehind(false)),
-            Step::PartitionWithClient(node) => partition(tab, &[node], Msg::ClientBehind(true)),
+            Step::Isolate(node) => {
+                vec![Message::Operation(OperationMessage::Isolate(server(tab, node)))]
+            }
+            Step::Partition(node) => {
+                partition(tab, &[node], Message::Operation(OperationMessage::ClientBehind(false)))
+            }
+            Step::PartitionTwo(a, b) => {
+                partition(tab, &[a, b], Message::Operation(OperationMessage::ClientBehind(false)))
+            }
+            Step::PartitionWithClient(node) => {
+                partition(tab, &[node], Message::Operation(OperationMessage::ClientBehind(true)))
+            }
             Step::DropOutgoing(node) => way(node, CutDirection::Out),
             Step::DropIncoming(node) => way(node, CutDirection::In),
             Step::Slow(node) => harm(node, PartitionEffect::Slow),
             Step::Lossy(node) => harm(node, PartitionEffect::Lose),
-            Step::ClientBehind(is_behind) => vec![Msg::ClientBehind(is_behind)],
+            Step::ClientBehind(is_behind) => {
+                vec![Message::Operation(OperationMessage::ClientBehind(is_behind))]
+            }
             Step::Start(node) => act(Action::Start, node),
             Step::Resume(node) => act(Action::Resume, node),
-            Step::Heal => vec![Msg::Partition(PartitionMsg::Heal)],
+            Step::Heal => vec![Message::Partition(PartitionMsg::Heal)],
             Step::Wait(_) | Step::UntilSlotsMove | Step::Use(_) => Vec::new(),
             Step::Next | Step::Summary => {
-                vec![Msg::Tempo(PlaybackSpeed::Auto), Msg::Pace(NarrationPace::Step), Msg::Continue]
+                vec![
+                    Message::Playback(PlaybackMessage::Tempo(PlaybackSpeed::Auto)),
+                    Message::Playback(PlaybackMessage::Pace(NarrationPace::Step)),
+                    Message::Playback(PlaybackMessage::Continue),
+                ]
             }
-            Step::Back => vec![Msg::Back],
-            Step::Rewind(ms) => vec![Msg::Nudge(-1000 * ms)],
-            Step::Now => vec![Msg::Now],
-            Step::Undo => vec![Msg::Undo],
-            Step::Redo => vec![Msg::Redo],
-            Step::HashTopic => vec![Msg::Topic(Topic::Hash)],
-            Step::BuildTopic => vec![Msg::Topic(Topic::Build)],
-            Step::FailoverTopic => vec![Msg::Topic(Topic::Failover)],
-            Step::WhatIf => vec![Msg::Topic(Topic::WhatIf), Msg::WhatIf(WhatIfMsg::Run)],
+            Step::Back => vec![Message::Playback(PlaybackMessage::Back)],
+            Step::Rewind(ms) => vec![Message::Playback(PlaybackMessage::Nudge(-1000 * ms))],
+            Step::Now => vec![Message::Playback(PlaybackMessage::Now)],
+            Step::Undo => vec![Message::Undo(UndoMessage::Undo)],
+            Step::Redo => vec![Message::Undo(UndoMessage::Redo)],
+            Step::HashTopic => vec![Message::Topic(Topic::Hash)],
+            Step::BuildTopic => vec![Message::Topic(Topic::Build)],
+            Step::FailoverTopic => vec![Message::Topic(Topic::Failover)],
+            Step::WhatIf => vec![Message::Topic(Topic::WhatIf), Message::WhatIf(WhatIfMsg::Run)],
         }
     }
 }
@@ -212,38 +237,39 @@ fn press(tab: &mut Tab, label: &str, times: usize) {
     let offered = offers::find(&tab.view(), label);
     // The page sends a second press before the view that answers the first has arrived.
     for message in std::iter::repeat_n(offered, times).flatten() {
-        tab.dispatch(message);
+        tab.send(message);
         tab.browser.settle(&mut tab.session);
-        tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 / 2 });
+        tab.send(Message::Frame { elapsed: FRAME_MS * 1000 / 2 });
     }
     session_access::skip_to_end(&mut tab.session);
-    (0..10).for_each(|_| tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 }));
+    (0..10).for_each(|_| tab.send(Message::Frame { elapsed: FRAME_MS * 1000 }));
     tab.browser.settle(&mut tab.session);
 }
 
 fn press_tour_button(tab: &mut Tab) {
     let card = view::tour(&tab.session).filter(|it| it.kind == CardKind::TourStep);
     let main = card.and_then(|it| it.actions.into_iter().find(|it| it.style.is_main()));
-    main.and_then(|it| it.button.message).into_iter().for_each(|it| tab.dispatch(it));
+    main.and_then(|it| it.button.message).into_iter().for_each(|it| tab.send(it));
 }
 
-fn failover(node: ContainerIx, option: &str) -> Msg {
+fn failover(node: ContainerIx, option: &str) -> Message {
     let argv = format!("cluster failover {option}").split_whitespace().map(str::to_owned).collect();
-    Msg::Act(Action::Command { node, argv })
+    Message::Act(Action::Command { node, argv })
 }
 
-fn partition(tab: &Tab, nodes: &[Node], option: Msg) -> Vec<Msg> {
+fn partition(tab: &Tab, nodes: &[Node], option: Message) -> Vec<Message> {
     let around = PartitionMsg::Around(nodes.iter().map(|node| server(tab, *node)).collect());
-    let [draw, around, cut] = [PartitionMsg::Draw, around, PartitionMsg::Cut].map(Msg::Partition);
+    let [draw, around, cut] =
+        [PartitionMsg::Draw, around, PartitionMsg::Cut].map(Message::Partition);
     vec![draw, around, option, cut]
 }
 
 fn play(tab: &mut Tab, ms: u64) {
-    tab.send(Msg::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
+    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
     if !tab.session.playback.playing {
-        tab.send(Msg::TogglePlay);
+        tab.send(PlaybackMessage::TogglePlay);
     }
-    (0..ms / FRAME_MS).for_each(|_| tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 }));
+    (0..ms / FRAME_MS).for_each(|_| tab.send(Message::Frame { elapsed: FRAME_MS * 1000 }));
 }
 
 fn play_until_slots_move(tab: &mut Tab) {
@@ -259,7 +285,7 @@ fn play_until_slots_move(tab: &mut Tab) {
 fn play_chapter(tab: &mut Tab) {
     let before = tab.session.side_card();
     for _ in 0..MAX_FRAMES {
-        tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 });
+        tab.send(Message::Frame { elapsed: FRAME_MS * 1000 });
         if !tab.session.playback.playing || tab.session.side_card() != before {
             return;
         }

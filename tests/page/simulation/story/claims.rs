@@ -4,8 +4,8 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab::backend::session_access::open_summary;
 use slotlab::i18n::Lang;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::partition::{PartitionMsg, Scope};
+use slotlab::protocol::msg::{Message, OperationMessage, PlaybackMessage, ProjectMessage};
 use slotlab::protocol::page::StageKind;
 use slotlab::sim::Action;
 use slotlab::story::ChapterKind;
@@ -13,14 +13,14 @@ use slotlab::story::tell::Teller;
 
 fn lab(name: &str) -> Tab {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab(name.into()));
+    tab.send(ProjectMessage::OpenLab(name.into()));
     tab
 }
 
 fn paused() -> Tab {
     let mut tab = Tab::new();
     tab.play(1);
-    tab.send(Msg::TogglePlay);
+    tab.send(PlaybackMessage::TogglePlay);
     tab
 }
 
@@ -41,7 +41,7 @@ fn why(tab: &mut Tab, story: usize, label: &str) -> String {
         rows.into_iter().find(|row| row.label.contains(label)).expect(label)
     };
     open_summary(&mut tab.session, story);
-    tab.send(Msg::Seek(row(tab).at.expect("a moment")));
+    tab.send(PlaybackMessage::Seek(row(tab).at.expect("a moment")));
     open_summary(&mut tab.session, story);
     row(tab).why
 }
@@ -55,7 +55,7 @@ fn the_chapter_on_fail_agrees_with_the_badge_and_the_header() {
     let mut tab = Tab::new();
     tab.kill("7001");
     tab.skip(20_000);
-    tab.send(Msg::Chapter(0, 2));
+    tab.send(PlaybackMessage::Chapter(0, 2));
     let view = tab.view();
     let says = view::full_text(&tab.session);
     assert_has(&says, "marks 7001 as FAIL");
@@ -76,7 +76,7 @@ fn the_chapter_on_fail_agrees_with_the_badge_and_the_header() {
 #[test]
 fn a_node_that_was_added_while_paused_is_joining() {
     let mut tab = paused();
-    tab.send(Msg::AddServer);
+    tab.send(OperationMessage::AddServer);
     tab.skip(2000);
     crate::session::card::press(&mut tab, "Add to the cluster as a master");
     assert_has(&view::full_text(&tab.session), "7007 meets the cluster");
@@ -86,7 +86,7 @@ fn a_node_that_was_added_while_paused_is_joining() {
 #[test]
 fn slots_that_were_dragged_while_paused_have_not_moved_yet() {
     let mut tab = paused();
-    tab.send(Msg::MoveSlots { first: 4100, last: 4599, to: tab.node("7002") });
+    tab.send(OperationMessage::MoveSlots { first: 4100, last: 4599, to: tab.node("7002") });
     let toast = tab.view().undo.toast.expect("it is said");
     assert_eq!(toast.says, "You started moving slots 4100–4599 to 7002. Time is paused.");
 }
@@ -109,9 +109,9 @@ fn an_outage_names_its_cause_and_promises_no_end() {
 fn a_failover_on_request_promises_nothing_of_a_frozen_master() {
     let after = |command: &str| {
         let mut tab = Tab::new();
-        tab.send(Msg::Act(Action::Pause(tab.node("7001"))));
+        tab.send(Message::Act(Action::Pause(tab.node("7001"))));
         let argv = command.split(' ').map(str::to_owned).collect();
-        tab.send(Msg::Act(Action::Command { node: tab.node("7004"), argv }));
+        tab.send(Message::Act(Action::Command { node: tab.node("7004"), argv }));
         tab.skip(2000);
         tab
     };
@@ -130,7 +130,7 @@ fn no_election_is_foretold_for_a_master_without_a_replica() {
     let mut tab = lab("three-masters");
     tab.kill("node-1");
     tab.skip(30_000);
-    tab.send(Msg::Act(Action::Start(tab.node("node-1"))));
+    tab.send(Message::Act(Action::Start(tab.node("node-1"))));
     tab.skip(5000);
     let says = chapter(&tab, ChapterKind::Returned);
     assert!(!says.contains("may still be elected"), "{says}");
@@ -139,7 +139,7 @@ fn no_election_is_foretold_for_a_master_without_a_replica() {
 #[test]
 fn a_master_whose_disk_was_wiped_is_not_back() {
     let mut tab = Tab::new();
-    tab.send(Msg::LoseDisk(tab.node("7001")));
+    tab.send(OperationMessage::LoseDisk(tab.node("7001")));
     tab.skip(30_000);
     let run = tab.session.run.as_ref().expect("it runs");
     let story = run.stories().all().next().expect("a failure");
@@ -161,7 +161,7 @@ fn a_tour_does_not_report_an_outage_that_is_over() {
     tab.kill("node-1");
     tab.skip(30_000);
     assert_has(&tour(&tab), "the whole cluster is down");
-    tab.send(Msg::Act(Action::Start(tab.node("node-1"))));
+    tab.send(Message::Act(Action::Start(tab.node("node-1"))));
     tab.skip(60_000);
     assert_eq!(tab.view().top.state, "Cluster ok");
     assert_has(&tour(&tab), "has changed");
@@ -171,8 +171,8 @@ fn a_tour_does_not_report_an_outage_that_is_over() {
 fn a_cut_between_two_nodes_rules_out_a_failover_only_without_other_faults() {
     let mut tab = Tab::new();
     tab.mark(&["7001", "7002"]);
-    tab.send(Msg::Partition(PartitionMsg::Scope(Scope::Pair)));
-    tab.send(Msg::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMsg::Scope(Scope::Pair)));
+    tab.send(Message::Partition(PartitionMsg::Cut));
     let note = |tab: &Tab| tab.view().partition.expect("a note").text;
     assert_has(&note(&tab), "there is no failover");
     tab.kill("7001");

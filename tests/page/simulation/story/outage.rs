@@ -5,7 +5,7 @@ use crate::view;
 use slotlab::app::view::summary_card::StoryCard;
 use slotlab::backend::session_access;
 use slotlab::backend::session_access::open_summary;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::{Message, PlaybackMessage, SelectionMessage};
 use slotlab::protocol::page::Topic;
 use slotlab::protocol::view::card::CardKind;
 use slotlab::sim::Action;
@@ -31,7 +31,7 @@ fn a_restart_that_would_leave_the_cluster_down_is_not_offered() {
     assert_has(&card.stuck, "Still down since");
     assert_has(&card.plain, "data is too old");
     assert_eq!(card.help, None);
-    tab.send(Msg::Menu(tab.node("7005")));
+    tab.send(SelectionMessage::Menu(tab.node("7005")));
     let buttons = view::menu_buttons(&tab.session);
     assert!(buttons.iter().any(|it| it.label == "Without a vote" && it.message.is_some()));
 }
@@ -43,12 +43,12 @@ fn force_without_a_majority_is_a_request_that_times_out() {
     tab.skip(10_000);
     assert_has(&summary(&mut tab, 1).plain, "changed no role");
     assert!(tab.view().timeline.marks.iter().any(|it| it.text.contains("Requested")));
-    tab.send(Msg::Act(Action::Start(tab.node("7001"))));
+    tab.send(Message::Act(Action::Start(tab.node("7001"))));
     tab.skip(30_000);
     let run = tab.session.run.as_ref().expect("it runs");
     let chapters = &run.stories().all().nth(1).expect("a story").chapters;
     let election = chapters.iter().rposition(|it| it.kind == slotlab::story::ChapterKind::Asks);
-    tab.send(Msg::Chapter(1, election.expect("an election")));
+    tab.send(PlaybackMessage::Chapter(1, election.expect("an election")));
     assert_has(&view::full_text(&tab.session), "Its master 7002 is FAIL");
 }
 
@@ -83,7 +83,7 @@ fn an_ordinary_failover_needs_no_text_of_the_diagnosis() {
 #[test]
 fn what_if_leads_to_the_diagnosis_when_waiting_does_not_help() {
     let mut tab = without_majority(15);
-    tab.send(Msg::Topic(Topic::WhatIf));
+    tab.send(Message::Topic(Topic::WhatIf));
     let view = tab.view().what_if.expect("it is open");
     assert_has(&view.status, "takes a majority");
     let [button] = &view.buttons[..] else { panic!("{:?}", view.buttons) };

@@ -6,8 +6,7 @@ use slotlab::compose::Files;
 use slotlab::export;
 use slotlab::i18n::Lang;
 use slotlab::key_set::KeySet;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
+use slotlab::protocol::msg::{Message, ProjectMessage, UndoMessage};
 use slotlab::protocol::view::keys_panel::KeysMessage;
 use slotlab::sim::client::application::keys::add_progress;
 use slotlab::sim::client::application::traffic::request_counts;
@@ -16,7 +15,7 @@ use slotlab::workload::keys::adding::shell_line;
 use slotlab::workload::keys::spec::AddKeys;
 
 fn written(tab: &mut Tab, text: &str) -> u32 {
-    tab.dispatch(Message::Keys(KeysMessage::AddPattern(text.into())));
+    tab.send(Message::Keys(KeysMessage::AddPattern(text.into())));
     tab.play(1);
     add_progress(tab.world()).expect("keys were added").written
 }
@@ -26,16 +25,16 @@ fn both_actions_are_marked_saved_and_undone() {
     let mut tab = Tab::new();
     assert_eq!(written(&mut tab, "user:1..300"), 300);
     tab.skip(10_000);
-    tab.send(Msg::Act(traffic(Some("user:46"), true)));
+    tab.send(Message::Act(traffic(Some("user:46"), true)));
     tab.skip(2000);
     let labels: Vec<_> = tab.view().action_marks.into_iter().map(|it| it.label).collect();
     assert_eq!(labels, ["300 keys added", "Hot key"]);
     let requests = |tab: &Tab| request_counts(tab.world()).map(|it| it.total());
     let mut tab = tab.reopened();
     assert_eq!(requests(&tab), Some(400));
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!((requests(&tab), sizes(tab.world())[0]), (None, 95));
-    tab.send(Msg::Undo);
+    tab.send(UndoMessage::Undo);
     assert_eq!(sizes(tab.world()), [0; 6]);
 }
 
@@ -52,7 +51,7 @@ fn keys_are_added_with_a_password_and_in_other_labs() {
     tab.say("redis-cli --cluster call 127.0.0.1:7001 config set requirepass secret");
     assert_eq!(written(&mut tab, "user:1..300"), 300);
     for lab in ["three-hosts", "three-masters", "three-zones"] {
-        tab.send(Msg::OpenLab(lab.into()));
+        tab.send(ProjectMessage::OpenLab(lab.into()));
         tab.skip(20_000);
         assert_eq!(written(&mut tab, "user:1..300"), 300, "{lab}");
     }
@@ -61,7 +60,7 @@ fn keys_are_added_with_a_password_and_in_other_labs() {
 #[test]
 fn keys_are_added_without_cluster_mode() {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab("empty".into()));
+    tab.send(ProjectMessage::OpenLab("empty".into()));
     tab.say("docker run -d --name one -p 6379:6379 redis:7.0");
     tab.skip(5000);
     assert_eq!(written(&mut tab, "user:1..300"), 300);
@@ -71,7 +70,7 @@ fn keys_are_added_without_cluster_mode() {
 #[test]
 fn a_link_holds_the_pattern_and_is_refused_beyond_the_limit() {
     let mut tab = Tab::new();
-    tab.send(Msg::Act(add("user:1..200000")));
+    tab.send(Message::Act(add("user:1..200000")));
     let recording = tab.session.recording().expect("it runs");
     assert!(recording.to_short_link().len() < 600);
     let json = recording.to_json();
@@ -100,8 +99,8 @@ fn the_shown_and_exported_commands_write_the_same_keys() {
 #[test]
 fn a_link_with_a_bad_workload_is_refused_with_the_cause() {
     let mut tab = Tab::new();
-    tab.send(Msg::Act(add("user:1..5")));
-    tab.send(Msg::Act(traffic(Some("k"), false)));
+    tab.send(Message::Act(add("user:1..5")));
+    tab.send(Message::Act(traffic(Some("k"), false)));
     let json = tab.session.recording().expect("it runs").to_json();
     let long = format!("[{}1]", "1,".repeat(1024));
     for (good, bad, cause) in [
@@ -132,7 +131,7 @@ fn a_hot_key_gets_half_of_the_requests_only_beside_other_keys() {
     tab.session.page.stage = (880.0, 515.0);
     for (key, is_half) in [("score", false), ("user:1", true)] {
         written(&mut tab, key);
-        tab.send(Msg::Act(traffic(Some("score"), false)));
+        tab.send(Message::Act(traffic(Some("score"), false)));
         tab.skip(1000);
         assert_eq!(tab.labels().concat().contains("half of all requests"), is_half, "{key}");
     }

@@ -8,9 +8,10 @@ use slotlab::export;
 use slotlab::i18n::Lang;
 use slotlab::model::fault::{FAULTS, FaultKind};
 use slotlab::primitives::Millis;
-use slotlab::protocol::msg::Msg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::msg::{
+    ConsoleMessage, Message, OperationMessage, ProjectMessage, SelectionMessage,
+};
 use slotlab::protocol::view::button::Button;
 use slotlab::script::{ScriptRequest, live};
 use slotlab::sim::Action;
@@ -23,9 +24,9 @@ fn explanation(tab: &mut Tab, group: &str, target: &str) -> String {
 }
 
 fn menu_entry(tab: &mut Tab, node: &str, label: &str) -> Button {
-    tab.send(Msg::Pick(tab.node(node)));
+    tab.send(SelectionMessage::Pick(tab.node(node)));
     let actions = view::menu_buttons(&tab.session);
-    tab.send(Msg::CloseMenu);
+    tab.send(SelectionMessage::CloseMenu);
     actions.into_iter().find(|it| it.label == label).expect(label)
 }
 
@@ -84,10 +85,13 @@ fn a_report_is_right_or_withheld_from_the_first_moment_at_which_the_cluster_serv
     // In the tutorial, all nodes use the network of this one.
     let ix = Tab::new().node("7001");
     let journeys = [
-        [Action::KillProcess(ix), Action::Start(ix)].map(Msg::Act),
-        [Action::Pause(ix), Action::Resume(ix)].map(Msg::Act),
-        [Msg::Isolate(ix), Msg::Isolate(ix)],
-        [Msg::AddServer, Msg::Act(Action::KillProcess(ix))],
+        [Action::KillProcess(ix), Action::Start(ix)].map(Message::Act),
+        [Action::Pause(ix), Action::Resume(ix)].map(Message::Act),
+        [
+            Message::Operation(OperationMessage::Isolate(ix)),
+            Message::Operation(OperationMessage::Isolate(ix)),
+        ],
+        [Message::Operation(OperationMessage::AddServer), Message::Act(Action::KillProcess(ix))],
     ];
     for journey in journeys {
         let mut tab = Tab::new();
@@ -125,13 +129,13 @@ fn the_command_beside_a_fault_has_the_effect_of_its_button() {
         for label in labels {
             let [pressed, typed] = [false, true].map(|is_typed| {
                 let mut tab = Tab::new();
-                tab.send(Msg::OpenLab(lab.into()));
+                tab.send(ProjectMessage::OpenLab(lab.into()));
                 let entry = menu_entry(&mut tab, node, label);
                 if is_typed {
-                    tab.send(Msg::Input(entry.commands.concat()));
-                    tab.send(Msg::Submit);
+                    tab.send(ConsoleMessage::Input(entry.commands.concat()));
+                    tab.send(ConsoleMessage::Submit);
                 } else {
-                    tab.dispatch(entry.message.expect("it is enabled"));
+                    tab.send(entry.message.expect("it is enabled"));
                 }
                 tab.skip(3000);
                 containers(&tab)
@@ -152,8 +156,7 @@ fn directives_are_the_actions_of_the_menu() {
     let mut tab = Tab::new();
     for (directive, label) in [("kill 7001", "Kill"), ("kill-container 7001", "Kill the container")]
     {
-        let Some(Message::Basic(Msg::Act(action))) = menu_entry(&mut tab, "7001", label).message
-        else {
+        let Some(Message::Act(action)) = menu_entry(&mut tab, "7001", label).message else {
             panic!()
         };
         assert_eq!(live(tab.world(), directive), Ok(ScriptRequest::Act(vec![action])));
@@ -163,7 +166,7 @@ fn directives_are_the_actions_of_the_menu() {
 #[test]
 fn losing_power_takes_the_whole_host() {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab("three-hosts".into()));
+    tab.send(ProjectMessage::OpenLab("three-hosts".into()));
     tab.say("SLOTLAB LOSE-POWER host-1a");
     let is_up = ["host-1a", "host-1b", "host-2a"].map(|name| tab.world().is_up(tab.node(name)));
     assert_eq!(is_up, [false, false, true]);
@@ -181,7 +184,7 @@ fn an_exported_kill_stays_down_and_leaves_the_shared_network() {
     let mut tab = Tab::new();
     tab.kill("7002");
     tab.kill("7001");
-    tab.send(Msg::Act(Action::Start(tab.node("7001"))));
+    tab.send(Message::Act(Action::Start(tab.node("7001"))));
     let run = tab.session.run.as_ref().expect("it runs");
     let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);
     let (_, script) = files.iter().find(|(name, _)| name == "lab.sh").expect("a script");

@@ -4,8 +4,8 @@ use super::{cases, column, follow, open, press, report, send, text_area, three_z
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab::app::labs::sharing::view::share_dialog;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::msg::{Message, ProjectMessage};
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;
 
@@ -62,13 +62,13 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
         for port in 7001..=7006 {
             let words = "config set masterauth hunter2 requirepass hunter2".split(' ');
             let (node, argv) = (tab.node(&port.to_string()), words.map(String::from).collect());
-            tab.send(Msg::Act(Action::Command { node, argv }));
+            tab.send(Message::Act(Action::Command { node, argv }));
         }
         tab.skip(1000);
         report(&mut tab);
         send(&mut tab, WhatIfMsg::Choose("conf".into(), conf.into()));
         let title = cases(&mut tab).title;
-        tab.session.update(Msg::WhatIf(WhatIfMsg::Share));
+        tab.session.update(Message::WhatIf(WhatIfMsg::Share));
         let link = share_dialog::share(&tab.session).and_then(|share| share.link).expect("a link");
         let (query, run) = link.split_at(link.find('#').expect("a run"));
         let content = Recording::read(run).expect("it opens").to_json() + query;
@@ -85,14 +85,14 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
 #[test]
 fn above_the_size_limit_a_fix_is_looked_for_only_on_request() {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab("three-masters".into()));
+    tab.send(ProjectMessage::OpenLab("three-masters".into()));
     let [source, target] = [0, 1].map(|it| tab.world().service().spans[it].owner.expect("served"));
     for (node, state, peer) in [(target, "importing", source), (source, "migrating", target)] {
         let peer = tab.world().node_id(peer).expect("it runs");
         for slot in 0..=100 {
             let line = format!("cluster setslot {slot} {state} {peer}");
             let argv = line.split(' ').map(String::from).collect();
-            tab.send(Msg::Act(Action::Command { node, argv }));
+            tab.send(Message::Act(Action::Command { node, argv }));
         }
     }
     tab.skip(1000);

@@ -3,16 +3,16 @@
 use super::{choose, column, follow, frame, press, run, send, text_area, type_in};
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::lab::FileChange;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::msg::{BrowserMessage, Message, ProjectMessage, ShareMessage};
 use slotlab::protocol::page::Topic;
 
 const STOP_REPLICA: &str = "docker compose stop host-1b\nsleep 2\ndocker compose start host-1b\n";
 
 fn open(script: &str) -> Tab {
     let mut tab = Tab::new();
-    tab.send(Msg::OpenLab("three-hosts".into()));
+    tab.send(ProjectMessage::OpenLab("three-hosts".into()));
     follow(&mut tab, "topic=what-if&tool=rehearse&seeds=1");
     type_in(&mut tab, "script", script);
     tab
@@ -29,10 +29,12 @@ fn a_rehearsal_waits_for_run_and_each_row_can_be_watched() {
     for (group, row) in [(&view.groups[0], 0), (exposed, 0), (exposed, 1)] {
         send(&mut tab, WhatIfMsg::WatchCase(group.rows[row].index));
         assert_has(&tab.view().hints.watching.expect("a run").0, &group.title);
-        tab.send(Msg::Topic(Topic::WhatIf));
+        tab.send(Message::Topic(Topic::WhatIf));
         assert_eq!((&column(&tab).title, column(&tab).is_warning), (&view.title, false));
     }
-    assert!(matches!(&view.buttons[0].msg, Some(Msg::Copy(text)) if text.starts_with(&view.title)));
+    assert!(
+        matches!(&view.buttons[0].msg, Some(Message::Share(ShareMessage::Copy(text))) if text.starts_with(&view.title))
+    );
     press(&mut tab, &view.buttons, "Download CSV");
     assert_has(&tab.browser.files["slotlab-rehearsal.csv"], "undisturbed");
     type_in(&mut tab, "script", "sleep 1");
@@ -90,19 +92,22 @@ fn typed_scripts_outlast_examples_addresses_and_the_tab() {
     assert_has(&text_area(&tab, "script").value, "del-node");
     choose(&mut tab, "My script");
     assert_eq!(text_area(&tab, "script").value, own);
-    tab.send(Msg::Elsewhere { key: "what-if-script".into(), value: Some("sleep 9".into()) });
+    tab.send(BrowserMessage::Elsewhere {
+        key: "what-if-script".into(),
+        value: Some("sleep 9".into()),
+    });
     assert_eq!(text_area(&tab, "script").value, "sleep 9");
 }
 
 #[test]
 fn a_file_of_the_lab_is_rehearsed_and_an_edit_outdates_its_results() {
     let mut tab = open("");
-    tab.send(Msg::Files(FileChange::Take(Files::new().with("stop.sh", STOP_REPLICA))));
+    tab.send(ProjectMessage::Files(FileChange::Take(Files::new().with("stop.sh", STOP_REPLICA))));
     choose(&mut tab, "File: stop.sh");
     choose(&mut tab, "Without failures");
     assert!(text_area(&tab, "script").is_read_only);
     assert_has(&run(&mut tab).title, "no failure was tried");
-    tab.send(Msg::Edit { file: "stop.sh".into(), text: "sleep 1".into() });
+    tab.send(ProjectMessage::Edit { file: "stop.sh".into(), text: "sleep 1".into() });
     assert_has(&column(&tab).status, "Out of date");
 }
 

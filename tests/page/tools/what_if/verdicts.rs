@@ -7,9 +7,9 @@ use super::{
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use slotlab::model::Profile;
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::builder::BuildMsg;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::msg::{Message, OperationMessage, ProjectMessage};
 use slotlab::protocol::view::what_if::WhatIfView;
 use slotlab::sim::Action;
 
@@ -28,14 +28,14 @@ fn assert_reported(view: &WhatIfView) {
 fn every_built_in_cluster_gets_a_report_at_once() {
     for lab in ["tutorial-6", "three-hosts", "three-masters", "three-zones"] {
         let mut tab = Tab::new();
-        tab.send(Msg::OpenLab(lab.into()));
+        tab.send(ProjectMessage::OpenLab(lab.into()));
         assert_reported(&report(&mut tab));
     }
     for (lab, reason) in
         [("by-hand", "no cluster yet"), ("bus-port-forgotten", "port is not published")]
     {
         let mut tab = Tab::new();
-        tab.send(Msg::OpenLab(lab.into()));
+        tab.send(ProjectMessage::OpenLab(lab.into()));
         assert_has(&report(&mut tab).status, reason);
     }
 }
@@ -44,9 +44,9 @@ fn every_built_in_cluster_gets_a_report_at_once() {
 fn a_built_or_pasted_cluster_gets_a_report_at_once_on_every_version() {
     for profile in Profile::ALL {
         let mut built = Tab::at(&format!("topic=build&server={}", profile.name()));
-        built.send(Msg::Build(BuildMsg::Create));
+        built.send(Message::Build(BuildMsg::Create));
         let mut listed = pasted(&Layout::parse("m0 r1 | m1 r2 | m2 r0").listing());
-        listed.send(Msg::Server(profile.name().into()));
+        listed.send(ProjectMessage::Server(profile.name().into()));
         for view in [report(&mut built), report(&mut listed)] {
             assert_reported(&view);
             assert_has(&view.settings, &profile.to_string());
@@ -76,7 +76,7 @@ fn a_rejoining_node_withholds_the_verdict_until_time_has_passed() {
         let mut tab = three_zones();
         tab.kill("7001");
         tab.skip(15_000);
-        tab.send(Msg::Act(Action::Start(tab.node("7001"))));
+        tab.send(Message::Act(Action::Start(tab.node("7001"))));
         tab.skip(2500);
         let view = report(&mut tab);
         assert_withheld(&view);
@@ -103,7 +103,7 @@ fn an_unhealthy_listing_has_no_verdict_until_the_cluster_is_changed() {
         "{view:?}"
     );
     tab.say("set a 1");
-    tab.send(Msg::Application(true));
+    tab.send(OperationMessage::Application(true));
     tab.skip(20_000);
     assert_eq!(run(&mut tab).status, view.status);
     tab.say("config set cluster-node-timeout 5000");

@@ -18,8 +18,8 @@ export const SLOW_MACHINE = { frame: 150, tick: 60, pauses: 15_000 };
 /** @type {Timing} */
 export const SLOW_READER = { frame: 200, tick: 40, pauses: 400_000 };
 
-/** How postcard begins `Request::Message(Message::Basic(Msg::Frame))`. The microseconds follow as a varint. */
-const FRAME = [0, 0, 0];
+/** How postcard begins `Request::Message(Message::Frame)`. The microseconds follow as a varint. */
+const FRAME = [0, 0];
 /** The engine counts no more of a frame. */
 const MAX_FRAME = 100;
 

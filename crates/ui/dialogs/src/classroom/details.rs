@@ -4,7 +4,7 @@ use super::send;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::view::classroom::ClassroomView;
 use slotlab_protocol::view::gradebook::ScoreColumn;
@@ -12,10 +12,10 @@ use slotlab_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
 use yew::prelude::*;
 
 /// The section, for a gradebook that has columns.
-pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let choose =
-        on_msg.reform(|event: Event| Msg::Desk(ClassroomMsg::Choose(input::value(&event))));
+        on_msg.reform(|event: Event| Message::Desk(ClassroomMsg::Choose(input::value(&event))));
     let columns = &classroom.gradebook.columns;
     let option = |it: &ScoreColumn| Some(super::option(it.key.as_ref()?, &it.title, it.is_chosen));
     let other =
@@ -47,7 +47,7 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<M
     }
 }
 
-fn table(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn table(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let head = |(nth, (title, sorted)): (usize, &(String, Option<bool>))| {
         let order = sorted.map(|turned| if turned { "descending" } else { "ascending" });
         html! {
@@ -68,7 +68,7 @@ fn row_view(
     row: &GradeRow,
     columns: &[(String, Option<bool>)],
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let (class, icon) = match row.came {
         GradeOutcome::Solved => ("is-solved", Icon::Check),

@@ -9,9 +9,8 @@ use super::{details, fold, gradebook};
 use crate::choose::ChooseFiles;
 use crate::feedback::FeedbackProps;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::classroom::{ClassroomView, progress};
 use slotlab_protocol::view::roster::RosterView;
 use slotlab_protocol::view::teacher::Prompt;
@@ -23,7 +22,7 @@ pub(super) fn section(
     classroom: &ClassroomView,
     (roster, prompts): (&RosterView, &[Prompt]),
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let (book, say) = (&classroom.gradebook, |id: &str| word(lang, id));
@@ -91,7 +90,7 @@ fn HandInInputs(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
         let (field, on_msg) = (field.clone(), on_msg.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-                on_msg.emit(Msg::Desk(ClassroomMsg::Take(field.value())));
+                on_msg.emit(Message::Desk(ClassroomMsg::Take(field.value())));
                 field.set_value("");
             }
         })

@@ -4,19 +4,18 @@ use super::send;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::feedback::FeedbackMsg;
-use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::msg::submitters::SubmittersMessage;
 use slotlab_protocol::view::gradebook::{GradebookView, StudentRow};
 use yew::prelude::*;
 
-fn change(msg: GradebookMsg) -> Msg {
-    Msg::Desk(ClassroomMsg::Gradebook(msg))
+fn change(msg: GradebookMsg) -> Message {
+    Message::Desk(ClassroomMsg::Gradebook(msg))
 }
 
-fn click(on_msg: &Callback<Msg>, msg: GradebookMsg) -> Callback<MouseEvent> {
+fn click(on_msg: &Callback<Message>, msg: GradebookMsg) -> Callback<MouseEvent> {
     send(on_msg, ClassroomMsg::Gradebook(msg))
 }
 
@@ -24,7 +23,7 @@ fn click(on_msg: &Callback<Msg>, msg: GradebookMsg) -> Callback<MouseEvent> {
 pub(super) fn section(
     book: &GradebookView,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let say = |id: &str| word(lang, id);
@@ -72,7 +71,7 @@ pub(super) fn restore(
     }
 }
 
-pub(super) fn problems(lines: &[String], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn problems(lines: &[String], lang: Lang, on_msg: &Callback<Message>) -> Html {
     html! {
         <div class="problems">
             <ul tabindex="0" aria-label={word(lang, "account-problems")}>{ for lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
@@ -81,7 +80,7 @@ pub(super) fn problems(lines: &[String], lang: Lang, on_msg: &Callback<Msg>) -> 
     }
 }
 
-pub(super) fn settings(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn settings(book: &GradebookView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let typed = |make: fn(String) -> GradebookMsg| {
         on_msg.reform(move |event: InputEvent| change(make(input::value(&event))))

@@ -5,10 +5,9 @@ use super::send;
 use crate::input;
 use crate::scorm_download::ScormDownload;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView};
 use slotlab_protocol::view::presentation::{PresentationMessage, Subject};
 use slotlab_protocol::view::qr::QrCodeView;
@@ -18,14 +17,14 @@ use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
-const SHARED: Msg = Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Shared));
+const SHARED: Message = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Shared));
 
 /// The section.
 pub(super) fn section(
     classroom: &ClassroomView,
     copied: &CopyStatus,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let say = |id: &str| word(lang, id);
@@ -48,7 +47,7 @@ pub(super) fn section(
                 <h3>{ say("hand-out-own") }</h3>
                 { choice(classroom, lang, on_msg) }
                 <p class="row-of">
-                    <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
+                    <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
                 </p>
                 <p class="sec">{ say("desk-own-says") }</p>
             </section>
@@ -80,10 +79,10 @@ fn other_ways(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message
     }
 }
 
-fn choice(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn choice(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let choose =
-        on_msg.reform(|event: Event| Msg::Desk(ClassroomMsg::Choose(input::value(&event))));
+        on_msg.reform(|event: Event| Message::Desk(ClassroomMsg::Choose(input::value(&event))));
     let edit = |msg: ExerciseEditorMsg| send(on_msg, ClassroomMsg::Editor(msg));
     let none = classroom.exercises.iter().all(|(.., chosen)| !chosen);
     let options =
@@ -110,11 +109,11 @@ fn choice(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Msg>) -> Html
     }
 }
 
-fn editor(text: &str, error: Option<&str>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn editor(text: &str, error: Option<&str>, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let edit = |msg: ExerciseEditorMsg| send(on_msg, ClassroomMsg::Editor(msg));
     let typed =
-        on_msg.reform(|text| Msg::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Text(text))));
+        on_msg.reform(|text| Message::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Text(text))));
     let help = say("editor-help");
     html! {
         <>
@@ -132,7 +131,7 @@ fn editor(text: &str, error: Option<&str>, lang: Lang, on_msg: &Callback<Msg>) -
 struct AssignmentFieldsProps {
     form: AssignmentForm,
     lang: Lang,
-    on_msg: Callback<Msg>,
+    on_msg: Callback<Message>,
 }
 
 #[component]
@@ -142,7 +141,7 @@ fn AssignmentFields(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFie
     let scoring = parts.teacher.iter().find_map(|it| it.scoring.clone());
     let withholds = parts.hand_out.withholds_solutions;
     let effect = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
-    let change = |msg: HandOutMsg| Msg::Desk(ClassroomMsg::HandOut(msg));
+    let change = |msg: HandOutMsg| Message::Desk(ClassroomMsg::HandOut(msg));
     let open = on_msg.reform(move |event: Event| {
         change(HandOutMsg::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
     });
@@ -188,7 +187,7 @@ fn AssignmentFields(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFie
 fn Exercises(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFieldsProps) -> Html {
     let parts = use_context_parts();
     let exercise = |(key, title, is_in): &(String, String, bool)| {
-        let toggle = Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Toggle(key.clone())));
+        let toggle = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Toggle(key.clone())));
         let disabled = form.is_fixed || (form.is_full && !is_in);
         let reason = if form.is_fixed { "hand-out-fixed" } else { "hand-out-full" };
         html! {
@@ -225,10 +224,10 @@ fn link(
     code: Option<&QrCodeView>,
     copied: &CopyStatus,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let says = copied.message_for(link, "share-code-copied").unwrap_or("share-copy");
-    let message = Msg::Copy(link.to_owned());
+    let message = Message::Share(ShareMessage::Copy(link.to_owned()));
     let (shared, on_copy) = (on_msg.reform(|()| SHARED), on_msg.clone());
     let copy = move |_: MouseEvent| {
         on_copy.emit(message.clone());

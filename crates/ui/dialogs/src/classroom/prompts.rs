@@ -2,7 +2,7 @@
 
 use crate::{browser, input};
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::teacher::Prompt;
 use yew::prelude::*;

@@ -3,9 +3,9 @@
 use crate::choose::ChooseFiles;
 use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::roster::{RosterChoice, RosterMsg};
+use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
@@ -15,7 +15,7 @@ pub(super) struct RosterPanelProps {
     /// The roster as it was pasted or read.
     pub(super) text: String,
     pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Msg>,
+    pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
@@ -29,13 +29,13 @@ pub(super) fn RosterPanel(RosterPanelProps { text, lang, on_msg }: &RosterPanelP
             _ = details.set_attribute("open", "");
         }
     });
-    let on_book = on_msg.reform(|msg| Msg::Desk(ClassroomMsg::Gradebook(msg)));
+    let on_book = on_msg.reform(|msg| Message::Desk(ClassroomMsg::Gradebook(msg)));
     let send = sender(on_msg);
     let on_file = send.filter_reform(|msg| match msg {
-        Msg::Uploads(sheets) => Some(RosterMsg::Files(sheets)),
+        Message::Project(ProjectMessage::Uploads(sheets)) => Some(RosterMsg::Files(sheets)),
         _ => None,
     });
-    let on_file = Callback::from(move |msg: Msg| _ = on_file.emit(msg));
+    let on_file = Callback::from(move |msg: Message| _ = on_file.emit(msg));
     let oninput = on_book.reform(|event: InputEvent| GradebookMsg::Roster(input::value(&event)));
     html! {
         <details class="desk-more roster" ref={details}>
@@ -44,7 +44,7 @@ pub(super) fn RosterPanel(RosterPanelProps { text, lang, on_msg }: &RosterPanelP
                 <p class="sec" id="roster-help">{ say("roster-help") }</p>
                 <p class="row-of"><ChooseFiles label={say("roster-file")} on_msg={on_file} /></p>
                 <textarea class="field" id="gradebook-roster" rows="4" wrap="off" value={text.clone()} {oninput}
-                    onblur={on_msg.reform(|_| Msg::Desk(ClassroomMsg::EndTyping))}
+                    onblur={on_msg.reform(|_| Message::Desk(ClassroomMsg::EndTyping))}
                     spellcheck="false" aria-labelledby="roster-title" aria-describedby="roster-help" />
                 <div role="status">{ lines(&view.summary, "sec") }</div>
                 <div class="roster-fields">{ selects("roster-read", &view.selects, &send) }</div>
@@ -54,8 +54,8 @@ pub(super) fn RosterPanel(RosterPanelProps { text, lang, on_msg }: &RosterPanelP
     }
 }
 
-fn sender(on_msg: &Callback<Msg>) -> Callback<RosterMsg> {
-    on_msg.reform(|msg| Msg::Desk(ClassroomMsg::Gradebook(GradebookMsg::RosterTable(msg))))
+fn sender(on_msg: &Callback<Message>) -> Callback<RosterMsg> {
+    on_msg.reform(|msg| Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::RosterTable(msg))))
 }
 
 pub(super) fn problems(view: &RosterView) -> Html {
@@ -106,7 +106,7 @@ fn preview(view: &RosterView, lang: Lang) -> Html {
 }
 
 /// The export section: questions that the roster leaves open, then the download button with a note on what it writes.
-pub(super) fn save(view: &RosterExportView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn save(view: &RosterExportView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let send = sender(on_msg);
     html! {
         <div class="grade-save">
@@ -127,7 +127,7 @@ pub(super) fn save(view: &RosterExportView, lang: Lang, on_msg: &Callback<Msg>) 
 }
 
 /// The collapsed section for overriding the export options that were derived from the roster.
-pub(super) fn options(view: &RosterExportView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn options(view: &RosterExportView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let send = sender(on_msg);
     let fields = html! {
         <div class="roster-fields">

@@ -5,9 +5,8 @@ use crate::choose::ChooseFiles;
 use crate::feedback::FeedbackProps;
 use crate::input;
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::ExerciseEditorMsg;
-use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView};
 use slotlab_ui_kit::action_button::ActionButton;
@@ -39,7 +38,7 @@ pub(super) fn TeachTab(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
     html! { <div class="classes">{ content }</div> }
 }
 
-fn list(list: &ClassList, on_msg: &Callback<Msg>, dispatch: &Callback<Message>) -> Html {
+fn list(list: &ClassList, on_msg: &Callback<Message>, dispatch: &Callback<Message>) -> Html {
     html! {
         <>
             <div class="class-status" id="classes" tabindex="-1">
@@ -54,7 +53,7 @@ fn list(list: &ClassList, on_msg: &Callback<Msg>, dispatch: &Callback<Message>) 
     }
 }
 
-fn card(card: &ClassCard, on_msg: &Callback<Msg>) -> Html {
+fn card(card: &ClassCard, on_msg: &Callback<Message>) -> Html {
     let (Ok(summary) | Err(summary)) = &card.summary;
     let class = if card.summary.is_ok() { "class-summary" } else { "desk-warning" };
     html! {
@@ -70,7 +69,7 @@ fn card(card: &ClassCard, on_msg: &Callback<Msg>) -> Html {
 fn editor(
     editor: &ClassEditor,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let id = editor.id.clone();
@@ -113,7 +112,7 @@ fn select(start: u32, end: u32) -> Option<()> {
     field.set_selection_range(start, end).ok()
 }
 
-fn buttons(buttons: &[Button], has_main: bool, on_msg: &Callback<Msg>) -> Html {
+fn buttons(buttons: &[Button], has_main: bool, on_msg: &Callback<Message>) -> Html {
     let button = |(nth, button): (usize, &Button)| {
         let class = classes!("btn", (has_main && nth == 0).then_some("pri"));
         html! { <ActionButton button={button.clone()} {class} {on_msg} /> }

@@ -3,9 +3,8 @@
 use crate::feedback::FeedbackProps;
 use crate::input;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::feedback::FeedbackMsg;
-use slotlab_protocol::msg::message::Message;
 use slotlab_protocol::view::feedback::WrongAnswerRow;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::view_parts::use_context_parts;
@@ -47,7 +46,7 @@ pub(super) fn WrongAnswers(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Ht
     }
 }
 
-fn row(row: &WrongAnswerRow, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn row(row: &WrongAnswerRow, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let args = [("count", row.students.len().into()), ("of", row.handed_in.into())];
     html! {
         <li>

@@ -2,7 +2,7 @@
 
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::learn::{LearnChapter, LearnLink, LinkState};
 use slotlab_ui_kit::control_icon::ControlIcon;
 use yew::prelude::*;

@@ -3,14 +3,14 @@
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::drill::DrillMsg;
 use slotlab_protocol::view::drill::{DrillChoice, DrillView};
 use yew::prelude::*;
 
-pub(crate) fn view(drill: &DrillView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(crate) fn view(drill: &DrillView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let send = |msg: &Msg| {
+    let send = |msg: &Message| {
         let msg = msg.clone();
         on_msg.reform(move |_: MouseEvent| msg.clone())
     };
@@ -33,7 +33,7 @@ pub(crate) fn view(drill: &DrillView, lang: Lang, on_msg: &Callback<Msg>) -> Htm
             </div>
             <p class="row-of">
                 if !drill.verdict.is_empty() {
-                    <button class="btn pri" onclick={on_msg.reform(|_: MouseEvent| Msg::Drill(DrillMsg::Next))}>{ say("drill-next") }</button>
+                    <button class="btn pri" onclick={on_msg.reform(|_: MouseEvent| Message::Drill(DrillMsg::Next))}>{ say("drill-next") }</button>
                 }
                 <span class="sec">{ &drill.score }</span>
             </p>

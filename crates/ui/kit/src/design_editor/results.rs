@@ -6,7 +6,7 @@ use crate::focus::step_among;
 use crate::result_row::{ResultMark, result_row};
 use crate::view_parts::use_context_parts;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::design::{DesignMessage, ResultRow};
 use yew::prelude::*;
 

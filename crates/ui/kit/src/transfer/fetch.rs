@@ -2,15 +2,15 @@
 
 use crate::connection::download_text;
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::class::ClassMsg;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 /// Fetches the lessons in a language.
-pub fn fetch_lessons(lang: Lang, on_msg: Callback<Msg>) {
+pub fn fetch_lessons(lang: Lang, on_msg: Callback<Message>) {
     spawn_local(async move {
         let text = download_text(&format!("lessons-{}", lang.tag())).await;
-        on_msg.emit(Msg::Class(ClassMsg::Book(lang, text)));
+        on_msg.emit(Message::Class(ClassMsg::Book(lang, text)));
     });
 }

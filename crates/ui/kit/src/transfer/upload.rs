@@ -2,7 +2,7 @@
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use slotlab_protocol::model::files::{UploadBatch, UploadError, is_noise, set_cp949_decoder};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::{unpack, workbook};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -20,7 +20,7 @@ extern "C" {
 }
 
 /// Reads chosen files, and sends them with their paths to `on_msg`.
-pub fn upload_chosen(files: Option<FileList>, on_msg: Callback<Msg>) {
+pub fn upload_chosen(files: Option<FileList>, on_msg: Callback<Message>) {
     // The list is empty when the user cancels the dialog.
     let Some(files) = files.filter(|files| 0 < files.length()) else { return };
     let files: Vec<File> = (0..files.length()).filter_map(|nth| files.item(nth)).collect();
@@ -29,7 +29,7 @@ pub fn upload_chosen(files: Option<FileList>, on_msg: Callback<Msg>) {
         for file in &files {
             read(&mut batch, &path_of(file), file).await;
         }
-        on_msg.emit(Msg::Uploads(batch.finish()));
+        on_msg.emit(Message::Project(ProjectMessage::Uploads(batch.finish())));
     });
 }
 
@@ -41,7 +41,7 @@ fn path_of(file: &File) -> String {
 }
 
 /// Reads dropped files and folders recursively, and sends them to `on_msg`.
-pub fn upload_dropped(held: &DataTransfer, on_msg: Callback<Msg>) {
+pub fn upload_dropped(held: &DataTransfer, on_msg: Callback<Message>) {
     let items = held.items();
     // Get the entries now, because the browser discards the items when the event handler returns.
     let entry = |nth| items.get(nth)?.webkit_get_as_entry().ok()?;
@@ -74,7 +74,7 @@ pub fn upload_dropped(held: &DataTransfer, on_msg: Callback<Msg>) {
                 }
             }
         }
-        on_msg.emit(Msg::Uploads(batch.finish()));
+        on_msg.emit(Message::Project(ProjectMessage::Uploads(batch.finish())));
     });
 }
 

@@ -1,8 +1,7 @@
 //! The bars and the table of the Nodes panel. Lengths are SVG attributes, because the page allows no inline style.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, SelectionMessage};
 use slotlab_protocol::view::nodes_panel::{
     Column, Comparison, MasterRow, MastersView, NodesMessage,
 };
@@ -90,7 +89,7 @@ fn table(
         let node = row.node;
         html! {
             <tr key={node.0} class={row.hue.clone()}>
-                <th scope="row"><button onclick={dispatch.reform(move |_| Msg::Pick(node).into())}>{ &row.name }</button></th>
+                <th scope="row"><button onclick={dispatch.reform(move |_| Message::Selection(SelectionMessage::Pick(node)).into())}>{ &row.name }</button></th>
                 <td>{ &row.slots }</td><td>{ &row.keys }</td><td>{ row.replicas }</td>
             </tr>
         }

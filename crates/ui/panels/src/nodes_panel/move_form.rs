@@ -2,7 +2,7 @@
 
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::model::spec::ContainerIx;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::nodes_panel::{MoveFormView, NodesMessage};
 use slotlab_ui_kit::input::value;
 use yew::prelude::*;

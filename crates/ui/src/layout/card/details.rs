@@ -1,8 +1,7 @@
 //! The card's Details section: evidence, figures, the individual faults, and the lower-priority cards that it hides.
 
 use crate::term::RichText;
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::card::{Block, Card, Details};
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::action_button::ActionButton;
@@ -17,7 +16,7 @@ pub(super) fn view(
     card: &Card,
     details: &Details,
     parts: &Parts,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let lang = parts.outline.lang;

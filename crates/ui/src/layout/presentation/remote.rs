@@ -2,8 +2,8 @@
 //! screen.
 
 use crate::browser;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::lesson::LessonMsg;
-use slotlab_protocol::msg::message::Message;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};

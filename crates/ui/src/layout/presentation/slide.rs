@@ -3,8 +3,7 @@
 use crate::term::RichText;
 use gloo_timers::callback::Interval;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::class::{Button, ClassView};
 use slotlab_protocol::view::presentation::{
     Countdown, PresentationMessage, SlideLink, TextSlide, TimerAction, TimerView,
@@ -59,7 +58,9 @@ struct LinkProps {
 fn Link(LinkProps { link, lang, dispatch }: &LinkProps) -> Html {
     let status = use_copy_status().message_for(&link.address, "share-copied");
     let (label, address) = (word(*lang, status.unwrap_or("share-copy")), link.address.clone());
-    let copy = dispatch.reform(move |_: MouseEvent| Message::from(Msg::Copy(address.clone())));
+    let copy = dispatch.reform(move |_: MouseEvent| {
+        Message::from(Message::Share(ShareMessage::Copy(address.clone())))
+    });
     let code = match &link.code {
         Ok(QrCodeView { side, path }) => html! {
             <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(*lang, "desk-code-says")} shape-rendering="crispEdges">

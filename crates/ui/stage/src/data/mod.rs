@@ -8,8 +8,7 @@ use crate::browser::point_on;
 use crate::diagram::shape;
 use crate::shared::Shared;
 use motion::KeyMotion;
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::bar::{BarMessage, Section};
 use slotlab_protocol::view::curve::Point;
@@ -27,7 +26,7 @@ const MIN_TARGET: f64 = 44.0;
 pub(crate) struct KeyLayerProps {
     /// Whether a partition is being drawn over it.
     pub(crate) covered: bool,
-    pub(crate) on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The key layer below the nodes: one path for each colour and state, and one button for all keys.

@@ -1,9 +1,8 @@
 //! A searchable list over a diagram: requests, the keys of a node, or the items of a value.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::{Message, Navigation};
 use slotlab_protocol::msg::requests::RequestsMsg;
+use slotlab_protocol::msg::{Message, Navigation};
 use slotlab_protocol::view::diagram::SearchList;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::browser::focus_on;
@@ -18,7 +17,7 @@ use yew::prelude::*;
 pub(super) struct ListProps {
     pub(super) list: SearchList,
     pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Msg>,
+    pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
@@ -63,14 +62,18 @@ pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
     }
 }
 
-fn row((cells, msg): &([String; 3], Option<Msg>), is_first: bool, on_msg: &Callback<Msg>) -> Html {
+fn row(
+    (cells, msg): &([String; 3], Option<Message>),
+    is_first: bool,
+    on_msg: &Callback<Message>,
+) -> Html {
     let cells = html! { <><span>{ &cells[0] }</span><code>{ &cells[1] }</code><span>{ &cells[2] }</span></> };
     let Some(msg) = msg.clone() else { return html! { <p class="search-row">{ cells }</p> } };
     let onclick = on_msg.reform(move |_: MouseEvent| msg.clone());
     html! { <button class="search-row" tabindex={if is_first { "0" } else { "-1" }} {onclick}>{ cells }</button> }
 }
 
-fn page(choice: &Choice, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn page(choice: &Choice, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let reason = choice.msg.is_none().then(|| word(lang, "disabled-no-page"));
     let msg = choice.msg.clone();
     let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());

@@ -7,7 +7,7 @@ mod steps;
 
 pub(crate) use picture::{Picture, exported, shape};
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::diagram::{Diagram, Table};
 use slotlab_ui_kit::choice::{self, ChoiceSelect};
 use slotlab_ui_kit::shared::Shared;
@@ -25,7 +25,7 @@ pub struct DiagramProps {
     /// The language.
     pub lang: Lang,
     /// Receives what the user does.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The diagram.

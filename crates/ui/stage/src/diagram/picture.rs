@@ -1,7 +1,7 @@
 //! A diagram's shapes as SVG. Its targets are pressed, reached with the arrow keys, or dragged to another host.
 
 use super::{DiagramProps, slot_grid};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::builder::HostMsg;
 use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::diagram::{Diagram, Shape, Target};
@@ -32,7 +32,7 @@ struct Dragging {
     /// Receives None if the pointer was cancelled.
     end: Callback<Option<PointerEvent>>,
     /// Passes on a target's message, except for the click that ends a drag.
-    press: Callback<Msg>,
+    press: Callback<Message>,
 }
 
 #[component]
@@ -127,7 +127,12 @@ pub(super) fn is_static(target: &Target) -> bool {
     target.class.split(' ').any(|class| class == "static")
 }
 
-fn target(target: &Target, is_tab_stop: bool, dragging: &Dragging, on_msg: &Callback<Msg>) -> Html {
+fn target(
+    target: &Target,
+    is_tab_stop: bool,
+    dragging: &Dragging,
+    on_msg: &Callback<Message>,
+) -> Html {
     if is_static(target) {
         return html! {
             <g class={target.class.clone()} role="img" aria-label={target.label.clone()}>{ for target.shapes.iter().map(shape) }</g>
@@ -162,7 +167,7 @@ fn target(target: &Target, is_tab_stop: bool, dragging: &Dragging, on_msg: &Call
 }
 
 #[hook]
-fn use_drag(svg: &NodeRef, diagram: &Diagram, on_msg: &Callback<Msg>) -> Dragging {
+fn use_drag(svg: &NodeRef, diagram: &Diagram, on_msg: &Callback<Message>) -> Dragging {
     let (drag, has_dragged) = (use_state_eq(|| None::<Drag>), use_mut_ref(|| false));
     let (svg, width) = (svg.clone(), diagram.size.0.round());
     let point =
@@ -191,8 +196,8 @@ fn use_drag(svg: &NodeRef, diagram: &Diagram, on_msg: &Callback<Msg>) -> Draggin
         flag.replace(true);
         let zone = |x: f64| zones.iter().find(|(left, right, _)| (*left..*right).contains(&x));
         let (.., host) = zone(x).filter(|to| Some(*to) != zone(drag.from.x))?;
-        Some(Msg::Host(HostMsg::Move(drag.node, *host)))
+        Some(Message::Host(HostMsg::Move(drag.node, *host)))
     });
-    let press = filter_messages(on_msg, move |msg: Msg| (!has_dragged.take()).then_some(msg));
+    let press = filter_messages(on_msg, move |msg: Message| (!has_dragged.take()).then_some(msg));
     Dragging { drag: *drag, start, moved, end, press }
 }

@@ -1,7 +1,7 @@
 //! Selecting one of the 128 × 128 slots with a pointer or with keys.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::message::{Message, Navigation};
+use slotlab_protocol::msg::{Message, Navigation};
 use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::diagram::{SLOTS_PER_ROW, SlotGrid};
 use slotlab_ui_kit::browser::point_on;

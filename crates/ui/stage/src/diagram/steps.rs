@@ -2,7 +2,7 @@
 
 use super::list::ListPanel;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::diagram::{Diagram, StepStrip};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice;
@@ -17,7 +17,7 @@ pub(super) fn view(
     strip: &StepStrip,
     body: Html,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let press = |choice: &Choice| {
         let msg = choice.msg.clone();

@@ -2,7 +2,7 @@
 //! it.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::what_if::WhatIfMsg;
 use slotlab_protocol::view::what_if::{CaseGroup, CaseRow};
 use slotlab_ui_kit::browser;
@@ -15,7 +15,7 @@ pub(super) fn list(
     group: &CaseGroup,
     is_selectable: bool,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let tab_stop = group.rows.iter().position(|row| row.explanation.is_some()).unwrap_or(0);
     html! {
@@ -34,10 +34,10 @@ fn row(
     is_tab_stop: bool,
     is_selectable: bool,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let (index, is_selected) = (row.index, row.explanation.is_some());
-    let select = move || Msg::WhatIf(WhatIfMsg::Select(index));
+    let select = move || Message::WhatIf(WhatIfMsg::Select(index));
     let onkeyup = filter_messages(on_msg, move |event: KeyboardEvent| {
         event.key().starts_with("Arrow").then(select)
     });
@@ -82,7 +82,7 @@ fn result(row: &CaseRow, lang: Lang) -> Html {
     result_row(mark, title, &row.verdict, details)
 }
 
-fn on_key(row: &CaseRow, on_msg: &Callback<Msg>) -> Callback<KeyboardEvent> {
+fn on_key(row: &CaseRow, on_msg: &Callback<Message>) -> Callback<KeyboardEvent> {
     let watch = row.watch.as_ref().map(|(_, msg)| msg.clone());
     filter_messages(on_msg, move |event: KeyboardEvent| {
         match event.key().as_str() {

@@ -1,6 +1,6 @@
 //! The options of an analysis. Enter in a text field runs it, and Ctrl+Enter in a text area.
 
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::what_if::WhatIfMsg;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::what_if::{Field, TextArea};
@@ -8,20 +8,20 @@ use slotlab_ui_kit::choice::{ChoiceSelect, button};
 use slotlab_ui_kit::input::{filter_messages, value};
 use yew::prelude::*;
 
-pub(super) fn all(fields: &[Field], on_msg: &Callback<Msg>) -> Html {
+pub(super) fn all(fields: &[Field], on_msg: &Callback<Message>) -> Html {
     html! { <>{ for fields.iter().map(|it| field(it, on_msg)) }</> }
 }
 
-fn field(field: &Field, on_msg: &Callback<Msg>) -> Html {
+fn field(field: &Field, on_msg: &Callback<Message>) -> Html {
     match field {
         Field::Text { name, label, value: text, placeholder } => {
             let option = name.clone();
             let oninput = on_msg.reform(move |event: InputEvent| {
-                Msg::WhatIf(WhatIfMsg::Type(option.clone(), value(&event)))
+                Message::WhatIf(WhatIfMsg::Type(option.clone(), value(&event)))
             });
             let onkeydown = filter_messages(on_msg, |event: KeyboardEvent| {
                 (event.key() == "Enter" && !event.is_composing())
-                    .then_some(Msg::WhatIf(WhatIfMsg::Run))
+                    .then_some(Message::WhatIf(WhatIfMsg::Run))
             });
             html! {
                 <label key={name.clone()} class="option">
@@ -51,14 +51,15 @@ fn field(field: &Field, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn text_area(area: &TextArea, on_msg: &Callback<Msg>) -> Html {
+fn text_area(area: &TextArea, on_msg: &Callback<Message>) -> Html {
     let name = area.name.clone();
-    let oninput = on_msg
-        .reform(move |event: InputEvent| Msg::WhatIf(WhatIfMsg::Type(name.clone(), value(&event))));
+    let oninput = on_msg.reform(move |event: InputEvent| {
+        Message::WhatIf(WhatIfMsg::Type(name.clone(), value(&event)))
+    });
     let onkeydown = filter_messages(on_msg, |event: KeyboardEvent| {
         (event.key() == "Enter" && (event.ctrl_key() || event.meta_key())).then(|| {
             event.prevent_default();
-            Msg::WhatIf(WhatIfMsg::Run)
+            Message::WhatIf(WhatIfMsg::Run)
         })
     });
     html! {
@@ -71,7 +72,7 @@ fn text_area(area: &TextArea, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn check(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
+fn check(choice: &Choice, on_msg: &Callback<Message>) -> Html {
     let msg = choice.msg.clone();
     let onchange = filter_messages(on_msg, move |_: Event| msg.clone());
     html! { <label><input type="checkbox" checked={choice.on} {onchange} />{ &choice.label }</label> }

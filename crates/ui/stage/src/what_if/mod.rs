@@ -7,8 +7,8 @@ mod fields;
 
 use crate::diagram::{Picture, table};
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::what_if::WhatIfMsg;
+use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::diagram::Diagram;
 use slotlab_protocol::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
@@ -30,7 +30,7 @@ pub struct WhatIfProps {
     /// The language.
     pub lang: Lang,
     /// Receives what the user does.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The column.
@@ -42,7 +42,7 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
     let copied = use_copy_status();
     let on_msg = &*use_memo(on_msg.clone(), |on_msg| {
         let copied = copied.setter();
-        on_msg.reform(move |msg: Msg| {
+        on_msg.reform(move |msg: Message| {
             copied.set(CopyStatus::default());
             msg
         })
@@ -96,7 +96,7 @@ fn qualifiers(view: &WhatIfView) -> Html {
     html! { <>{ for view.details.iter().map(|line| html! { <p class="qualifier">{ line }</p> }) }</> }
 }
 
-fn actions(view: &WhatIfView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn actions(view: &WhatIfView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     html! {
         <>
             if view.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty()) {
@@ -136,13 +136,18 @@ fn use_host_requests(details: &NodeRef) -> UseStateHandle<u32> {
 }
 
 /// A summary of the settings that the results depend on, which expands into their fields.
-fn assumptions(view: &WhatIfView, details: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn assumptions(
+    view: &WhatIfView,
+    details: &NodeRef,
+    lang: Lang,
+    on_msg: &Callback<Message>,
+) -> Html {
     html! {
         <details ref={details}>
             <summary><b>{ word(lang, "what-if-assumptions") }</b>{ " " }{ &view.settings }</summary>
             <div class="controls">
                 { fields::all(&view.assumption_fields, on_msg) }
-                <button class="btn" onclick={on_msg.reform(|_| Msg::WhatIf(WhatIfMsg::Run))}>{ word(lang, "what-if-run-with") }</button>
+                <button class="btn" onclick={on_msg.reform(|_| Message::WhatIf(WhatIfMsg::Run))}>{ word(lang, "what-if-run-with") }</button>
             </div>
             <ul>{ for view.assumptions.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
         </details>
@@ -161,7 +166,7 @@ fn status(view: &WhatIfView) -> Html {
     }
 }
 
-fn plot(diagram: &Diagram, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn plot(diagram: &Diagram, lang: Lang, on_msg: &Callback<Message>) -> Html {
     html! {
         <>
             <p class="mut">{ &diagram.title }</p>
@@ -175,7 +180,7 @@ fn card(
     warnings: &[String],
     script: &str,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     html! {
         <section class="fix">
@@ -191,9 +196,12 @@ fn card(
     }
 }
 
-fn script_block(script: &str, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let on_press = |msg: Msg| on_msg.reform(move |_: MouseEvent| msg.clone());
-    let (copy, save) = (Msg::Copy(script.into()), Msg::WhatIf(WhatIfMsg::SaveFix(script.into())));
+fn script_block(script: &str, lang: Lang, on_msg: &Callback<Message>) -> Html {
+    let on_press = |msg: Message| on_msg.reform(move |_: MouseEvent| msg.clone());
+    let (copy, save) = (
+        Message::Share(ShareMessage::Copy(script.into())),
+        Message::WhatIf(WhatIfMsg::SaveFix(script.into())),
+    );
     html! {
         <>
             <pre role="group" tabindex="0" aria-label={word(lang, "what-if-fix-script-label")}>{ script }</pre>

@@ -5,8 +5,7 @@ use crate::icon::{Icon, IconView};
 use crate::input::value;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::lesson::AnswerField;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::view_parts::use_context_parts;
@@ -19,7 +18,7 @@ pub(super) struct AnswerFormProps {
     /// Whether a later question is still open.
     pub(super) precedes_open: bool,
     pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Msg>,
+    pub(super) on_msg: Callback<Message>,
 }
 
 /// The controls of a closed question stay focusable, so that answering does not lose the focus.

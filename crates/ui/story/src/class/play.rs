@@ -3,8 +3,7 @@
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::message::Message;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::lesson_controls::{
     LessonControlsMessage, LessonControlsView, ScoreView, StepSummary,
@@ -46,7 +45,7 @@ fn meter(view: &ScoreView) -> Html {
     }
 }
 
-pub(super) fn result(score: Option<&ScoreView>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn result(score: Option<&ScoreView>, lang: Lang, on_msg: &Callback<Message>) -> Html {
     html! {
         <>
             <p class="solved" id="checks" tabindex="-1">
@@ -61,7 +60,7 @@ pub(super) fn result(score: Option<&ScoreView>, lang: Lang, on_msg: &Callback<Ms
 
 /// The mistake notice with its Undo button. The live region is always mounted, so that a screen reader announces new
 /// content.
-pub(super) fn mistake(view: &LessonControlsView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn mistake(view: &LessonControlsView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let undo = Message::LessonControls(LessonControlsMessage::UndoMistake);
     html! {
         <div class={classes!("mistake", view.is_progress.then_some("is-progress"))} aria-live="polite">

@@ -5,7 +5,7 @@ use crate::icon::{Icon, IconView};
 use crate::input;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::view::class::{CountedChoice, MomentLink, TaskView};
 use slotlab_protocol::view::presentation::{VoteChoice, VoteView, letter};
@@ -30,7 +30,7 @@ pub struct CountedProps {
     /// The language.
     pub lang: Lang,
     /// Receives the presenter's actions.
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The question with one vote.
@@ -58,7 +58,12 @@ pub fn CountedView(props: &CountedProps) -> Html {
 }
 
 /// The question with both votes.
-pub(super) fn view(view: &VoteView, task: &TaskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn view(
+    view: &VoteView,
+    task: &TaskView,
+    lang: Lang,
+    on_msg: &Callback<Message>,
+) -> Html {
     html! {
         <>
             { vote(view, lang, on_msg) }
@@ -72,7 +77,7 @@ fn outcome(
     moments: &[MomentLink],
     cause: &str,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     html! {
         <>
@@ -83,7 +88,7 @@ fn outcome(
     }
 }
 
-fn vote(view: &VoteView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn vote(view: &VoteView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let row = |(index, choice): (usize, &VoteChoice)| {
         html! {
             <tr class={choice.verdict.as_ref().map(|_| "was")}>
@@ -110,7 +115,13 @@ fn vote(view: &VoteView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn count(view: &VoteView, index: usize, column: usize, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn count(
+    view: &VoteView,
+    index: usize,
+    column: usize,
+    lang: Lang,
+    on_msg: &Callback<Message>,
+) -> Html {
     let hands = view.choices[index].counts[column];
     if view.open_column != Some(column) {
         let most =
@@ -119,7 +130,7 @@ fn count(view: &VoteView, index: usize, column: usize, lang: Lang, on_msg: &Call
     }
     // Send the count on every input event, because the next key may come from the remote control.
     let oninput = on_msg.reform(move |event: InputEvent| {
-        Msg::Class(ClassMsg::Hands(index, input::value(&event).parse().unwrap_or(0)))
+        Message::Class(ClassMsg::Hands(index, input::value(&event).parse().unwrap_or(0)))
     });
     let label =
         text(lang, "present-hands", &[("choice", view.choices[index].text.to_text().into())]);
@@ -127,7 +138,7 @@ fn count(view: &VoteView, index: usize, column: usize, lang: Lang, on_msg: &Call
     html! { <td class="votes"><input type="number" min="0" max="999" inputmode="numeric" {value} aria-label={label} {oninput} /></td> }
 }
 
-fn moment(moment: &MomentLink, on_msg: &Callback<Msg>) -> Html {
+fn moment(moment: &MomentLink, on_msg: &Callback<Message>) -> Html {
     let msg = moment.msg.clone();
     html! {
         <li key={format!("{} {}", moment.time, moment.text)}>

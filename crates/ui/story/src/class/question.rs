@@ -4,7 +4,7 @@ use crate::icon::{Icon, IconView};
 use crate::input::filter_messages;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::class::Button;
 use slotlab_protocol::view::lesson::AnsweredQuestion;
 use slotlab_protocol::view::rich::Rich;
@@ -14,9 +14,9 @@ use yew::prelude::*;
 pub(super) fn open(
     question: &Rich,
     choices: &[(Rich, bool)],
-    select: fn(usize) -> Msg,
+    select: fn(usize) -> Message,
     main: Option<&Button>,
-    on_msg: &Callback<Msg>,
+    on_msg: &Callback<Message>,
 ) -> Html {
     let count = choices.len();
     let choice = |(index, (text, is_selected)): (usize, &(Rich, bool))| {

@@ -10,9 +10,9 @@ use crate::challenge_links::ChallengeLinks;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{ClassMsg, LessonLine};
 use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_protocol::msg::{ConsoleMessage, Message, ShareMessage};
 use slotlab_protocol::view::class::{CheckView, ClassView, Hint, PieceView, TaskView};
 use slotlab_protocol::view::lesson::LessonScreenView;
 use slotlab_protocol::view::lesson_controls::LessonControlsView;
@@ -37,7 +37,7 @@ pub struct StepCardProps {
     #[prop_or_default]
     pub presented: Option<SlideContent>,
     pub lang: Lang,
-    pub on_msg: Callback<Msg>,
+    pub on_msg: Callback<Message>,
 }
 
 /// The card. An open question stays in view while the text above it scrolls.
@@ -97,7 +97,7 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                 // Outside the scrolling text, so that the event stays visible without pushing the goals out of view.
                 if matches!(class.body, TaskView::Work { solved: false, .. }) { { props.event.clone() } }
                 if let TaskView::Ask { question, choices } = &class.body {
-                    { question::open(question, choices, |it| Msg::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
+                    { question::open(question, choices, |it| Message::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
                 }
                 if let Some(follow_up) = follow_up { <div class="why" id="why" tabindex="-1">{ follow_up }</div> }
             </div>
@@ -273,7 +273,7 @@ fn check(check: &CheckView, is_goal: bool, position: Option<String>) -> Html {
     }
 }
 
-fn hint(hint: &Hint, next: Option<&Hint>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn hint(hint: &Hint, next: Option<&Hint>, lang: Lang, on_msg: &Callback<Message>) -> Html {
     let Some(pieces) = &hint.says else { return html! {} };
     let is_last = next.is_none_or(|next| next.says.is_none());
     html! {
@@ -284,7 +284,7 @@ fn hint(hint: &Hint, next: Option<&Hint>, lang: Lang, on_msg: &Callback<Msg>) ->
     }
 }
 
-fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Message>) -> Html {
     match piece {
         PieceView::Text(text) => {
             html! { <p class="prose" onclick={to_prompt(on_msg)}><RichText text={text.clone()} /></p> }
@@ -293,13 +293,13 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
         PieceView::Output(lines) => html! { <pre>{ lines.join("\n") }</pre> },
         PieceView::Do(lines) => html! {
             <ul class="do">{ for lines.iter().map(|(line, msg)| match msg.clone() {
-                Some(msg @ Msg::Copy(_)) => html! {
+                Some(msg @ Message::Share(ShareMessage::Copy(_))) => html! {
                     <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
                         { line }<IconView icon={Icon::Copy} />
                     </button></li>
                 },
                 Some(msg) => {
-                    let is_command = matches!(&msg, Msg::Class(ClassMsg::Do(LessonLine::Type(it) | LessonLine::Do(it))) if it == line);
+                    let is_command = matches!(&msg, Message::Class(ClassMsg::Do(LessonLine::Type(it) | LessonLine::Do(it))) if it == line);
                     html! {
                         <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
                             if is_command { <code>{ line }</code> } else { <span>{ line }</span> }
@@ -317,15 +317,15 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 
 /// A click on a command in the text copies it into the prompt, to be completed or sent. Typing it on a phone would be
 /// slow.
-fn to_prompt(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+fn to_prompt(on_msg: &Callback<Message>) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |event: MouseEvent| {
         let code =
             event.target_dyn_into::<web_sys::Element>().filter(|it| it.class_name() == "command");
         if let Some(line) = code.and_then(|code| code.text_content()) {
             // The trailing space separates the next argument.
-            on_msg.emit(Msg::Input(line + " "));
-            on_msg.emit(Msg::Prompt);
+            on_msg.emit(Message::Console(ConsoleMessage::Input(line + " ")));
+            on_msg.emit(Message::Console(ConsoleMessage::Prompt));
         }
     })
 }

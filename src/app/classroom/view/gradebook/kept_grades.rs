@@ -5,7 +5,7 @@ use crate::app::classroom::gradebook::{Grader, UnknownScore, excerpt};
 use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::roster_upload::cells::GradeConflict;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::submitters::SubmittersMessage;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::teacher::Prompt;

@@ -6,7 +6,7 @@ use crate::app::classroom::gradebook::{Grader, OwnerQuestion, Owners, ScoreTable
 use crate::app::classroom::owner_prompts::{row_names, sentence};
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::submitters::{OwnerAnswer, SubmittersMessage};
 use crate::protocol::view::button::Button;
 use crate::protocol::view::teacher::Prompt;

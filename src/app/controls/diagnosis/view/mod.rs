@@ -17,7 +17,7 @@ use crate::paste::stored_gaps::outage_assumptions;
 use crate::primitives::order::Arrange;
 use crate::primitives::resp::Protocol;
 use crate::primitives::{Argv, Reply};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::lab_store::LabStoreMsg;
 use crate::protocol::view::diagnosis::{CardView, DiagnosisView, EvidenceView, FindingView};
 use crate::sim::Place;
@@ -37,9 +37,9 @@ pub(crate) fn draw(session: &Session) -> Option<DiagnosisView> {
 }
 
 /// The message that returns to the original run, while a remedy is being watched on a copy.
-pub(crate) fn leave_copy(session: &Session) -> Option<Msg> {
+pub(crate) fn leave_copy(session: &Session) -> Option<Message> {
     let watching = session.what_if.watching.as_ref().filter(|_| session.is_watching_remedy())?;
-    Some(Msg::Shelf(LabStoreMsg::Run(watching.back)))
+    Some(Message::Shelf(LabStoreMsg::Run(watching.back)))
 }
 
 #[inline(never)]

@@ -8,7 +8,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Lang, text};
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::partition::{CutDirection, Scope};
 use crate::protocol::view::button::Button;
 use crate::protocol::view::failures_panel::{FailuresMessage, FaultRow};

@@ -11,7 +11,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::i18n::{text, word};
 use crate::model::fault::FAULTS;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{ConsoleMessage, Message, PageMessage};
 use crate::protocol::page::Panel;
 use crate::protocol::view::bar::{ControlTab, Section};
 use crate::protocol::view::button::Button;
@@ -59,9 +59,16 @@ impl Node<'_> {
         let mut footer = Vec::new();
         if is_unlimited(self.session) {
             more.push(
-                Button::new(self.word("act-terminal"), Msg::OpenTerminal(self.member.ix)).into(),
+                Button::new(
+                    self.word("act-terminal"),
+                    Message::Console(ConsoleMessage::OpenTerminal(self.member.ix)),
+                )
+                .into(),
             );
-            let details = Button::new(self.word("deeds-details"), Msg::Show(Panel::Node));
+            let details = Button::new(
+                self.word("deeds-details"),
+                Message::Page(PageMessage::Show(Panel::Node)),
+            );
             footer = vec![details.into(), MenuItem::ShowCommands];
         }
         // A lesson keeps the first page short.

@@ -9,8 +9,7 @@ use crate::app::Session;
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::word;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::page::Topic;
 use crate::protocol::view::bar::{ControlTab, Section};
@@ -40,7 +39,7 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
             is_drawing,
             2,
         ),
-        what_if: Button::new(word(lang, "failures-what-if"), Msg::Topic(Topic::WhatIf)),
+        what_if: Button::new(word(lang, "failures-what-if"), Message::Topic(Topic::WhatIf)),
         nodes: if lists_nodes { picker::nodes(lang, members) } else { Vec::new() },
         hosts: Vec::new(),
         quick_cuts: Vec::new(),
@@ -58,7 +57,7 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
     let (list, faults) = (fault_list::FaultList { lang, run, members }, active::all(run));
     if !session.sections().has(Section::Restore) {
         // A step that offers only partitions must not undo the faults of its own setup.
-        let heal = Msg::Partition(PartitionMsg::Heal);
+        let heal = Message::Partition(PartitionMsg::Heal);
         view.restore_all.label = word(lang, "line-heal");
         view.restore_all.message = Cut::latest(run.world().rules()).map(|_| heal.into());
     } else if !faults.is_empty() {

@@ -5,8 +5,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::hosts::Host;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, SelectionMessage};
 use crate::protocol::view::button::Button;
 use crate::protocol::view::failures_panel::{FailuresMessage, FaultKind, FaultTarget};
 
@@ -24,8 +23,10 @@ pub(super) fn nodes(lang: Lang, members: &Members) -> Vec<FaultTarget> {
             Some(_) => "failures-target-replica",
             None => "failures-target-master",
         };
-        let (button, detail) =
-            (Button::new(member.name.clone(), Msg::Menu(member.ix)), word(lang, role));
+        let (button, detail) = (
+            Button::new(member.name.clone(), Message::Selection(SelectionMessage::Menu(member.ix))),
+            word(lang, role),
+        );
         FaultTarget { button, name: format!("{} {detail}", member.name), detail }
     };
     members.0.iter().map(target).collect()

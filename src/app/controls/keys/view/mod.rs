@@ -14,7 +14,7 @@ use crate::app::controls::hashing::view::Owners;
 use crate::app::numbers::count_args;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Lang, text};
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{Card, CardKind};

@@ -8,9 +8,8 @@ use crate::app::simulation::current_client::streams::Shares;
 use crate::app::simulation::requests::text::argument;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::ApplicationMsg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, OperationMessage};
 use crate::protocol::view::bar::Section;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::keys_panel::{KeysMessage, TrafficMode, TrafficView};
@@ -66,9 +65,13 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
             let toggle = Message::Keys(KeysMessage::ReplicaReads(!from_replicas));
             item("traffic-replica-reads", from_replicas, toggle)
         }),
-        keep_writing: sections
-            .has(Section::KeepWriting)
-            .then(|| item("lab-writes", is_writing, Msg::Application(!is_writing).into())),
+        keep_writing: sections.has(Section::KeepWriting).then(|| {
+            item(
+                "lab-writes",
+                is_writing,
+                Message::Operation(OperationMessage::Application(!is_writing)).into(),
+            )
+        }),
         wait: (sections.has(Section::Wait) && pinned.is_some())
             .then(|| item("traffic-wait", waits, Message::Keys(KeysMessage::Wait(!waits)))),
         topology_refresh: refreshes.map(|is_on| {

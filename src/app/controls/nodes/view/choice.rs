@@ -11,7 +11,7 @@ use crate::app::simulation::run::host_access::is_reachable;
 use crate::app::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
 use crate::i18n::{Lang, text};
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::view::nodes_panel::{Choice, NodesMessage};
 use crate::sim::World;
 

@@ -18,8 +18,7 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
 use crate::i18n::{text, word};
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, OperationMessage};
 use crate::protocol::page::Topic;
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::button::Button;
@@ -36,11 +35,14 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelVie
 fn panel(session: &Session, members: &Members) -> NodesPanelView {
     let verbs = LayoutButtons::new(session);
     let mut view = NodesPanelView {
-        add_server: Button::new(verbs.word("lab-add-node"), Msg::AddServer),
+        add_server: Button::new(
+            verbs.word("lab-add-node"),
+            Message::Operation(OperationMessage::AddServer),
+        ),
         add_master: verbs.add("nodes-master", Role::Master),
         add_replica: verbs.add("nodes-replica", Role::Replica(None)),
         rebalance: verbs.rebalance(),
-        new_cluster: button(verbs.word("nodes-new"), Ok(Msg::Topic(Topic::Build).into()), None),
+        new_cluster: button(verbs.word("nodes-new"), Ok(Message::Topic(Topic::Build).into()), None),
         move_slots: verbs
             .move_slots(session.run.as_ref().and_then(|it| cluster::entry(it.world()))),
         note: note(&verbs),

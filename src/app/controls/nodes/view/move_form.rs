@@ -9,7 +9,7 @@ use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::operations::sample::Transfer;
 use crate::i18n::{Lang, text};
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::view::nodes_panel::{MoveFormView, NodesMessage};
 use crate::sim::World;
 

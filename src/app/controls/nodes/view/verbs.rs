@@ -12,8 +12,7 @@ use crate::app::simulation::run::host_access::is_reachable;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::i18n::word;
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, OperationMessage};
 use crate::protocol::view::bar::{ControlTab, Section};
 use crate::protocol::view::button::Button;
 use crate::protocol::view::nodes_panel::{NodesMessage, Role};
@@ -153,7 +152,8 @@ impl LayoutButtons<'_> {
             Action::Stop(_) => format!("docker stop {}", run.container_name(node)),
             _ => format!("SLOTLAB KILL {}", run.world().name(node)),
         });
-        let message = commands.is_some().then(|| Msg::Drain(node).into());
+        let message =
+            commands.is_some().then(|| Message::Operation(OperationMessage::Drain(node)).into());
         let message = self.check(self.lasting_blocker(Request::Remove(node)), message, reason);
         button(self.word(label), message, commands.into_iter().flatten().chain(stop))
     }

@@ -12,9 +12,8 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{text, word};
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::hashing::HashMsg;
-use crate::protocol::msg::message::Message;
 use crate::protocol::page::Topic;
 use crate::protocol::view::bar::Section;
 use crate::protocol::view::button::Button;
@@ -160,7 +159,7 @@ fn menu(session: &Session, key: &[u8]) -> Vec<Button> {
     let button = |id, message| Button::new(label(id), Message::Pins(message));
     let items = [
         name.filter(|_| session.sections().has(Section::Links))
-            .map(|it| Button::new(label("topic-hash"), Msg::Hash(HashMsg::Show(it.into())))),
+            .map(|it| Button::new(label("topic-hash"), Message::Hash(HashMsg::Show(it.into())))),
         session
             .class
             .allows(Control::Slots)

@@ -7,7 +7,7 @@ use crate::app::simulation::partition::{Cut, CutDirection, PartitionEffect, Scop
 use crate::app::simulation::run::view::server_state::ProcessState;
 use crate::i18n::word;
 use crate::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::failures_panel::{FailuresMessage, FaultKind};
 use crate::sim::{Rule, Verdict};

@@ -17,7 +17,7 @@ use crate::model::Fact;
 use crate::model::message::Flags;
 use crate::node::cluster::Cluster;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{ConsoleMessage, Message};
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::button::Button;
 
@@ -90,7 +90,7 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
         let button = Button {
             description: text(lang, says, &[]),
             commands: vec![command.clone()],
-            ..Button::new(text(lang, label, &[]), Msg::Say(command))
+            ..Button::new(text(lang, label, &[]), Message::Console(ConsoleMessage::Say(command)))
         };
         match why_not {
             Some(reason) => button.disabled(text(lang, reason, &[])),

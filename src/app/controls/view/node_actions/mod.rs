@@ -21,8 +21,7 @@ use crate::app::simulation::run::view::next_step::{self, Advice};
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::i18n::{Arg, Lang, text};
 use crate::model::spec::{ContainerIx, Restart};
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{ConsoleMessage, Message, OperationMessage};
 use crate::protocol::view::bar::Section;
 use crate::protocol::view::button::Button;
 use crate::sim::terminal::docker::containers;
@@ -45,10 +44,10 @@ pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Message> {
 /// Whether the current lesson part, which may restrict the controls, permits a shortcut's action.
 fn is_offered(session: &Session, shortcut: &Message) -> bool {
     let section = match shortcut {
-        Message::Basic(Msg::Act(
-            Action::KillProcess(_) | Action::Pause(_) | Action::Restart(_),
-        )) => Section::FailNode,
-        Message::Basic(Msg::Isolate(_)) => Section::CutNetwork,
+        Message::Act(Action::KillProcess(_) | Action::Pause(_) | Action::Restart(_)) => {
+            Section::FailNode
+        }
+        Message::Operation(OperationMessage::Isolate(_)) => Section::CutNetwork,
         _ => Section::Restore,
     };
     allows(session, section)
@@ -75,7 +74,7 @@ pub(crate) struct NodeActionBuilder<'a> {
 
 /// The parts of a button. `label`, `says` (the effect) and `why_not` (the reason that it is unavailable) are message
 /// IDs.
-pub(crate) struct Row<'a, M = Msg> {
+pub(crate) struct Row<'a, M = Message> {
     pub(crate) label: &'a str,
     pub(crate) says: &'a str,
     pub(crate) command: String,
@@ -156,7 +155,7 @@ impl<'a> NodeActionBuilder<'a> {
             says: "deed-kill-says",
             command,
             why_not: self.is_off(),
-            msg: Msg::Act(Action::KillProcess(self.ix())),
+            msg: Message::Act(Action::KillProcess(self.ix())),
         };
         self.action(row)
     }
@@ -170,7 +169,7 @@ impl<'a> NodeActionBuilder<'a> {
         };
         let silent = (!paused && !self.member.answers()).then_some("act-why-not-running");
         let command = self.signal(signal);
-        self.action(Row { label, says, command, why_not: silent, msg: Msg::Act(action) })
+        self.action(Row { label, says, command, why_not: silent, msg: Message::Act(action) })
     }
 
     pub(crate) fn restart(&self) -> Button {
@@ -185,11 +184,11 @@ impl<'a> NodeActionBuilder<'a> {
         {
             let command =
                 format!("docker start {} {}", self.run.container_name(owner), self.container);
-            let msg = Msg::Say(command.clone());
+            let msg = Message::Console(ConsoleMessage::Say(command.clone()));
             return self.action(Row { label, says, command, why_not: None, msg });
         }
         let command = self.start_command();
-        self.action(Row { label, says, command, why_not: None, msg: Msg::Act(action) })
+        self.action(Row { label, says, command, why_not: None, msg: Message::Act(action) })
     }
 
     pub(crate) fn isolate(&self) -> Button {
@@ -199,7 +198,13 @@ impl<'a> NodeActionBuilder<'a> {
             ("act-isolate", "deed-isolate-says")
         };
         let command = self.isolate_command();
-        self.action(Row { label, says, command, why_not: None, msg: Msg::Isolate(self.ix()) })
+        self.action(Row {
+            label,
+            says,
+            command,
+            why_not: None,
+            msg: Message::Operation(OperationMessage::Isolate(self.ix())),
+        })
     }
 
     /// The button that crashes the process. Its description follows the container's restart policy.
@@ -217,7 +222,7 @@ impl<'a> NodeActionBuilder<'a> {
             says,
             command: self.signal("9"),
             why_not: self.is_off(),
-            msg: Msg::Act(Action::Crash(self.ix())),
+            msg: Message::Act(Action::Crash(self.ix())),
         };
         let others = self.network_dependents(self.ix());
         let mut button = self.action_with(row, &others);
@@ -236,7 +241,7 @@ impl<'a> NodeActionBuilder<'a> {
             says: if others.is_empty() { "deed-stop-says" } else { "deed-stop-others" },
             command: format!("docker stop {}", self.run.container_name(container)),
             why_not: self.is_off(),
-            msg: Msg::Act(Action::Stop(container)),
+            msg: Message::Act(Action::Stop(container)),
         };
         self.action_with(row, &others)
     }
@@ -252,7 +257,7 @@ impl<'a> NodeActionBuilder<'a> {
             },
             command: format!("docker kill {}", self.run.container_name(container)),
             why_not: self.is_off(),
-            msg: Msg::Act(Action::Kill(container)),
+            msg: Message::Act(Action::Kill(container)),
         };
         self.action_with(row, &others)
     }
@@ -271,7 +276,7 @@ impl<'a> NodeActionBuilder<'a> {
             says: if others.is_empty() { "deed-power-says" } else { "deed-power-others" },
             command: format!("poweroff -f {}", self.comment("commands-on-host")),
             why_not: self.is_off(),
-            msg: Msg::Act(Action::LosePower(machine)),
+            msg: Message::Act(Action::LosePower(machine)),
         };
         self.action_with(row, &others)
     }
@@ -282,7 +287,7 @@ impl<'a> NodeActionBuilder<'a> {
             says: "deed-disk-says",
             command: self.comment("commands-wipe-disk"),
             why_not: None,
-            msg: Msg::LoseDisk(self.ix()),
+            msg: Message::Operation(OperationMessage::LoseDisk(self.ix())),
         };
         self.action(row)
     }
@@ -308,7 +313,7 @@ impl<'a> NodeActionBuilder<'a> {
                 ClockChange::Jump(by),
             ),
         };
-        let msg = Msg::Act(Action::Clock { node: self.ix(), change });
+        let msg = Message::Act(Action::Clock { node: self.ix(), change });
         let command = format!("{command} {}", self.comment("commands-own-clock"));
         self.action(Row { label, says, command, why_not: None, msg })
     }
@@ -322,7 +327,11 @@ impl<'a> NodeActionBuilder<'a> {
         };
         let heir = self.members.0.iter().find(follows).filter(|_| self.member.answers())?.ix;
         let command = format!("{} cluster failover", cli(self.run.world(), heir));
-        let (label, says, msg) = ("act-hand-over", "act-hand-over-says", Msg::Say(command.clone()));
+        let (label, says, msg) = (
+            "act-hand-over",
+            "act-hand-over-says",
+            Message::Console(ConsoleMessage::Say(command.clone())),
+        );
         Some(self.action_with(Row { label, says, command, why_not: None, msg }, &[heir]))
     }
 

@@ -4,7 +4,7 @@ use super::{NodeActionBuilder, Row};
 use crate::i18n::text;
 use crate::model::fault::FaultKind;
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::view::button::Button;
 use crate::sim::Action;
 
@@ -38,7 +38,7 @@ fn button(
         says,
         command: format!("SLOTLAB NEW-ADDRESS {args}"),
         why_not: nodes.is_empty().then_some("act-why-not-running"),
-        msg: Msg::Act(Action::new_address(nodes, keeps_disk)),
+        msg: Message::Act(Action::new_address(nodes, keeps_disk)),
     };
     let button = at.action(row);
     match nodes.iter().find_map(|&ix| Some((ix, world.address_obstacle(ix)?))) {

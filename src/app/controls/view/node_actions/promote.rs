@@ -4,7 +4,7 @@ use super::{NodeActionBuilder, Row};
 use crate::app::controls::cluster_commands::cli;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::i18n::word;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{ConsoleMessage, Message};
 use crate::protocol::view::node_menu::MenuItem;
 
 impl NodeActionBuilder<'_> {
@@ -25,7 +25,7 @@ impl NodeActionBuilder<'_> {
         ];
         let items = kinds.map(|(label, says, option, why_not)| {
             let command = format!("{} cluster failover{option}", cli(world, self.ix()));
-            let msg = Msg::Say(command.clone());
+            let msg = Message::Console(ConsoleMessage::Say(command.clone()));
             MenuItem::from(self.action(Row { label, says, command, why_not, msg }))
         });
         Some(MenuItem::Submenu(word(self.lang, "promote"), items.into()))

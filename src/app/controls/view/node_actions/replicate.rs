@@ -3,7 +3,7 @@
 use super::{NodeActionBuilder, Row};
 use crate::app::controls::cluster_commands::replicate;
 use crate::app::simulation::run::view::server_state::Member;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{ConsoleMessage, Message};
 use crate::protocol::view::button::Button;
 
 /// A larger cluster gets no buttons, since they would fill the menu.
@@ -20,7 +20,11 @@ pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> Vec<Button> {
     let button = |master: &&Member| {
         let command = replicate(at.run.world(), at.ix(), master.ix)
             .filter(|_| master.ix != at.members.0[own].ix)?;
-        let (label, says, msg) = ("act-replicate", "act-replicate-says", Msg::Say(command.clone()));
+        let (label, says, msg) = (
+            "act-replicate",
+            "act-replicate-says",
+            Message::Console(ConsoleMessage::Say(command.clone())),
+        );
         Some(at.action_with(Row { label, says, command, why_not: None, msg }, &[master.ix]))
     };
     masters.iter().filter(|_| masters.len() <= MAX_MASTERS).filter_map(button).collect()

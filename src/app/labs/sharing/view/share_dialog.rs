@@ -15,7 +15,7 @@ use crate::app::simulation::run::Run;
 use crate::compose::labs::LABS;
 use crate::i18n::{Lang, text, word};
 use crate::protocol::links::with_short_query;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::protocol::page::Topic;
 use crate::script;
@@ -125,7 +125,7 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
             lang,
             if session.bench.is_blank() { "guest-no-files" } else { "guest-came-with-files" },
         ),
-        back: guest.before.filter(|_| !is_solution).map(|lab| Msg::Shelf(LabStoreMsg::Go(lab))),
+        back: guest.before.filter(|_| !is_solution).map(|lab| Message::Shelf(LabStoreMsg::Go(lab))),
         same: guest
             .same
             .map(|same| (same, word(lang, if same { "guest-same" } else { "guest-differs" }))),

@@ -5,8 +5,8 @@ use crate::app::lessons::handler::PART_START_GAP;
 use crate::app::{Notice, Session};
 use crate::design::Design;
 use crate::i18n::word;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::msg::{OperationMessage, ShareMessage};
 use crate::protocol::page::Topic;
 use crate::teach::data_line::DataLine;
 use crate::teach::node_line::NodeLine;
@@ -43,7 +43,7 @@ pub(super) fn perform(session: &mut Session, line: &LessonLine) -> Option<String
             run.rewind_to_mark(&begin.mark);
             run.refresh_derived_state();
         }
-        LessonLine::Application => session.route_basic(Msg::Application(true)),
+        LessonLine::Application => session.route(OperationMessage::Application(true).into()),
         LessonLine::Do(text) => {
             if let Err(error) = directive(session, text) {
                 return Some(format!("{text}: {error}"));
@@ -61,7 +61,7 @@ fn directive(session: &mut Session, text: &str) -> Result<(), String> {
     if let Some(tool) = what_if_tool(text) {
         session.on_what_if(WhatIfMsg::Choose("tool".into(), tool.into()));
     } else if text == EXPORT_LINE {
-        session.route_basic(Msg::Export);
+        session.route(ShareMessage::Export.into());
     } else if text == TEST_LINE {
         if session.lesson_state().part().is_none_or(|part| part.failures.is_none()) {
             return Err(word(session.page.lang, "test-without-failures"));

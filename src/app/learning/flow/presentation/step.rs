@@ -9,7 +9,7 @@ use crate::app::lessons::presentation::press::{Press, Reveal, is_wait};
 use crate::app::lessons::presentation::saved::Cursor;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::primitives::Time;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::PlaybackMessage;
 use crate::protocol::page::Topic;
 use crate::teach::LessonLine;
 
@@ -122,9 +122,9 @@ fn show_reveal(session: &mut Session, shown: usize) -> Option<()> {
     session.playback.pause();
     match (reveals.pop(), session.class.at.as_ref()?.stage) {
         (Some(Reveal::Line(line)), _) => session.on_lesson_message(ClassMsg::Do(line)),
-        (Some(Reveal::Moment(at)), _) => session.route_basic(Msg::Seek(at)),
+        (Some(Reveal::Moment(at)), _) => session.route(PlaybackMessage::Seek(at).into()),
         (_, PartPhase::Seen(seeing)) if !has_run_lines => {
-            session.route_basic(Msg::Seek(seeing.end))
+            session.route(PlaybackMessage::Seek(seeing.end).into())
         }
         _ => {}
     }

@@ -3,8 +3,8 @@
 use crate::app::Session;
 use crate::app::lessons::design;
 use crate::i18n::{text, word};
+use crate::protocol::msg::Message;
 use crate::protocol::msg::course::CourseMsg;
-use crate::protocol::msg::message::Message;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::challenges::ChallengesMessage;
 use crate::protocol::view::design::DesignMessage;

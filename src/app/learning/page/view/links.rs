@@ -4,10 +4,9 @@ use crate::app::Session;
 use crate::app::learning::challenges::view::with_score;
 use crate::app::lessons::{ActiveLesson, ClassMsg};
 use crate::i18n::{Lang, text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::msg::drill::{DrillMsg, Topic};
-use crate::protocol::msg::message::Message;
 use crate::protocol::view::learn::{LearnLink, LinkState};
 use crate::protocol::view::rich::Rich;
 use crate::teach::challenge::Challenge;
@@ -25,7 +24,7 @@ pub(super) fn course(session: &Session) -> LearnLink {
 
 pub(super) fn practice(lang: Lang, topic: Topic) -> LearnLink {
     let label = text(lang, "drill-exercise", &[("topic", word(lang, topic.id()).into())]);
-    link(&label, LinkState::New, String::new(), Msg::Drill(DrillMsg::Begin(Some(topic))).into())
+    link(&label, LinkState::New, String::new(), Message::Drill(DrillMsg::Begin(Some(topic))).into())
 }
 
 /// The entry for a course step. An unfinished step shows its title instead of its rule, which would give the answer
@@ -71,7 +70,7 @@ pub(super) fn lesson(session: &Session, lesson: &Lesson) -> LearnLink {
         ("part", known.map_or(0, |it| it.part + 1).into()),
         ("of", lesson.parts.len().into()),
     ];
-    let open = Msg::Class(ClassMsg::Enter(lesson.id.clone())).into();
+    let open = Message::Class(ClassMsg::Enter(lesson.id.clone())).into();
     link(&lesson.title, state, text(session.page.lang, id, &args), open)
 }
 

@@ -6,7 +6,7 @@ use crate::app::lessons::view::lesson_panel::filled;
 use crate::app::lessons::view::steps;
 use crate::app::numbers::grouped;
 use crate::i18n::{text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::view::lesson_controls::{ChallengeHeading, ScoreView};
 use crate::protocol::view::rich::Rich;
 use crate::teach::score::Score;
@@ -67,7 +67,7 @@ pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView 
         budget: score.budget,
         limits: limits.join(" · "),
         result: result.unwrap_or_default(),
-        retry: (Some(score.par) < solved).then_some(Msg::Class(ClassMsg::Part(part))),
+        retry: (Some(score.par) < solved).then_some(Message::Class(ClassMsg::Part(part))),
     }
 }
 

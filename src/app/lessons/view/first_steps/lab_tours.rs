@@ -13,7 +13,7 @@ use crate::app::simulation::run::host_access::address;
 use crate::i18n::{Arg, Lang, text, word};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{ConsoleMessage, Message, ProjectMessage};
 use crate::protocol::view::rich;
 use crate::sim::Action;
 use crate::sim::service::SlotAnswer;
@@ -168,24 +168,25 @@ impl TourText<'_> {
                 let machine = self.machine();
                 let names: Vec<String> = machine.iter().map(|&ix| self.run.name_of(ix)).collect();
                 let label = text(self.lang, "goal-cut-power", &[("who", names.join(", ").into())]);
-                let msg = Msg::Act(Action::LosePower(machine));
+                let msg = Message::Act(Action::LosePower(machine));
                 Some(StepButton { label, code: String::new(), msg, danger: true })
             }
             Goal::LoseMaster => {
                 let master = self.master()?;
                 let args = [("master", self.run.name_of(master).into())];
                 let label = text(self.lang, "step-kill-button", &args);
-                let msg = Msg::Act(Action::KillProcess(master));
+                let msg = Message::Act(Action::KillProcess(master));
                 Some(StepButton { label, code: String::new(), msg, danger: true })
             }
             Goal::AskNode => Some(self.command_button("cluster nodes".into())),
-            Goal::OpenBus => {
-                Some(self.message_button("goal-open-bus-button", Msg::Files(FileChange::OpenBus)))
-            }
+            Goal::OpenBus => Some(self.message_button(
+                "goal-open-bus-button",
+                Message::Project(ProjectMessage::Files(FileChange::OpenBus)),
+            )),
             // After the boot the user only has to wait, so there is no button.
-            Goal::Join => {
-                self.session.is_changed().then(|| self.message_button("boot-changed", Msg::Boot))
-            }
+            Goal::Join => self.session.is_changed().then(|| {
+                self.message_button("boot-changed", Message::Project(ProjectMessage::Boot))
+            }),
             Goal::Plan => {
                 let line = suggest::create(self.run)?;
                 let code = "redis-cli --cluster create …".to_owned();
@@ -210,14 +211,14 @@ impl TourText<'_> {
             Goal::TakeOver | Goal::AllRefuse => None,
         }
     }
-    fn message_button(&self, id: &str, msg: Msg) -> StepButton {
+    fn message_button(&self, id: &str, msg: Message) -> StepButton {
         StepButton { label: word(self.lang, id), code: String::new(), msg, danger: false }
     }
     fn command_button(&self, code: String) -> StepButton {
         StepButton {
-            msg: Msg::Say(code.clone()),
+            msg: Message::Console(ConsoleMessage::Say(code.clone())),
             code,
-            ..self.message_button("step-run", Msg::Prompt)
+            ..self.message_button("step-run", Message::Console(ConsoleMessage::Prompt))
         }
     }
 

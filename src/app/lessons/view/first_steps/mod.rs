@@ -12,7 +12,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Arg, Lang, text, word};
 use crate::key_set::KeySet;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, PlaybackMessage};
 use crate::protocol::view::rich::{self, Rich};
 use crate::sim::Action;
 use crate::sim::service::SlotAnswer;
@@ -106,12 +106,14 @@ fn button(lang: Lang, run: &Run, step: TourStep) -> Option<StepButton> {
         TourStep::AddKeys => {
             let keys = KeySet::parse(DEFAULT_PATTERN).ok()?;
             let label = text(lang, "step-add-button", &[("count", u64::from(keys.count()).into())]);
-            (label, Msg::Act(actions::add_action(run, keys)))
+            (label, Message::Act(actions::add_action(run, keys)))
         }
-        TourStep::Adding => (word(lang, "step-adding"), Msg::Continue),
+        TourStep::Adding => {
+            (word(lang, "step-adding"), Message::Playback(PlaybackMessage::Continue))
+        }
         TourStep::Kill(master) => {
             let label = text(lang, "step-kill-button", &[("master", run.name_of(master).into())]);
-            (label, Msg::Act(Action::KillProcess(master)))
+            (label, Message::Act(Action::KillProcess(master)))
         }
         TourStep::Watch(_) | TourStep::Done { .. } => return None,
     };

@@ -8,7 +8,7 @@ use crate::i18n::{Arg, Lang, text, word};
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{ConsoleMessage, Message, OperationMessage};
 use crate::sim::{Action, ContainerState, Place};
 
 /// An action that demonstrates a term.
@@ -40,9 +40,9 @@ const ABSENT: &str = "{score}:old";
 
 impl Demonstration {
     /// The button's label and message, or `None` if the demonstration is impossible in this cluster.
-    pub(crate) fn offer(self, lang: Lang, run: &Run) -> Option<(String, Msg)> {
+    pub(crate) fn offer(self, lang: Lang, run: &Run) -> Option<(String, Message)> {
         let act = |id: &str, ix: ContainerIx, action: Action| {
-            Some((text(lang, id, &[("who", Arg::from(run.name_of(ix)))]), Msg::Act(action)))
+            Some((text(lang, id, &[("who", Arg::from(run.name_of(ix)))]), Message::Act(action)))
         };
         match self {
             Demonstration::Type(line) => Some(run_it(lang, line.to_owned())),
@@ -56,16 +56,20 @@ impl Demonstration {
             }
             Demonstration::Cut => {
                 let ix = master(run)?;
-                Some((text(lang, "term-cut", &[("who", run.name_of(ix).into())]), Msg::Isolate(ix)))
+                Some((
+                    text(lang, "term-cut", &[("who", run.name_of(ix).into())]),
+                    Message::Operation(OperationMessage::Isolate(ix)),
+                ))
             }
             Demonstration::HandOver => {
                 let ix = run.replica_of(master(run)?)?;
                 let argv = vec!["CLUSTER".into(), "FAILOVER".into()];
                 act("term-hand-over", ix, Action::Command { node: ix, argv })
             }
-            Demonstration::Reshard => {
-                Some((word(lang, "term-reshard-now"), Msg::Say(reshard(run)?)))
-            }
+            Demonstration::Reshard => Some((
+                word(lang, "term-reshard-now"),
+                Message::Console(ConsoleMessage::Say(reshard(run)?)),
+            )),
             Demonstration::AskTheWrongOne => {
                 let line = to(run, non_owner(run)?, &format!("get {KEY}"));
                 Some(run_it(lang, line))
@@ -82,12 +86,15 @@ impl Demonstration {
     }
 }
 
-fn run_it(lang: Lang, line: String) -> (String, Msg) {
-    (text(lang, "term-run", &[("line", line.as_str().into())]), Msg::Say(line))
+fn run_it(lang: Lang, line: String) -> (String, Message) {
+    (
+        text(lang, "term-run", &[("line", line.as_str().into())]),
+        Message::Console(ConsoleMessage::Say(line)),
+    )
 }
 
 /// Offers to mark the key's slot as migrating, or once it is, to send `query` to the node that still owns it.
-fn while_moving(lang: Lang, run: &Run, query: &str) -> Option<(String, Msg)> {
+fn while_moving(lang: Lang, run: &Run, query: &str) -> Option<(String, Message)> {
     let (ix, node) = owner(run)?;
     let slot = Slot::of(KEY.as_bytes());
     if node.cluster().migrating(slot).is_some() {
@@ -95,7 +102,10 @@ fn while_moving(lang: Lang, run: &Run, query: &str) -> Option<(String, Msg)> {
     }
     let target = run.world().node_id(non_owner(run)?)?;
     let line = to(run, ix, &format!("cluster setslot {slot} migrating {target}"));
-    Some((text(lang, "term-open-slot", &[("slot", slot.to_string().into())]), Msg::Say(line)))
+    Some((
+        text(lang, "term-open-slot", &[("slot", slot.to_string().into())]),
+        Message::Console(ConsoleMessage::Say(line)),
+    ))
 }
 
 /// The command line that sends `query` to one node, from a place where its port is reachable.

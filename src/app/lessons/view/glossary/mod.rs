@@ -13,7 +13,7 @@ use crate::app::simulation::narration::view::narrator::with_teller;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::i18n::{text, word};
 use crate::model::Fact;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, PlaybackMessage};
 use crate::sim::Entry;
 pub(crate) use demonstration::Demonstration;
 use occurrences::{fact, printed};
@@ -210,17 +210,20 @@ fn here(session: &Session, term: &Term) -> Option<String> {
 }
 
 /// The card's button: it seeks to the last moment of this run that shows the term, or else demonstrates the term.
-fn see(session: &Session, term: &Term) -> Option<(String, Msg)> {
+fn see(session: &Session, term: &Term) -> Option<(String, Message)> {
     let run = session.run.as_ref()?;
     let (lang, example) =
         (session.page.lang, EXAMPLES.iter().find(|example| example.id == term.id)?);
     match run.log().iter().rfind(|entry| (example.seen)(entry)) {
         Some(entry) if entry.at < run.zero() => {
-            Some((word(lang, "term-go-boot"), Msg::Seek(entry.at)))
+            Some((word(lang, "term-go-boot"), Message::Playback(PlaybackMessage::Seek(entry.at))))
         }
         Some(entry) => {
             let at = seconds(run.zero(), entry.at);
-            Some((text(lang, "term-go", &[("at", at.into())]), Msg::Seek(entry.at)))
+            Some((
+                text(lang, "term-go", &[("at", at.into())]),
+                Message::Playback(PlaybackMessage::Seek(entry.at)),
+            ))
         }
         None => example.attempt.offer(lang, run),
     }

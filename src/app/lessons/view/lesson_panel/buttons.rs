@@ -4,16 +4,16 @@ use super::{Button, PanelBuilder, checks};
 use crate::app::lessons::view::{assignment, steps};
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::i18n::text;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::Dialog;
 use crate::teach::{Exercise, Piece, Task};
 
 impl PanelBuilder<'_> {
-    pub(super) fn button(&self, id: &str, msg: Msg) -> Button {
+    pub(super) fn button(&self, id: &str, msg: Message) -> Button {
         Button { label: self.say(id), msg, works: true }
     }
     fn step_button(&self, id: &str, step: ClassMsg) -> Button {
-        self.button(id, Msg::Class(step))
+        self.button(id, Message::Class(step))
     }
     /// The button after an assigned exercise, which opens the next exercise of the assignment or the hand-in.
     fn hand_in(&self, is_main: bool) -> Button {
@@ -37,7 +37,7 @@ impl PanelBuilder<'_> {
         match self.lesson.parts.get(self.at.part + 1) {
             Some(part) => Button {
                 label: text(self.lang, "lesson-next", &[("title", part.title.as_str().into())]),
-                msg: Msg::Class(ClassMsg::Next),
+                msg: Message::Class(ClassMsg::Next),
                 works: true,
             },
             None if self.session.open_attempt().is_some() => self.hand_in(true),
@@ -139,9 +139,13 @@ impl PanelBuilder<'_> {
             None if has_returned && self.has_seen_hand_in() => {
                 (self.hand_in(true), vec![self.next()])
             }
-            None if has_returned && self.is_at_end() => {
-                (self.button("lesson-over", Msg::Dialog(Some(Dialog::Lessons))), Vec::new())
-            }
+            None if has_returned && self.is_at_end() => (
+                self.button(
+                    "lesson-over",
+                    Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))),
+                ),
+                Vec::new(),
+            ),
             None => (self.next(), Vec::new()),
         }
     }

@@ -4,7 +4,7 @@ use crate::app::Session;
 use crate::client::ClientConfig;
 use crate::client::snippet::snippets;
 use crate::i18n::{Lang, text};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, ShareMessage};
 use crate::protocol::view::class::PieceView;
 use crate::protocol::view::rich::Rich;
 use crate::sim::Place;
@@ -51,7 +51,10 @@ pub(super) fn settings(session: &Session, config: &ClientConfig) -> Vec<PieceVie
         let caption = if snippet.was_run { "lesson-snippet" } else { "lesson-snippet-not-run" };
         pieces.push(PieceView::Text(Rich::marked(&text(lang, caption, &args))));
         pieces.push(PieceView::Output(snippet.code.lines().map(str::to_owned).collect()));
-        let copy = (text(lang, "lesson-snippet-copy", &args), Some(Msg::Copy(snippet.code)));
+        let copy = (
+            text(lang, "lesson-snippet-copy", &args),
+            Some(Message::Share(ShareMessage::Copy(snippet.code))),
+        );
         pieces.push(PieceView::Do(vec![copy]));
     }
     pieces

@@ -21,7 +21,7 @@ pub use prose::PieceView;
 use crate::app::Session;
 use crate::app::lessons::{ActiveLesson, ClassMsg, PartPhase, When};
 use crate::i18n::{Arg, Lang, text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::view::rich::Rich;
 use crate::teach::node_line::NodeLine;
 use crate::teach::part_view::Detail;
@@ -176,7 +176,7 @@ impl PanelBuilder<'_> {
                 is_current,
                 is_behind,
                 is_skipped,
-                to: (nth <= behind && !is_current).then_some(Msg::Class(ClassMsg::Part(nth))),
+                to: (nth <= behind && !is_current).then_some(Message::Class(ClassMsg::Part(nth))),
             }
         })
         .collect()

@@ -12,7 +12,7 @@ use crate::app::simulation::narration::view::outage;
 use crate::app::simulation::playback::view::time_format::row;
 use crate::diagnosis::Wording;
 use crate::primitives::Time;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, PlaybackMessage};
 
 /// Returns the moments of a prediction's run, and the reason why the cluster stays down, if it does.
 pub(super) fn draw(session: &Session, seeing: &PredictionRun) -> (Vec<MomentLink>, String) {
@@ -53,7 +53,7 @@ pub(super) fn last(
                 time,
                 text,
                 is_code,
-                msg: Msg::Seek(at),
+                msg: Message::Playback(PlaybackMessage::Seek(at)),
                 is_current: last == Some(nth) && now < seeing.end,
             }
         });

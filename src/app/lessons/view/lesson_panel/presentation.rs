@@ -16,7 +16,7 @@ use crate::app::lessons::{ClassMsg, PartPhase, Presented};
 use crate::design::Design;
 use crate::i18n::{Arg, Lang, text};
 use crate::key_set::display_name;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::view::rich::{Rich, RichPiece};
 use crate::teach::data_line::DataLine;
@@ -27,7 +27,7 @@ use crate::workload::keys::spec::Traffic;
 const MAX_MOMENTS: usize = 3;
 
 /// The message for a presenter remote's Next or Back button, during a presentation.
-pub fn turn(session: &Session, forward: bool) -> Option<Msg> {
+pub fn turn(session: &Session, forward: bool) -> Option<Message> {
     session.class.presented()?;
     Some(if forward { LessonMsg::PresentNext } else { LessonMsg::PresentBack }.into())
 }
@@ -49,7 +49,7 @@ impl PanelBuilder<'_> {
         };
         let press = state.next_press().filter(|_| is_step).and_then(|it| self.press_label(&it));
         view.side = Vec::from_iter(
-            press.as_ref().map(|_| self.button("present-skip", Msg::Class(ClassMsg::Next))),
+            press.as_ref().map(|_| self.button("present-skip", Message::Class(ClassMsg::Next))),
         );
         view.main = (is_step || index + 1 < presentation.deck.slides.len()).then(|| Button {
             label: press.unwrap_or(next),

@@ -9,7 +9,7 @@ use crate::app::lessons::query::LessonState;
 use crate::app::lessons::{ClassMsg, When};
 use crate::app::simulation::console::view::so_far;
 use crate::i18n::text;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::view::rich::Rich;
 use crate::sim::{Action, What};
 use crate::teach::part_view::Control;
@@ -69,7 +69,7 @@ impl Prose<'_> {
         let line = |line: &LessonLine| {
             let (says, works) = super::line(self.session.page.lang, line);
             let says = submit_label(self.session, line).unwrap_or(says);
-            (says, works.then(|| Msg::Class(ClassMsg::Do(line.clone()))))
+            (says, works.then(|| Message::Class(ClassMsg::Do(line.clone()))))
         };
         PieceView::Do(lines.iter().map(line).collect())
     }
@@ -115,7 +115,7 @@ pub(super) fn label_buttons<'a>(
 ) {
     for piece in pieces {
         let PieceView::Do(lines) = piece else { continue };
-        let buttons = lines.iter_mut().filter(|(_, msg)| matches!(msg, Some(Msg::Class(_))));
+        let buttons = lines.iter_mut().filter(|(_, msg)| matches!(msg, Some(Message::Class(_))));
         buttons.zip(&mut *labels).for_each(|((text, _), label)| label.clone_into(text));
     }
 }

@@ -8,9 +8,8 @@ use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::simulation::narration::view::chapter_text;
 use crate::i18n::text;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
-use crate::protocol::msg::message::{Message, Navigation};
+use crate::protocol::msg::{Message, Navigation, OperationMessage, PageMessage, PlaybackMessage};
 use crate::protocol::page::Panel;
 use crate::protocol::view::lesson::{AnsweredQuestion, LessonScreenView};
 use crate::teach::Task;
@@ -47,19 +46,24 @@ pub(crate) fn omits_narration(session: &Session) -> bool {
 }
 
 /// Whether a shortcut may send this message in the open part.
-pub(crate) fn allows(session: &Session, msg: &Msg) -> bool {
+pub(crate) fn allows(session: &Session, msg: &Message) -> bool {
     let Some(at) = &session.class.at else { return true };
     session.class.allows(match msg {
-        Msg::AddServer => Control::Add,
-        Msg::Application(_) => Control::Application,
-        Msg::Partition(_) => Control::Partition,
-        _ if matches!(msg.clone().into(), Message::Navigate(Navigation::View(_))) => Control::Views,
-        Msg::Panel(panel) if session.page.open.has(*panel) => return true,
-        Msg::Panel(Panel::Files) => Control::Files,
-        Msg::Panel(Panel::Node) => Control::Nodes,
-        Msg::Start | Msg::Now | Msg::Event(_) | Msg::Lane(_) | Msg::Faster(_) => Control::Timeline,
+        Message::Operation(OperationMessage::AddServer) => Control::Add,
+        Message::Operation(OperationMessage::Application(_)) => Control::Application,
+        Message::Partition(_) => Control::Partition,
+        Message::Navigate(Navigation::View(_)) => Control::Views,
+        Message::Page(PageMessage::Panel(panel)) if session.page.open.has(*panel) => return true,
+        Message::Page(PageMessage::Panel(Panel::Files)) => Control::Files,
+        Message::Page(PageMessage::Panel(Panel::Node)) => Control::Nodes,
+        Message::Playback(PlaybackMessage::Start | PlaybackMessage::Now)
+        | Message::Playback(
+            PlaybackMessage::Event(_) | PlaybackMessage::Lane(_) | PlaybackMessage::Faster(_),
+        ) => Control::Timeline,
         // Moving through time would reveal the answer to a prediction.
-        Msg::TogglePlay | Msg::Next | Msg::Back => {
+        Message::Playback(
+            PlaybackMessage::TogglePlay | PlaybackMessage::Next | PlaybackMessage::Back,
+        ) => {
             return !matches!(at.stage, PartPhase::Ask { .. });
         }
         _ => return true,
@@ -67,12 +71,12 @@ pub(crate) fn allows(session: &Session, msg: &Msg) -> bool {
 }
 
 /// Selects the answer with this index, if a question is open and has one.
-pub(crate) fn select_answer(session: &Session, index: usize) -> Option<Msg> {
+pub(crate) fn select_answer(session: &Session, index: usize) -> Option<Message> {
     let (lesson, at) = session.class.open_lesson().filter(|(_, at)| at.presented.is_none())?;
     if let (Task::Predict(predict), PartPhase::Ask { .. }) =
         (&lesson.parts.get(at.part)?.task, at.stage)
     {
-        return (index < predict.choices.len()).then_some(Msg::Class(ClassMsg::Guess(index)));
+        return (index < predict.choices.len()).then_some(Message::Class(ClassMsg::Guess(index)));
     }
     let why = session.class.pending_follow_up().filter(|_| session.class.shows_follow_up())?;
     (index < why.choices.len()).then(|| LessonMsg::SelectAnswer(index).into())
@@ -122,10 +126,10 @@ impl PanelBuilder<'_> {
             || chapter_text::current(self.session).is_some() && !omits_narration(self.session);
         match self.at.stage {
             PartPhase::Work | PartPhase::Solved if self.session.is_paused() => {
-                Some(self.button("go-play", Msg::TogglePlay))
+                Some(self.button("go-play", Message::Playback(PlaybackMessage::TogglePlay)))
             }
             PartPhase::Work if self.session.playback.playing && is_narrating() => {
-                Some(self.button("lesson-skip-ahead", Msg::Continue))
+                Some(self.button("lesson-skip-ahead", Message::Playback(PlaybackMessage::Continue)))
             }
             _ => None,
         }

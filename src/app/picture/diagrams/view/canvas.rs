@@ -2,7 +2,7 @@
 
 use crate::app::text_width::{Typeface, fit, width};
 use crate::i18n::{Lang, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, SelectionMessage};
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::diagram::{Diagram, Shape, Table, Target};
 
@@ -100,7 +100,7 @@ pub(crate) fn pill(class: &str, center: Point, width: f64, height: f64) -> Shape
     rounded(class, at(center.x - width / 2.0, center.y - height / 2.0), (width, height), height)
 }
 
-pub(crate) fn button(class: &str, label: String, shapes: Vec<Shape>, msg: Msg) -> Target {
+pub(crate) fn button(class: &str, label: String, shapes: Vec<Shape>, msg: Message) -> Target {
     Target { class: class.into(), label, shapes, msg, is_pressed: false, node: None, drag: None }
 }
 
@@ -109,7 +109,7 @@ pub(super) const STATIC: &str = "static";
 
 /// Groups shapes into a non-interactive target with a text for screen readers.
 pub(crate) fn described(text: String, shapes: Vec<Shape>) -> Target {
-    button(STATIC, text, shapes, Msg::Unfold(None))
+    button(STATIC, text, shapes, Message::Selection(SelectionMessage::Unfold(None)))
 }
 
 /// The marker of a running or planned node, as drawn in every diagram.
@@ -125,7 +125,7 @@ pub(crate) struct NodeMark {
     pub(crate) note: String,
     /// The description for screen readers.
     pub(crate) spoken: String,
-    pub(crate) msg: Msg,
+    pub(crate) msg: Message,
     pub(crate) is_selected: bool,
     /// Whether it belongs to the open run.
     pub(crate) is_live: bool,

@@ -10,8 +10,8 @@ use crate::app::tools::what_if::view::Preview;
 use crate::hosts::{Host, zone_name};
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::HostMsg;
+use crate::protocol::msg::{Message, SelectionMessage};
 use crate::protocol::view::diagram::Diagram;
 use crate::protocol::view::partition::Choice;
 
@@ -54,7 +54,7 @@ pub(super) fn draw(
         let label = text(lang, id, &[("host", hosts[host].name.as_str().into())]);
         diagram.buttons.push(Choice {
             label,
-            msg: Some(Msg::Host(HostMsg::Power(host, !is_on))),
+            msg: Some(Message::Host(HostMsg::Power(host, !is_on))),
             on: false,
         });
         diagram.status.clone_from(&grid.nodes[node].mark.spoken);
@@ -93,14 +93,18 @@ fn mark_failed(cluster: &LiveCluster<'_>, grid: &mut Grid, preview: &Preview) {
 }
 
 fn choice(label: String, msg: HostMsg, on: bool) -> Choice {
-    Choice { label, msg: Some(Msg::Host(msg)), on }
+    Choice { label, msg: Some(Message::Host(msg)), on }
 }
 
 /// Builds a menu for selecting a node, for views in which nodes cannot be clicked.
 pub(crate) fn node_menu(lang: Lang, grid: &Grid) -> (String, Vec<Choice>) {
     let entry = |mark: &NodeMark| {
         // A list is also browsed with the arrow keys, which must not open each node's card.
-        let msg = if let Msg::Pick(ix) = mark.msg { Msg::Select(ix) } else { mark.msg.clone() };
+        let msg = if let Message::Selection(SelectionMessage::Pick(ix)) = mark.msg {
+            Message::Selection(SelectionMessage::Select(ix))
+        } else {
+            mark.msg.clone()
+        };
         Choice { label: mark.name.clone(), msg: Some(msg), on: mark.is_selected }
     };
     (word(lang, "column-node"), grid.nodes.iter().map(|node| entry(&node.mark)).collect())

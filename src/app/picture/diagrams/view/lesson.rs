@@ -11,7 +11,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::forecast::FutureRole;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::word;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, SelectionMessage};
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
 use crate::sim::service::SlotAnswer;
@@ -83,7 +83,8 @@ fn restrict(frame: Frame, part: &PartView, target: &mut Target) {
         target.class += " highlighted";
         target.label += &format!(", {}", word(frame.lang, "picture-highlighted"));
     }
-    if !(matches!(target.msg, Msg::Pick(_)) && part.offers(Control::Nodes))
+    if !(matches!(target.msg, Message::Selection(SelectionMessage::Pick(_)))
+        && part.offers(Control::Nodes))
         && target.class != STATIC
     {
         target.class += &format!(" {STATIC}");

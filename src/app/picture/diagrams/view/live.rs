@@ -16,7 +16,7 @@ use crate::i18n::word;
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, SelectionMessage};
 use crate::protocol::view::diagram::Table;
 use crate::sim::Service;
 use crate::sim::key_census::KeyCensus;
@@ -144,7 +144,7 @@ impl<'a> LiveCluster<'a> {
             state,
             note: note.map(|id| word(lang, id)).or(badge).unwrap_or_default(),
             spoken: format!("{}: {}{fail}", member.name, self.description(node, role, note)),
-            msg: Msg::Pick(member.ix),
+            msg: Message::Selection(SelectionMessage::Pick(member.ix)),
             is_selected: self.selected == Some(node),
             is_live: true,
         }

@@ -15,8 +15,7 @@ use crate::model::message::MessageKind;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
 use crate::primitives::order::Arrange;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Navigation;
+use crate::protocol::msg::{Message, Navigation, PlaybackMessage};
 use crate::protocol::view::diagram::{Diagram, Shape, Target};
 use crate::protocol::view::partition::Choice;
 use crate::sim::{EntryId, PacketKind, Place};
@@ -115,7 +114,7 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diag
     };
     let seek = |row: &Row<'_>| Choice {
         label: word(frame.lang, "sequence-seek"),
-        msg: Some(Msg::Seek(row[0].at)),
+        msg: Some(Message::Playback(PlaybackMessage::Seek(row[0].at))),
         on: false,
     };
     Diagram {
@@ -363,7 +362,7 @@ impl<'a> Lanes<'a> {
         if is_cause == Some(true) && !is_pressed {
             spoken += &format!(" ({})", word(cluster.frame.lang, "sequence-cause"));
         }
-        let msg = Msg::from(Navigation::Event((!is_pressed).then_some(row[0].id.0)));
+        let msg = Message::Navigate(Navigation::Event((!is_pressed).then_some(row[0].id.0)));
         let class = is_cause
             .map_or("event-row", |it| if it { "event-row cause" } else { "event-row unrelated" });
         Target { is_pressed, ..button(class, spoken, shapes, msg) }
@@ -396,7 +395,7 @@ impl<'a> Lanes<'a> {
         }
         shapes.extend([pill("event", to, 9.0, 9.0), self.sentence(y, &row.sentence)]);
         let spoken = format!("{time} {} {}", migration_route(self.cluster, row), row.sentence);
-        button("event-row", spoken, shapes, Msg::Seek(row.at))
+        button("event-row", spoken, shapes, Message::Playback(PlaybackMessage::Seek(row.at)))
     }
 
     /// Draws the messages, other than pings and pongs, that have been sent but have not arrived.

@@ -4,7 +4,7 @@ use super::live::LiveCluster;
 use super::slot_map::SlotMap;
 use crate::i18n::text;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::view::diagram::Diagram;
 use crate::protocol::view::partition::Choice;
@@ -24,7 +24,7 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, listed: Option<&[u
     let keys = owner.into_iter().flat_map(|node| node.keyspace().slot_keys(selected));
     let button = |key: &str| {
         let label = key.chars().take(24).collect();
-        Choice { label, msg: Some(Msg::Hash(HashMsg::Show(key.into()))), on: false }
+        Choice { label, msg: Some(Message::Hash(HashMsg::Show(key.into()))), on: false }
     };
     let buttons = keys.take(MAX_NAMED_KEYS).filter_map(|key| str::from_utf8(key).ok()).map(button);
     Diagram { buttons: buttons.collect(), ..diagram }

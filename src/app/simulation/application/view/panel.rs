@@ -12,8 +12,8 @@ use crate::app::simulation::server_version;
 use crate::client::{ClientConfig, ClientOption, Preset, snippet};
 use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::{ApplicationMsg, ReplayMsg};
+use crate::protocol::msg::{Message, OperationMessage};
 use crate::protocol::view::application::{
     ApplicationOffers, ApplicationView, OptionRow, SnippetView,
 };
@@ -31,7 +31,7 @@ use std::collections::BTreeMap;
 const MAX_ERRORS: usize = 4;
 const SNIPPET_SEEDS: usize = 3;
 
-fn choice(label: String, msg: impl Into<Msg>, on: bool) -> Choice {
+fn choice(label: String, msg: impl Into<Message>, on: bool) -> Choice {
     Choice { label, msg: Some(msg.into()), on }
 }
 
@@ -91,7 +91,7 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
         libraries: libraries(session),
         keep_writing: Some(Choice {
             label: word(lang, "lab-writes"),
-            msg: Some(Msg::Application(!session.is_writing())),
+            msg: Some(Message::Operation(OperationMessage::Application(!session.is_writing()))),
             on: session.is_writing(),
         }),
         has_replay_column: incident.is_some(),
@@ -206,8 +206,8 @@ fn actions(session: &Session, run: &Run, incident: Option<Incident>) -> Vec<Choi
     let args = [("node", run.name_of(master).into()), ("span", span.into())];
     let label = |id| text(lang, id, &args);
     vec![
-        choice(label("application-kill"), Msg::Act(Action::KillProcess(master)), true),
-        choice(label("application-freeze"), Msg::Act(Action::Pause(master)), false),
+        choice(label("application-kill"), Message::Act(Action::KillProcess(master)), true),
+        choice(label("application-freeze"), Message::Act(Action::Pause(master)), false),
         choice(label("application-freeze-briefly"), ApplicationMsg::FreezeBriefly(master), false),
     ]
 }

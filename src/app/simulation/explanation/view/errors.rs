@@ -13,9 +13,8 @@ use crate::node::Node;
 use crate::node::commands::keys_of;
 use crate::node::slot_migration::MigrationJob;
 use crate::primitives::{Argv, Slot, Time, quote};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::hashing::HashMsg;
-use crate::protocol::msg::message::Navigation;
+use crate::protocol::msg::{Message, Navigation};
 use crate::protocol::page::StageKind;
 use crate::protocol::view::explanation::Explanation;
 use crate::protocol::view::partition::Choice;
@@ -92,13 +91,13 @@ pub(super) fn draw(
             ],
         )
     }));
-    let link = |label: String, msg: Msg| Choice { label, msg: Some(msg), on: false };
+    let link = |label: String, msg: Message| Choice { label, msg: Some(msg), on: false };
     let hash = keys
         .first()
-        .map(|key| link(word(lang, "explain-hash"), Msg::Hash(HashMsg::Show(key.clone()))));
+        .map(|key| link(word(lang, "explain-hash"), Message::Hash(HashMsg::Show(key.clone()))));
     let view = view.map(|view| {
         let label = text(lang, "explain-view", &[("view", word(lang, view.label()).into())]);
-        link(label, Msg::from(Navigation::View(view)))
+        link(label, Message::Navigate(Navigation::View(view)))
     });
     let title = word(lang, &format!("{id}.title"));
     (

@@ -7,7 +7,7 @@ pub(crate) mod surprise;
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::i18n::text;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::class::ClassMsg;
 use crate::protocol::msg::why::{Question, error_of, node_line};
 use crate::protocol::view::explanation::Explanation;
@@ -51,5 +51,5 @@ pub(crate) fn lesson_link(session: &Session, id: &str) -> Option<Choice> {
     let lesson = session.class.named(id).filter(|_| session.screen().follows_run)?;
     let label =
         text(session.page.lang, "explain-lesson", &[("title", lesson.title.as_str().into())]);
-    Some(Choice { label, msg: Some(Msg::Class(ClassMsg::Enter(id.into()))), on: false })
+    Some(Choice { label, msg: Some(Message::Class(ClassMsg::Enter(id.into()))), on: false })
 }

@@ -6,8 +6,7 @@ use crate::i18n::{Arg, Lang, text, word};
 use crate::model::message::Flags;
 use crate::model::topology::{NodeLine, SlotDirection};
 use crate::primitives::Time;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Navigation;
+use crate::protocol::msg::{Message, Navigation};
 use crate::protocol::page::StageKind;
 use crate::protocol::view::explanation::Explanation;
 use crate::protocol::view::partition::Choice;
@@ -46,8 +45,11 @@ pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanat
         ("slot".into(), open.to_string(), Rich::of(&says))
     }));
     let label = text(lang, "explain-view", &[("view", word(lang, "view-beliefs").into())]);
-    let beliefs =
-        Choice { label, msg: Some(Msg::from(Navigation::View(StageKind::Beliefs))), on: false };
+    let beliefs = Choice {
+        label,
+        msg: Some(Message::Navigate(Navigation::View(StageKind::Beliefs))),
+        on: false,
+    };
     Explanation {
         title: text(lang, "field-title", &args),
         line: node.to_string(),

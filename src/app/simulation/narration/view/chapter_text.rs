@@ -10,7 +10,7 @@ use crate::app::simulation::run::Run;
 use crate::diagnosis::Waiting;
 use crate::i18n::text;
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::narration::{RecoveryButton, Vote, Voter};
 use crate::protocol::view::rich::Rich;
@@ -34,7 +34,7 @@ pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Recove
         _ => return None,
     };
     let who = [("who", run.name_of(story.of).into())];
-    Some(RecoveryButton { label: text(session.page.lang, id, &who), msg: Msg::Act(action) })
+    Some(RecoveryButton { label: text(session.page.lang, id, &who), msg: Message::Act(action) })
 }
 
 /// How far a story has come at the cursor.

@@ -6,7 +6,7 @@ use crate::diagnosis::{Cause, Diagnosis, Waiting, Wording};
 use crate::hosts::Host;
 use crate::i18n::{Lang, text};
 use crate::primitives::Millis;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::view::narration::RecoveryButton;
 use crate::story::present::{events, has_failure, still_down};
 use crate::story::tell::Teller;
@@ -66,12 +66,12 @@ pub(crate) fn summary(teller: &Teller<'_>, run: &Run, story: &Story) -> String {
     events(teller, story) + &status.map_or(String::new(), |it| format!(" {it}"))
 }
 
-/// The button for the best remedy that worked on copies without data loss. It must be a single action, since a [`Msg`]
+/// The button for the best remedy that worked on copies without data loss. It must be a single action, since a [`Message`]
 /// carries only one.
 pub(crate) fn remedy(session: &Session, run: &Run) -> Option<RecoveryButton> {
     session.remedies()?.list().iter().filter(|it| it.works()).find_map(|remedy| {
         let [(Millis(0), action)] = remedy.actions() else { return None };
         let label = remedy.title(session.page.lang, &|ix| run.name_of(ix));
-        Some(RecoveryButton { label, msg: Msg::Act(action.clone()) })
+        Some(RecoveryButton { label, msg: Message::Act(action.clone()) })
     })
 }

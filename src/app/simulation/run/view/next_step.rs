@@ -7,10 +7,8 @@ use crate::compose::{Code, Severity};
 use crate::i18n::{Lang, text, word};
 use crate::model::Spec;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::conversions::COPY_CONF;
 use crate::protocol::msg::lab::FileChange;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{ConsoleMessage, Message, PlaybackMessage, ProjectMessage};
 use crate::protocol::page::{Panel, Topic};
 use crate::protocol::view::button::Button;
 use crate::protocol::view::partition::Choice;
@@ -46,10 +44,12 @@ pub(crate) fn in_files(session: &Session) -> Vec<Choice> {
     let buttons =
         advice(session).or_else(|| missing_files(session)).into_iter().flat_map(|it| it.buttons);
     let choice = |Button { label, message, commands, .. }| {
-        let msg = message.and_then(Message::into_released);
+        let msg = message;
         let is_useful = match &msg {
-            Some(Msg::Files(FileChange::New(path))) => session.bench.files().get(path).is_none(),
-            Some(Msg::Boot) => !commands.is_empty(),
+            Some(Message::Project(ProjectMessage::Files(FileChange::New(path)))) => {
+                session.bench.files().get(path).is_none()
+            }
+            Some(Message::Project(ProjectMessage::Boot)) => !commands.is_empty(),
             _ => true,
         };
         is_useful.then_some(Choice { label, msg, on: false })
@@ -69,13 +69,16 @@ fn next(session: &Session) -> Option<Advice> {
         Some(run) if !is_outdated(session, run) => {
             return without_cluster(session, run);
         }
-        Some(_) => ("next-boot", Button::new(word(lang, "boot-changed"), Msg::Boot)),
+        Some(_) => (
+            "next-boot",
+            Button::new(word(lang, "boot-changed"), Message::Project(ProjectMessage::Boot)),
+        ),
         None if has_compose && bench.project().spec.is_none() => return None,
         None if has_compose => (
             "next-up",
             Button {
                 commands: vec!["docker-compose up -d".into()],
-                ..Button::new(word(lang, "next-up-button"), Msg::Boot)
+                ..Button::new(word(lang, "next-up-button"), Message::Project(ProjectMessage::Boot))
             },
         ),
         None => ("next-compose", file_button(lang, "file-make", "docker-compose.yml")),
@@ -131,7 +134,10 @@ fn missing_files(session: &Session) -> Option<Advice> {
                 ("ports", ports.into()),
                 ("count", copies.ports.len().into()),
             ];
-            let copy = Button::new(text(lang, "next-copy", &args), COPY_CONF);
+            let copy = Button::new(
+                text(lang, "next-copy", &args),
+                Message::Project(ProjectMessage::CopyConf),
+            );
             Button { description: word(lang, "next-copy-says"), ..copy }
         }
         None => file_button(lang, "file-make", first),
@@ -168,7 +174,9 @@ fn without_cluster(session: &Session, run: &Run) -> Option<Advice> {
     });
     if is_starting || run.busy().is_some() || assigned == Slot::COUNT || world.now() == run.start()
     {
-        let play = || Button::new(word(lang, "toast-play"), Msg::TogglePlay);
+        let play = || {
+            Button::new(word(lang, "toast-play"), Message::Playback(PlaybackMessage::TogglePlay))
+        };
         return with("next-starting", "", (!session.playback.playing).then(play));
     }
     if nodes.len() < MIN_MASTERS {
@@ -200,10 +208,16 @@ fn is_outdated(session: &Session, run: &Run) -> bool {
 }
 
 fn command(lang: Lang, id: &str, line: String) -> Button {
-    Button { commands: vec![line.clone()], ..Button::new(word(lang, id), Msg::Say(line)) }
+    Button {
+        commands: vec![line.clone()],
+        ..Button::new(word(lang, id), Message::Console(ConsoleMessage::Say(line)))
+    }
 }
 
 /// A button that opens a file in the editor, creating it if necessary.
 fn file_button(lang: Lang, id: &str, path: &str) -> Button {
-    Button::new(text(lang, id, &[("name", path.into())]), Msg::Files(FileChange::New(path.into())))
+    Button::new(
+        text(lang, id, &[("name", path.into())]),
+        Message::Project(ProjectMessage::Files(FileChange::New(path.into()))),
+    )
 }

@@ -7,7 +7,7 @@ use crate::app::tools::what_if::options::{
 use crate::client::config::changed_options;
 use crate::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
 use crate::i18n::{Lang, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::what_if::{Field, TextArea, WhatIfView};
@@ -93,7 +93,7 @@ pub(super) fn text_area(lang: Lang, name: &str, label: &str, value: &str) -> Tex
 }
 
 pub(super) fn choice(label: String, name: &str, value: &str, on: bool) -> Choice {
-    Choice { label, msg: Some(Msg::WhatIf(WhatIfMsg::Choose(name.into(), value.into()))), on }
+    Choice { label, msg: Some(Message::WhatIf(WhatIfMsg::Choose(name.into(), value.into()))), on }
 }
 
 /// The usual values of a client's option, and its present one.

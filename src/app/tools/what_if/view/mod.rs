@@ -15,8 +15,8 @@ use crate::app::links;
 use crate::app::links::length_warning;
 use crate::i18n::{Lang, text, word};
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::msg::{Message, PageMessage, ShareMessage};
 use crate::protocol::page::{Dialog, Topic};
 use crate::protocol::view::diagram::{Diagram, Shape, Table, Target};
 use crate::protocol::view::partition::Choice;
@@ -77,15 +77,15 @@ pub(crate) fn declared_hosts(session: &Session) -> Option<Vec<Host>> {
 pub(crate) fn watching(session: &Session) -> Option<(String, Choice)> {
     let (lang, watching) = (session.page.lang, session.what_if.watching.as_ref()?);
     let title = text(lang, "what-if-watching", &[("title", watching.title.as_str().into())]);
-    Some((title, link(lang, "what-if-back", Msg::Topic(Topic::WhatIf))))
+    Some((title, link(lang, "what-if-back", Message::Topic(Topic::WhatIf))))
 }
 
-fn link(lang: Lang, id: &str, msg: Msg) -> Choice {
+fn link(lang: Lang, id: &str, msg: Message) -> Choice {
     Choice { label: word(lang, id), msg: Some(msg), on: false }
 }
 
 fn button(lang: Lang, id: &str, msg: WhatIfMsg) -> Choice {
-    link(lang, id, Msg::WhatIf(msg))
+    link(lang, id, Message::WhatIf(msg))
 }
 
 const fn label(tool: Tool) -> &'static str {
@@ -147,7 +147,11 @@ fn column(session: &Session) -> WhatIfView {
         add_assumptions(&mut view, session, cluster);
     }
     if open == Tool::Report && session.screen().has_site_links && session.screen().follows_run {
-        view.run.push(link(lang, "paste-door", Msg::Dialog(Some(Dialog::Paste))));
+        view.run.push(link(
+            lang,
+            "paste-door",
+            Message::Page(PageMessage::Dialog(Some(Dialog::Paste))),
+        ));
     }
     add_link_notes(&mut view, session);
     view
@@ -225,7 +229,7 @@ fn target(Dot { at, is_bad, label, row, seed, is_pause }: Dot) -> Target {
         Shape::Path("hit".into(), circle(at, RADIUS + 2.5)),
         Shape::Path(class.into(), circle(at, RADIUS)),
     ];
-    let msg = Msg::WhatIf(WhatIfMsg::WatchDot { row, seed, is_pause });
+    let msg = Message::WhatIf(WhatIfMsg::WatchDot { row, seed, is_pause });
     Target { class: String::new(), label, shapes, msg, is_pressed: false, node: None, drag: None }
 }
 
@@ -241,7 +245,7 @@ fn add_search<'a>(view: &mut WhatIfView, session: &Session, search: &'a Search) 
             .push(Choice { on: true, ..button(lang, "what-if-watch", WhatIfMsg::WatchHit) });
         let address = format!("{}{run}", links::prefix(&session.page));
         view.notes.extend(length_warning(lang, &address).filter(|_| run.len() <= LONGEST_LINK));
-        let copy = link(lang, "what-if-copy-link", Msg::Copy(address));
+        let copy = link(lang, "what-if-copy-link", Message::Share(ShareMessage::Copy(address)));
         view.buttons.extend((run.len() <= LONGEST_LINK).then_some(copy));
     }
     &search.cluster

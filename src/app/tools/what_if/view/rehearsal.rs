@@ -6,8 +6,8 @@ use crate::app::Session;
 use crate::app::tools::what_if::scripts::{EXAMPLES, SCRIPT, ScriptChoice};
 use crate::i18n::{text, word};
 use crate::model::files::split_encoding;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::msg::{Message, ShareMessage};
 use crate::protocol::view::what_if::{Field, WhatIfView};
 use crate::what_if::output::headline::Headline;
 use crate::what_if::output::rehearsal::{assumptions, headline, intro, run_title, tables};
@@ -88,7 +88,11 @@ pub(super) fn add<'a>(
         view.notes.push(word(lang, "what-if-link-no-script"));
     }
     if rehearsal.is_done() {
-        view.buttons.push(link(lang, "what-if-copy-report", Msg::Copy(rehearsal.to_text(lang))));
+        view.buttons.push(link(
+            lang,
+            "what-if-copy-report",
+            Message::Share(ShareMessage::Copy(rehearsal.to_text(lang))),
+        ));
     }
     view.buttons.push(button(lang, "what-if-save-csv", WhatIfMsg::SaveCsv));
     &rehearsal.cluster

@@ -3,9 +3,8 @@
 use super::{button, link, rows};
 use crate::app::Session;
 use crate::i18n::{Lang, text, word};
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::conversions::UNDO_ACTION;
 use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::msg::{Message, ShareMessage, UndoMessage};
 use crate::protocol::page::Topic;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::what_if::{FixCard, WhatIfView};
@@ -58,11 +57,15 @@ pub(super) fn add<'a>(
             title: word(lang, "what-if-applied"),
             steps: fix.steps,
             result: Vec::new(),
-            buttons: vec![link(lang, "what-if-undo", UNDO_ACTION)],
+            buttons: vec![link(lang, "what-if-undo", Message::Undo(UndoMessage::UndoAction))],
         });
     }
     if report.is_done() && report.cases.len() <= MAX_COPIED_CASES {
-        view.buttons.push(link(lang, "what-if-copy-report", Msg::Copy(report.to_text(lang))));
+        view.buttons.push(link(
+            lang,
+            "what-if-copy-report",
+            Message::Share(ShareMessage::Copy(report.to_text(lang))),
+        ));
     }
     view.buttons.extend(
         (0 < report.progress().0).then(|| button(lang, "what-if-save-csv", WhatIfMsg::SaveCsv)),
@@ -90,7 +93,7 @@ fn add_fix(view: &mut WhatIfView, lang: Lang, report: &Report, has_builder: bool
             button(lang, "what-if-watch-fix", WhatIfMsg::WatchFix),
         ],
         FixState::NotFound(_) if has_builder => {
-            vec![link(lang, "what-if-build", Msg::Topic(Topic::Build))]
+            vec![link(lang, "what-if-build", Message::Topic(Topic::Build))]
         }
         _ => Vec::new(),
     };

@@ -2,7 +2,7 @@
 
 use crate::app::Session;
 use crate::i18n::{Lang, text};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::view::what_if::{CaseGroup, CaseRow};
 use crate::what_if::output::table::{Row, Table};
@@ -65,6 +65,6 @@ fn row(
         view.slots_down = text(lang, "what-if-share-of-slots", &[("share", share.into())]);
     }
     let name = text(lang, "what-if-watch-case", &[("case", run_title(row.index).into())]);
-    view.watch = Some((name, Msg::WhatIf(WhatIfMsg::WatchCase(row.index))));
+    view.watch = Some((name, Message::WhatIf(WhatIfMsg::WatchCase(row.index))));
     view
 }

@@ -8,7 +8,7 @@ use crate::app::tools::what_if::options::{Tool, ToolAnalysis};
 use crate::app::tools::what_if::source::may_pass;
 use crate::app::tools::what_if::task::{Task, TaskState};
 use crate::i18n::{text, word};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::page::Topic;
 use crate::protocol::view::partition::Choice;
@@ -83,7 +83,7 @@ fn add_error(view: &mut WhatIfView, session: &Session, error: &TaskError) {
         Some(cause) => {
             // The diagnosis of a listing includes its reasons for no verdict.
             view.status = if is_listed { cause } else { format!("{} {cause}", view.status) };
-            link(lang, "open-diagnosis", Msg::Topic(Topic::Failover))
+            link(lang, "open-diagnosis", Message::Topic(Topic::Failover))
         }
         None if may_pass(run, error) => button(lang, "what-if-wait", WhatIfMsg::Wait),
         None => return,

@@ -5,9 +5,8 @@ use super::source::{Draft, Source};
 use crate::app::simulation::run::operations::Kind;
 use crate::app::view::summary_card;
 use crate::i18n::word;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::ApplicationMsg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, PlaybackMessage, ShareMessage};
 use crate::protocol::view::bar::{ControlTab, Section};
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{CardKind, Details};
@@ -51,9 +50,13 @@ pub(super) fn draw(
 fn actions(source: &Source<'_>, figures: &StoryCard) -> Vec<Button> {
     let (screen, mut actions) = (source.session.screen(), Vec::new());
     if screen.follows_run || screen.has_timeline {
-        actions.push(source.button("card-again", Msg::Watch(figures.story)));
+        actions.push(
+            source.button("card-again", Message::Playback(PlaybackMessage::Watch(figures.story))),
+        );
     }
-    actions.push(source.button("card-copy", Msg::Copy(figures.plain.clone())));
+    actions.push(
+        source.button("card-copy", Message::Share(ShareMessage::Copy(figures.plain.clone()))),
+    );
     let is_failure = source.run.operations().get(figures.story).is_none();
     if is_failure && screen.offers(ControlTab::Keys, Section::Links) {
         let message = Message::Application(ApplicationMsg::Show(true));

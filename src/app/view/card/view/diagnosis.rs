@@ -5,8 +5,7 @@ use super::source::{Draft, Source, action};
 use crate::app::controls::diagnosis::view::remedy_commands;
 use crate::diagnosis::{Cause, Wording};
 use crate::i18n::{text, word};
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, PageMessage, ShareMessage};
 use crate::protocol::page::Dialog;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{ActionStyle, Block, CardAction, CardKind, CardMessage};
@@ -34,10 +33,14 @@ fn open(source: &Source<'_>) -> Option<Draft> {
         add_remedy(source, remedies, &mut draft);
     } else if let Some(command) = &card.command {
         draft.card.block = card.next_step.last().cloned().map(Block::Paragraph);
-        let copy = source.button("down-copy-command", Msg::Copy(command.clone()));
+        let copy =
+            source.button("down-copy-command", Message::Share(ShareMessage::Copy(command.clone())));
         draft.add(Button { commands: vec![command.clone()], ..copy }, ActionStyle::Main);
         draft.add(
-            source.button("down-paste-output", Msg::Dialog(Some(Dialog::Paste))),
+            source.button(
+                "down-paste-output",
+                Message::Page(PageMessage::Dialog(Some(Dialog::Paste))),
+            ),
             ActionStyle::Plain,
         );
     } else if card.offers_trials {

@@ -3,7 +3,7 @@
 use super::source::{Draft, Source, button_of};
 use crate::app::controls::nodes;
 use crate::i18n::word;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{ActionStyle, Block, CardKind, CardMessage};
 use crate::protocol::view::nodes_panel::{Choice, MoveFormView, NodesMessage};

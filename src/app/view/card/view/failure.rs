@@ -13,7 +13,7 @@ use crate::app::view::card::subject::{Status, known_story};
 use crate::app::view::playground::next_message;
 use crate::i18n::{text, word};
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::view::bar::{ControlTab, Section};
 use crate::protocol::view::button::Button;
@@ -302,7 +302,7 @@ pub(super) fn add_partition_controls(source: &Source<'_>, draft: &mut Draft) {
     // The Failures tab has Restore all for this.
     if source.view.partition.is_some() && !source.session.has_tab(ControlTab::Failures) {
         draft.add(
-            source.button("line-heal", Msg::Partition(PartitionMsg::Heal)),
+            source.button("line-heal", Message::Partition(PartitionMsg::Heal)),
             ActionStyle::Plain,
         );
     }

@@ -22,8 +22,8 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::view::View;
 use crate::app::view::hints;
 use crate::i18n::{text, word};
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::PlaybackSpeed;
+use crate::protocol::msg::{Message, PlaybackMessage};
 use crate::protocol::page::NarrationPace;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{ActionStyle, Block, Card, CardAction, CardKind, CardPlacement};
@@ -141,9 +141,9 @@ fn add_continue_action(session: &Session, draft: &mut Draft) {
     }
     let is_stepping = playback.pace == NarrationPace::Step && playback.tempo == PlaybackSpeed::Auto;
     let button = if is_stepping && !playback.director.has_stood() {
-        Button::new(word(lang, "pace-next"), Msg::Continue)
+        Button::new(word(lang, "pace-next"), Message::Playback(PlaybackMessage::Continue))
     } else if draft.status == Status::Running || session.is_busy() || has_just_acted(session) {
-        Button::new(word(lang, "toast-play"), Msg::TogglePlay)
+        Button::new(word(lang, "toast-play"), Message::Playback(PlaybackMessage::TogglePlay))
     } else {
         return;
     };

@@ -4,7 +4,7 @@ use super::failure::{add_partition_controls, add_replay};
 use super::source::{Draft, Source};
 use crate::app::simulation::requests::hops::Hop;
 use crate::app::simulation::requests::wording::RequestText;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::requests::RequestsMsg;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{Block, CardKind};
@@ -27,7 +27,7 @@ pub(super) fn draw(source: &Source<'_>) -> Option<Draft> {
         } else {
             RequestsMsg::Hop(index)
         };
-        let button = Button::new(request.phrase(hop, ""), Msg::from(message));
+        let button = Button::new(request.phrase(hop, ""), Message::from(message));
         (Button { is_on: position.is_some_and(|it| it.0 == index), ..button }, request.tone(hop))
     };
     draft.card.block = Some(Block::Hops(request.hops.iter().enumerate().map(row).collect()));

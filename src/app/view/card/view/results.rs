@@ -18,8 +18,7 @@ use crate::key_set::KeySet;
 use crate::model::Fact;
 use crate::model::fact::ReplicaWhy;
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, PageMessage, PlaybackMessage};
 use crate::protocol::page::Panels;
 use crate::protocol::view::bar::{ControlTab, PanelPlacement, Section};
 use crate::protocol::view::button::Button;
@@ -47,7 +46,10 @@ pub(super) fn keys(source: &Source<'_>) -> Option<Draft> {
     sentences.extend(awaits_play.then(|| word(lang, "nodes-paused")));
     let mut draft = Draft::new(CardKind::Keys, title.to_text(), Rich::of(&join(sentences)));
     if awaits_play {
-        draft.add(source.button("toast-play", Msg::TogglePlay), ActionStyle::Main);
+        draft.add(
+            source.button("toast-play", Message::Playback(PlaybackMessage::TogglePlay)),
+            ActionStyle::Main,
+        );
     }
     Some(draft)
 }
@@ -200,7 +202,7 @@ pub(super) fn refusal(source: &Source<'_>) -> Option<Draft> {
     let text = source.view.notice.as_ref().filter(|_| is_refusal && !is_covered)?;
     let mut draft =
         Draft::new(CardKind::Refusal, word(source.lang, "card-refusal"), Rich::of(text));
-    draft.add(source.button("card-back", Msg::Dismiss), ActionStyle::Plain);
+    draft.add(source.button("card-back", Message::Page(PageMessage::Dismiss)), ActionStyle::Plain);
     Some(draft)
 }
 

@@ -3,9 +3,8 @@
 
 use super::source::{Draft, Source};
 use crate::i18n::word;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::Panel;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{ActionStyle, Block, CardKind, CardMessage};
@@ -29,9 +28,9 @@ fn card(source: &Source<'_>) -> Option<Draft> {
     let args = [("servers", spec.servers().count().into()), ("service", service.into())];
     let says = rich::text(lang, "card-setup.says", &args);
     let mut draft = Draft::new(CardKind::Editor, word(lang, "card-setup.title"), says);
-    let steps = Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())));
+    let steps = Message::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())));
     draft.card.block = Some(Block::Choices(vec![
-        source.button("card-setup.file", Msg::Show(Panel::Files)),
+        source.button("card-setup.file", Message::Page(PageMessage::Show(Panel::Files))),
         source.button("card-setup.log", Message::Card(CardMessage::ShowCreateLog)),
         source.button("card-setup.steps", steps),
     ]));

@@ -7,7 +7,7 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::view::View;
 use crate::app::view::card::subject::Status;
 use crate::i18n::{Lang, word};
-use crate::protocol::msg::message::Message;
+use crate::protocol::msg::Message;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{ActionStyle, Card, CardAction, CardKind};
 use crate::protocol::view::partition::Choice;

@@ -7,7 +7,7 @@ use crate::app::learning::flow::design::shows_board;
 use crate::app::lessons::PartPhase;
 use crate::app::simulation::narration::current_story::NarrationItem;
 use crate::app::view::card::subject::{Candidate, Subject};
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, PlaybackMessage};
 use crate::protocol::page::StageKind;
 use crate::protocol::view::bar::Section;
 use crate::protocol::view::card::{ActionStyle, Block, CardKind, CardPlacement};
@@ -108,7 +108,10 @@ fn shortened(source: &Source<'_>, mut draft: Draft) -> Draft {
     let can_skip =
         pace == Some(Pace::Step) || pace == Some(Pace::Slow) && card.is_running && is_working;
     if can_skip && matches!(session.side_card(), Some(NarrationItem::Chapter(..))) {
-        draft.add(source.button("lesson-skip-ahead", Msg::Continue), ActionStyle::Main);
+        draft.add(
+            source.button("lesson-skip-ahead", Message::Playback(PlaybackMessage::Continue)),
+            ActionStyle::Main,
+        );
     }
     draft
 }

@@ -9,7 +9,7 @@ use crate::app::lessons::view::first_steps;
 use crate::app::view::card::subject::Status;
 use crate::app::view::playground::next_message;
 use crate::i18n::word;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::Dialog;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{ActionStyle, Block, CardAction, CardKind};
@@ -46,7 +46,8 @@ pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {
         draft.card.label = word(source.lang, "steps-finished");
     }
     if session.screen().has_site_links {
-        let course = source.button("steps-course", Msg::Dialog(Some(Dialog::Lessons)));
+        let course = source
+            .button("steps-course", Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))));
         draft.card.actions.insert(0, action(course, ActionStyle::Main));
     }
     Some(draft)

@@ -9,15 +9,13 @@ use super::super::{Teacher, assigned, digest, file, hand};
 use crate::view;
 use slotlab::app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
 use slotlab::app::effects::Effect;
-use slotlab::backend::session_access;
 use slotlab::model::files::Upload;
 use slotlab::primitives::{Rng, Seed};
-use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::feedback::FeedbackMsg;
-use slotlab::protocol::msg::message::Message;
 use slotlab::protocol::msg::roster::RosterMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::msg::submitters::SubmittersMessage;
+use slotlab::protocol::msg::{BrowserMessage, Message, PageMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::classes::ClassesMsg;
 use slotlab::protocol::view::teacher::TeacherTab;
@@ -114,7 +112,7 @@ impl Sequence {
     /// Sends a message, and holds back the request for the lessons.
     fn send(&mut self, msg: impl Into<Message>) {
         let Teacher(browser, session) = &mut self.teacher;
-        session_access::dispatch(session, msg.into());
+        session.update(msg.into());
         for effect in session.take_effects() {
             match effect {
                 Effect::Lessons(_) => self.lessons.push(effect),
@@ -124,13 +122,13 @@ impl Sequence {
     }
 
     fn desk(&mut self, msg: ClassroomMsg) {
-        self.send(Msg::Desk(msg));
+        self.send(Message::Desk(msg));
     }
 
     /// Takes a step, and returns the rows of the question that it confirmed.
     #[expect(clippy::too_many_lines, reason = "a table: what each step does")]
     fn take(&mut self, step: Step) -> Vec<String> {
-        self.send(Msg::Dialog(Some(Dialog::Desk)));
+        self.send(PageMessage::Dialog(Some(Dialog::Desk)));
         let key = |n: usize| {
             ["two-masters".into(), digest(&file(1)), digest(&file(2)), digest(&file(3))][n % 4]
                 .clone()
@@ -189,7 +187,7 @@ impl Sequence {
                 )));
             }
             Step::Export => {
-                self.send(Msg::Storage(StorageMsg::Export));
+                self.send(Message::Storage(StorageMsg::Export));
                 self.backup = self.teacher.0.files.pop_first().expect("a backup").1;
             }
             Step::Import => self.desk(ClassroomMsg::Take(self.backup.clone())),
@@ -204,10 +202,10 @@ impl Sequence {
                 self.desk(ClassroomMsg::Gradebook(all[n % 4].clone()));
             }
             Step::Reload => {
-                self.send(Msg::Leave);
+                self.send(BrowserMessage::Leave);
                 (self.teacher.1, self.lessons) = (self.teacher.0.start(None), Vec::new());
             }
-            Step::Frames(n) => (0..n).for_each(|_| self.send(Msg::Frame { elapsed: 0 })),
+            Step::Frames(n) => (0..n).for_each(|_| self.send(Message::Frame { elapsed: 0 })),
             Step::Wait(confirms) => return self.wait(confirms),
         }
         Vec::new()
@@ -264,7 +262,7 @@ impl Sequence {
     fn saved_grades(&self) -> Grades {
         let (mut reader, mut grades) = (Teacher::of(self.teacher.0.window()), Grades::new());
         for (id, ..) in reader.view().gradebook.books {
-            reader.send(Msg::Desk(ClassroomMsg::Gradebook(GradebookMsg::Open(id))));
+            reader.send(Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Open(id))));
             let mut book = reader.view().gradebook;
             if book.rows.iter().any(|it| it.total.is_none()) {
                 reader.finish_replays();

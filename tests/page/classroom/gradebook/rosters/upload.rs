@@ -2,7 +2,7 @@
 
 use super::{CANVAS, ClassroomMsg, MOODLE, Teacher, hand, message, set, uploads};
 use slotlab::model::files::zip;
-use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::ProjectMessage;
 use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
 
 const ENGLISH: &str = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,\
@@ -53,7 +53,7 @@ fn a_worksheet_in_any_language_gives_column_and_scale() {
         ),
     ] {
         let text = format!("{header}\n{}", row.replace('?', ""));
-        teacher.send(Msg::Uploads(uploads("grades.csv", text.as_bytes())));
+        teacher.send(ProjectMessage::Uploads(uploads("grades.csv", text.as_bytes())));
         assert_eq!([teacher.students(), teacher.asked()], ["Alpha One=", ""]);
         let lines = teacher.upload();
         assert_eq!(lines[0], header);
@@ -166,7 +166,7 @@ fn a_choice_for_one_assignment_is_not_used_for_the_next() {
     assert!(teacher.obstacle().starts_with("Choose the column"));
     teacher.select("Score column", "Homework");
     assert!(teacher.upload()[2].ends_with("CS,15"));
-    teacher.send(Msg::Uploads(uploads("next.csv", worksheet("10.00", "").as_bytes())));
+    teacher.send(ProjectMessage::Uploads(uploads("next.csv", worksheet("10.00", "").as_bytes())));
     assert!(teacher.asked() == "Score to export" && !teacher.obstacle().is_empty());
 }
 

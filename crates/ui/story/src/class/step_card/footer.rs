@@ -4,8 +4,8 @@ use super::StepCardProps;
 use crate::icon::{Icon, IconView};
 use crate::input::filter_messages;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::class::{Button, TaskView};
 use slotlab_ui_kit::design_editor::TestButton;
 use slotlab_ui_kit::view_parts::ContextParts;
@@ -28,14 +28,14 @@ pub(super) fn view(props: &StepCardProps, parts: &ContextParts) -> Html {
     // The single-row footer has no room for the restart button, which is also in the More menu.
     let is_working = matches!(class.body, TaskView::Work { solved: false, .. });
     let fits = |it: &&Button| {
-        !(is_one_row && is_working && matches!(it.msg, Msg::Class(ClassMsg::Part(_))))
+        !(is_one_row && is_working && matches!(it.msg, Message::Class(ClassMsg::Part(_))))
     };
     let time_button = parts.lesson.time_button.as_ref().filter(|_| parts.lesson_controls.is_none());
     html! {
         <div class="on" id="next-step">
             if is_working && parts.design.iter().any(|it| it.test.is_some()) { <TestButton lang={*lang} {on_msg} /> }
             if parts.lesson_controls.iter().any(|it| it.awaits_play) {
-                <button class="btn" id="step-play" onclick={on_msg.reform(|_| Msg::TogglePlay)}><IconView icon={Icon::Play} />{ word(*lang, "play-go-on") }</button>
+                <button class="btn" id="step-play" onclick={on_msg.reform(|_| Message::Playback(PlaybackMessage::TogglePlay))}><IconView icon={Icon::Play} />{ word(*lang, "play-go-on") }</button>
             }
             if let Some(main) = &class.main { { button(main, Some("lesson-main"), "btn pri") } }
             <button class="btn previous" aria-label={label.clone()} title={label} onclick={press(back, on_msg)}
@@ -57,13 +57,15 @@ fn short_label(
 ) -> Option<String> {
     let TaskView::Work { hints, solved: false, .. } = &class.body else { return None };
     match button.msg {
-        Msg::Class(ClassMsg::Hint) => hints.iter().find(|it| it.is_next).map(|it| it.title.clone()),
-        Msg::Class(ClassMsg::Next) if next_skips_task => Some(word(*lang, "play-skip")),
+        Message::Class(ClassMsg::Hint) => {
+            hints.iter().find(|it| it.is_next).map(|it| it.title.clone())
+        }
+        Message::Class(ClassMsg::Next) if next_skips_task => Some(word(*lang, "play-skip")),
         _ => None,
     }
 }
 
-fn press(button: Option<&Button>, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+fn press(button: Option<&Button>, on_msg: &Callback<Message>) -> Callback<MouseEvent> {
     let msg = button.filter(|it| it.works).map(|it| it.msg.clone());
     filter_messages(on_msg, move |_: MouseEvent| msg.clone())
 }

@@ -10,7 +10,7 @@ use crate::app::simulation::run::view::slot_owners::hue;
 use crate::app::tools::builder::plan::{Pairs, Plan};
 use crate::i18n::{text, word};
 use crate::primitives::order::Arrange;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::builder::BuildMsg;
 
 pub(super) struct Planned<'a> {
@@ -53,7 +53,7 @@ impl<'a> Planned<'a> {
             state: "",
             note: String::new(),
             spoken: format!("{}: {says}", self.names[node]),
-            msg: Msg::Build(BuildMsg::Select(node)),
+            msg: Message::Build(BuildMsg::Select(node)),
             is_selected: self.selected == Some(node),
             // Only in a lesson do the planned nodes belong to the open run.
             is_live: self.frame.is_lesson,

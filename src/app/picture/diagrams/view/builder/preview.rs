@@ -14,7 +14,7 @@ use crate::design::Design;
 use crate::design::project::{host_address, host_name};
 use crate::i18n::{text, word};
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::builder::BuildMsg;
 use crate::protocol::view::curve::angle_of;
 use crate::protocol::view::diagram::{Diagram, Shape};
@@ -53,7 +53,7 @@ pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout, design: &Desi
     if layout.is_edited() {
         diagram.buttons.push(Choice {
             label: word(lang, "build-reset"),
-            msg: Some(Msg::Build(BuildMsg::ResetMoves)),
+            msg: Some(Message::Build(BuildMsg::ResetMoves)),
             on: false,
         });
     }

@@ -9,7 +9,7 @@ use crate::app::tools::builder::transcript::Line;
 use crate::i18n::{Arg, Lang, text, word};
 use crate::manager::affinity::SAME_HOST_AS_MASTER;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::view::builder::{CreateStepView, OutputLine};
 use crate::protocol::view::partition::Choice;
@@ -196,7 +196,7 @@ fn affinity(
 fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Choice> {
     let button = |id: &str, msg: BuildMsg| Choice {
         label: word(lang, id),
-        msg: Some(Msg::Build(msg)),
+        msg: Some(Message::Build(msg)),
         on: false,
     };
     let plan = &steps.transcript.plan;

@@ -7,7 +7,7 @@ use crate::app::numbers::grouped;
 use crate::app::simulation::requests::list::{List, PAGE_ROWS, Row, Subject};
 use crate::app::simulation::requests::text;
 use crate::primitives::Slot;
-use crate::protocol::msg::Msg;
+use crate::protocol::msg::Message;
 use crate::protocol::msg::requests::{RequestFilter, RequestsMsg};
 use crate::protocol::view::diagram::SearchList;
 use crate::protocol::view::partition::Choice;
@@ -72,7 +72,7 @@ fn summary(scene: &Scene, list: &List) -> String {
     if is_partial { format!("{rows} {}", scene.word("requests-dropped")) } else { rows }
 }
 
-fn row(scene: &Scene, list: &List, row: &Row) -> Option<([String; 3], Option<Msg>)> {
+fn row(scene: &Scene, list: &List, row: &Row) -> Option<([String; 3], Option<Message>)> {
     Some(match row {
         Row::Request(number) => {
             let operation = list.world.history().numbered(*number)?;

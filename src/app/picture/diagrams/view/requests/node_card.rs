@@ -10,8 +10,8 @@ use crate::app::simulation::requests::text;
 use crate::app::text_width::{Typeface, fit, width};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::requests::RequestsMsg;
+use crate::protocol::msg::{Message, SelectionMessage};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::teach::part_view::Detail;
 
@@ -93,7 +93,7 @@ fn disc(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: Rect, size: f6
         state: trouble(scene, node).map_or("", |(_, class)| class),
         note: String::new(),
         spoken: format!("{name}: {role}, {note}"),
-        msg: Msg::Pick(node),
+        msg: Message::Selection(SelectionMessage::Pick(node)),
         is_selected: scene.cluster.selected.is_some()
             && scene.cluster.selected == scene.cluster.index(node),
         is_live: true,

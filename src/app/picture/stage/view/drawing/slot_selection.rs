@@ -11,8 +11,8 @@ use crate::app::picture::stage::view::node_angles::angle_of;
 use crate::app::picture::stage::view::scene::Scene;
 use crate::i18n::{Arg, text, word};
 use crate::model::spec::ContainerIx;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::slot_selection::SlotsMsg;
+use crate::protocol::msg::{Message, OperationMessage};
 
 /// The height of a card with some masters, in pixels; with many it scrolls.
 const HEIGHT: f64 = 300.0;
@@ -80,7 +80,7 @@ fn card(scene: &Scene<'_>, selection: &SlotSelection, at: Point) -> MoveCard {
     let all = selection.slots == selection.run;
     let much = |chosen: bool, count: u16| {
         let label = text(lang, "hand-count", &[("count", u64::from(count).into())]);
-        (label, chosen == all, Msg::Slots(SlotsMsg::All(chosen)))
+        (label, chosen == all, Message::Slots(SlotsMsg::All(chosen)))
     };
     let whole = selection.run.1 - selection.run.0 + 1;
     MoveCard {
@@ -95,7 +95,12 @@ fn card(scene: &Scene<'_>, selection: &SlotSelection, at: Point) -> MoveCard {
         takers: selection
             .takers
             .iter()
-            .map(|&to| (name(scene, to), Msg::MoveSlots { first, last, to }))
+            .map(|&to| {
+                (
+                    name(scene, to),
+                    Message::Operation(OperationMessage::MoveSlots { first, last, to }),
+                )
+            })
             .collect(),
         much: if selection.is_part() && !selection.takers.is_empty() {
             vec![much(false, DEFAULT_SELECTION_SIZE), much(true, whole)]
