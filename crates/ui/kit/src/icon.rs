@@ -11,7 +11,6 @@ pub enum Icon {
     Play,
     Pause,
     Next,
-    Skim,
     Sun,
     Moon,
     Menu,
@@ -24,15 +23,12 @@ pub enum Icon {
     Copy,
     File,
     Help,
-    Terminal,
-    Panel,
     Up,
     Down,
     Share,
     Undo,
     Redo,
     Edit,
-    Feed,
     Book,
     Board,
     Trash,
@@ -43,6 +39,10 @@ pub enum Icon {
     Lens,
     Part,
     Window,
+    Nodes,
+    Key,
+    Bolt,
+    Star,
 }
 
 impl Icon {
@@ -53,7 +53,6 @@ impl Icon {
             Icon::Play => "M5 3.2v9.6L13 8Z",
             Icon::Pause => "M5.5 3.5v9M10.5 3.5v9",
             Icon::Next => "M12.5 3v10M3.5 3.5 10 8l-6.5 4.5",
-            Icon::Skim => "M2.5 3.5 8 8l-5.5 4.5M8.5 3.5 14 8l-5.5 4.5",
             Icon::Sun => {
                 "M8 5.2a2.8 2.8 0 1 0 0 5.6 2.8 2.8 0 0 0 0-5.6ZM8 1.6v1.2M8 13.2v1.2M1.6 8h1.2M13.2 8h1.2\
                  M3.5 3.5l.8.8M11.7 11.7l.8.8M12.5 3.5l-.8.8M4.3 11.7l-.8.8"
@@ -74,14 +73,10 @@ impl Icon {
             Icon::Help => {
                 "M8 14A6 6 0 1 0 8 2a6 6 0 0 0 0 12ZM6.3 6.4a1.7 1.7 0 1 1 2.6 1.5c-.6.4-.9.7-.9 1.4M8 11.2v.1"
             }
-            Icon::Terminal => "M2.2 3.2h11.6v9.6H2.2ZM4.8 6.2 6.6 8l-1.8 1.8M8.2 10h2.8",
-            Icon::Panel => "M2.2 3.2h11.6v9.6H2.2ZM10 3.2v9.6",
             Icon::Up => "M4.5 9.5 8 6l3.5 3.5",
             Icon::Down => "M4.5 6.5 8 10l3.5-3.5",
             Icon::Undo => "M6 3 3 6l3 3M3 6h6.5a3.5 3.5 0 0 1 0 7H6",
             Icon::Redo => "M10 3l3 3-3 3M13 6H6.5a3.5 3.5 0 0 0 0 7H10",
-            // A stream of items entering a node.
-            Icon::Feed => "M1.5 8h1M4.5 8h4M6.4 5.6 8.8 8l-2.4 2.4M11.8 4.6a3.4 3.4 0 1 1 0 6.8",
             Icon::Book => {
                 "M8 4.5C6.5 3.2 4.5 3 2 3v9c2.5 0 4.5.2 6 1.5 1.5-1.3 3.5-1.5 6-1.5V3c-2.5 0-4.5.2-6 1.5v9"
             }
@@ -97,6 +92,12 @@ impl Icon {
                 "M1.8 8S4 3.8 8 3.8 14.2 8 14.2 8 12 12.2 8 12.2 1.8 8 1.8 8ZM8 6.3a1.7 1.7 0 1 0 0 3.4 1.7 1.7 0 0 0 0-3.4Z"
             }
             Icon::Layers => "M8 2.5 14 6 8 9.5 2 6ZM3 9.2 8 12.2l5-3",
+            Icon::Nodes => {
+                "M8 5a3 3 0 1 1-6 0 3 3 0 0 1 6 0M14 11.5a2.5 2.5 0 1 1-5 0 2.5 2.5 0 0 1 5 0M7.2 7.2l2.4 2.4"
+            }
+            Icon::Key => "M8 11a3 3 0 1 1-6 0 3 3 0 0 1 6 0M7.2 8.8 13.5 2.5M11.5 4.5l2 2",
+            Icon::Bolt => "M9 1.5 3.5 9H8l-1 5.5L12.5 7H8Z",
+            Icon::Star => "M8 2l1.8 4 4.2.4-3.2 2.9 1 4.2L8 11.3 4.2 13.5l1-4.2L2 6.4 6.2 6Z",
         }
     }
 }
@@ -114,13 +115,9 @@ pub struct IconViewProps {
 /// An icon. It is hidden from screen readers, so it must always come with a label.
 #[component]
 pub fn IconView(IconViewProps { icon, class }: &IconViewProps) -> Html {
-    svg(icon.path(), class)
-}
-
-pub(crate) fn svg(path: &'static str, class: &'static str) -> Html {
     html! {
-        <svg class={classes!("ic", class)} viewBox="0 0 16 16" aria-hidden="true">
-            <path d={path} />
+        <svg class={classes!("ic", *class)} viewBox="0 0 16 16" aria-hidden="true">
+            <path d={icon.path()} />
         </svg>
     }
 }

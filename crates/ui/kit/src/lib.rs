@@ -12,8 +12,6 @@ pub mod command_preview;
 #[doc(hidden)]
 pub mod connection;
 #[doc(hidden)]
-pub mod control_icon;
-#[doc(hidden)]
 pub mod copy_status;
 #[doc(hidden)]
 pub mod course_bars;

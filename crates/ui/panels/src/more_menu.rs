@@ -17,7 +17,6 @@ use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::transport;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::command_preview::ShowCommands;
-use slotlab_ui_kit::control_icon::ControlIcon;
 use slotlab_ui_kit::transfer;
 use yew::prelude::*;
 
@@ -135,7 +134,7 @@ fn site_entries(props: &MoreMenuProps) -> Html {
                 { dialog_entry(props, true, Icon::Book, "lesson-title", Dialog::Lessons) }
                 if is_site {
                     if is_lab {
-                        <button class="btn" onclick={close_and_send(on_msg, CourseMsg::Challenges.into())}>{ ControlIcon::Star.view() }{ word(*lang, "challenges-title") }</button>
+                        <button class="btn" onclick={close_and_send(on_msg, CourseMsg::Challenges.into())}><IconView icon={Icon::Star} />{ word(*lang, "challenges-title") }</button>
                     }
                     { dialog_entry(props, false, Icon::Board, "desk-open", Dialog::Desk) }
                 }

@@ -4,8 +4,8 @@ use crate::browser;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::bar::{BarMessage, ControlTab, Tabs};
-use slotlab_ui_kit::control_icon::ControlIcon;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::tab_keys::next_tab;
 use yew::prelude::*;
 
@@ -27,9 +27,9 @@ pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
     let tabs: Vec<ControlTab> = tabs.iter().collect();
     let button = |(index, &tab): (usize, &ControlTab)| {
         let icon = match tab {
-            ControlTab::Nodes => ControlIcon::Nodes,
-            ControlTab::Keys => ControlIcon::Key,
-            ControlTab::Failures => ControlIcon::Bolt,
+            ControlTab::Nodes => Icon::Nodes,
+            ControlTab::Keys => Icon::Key,
+            ControlTab::Failures => Icon::Bolt,
         };
         let label = tab.label();
         let (onclick, on_open) = (on_open.reform(move |_| tab), on_open.clone());
@@ -45,7 +45,7 @@ pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
         html! {
             <button id={tab_id(tab)} role="tab" aria-selected={is_open.to_string()} aria-controls={is_open.then_some(PANEL_ID)} {tabindex}
                 {onclick} {onkeydown}>
-                { icon.view() }{ word(*lang, label) }
+                <IconView {icon} />{ word(*lang, label) }
             </button>
         }
     };

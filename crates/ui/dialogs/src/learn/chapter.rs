@@ -4,7 +4,6 @@ use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::learn::{LearnChapter, LearnLink, LinkState};
-use slotlab_ui_kit::control_icon::ControlIcon;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -112,7 +111,7 @@ fn mark(link: LinkState, lang: Lang) -> Html {
         LinkState::New => Html::default(),
         LinkState::Current => html! { <IconView icon={Icon::Play} /> },
         LinkState::Done => html! { <IconView icon={Icon::Check} /> },
-        LinkState::Par => ControlIcon::Star.view(),
+        LinkState::Par => html! { <IconView icon={Icon::Star} /> },
     };
     let name = state(link)
         .1
