@@ -86,9 +86,9 @@ fn the_page_reads_every_part_of_the_view() {
     let mut page = files(&["crates/ui"]);
     page.retain(|it| !it.path.contains("/tests/"));
     let is_read = |part: &&str| {
-        let uses = ["parts", "context", "use_context_parts()"].map(|it| format!("{it}.{part}"));
+        let read = format!("parts.{part}");
         page.iter().any(|file| {
-            let mut found = uses.iter().flat_map(|it| file.text.split(it.as_str()).skip(1));
+            let mut found = file.text.split(&read).skip(1);
             found.any(|rest| !rest.starts_with(|it: char| it.is_alphanumeric() || it == '_'))
         })
     };

@@ -19,7 +19,7 @@ use slotlab_protocol::{Hello, UnloadEffects};
 use slotlab_ui_kit::command_preview::CommandPreviewProvider;
 use slotlab_ui_kit::connection::Connection;
 use slotlab_ui_kit::resume;
-use slotlab_ui_kit::view_parts::{ContextParts, Parts};
+use slotlab_ui_kit::view_parts::Parts;
 use yew::prelude::*;
 
 /// The root component.
@@ -164,14 +164,11 @@ impl Component for App {
 
     fn view(&self, _: &Context<Self>) -> Html {
         let Some(parts) = self.parts.clone() else { return html! {} };
-        let context = parts.context();
         html! {
             <ContextProvider<Callback<Message>> context={&self.dispatch}>
-                <ContextProvider<ContextParts> {context}>
-                    <CommandPreviewProvider>
-                        <Screen {parts} acts={self.connection.acts} pieces={self.rendered_components} places={self.places.clone()} on_msg={&self.on_msg} />
-                    </CommandPreviewProvider>
-                </ContextProvider<ContextParts>>
+                <CommandPreviewProvider>
+                    <Screen {parts} acts={self.connection.acts} pieces={self.rendered_components} places={self.places.clone()} on_msg={&self.on_msg} />
+                </CommandPreviewProvider>
             </ContextProvider<Callback<Message>>>
         }
     }

@@ -21,19 +21,18 @@ use crate::ledger::Ledger;
 use crate::opening::OpeningDialog;
 use crate::paste::PasteDialog;
 use crate::share::ShareDialog;
-use crate::shared::Shared;
 use crate::stage::StageView;
 use crate::status::Notice;
 use crate::term::{self, Glossary};
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::page::{Dialog, Panels, Topic};
-use slotlab_protocol::view::bar::PanelPlacement;
+use slotlab_protocol::view::bar::{PanelPlacement, Section};
 use slotlab_protocol::view::card::CardKind;
-use slotlab_protocol::view::figure::ReelDetails;
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_protocol::view::outline::Outline;
 use slotlab_protocol::view::screen::ScreenOptions;
+use slotlab_ui_dialogs::feedback::FeedbackDialog;
 use slotlab_ui_dialogs::grade_changes::GradeChangesDialog;
 use slotlab_ui_dialogs::help_dialog::HelpDialog;
 use slotlab_ui_dialogs::learn::LearnPage;
@@ -148,11 +147,12 @@ pub(super) fn stage(
     html! {
         <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
             if has_board(parts) {
-                <DesignStage {lang} {on_msg} />
+                <DesignStage design={&parts.design} {lang} {on_msg} />
             } else if parts.diagram.is_some() {
                 <DiagramView key={navigation.view.name()} diagram={&parts.diagram} {lang} {on_msg} />
             } else {
-                <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
+                <StageView stage={&parts.stage} packets={&parts.packets} data={&parts.data} node_drag={&parts.node_drag}
+                    can_find_key={parts.screen.sections.has(Section::FindKey)} {acts} {lang} {on_msg} />
             }
             <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
             { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
@@ -177,7 +177,9 @@ fn dialog(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
         },
         Some(Dialog::Embed) => match &*parts.embed {
             Some(embed) => {
-                html! { <ContextProvider<Shared<ReelDetails>> context={&parts.reel_data}><EmbedDialog embed={embed.clone()} reel={&parts.reel} {lang} {on_msg} /></ContextProvider<Shared<ReelDetails>>> }
+                html! {
+                    <EmbedDialog embed={embed.clone()} form={&parts.embed_form} tabs={&parts.embed_tabs} reel={&parts.reel} reel_data={&parts.reel_data} {lang} {on_msg} />
+                }
             }
             None => html! {},
         },
@@ -187,26 +189,33 @@ fn dialog(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
         },
         Some(Dialog::Lessons | Dialog::Drill) => {
             let (logo, languages) = (html! { <Logo /> }, html! { <Languages {lang} {on_msg} /> });
-            html! { <LearnPage {logo} {languages} practice={(*parts.drill).clone()} {lang} {on_msg} /> }
+            html! { <LearnPage {logo} {languages} practice={(*parts.drill).clone()} learn={&parts.learn} challenges={&parts.challenges} {lang} {on_msg} /> }
         }
         Some(Dialog::Exercise) => match &*parts.offer {
             Some(offer) => {
-                html! { <OfferDialog key={offer.title.clone()} offer={offer.clone()} {lang} {on_msg} /> }
+                html! { <OfferDialog key={offer.title.clone()} offer={offer.clone()} scorm={&parts.scorm} {lang} {on_msg} /> }
             }
             None => html! {},
         },
         Some(Dialog::HandIn) => match &*parts.hand_in {
-            Some(hand) => html! { <HandInDialog hand={hand.clone()} {lang} {on_msg} /> },
-            None => html! { <slotlab_ui_dialogs::feedback::FeedbackDialog {lang} {on_msg} /> },
+            Some(hand) => {
+                html! { <HandInDialog hand={hand.clone()} scorm={&parts.scorm} {lang} {on_msg} /> }
+            }
+            None => html! { <FeedbackDialog feedback={&parts.feedback} {lang} {on_msg} /> },
         },
         Some(Dialog::Desk) => match &*parts.desk {
             Some(classroom) => {
-                html! { <ClassroomDialog desk={classroom.clone()} {lang} {on_msg} /> }
+                html! {
+                    <ClassroomDialog desk={classroom.clone()} teacher={&parts.teacher} classes={&parts.classes} hand_out={&parts.hand_out}
+                        scorm={&parts.scorm} roster={&parts.roster} feedback={&parts.feedback} {lang} {on_msg} />
+                }
             }
             None => html! {},
         },
         Some(Dialog::Author) => match &*parts.author {
-            Some(author) => html! { <AuthorDialog author={author.clone()} {lang} {on_msg} /> },
+            Some(author) => {
+                html! { <AuthorDialog author={author.clone()} hand_out={&parts.hand_out} {lang} {on_msg} /> }
+            }
             None => html! {},
         },
         Some(Dialog::Ledger) => {

@@ -115,6 +115,8 @@ fn typed_text_is_never_markup() {
         open: true,
         rail: Shared::new(sidebar::draw(&session)),
         guest: Shared::new(None),
+        offers: Shared::default(),
+        screen: Default::default(),
         lang: Lang::En,
         on_msg: Callback::noop(),
     };

@@ -8,7 +8,7 @@ use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::view::exercise::{ExerciseList, ExerciseRow};
 use slotlab_protocol::view::scorm_package::ScormView;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`AssignmentDialog`].
@@ -16,6 +16,7 @@ use yew::prelude::*;
 pub(crate) struct AssignmentDialogProps {
     pub(crate) title: String,
     pub(crate) list: ExerciseList,
+    pub(crate) scorm: Shared<ScormView>,
     pub(crate) lang: Lang,
     pub(crate) on_msg: Callback<Message>,
 }
@@ -23,15 +24,14 @@ pub(crate) struct AssignmentDialogProps {
 /// The list. The first unfinished exercise takes the focus; without one, the hand-in does.
 #[component]
 pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
-    let AssignmentDialogProps { title, list, lang, on_msg } = props;
+    let AssignmentDialogProps { title, list, scorm, lang, on_msg } = props;
     let (next, hand_in, close) = (use_node_ref(), use_node_ref(), use_node_ref());
     let first = list.exercises.iter().position(|row| !row.is_solved && row.open.is_some());
-    let scorm = use_context_parts().scorm.clone();
     let is_hosted = scorm.is_hosted;
     let otherwise = if list.can_hand_in && !is_hosted { &hand_in } else { &close };
     use_focus(if first.is_some() { &next } else { otherwise });
     let say = |id: &str| word(*lang, id);
-    let note = say(hosted_note(&scorm).unwrap_or("assignment-note"));
+    let note = say(hosted_note(scorm).unwrap_or("assignment-note"));
     html! {
         <DialogFrame name="offer" title={title.clone()} lang={*lang} {close} {on_msg}>
             <div class="assignment">

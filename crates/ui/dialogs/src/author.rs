@@ -8,7 +8,8 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
 use slotlab_protocol::view::author::AuthorView;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_protocol::view::classroom::HandOutView;
+use slotlab_ui_kit::shared::Shared;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -20,6 +21,8 @@ const EXAMPLE: &str = "state == ok";
 pub struct AuthorDialogProps {
     /// The draft of the exercise.
     pub author: AuthorView,
+    /// Has the reason why the draft cannot be handed out.
+    pub hand_out: Shared<HandOutView>,
     /// The language.
     pub lang: Lang,
     /// Receives the author's actions.
@@ -28,12 +31,13 @@ pub struct AuthorDialogProps {
 
 /// The dialog. The title takes the focus.
 #[component]
-pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogProps) -> Html {
+pub fn AuthorDialog(
+    AuthorDialogProps { author, hand_out, lang, on_msg }: &AuthorDialogProps,
+) -> Html {
     let first = use_node_ref();
     use_focus(&first);
     let say = |id: &str| word(*lang, id);
     let AuthorView { lights: results, begins: start_description, works: is_valid, .. } = author;
-    let context = use_context_parts();
     let title =
         on_msg.reform(|event: InputEvent| Message::Author(AuthorMsg::Title(input::value(&event))));
     let task = on_msg.reform(|event: InputEvent| {
@@ -69,7 +73,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                 <button class="btn pri" disabled={!is_valid} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::HandOut)}>{ say("desk-hand-out") }</button>
                 <button class="btn" disabled={!is_valid} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::Save)}>{ say("share-save") }</button>
                 <button class="btn" onclick={send(on_msg, AuthorMsg::Anew)}>{ say("author-anew") }</button>
-                <span class="sec" id="author-error">{ &context.hand_out.draft_error }</span>
+                <span class="sec" id="author-error">{ &hand_out.draft_error }</span>
             </p>
         </DialogFrame>
     }

@@ -18,12 +18,17 @@ use crate::focus::{use_focus, use_refocus_on_change};
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
-use slotlab_protocol::view::classroom::ClassroomView;
-use slotlab_protocol::view::teacher::TeacherTab;
+use slotlab_protocol::view::classes::ClassesView;
+use slotlab_protocol::view::classroom::{ClassroomView, HandOutView};
+use slotlab_protocol::view::feedback::FeedbackView;
+use slotlab_protocol::view::roster::RosterView;
+use slotlab_protocol::view::scorm_package::ScormView;
+use slotlab_protocol::view::teacher::{TeacherTab, TeacherView};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::manual::ManualPage;
+use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::tab_keys::next_tab;
-use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Each tab with the id of its element and of its label.
@@ -38,6 +43,18 @@ const TABS: [(TeacherTab, &str, &str); 3] = [
 pub struct ClassroomDialogProps {
     /// The dialog's view data.
     pub desk: ClassroomView,
+    /// The open tab, and the questions about hand-ins.
+    pub teacher: Shared<Option<TeacherView>>,
+    /// The content of the Teach tab.
+    pub classes: Shared<Option<ClassesView>>,
+    /// The options of the open assignment.
+    pub hand_out: Shared<HandOutView>,
+    /// The options of a SCORM package.
+    pub scorm: Shared<ScormView>,
+    /// The roster and its export.
+    pub roster: Shared<RosterView>,
+    /// The class's wrong answers.
+    pub feedback: Shared<FeedbackView>,
     /// The language.
     pub lang: Lang,
     /// Receives the teacher's actions.
@@ -46,31 +63,28 @@ pub struct ClassroomDialogProps {
 
 /// The dialog. Its open tab takes the focus. Outside Slotlab's page it has no tabs, and shows Hand out above Grade.
 #[component]
-pub fn ClassroomDialog(
-    ClassroomDialogProps { desk: classroom, lang, on_msg }: &ClassroomDialogProps,
-) -> Html {
+pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
+    let ClassroomDialogProps { desk: classroom, teacher, classes, lang, on_msg, .. } = props;
     let dispatch = use_dispatch(on_msg);
-    let parts = use_context_parts();
-    let teacher = (*parts.teacher).as_ref();
-    let tab = teacher.map(|it| it.tab);
+    let tab = teacher.as_ref().map(|it| it.tab);
     let (first, panel) = (use_node_ref(), use_node_ref());
     use_focus(if tab.is_some() { &first } else { &panel });
     use_refocus_on_change(&panel, true, tab);
     let copied = use_copy_status();
     let shows = |which: TeacherTab| tab.is_none_or(|it| it == which);
     let label = TABS.iter().find(|it| Some(it.0) == tab).map(|it| it.1);
-    let prompts = teacher.map_or(&[][..], |it| &it.prompts);
+    let manual = (tab == Some(TeacherTab::Grade)).then_some(ManualPage::Grades);
     html! {
-        <DialogFrame name="desk" title={word(*lang, "desk-open")} lang={*lang} {on_msg}>
+        <DialogFrame name="desk" title={word(*lang, "desk-open")} {manual} lang={*lang} {on_msg}>
             if let Some(tab) = tab { { tabs(tab, &first, *lang, &dispatch) } }
             <div id="teacher-panel" ref={panel} role={tab.map(|_| "tabpanel")} aria-labelledby={label} tabindex="-1">
                 <p role="status" class="desk-notice">{ classroom.exercise_notice.as_deref().unwrap_or_default() }</p>
                 if let Some(says) = &classroom.taken {
                     { gradebook::restore("desk-restore", says, send(on_msg, ClassroomMsg::Restore), *lang) }
                 }
-                if tab == Some(TeacherTab::Teach) { <teach::TeachTab lang={*lang} {on_msg} /> }
-                if shows(TeacherTab::HandOut) { { hand_out::section(classroom, &copied, *lang, on_msg, &dispatch) } }
-                if shows(TeacherTab::Grade) { { grade::section(classroom, (&parts.roster, prompts), *lang, on_msg, &dispatch) } }
+                if tab == Some(TeacherTab::Teach) { <teach::TeachTab view={classes} lang={*lang} {on_msg} /> }
+                if shows(TeacherTab::HandOut) { { hand_out::section(props, &copied, on_msg, &dispatch) } }
+                if shows(TeacherTab::Grade) { { grade::section(props, on_msg, &dispatch) } }
                 if tab != Some(TeacherTab::Grade) { <Downloads lang={*lang} /> }
             </div>
         </DialogFrame>

@@ -8,8 +8,9 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
+use slotlab_protocol::view::scorm_package::ScormView;
 use slotlab_ui_kit::copy_status::use_copy_status;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -18,6 +19,8 @@ use yew::prelude::*;
 pub struct OfferDialogProps {
     /// The exercise or assignment that was opened.
     pub offer: ExerciseOffer,
+    /// Whether a learning platform hosts the page and saves the work.
+    pub scorm: Shared<ScormView>,
     /// The language.
     pub lang: Lang,
     /// Receives the student's actions.
@@ -26,10 +29,10 @@ pub struct OfferDialogProps {
 
 /// Asks for the name; for an assignment, lists its exercises once the name is known.
 #[component]
-pub fn OfferDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) -> Html {
+pub fn OfferDialog(OfferDialogProps { offer, scorm, lang, on_msg }: &OfferDialogProps) -> Html {
     match offer.list.clone() {
         Some(list) => {
-            html! { <AssignmentDialog title={offer.title.clone()} {list} lang={*lang} {on_msg} /> }
+            html! { <AssignmentDialog title={offer.title.clone()} {list} {scorm} lang={*lang} {on_msg} /> }
         }
         // The key gives the field the focus when it appears.
         None => {
@@ -38,9 +41,16 @@ pub fn OfferDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) 
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct NameDialogProps {
+    offer: ExerciseOffer,
+    lang: Lang,
+    on_msg: Callback<Message>,
+}
+
 /// Asks for the name, on which the run depends, or says why nothing can begin. The field takes the focus.
 #[component]
-fn NameDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) -> Html {
+fn NameDialog(NameDialogProps { offer, lang, on_msg }: &NameDialogProps) -> Html {
     let (field, close) = (use_node_ref(), use_node_ref());
     use_focus(if offer.works { &field } else { &close });
     let say = |id: &str| word(*lang, id);
@@ -81,6 +91,8 @@ fn NameDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) -> Ht
 pub struct HandInDialogProps {
     /// The hand-in to show.
     pub hand: HandInView,
+    /// Whether a learning platform hosts the page and saves the work.
+    pub scorm: Shared<ScormView>,
     /// The language.
     pub lang: Lang,
     /// Receives the student's actions.
@@ -89,7 +101,7 @@ pub struct HandInDialogProps {
 
 /// The dialog that offers the hand-in as a link, a code or a file. The button that copies the link takes the focus.
 #[component]
-pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps) -> Html {
+pub fn HandInDialog(HandInDialogProps { hand, scorm, lang, on_msg }: &HandInDialogProps) -> Html {
     let button = use_node_ref();
     use_focus(&button);
     let copied = use_copy_status();
@@ -100,7 +112,7 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
     };
     let says = copied.message("hand-in-copied").unwrap_or("hand-in-note");
     let is_set = !hand.exercises.is_empty();
-    let note = hosted_note(&use_context_parts().scorm);
+    let note = hosted_note(scorm);
     html! {
         <DialogFrame name="hand-in" title={say("hand-in")} lang={*lang} {on_msg}>
             if let Some(id) = note { <p><b>{ say(id) }</b></p> }

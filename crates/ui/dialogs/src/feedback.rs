@@ -7,16 +7,20 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
 use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
+use slotlab_protocol::view::feedback::{
+    ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView,
+};
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
-use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`FeedbackDialog`].
 #[derive(Properties, PartialEq)]
 pub struct FeedbackProps {
+    /// The feedback for one student and for the class.
+    pub feedback: Shared<FeedbackView>,
     /// The language.
     pub lang: Lang,
     /// Receives its messages.
@@ -25,9 +29,8 @@ pub struct FeedbackProps {
 
 /// The open feedback, if there is any.
 #[component]
-pub fn FeedbackDialog(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
-    let context = use_context_parts();
-    let Some(report) = &context.feedback.report else { return Html::from("") };
+pub fn FeedbackDialog(FeedbackProps { feedback, lang, on_msg }: &FeedbackProps) -> Html {
+    let Some(report) = &feedback.report else { return Html::from("") };
     html! { <ReportDialog key={report.title.clone()} report={report.clone()} lang={*lang} {on_msg} /> }
 }
 

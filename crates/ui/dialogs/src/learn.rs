@@ -16,7 +16,7 @@ use slotlab_protocol::msg::drill::DrillMsg;
 use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::challenges::{ChallengesDialog, ChallengesMessage};
+use slotlab_protocol::view::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView};
 use slotlab_protocol::view::design::DesignMessage;
 use slotlab_protocol::view::drill::DrillView;
 use slotlab_protocol::view::learn::{CourseEnding, LearnView};
@@ -24,7 +24,7 @@ use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::design_editor;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::manual::ManualPage;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -38,6 +38,10 @@ pub struct LearnPageProps {
     /// The practice question that takes the place of the chapters.
     #[prop_or_default]
     pub practice: Option<DrillView>,
+    /// The chapters and their progress.
+    pub learn: Shared<Option<LearnView>>,
+    /// Has the dialog of a shared challenge, while that is open.
+    pub challenges: Shared<Option<ChallengesView>>,
     pub lang: Lang,
     pub on_msg: Callback<Message>,
 }
@@ -45,15 +49,15 @@ pub struct LearnPageProps {
 /// The page, or the dialog of a shared challenge in its place.
 #[component]
 pub fn LearnPage(props: &LearnPageProps) -> Html {
-    let LearnPageProps { lang, on_msg, .. } = props;
-    let (lang, parts, dispatch) = (*lang, use_context_parts(), use_dispatch(on_msg));
+    let LearnPageProps { learn, challenges, lang, on_msg, .. } = props;
+    let (lang, dispatch) = (*lang, use_dispatch(on_msg));
     let (title, search) = (use_node_ref(), use_node_ref());
-    let dialog = parts.challenges.iter().find_map(|it| it.dialog.clone());
-    let part = (*parts.learn).as_ref().map(|it| (it.shows_challenges, it.ending.is_some()));
+    let dialog = challenges.iter().find_map(|it| it.dialog.clone());
+    let part = learn.as_ref().map(|it| (it.shows_challenges, it.ending.is_some()));
     use_effect_with((title.clone(), part, props.practice.is_some(), dialog.is_some()), |it| {
         focus_element(it.0.cast())
     });
-    let view = match (dialog, &*parts.learn) {
+    let view = match (dialog, &**learn) {
         (Some(ChallengesDialog::Share(view)), _) => {
             return html! { <ShareChallengeDialog {view} {lang} {on_msg} /> };
         }

@@ -2,7 +2,8 @@
 
 use crate::transfer;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_protocol::view::scorm_package::ScormView;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`ScormDownload`].
@@ -12,6 +13,8 @@ pub struct ScormDownloadProps {
     pub title: String,
     /// The exercise's link from the `#` on.
     pub run: String,
+    /// Has the link without solutions, if there is one.
+    pub scorm: Shared<ScormView>,
     /// The language.
     pub lang: Lang,
     /// Is called when a package has been downloaded.
@@ -23,12 +26,12 @@ pub struct ScormDownloadProps {
 /// have.
 #[component]
 pub fn ScormDownload(
-    ScormDownloadProps { title, run, lang, on_saved }: &ScormDownloadProps,
+    ScormDownloadProps { title, run, scorm, lang, on_saved }: &ScormDownloadProps,
 ) -> Html {
     let say = |id: &str| word(*lang, id);
     let missing = use_state_eq(|| false);
     let withholds = use_state_eq(|| true);
-    let withheld = use_context_parts().scorm.withheld_link.clone();
+    let withheld = &scorm.withheld_link;
     let toggle = {
         let withholds = withholds.clone();
         Callback::from(move |_: Event| withholds.set(!*withholds))

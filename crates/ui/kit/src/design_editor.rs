@@ -9,29 +9,30 @@ pub use results::{DesignResults, TestButton};
 
 use crate::dispatch::use_dispatch;
 use crate::icon::{Icon, IconView};
-use crate::view_parts::use_context_parts;
+use crate::shared::Shared;
 use crate::{choice, input};
 use gestures::{Gestures, item_id, use_gestures};
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::design::{
-    Board, DesignMessage, Editing, Item, PlaybackView, SettingField, Target,
+    Board, DesignMessage, DesignView, Editing, Item, PlaybackView, SettingField, Target,
 };
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct DesignProps {
+    pub design: Shared<Option<DesignView>>,
     pub lang: Lang,
     pub on_msg: Callback<Message>,
 }
 
 /// The editor, in place of the stage.
 #[component]
-pub fn DesignStage(DesignProps { lang, on_msg }: &DesignProps) -> Html {
-    let (design, lang) = (use_context_parts().design, *lang);
+pub fn DesignStage(DesignProps { design, lang, on_msg }: &DesignProps) -> Html {
+    let lang = *lang;
     let send = use_dispatch(on_msg).reform(Message::Design);
-    let gestures = use_gestures(&design, &send);
-    let (Some(view), Some(board)) = (&*design, gestures.board()) else { return Html::from("") };
+    let gestures = use_gestures(design, &send);
+    let (Some(view), Some(board)) = (&**design, gestures.board()) else { return Html::from("") };
     html! {
         <div class={classes!("design-stage", board.is_compact.then_some("is-compact"))} ref={gestures.root.clone()}
             onkeydown={gestures.on(Gestures::key)} onpointermove={gestures.on(Gestures::drag)}

@@ -2,7 +2,7 @@
 
 use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
-use crate::manual::DialogManualLink;
+use crate::manual::ManualPage;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PageMessage};
 use yew::prelude::*;
@@ -19,6 +19,9 @@ pub struct DialogFrameProps {
     /// A node ref for the close button, for dialogs that focus it first.
     #[prop_or_default]
     pub close: NodeRef,
+    /// The page of the manual to link to, if it is not the usual one for `name`.
+    #[prop_or_default]
+    pub manual: Option<ManualPage>,
     /// The dialog's content.
     pub children: Children,
     /// Receives the user's actions.
@@ -28,7 +31,8 @@ pub struct DialogFrameProps {
 /// The frame of a dialog. A click beside it closes it; so does Esc (`keyboard`).
 #[component]
 pub fn DialogFrame(props: &DialogFrameProps) -> Html {
-    let DialogFrameProps { name, title, lang, close, children, on_msg } = props;
+    let DialogFrameProps { name, title, lang, close, manual, children, on_msg } = props;
+    let manual = manual.or_else(|| ManualPage::of_dialog(name));
     let id = format!("{name}-title");
     let leave = on_msg.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(None)));
     html! {
@@ -38,7 +42,7 @@ pub fn DialogFrame(props: &DialogFrameProps) -> Html {
                 onkeydown={Callback::from(|event: KeyboardEvent| trap_focus(&event))}>
                 <header role="presentation">
                     <h2 {id}>{ title }</h2>
-                    <DialogManualLink name={*name} lang={*lang} />
+                    if let Some(page) = manual { { page.link(*lang) } }
                     <button class="ib" ref={close} aria-label={word(*lang, "close")} onclick={leave}>
                         <IconView icon={Icon::Cross} />
                     </button>

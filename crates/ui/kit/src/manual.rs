@@ -1,8 +1,6 @@
 //! Links to the manual, which is published beside the page.
 
-use super::view_parts::use_context_parts;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::view::teacher::TeacherTab;
 use yew::prelude::*;
 
 /// A page of the manual that the interface links to.
@@ -58,14 +56,14 @@ impl ManualPage {
         })
     }
 
-    /// The page for a `DialogFrame`'s name. Another application's dialog has none.
-    fn of_dialog(name: &str, tab: Option<TeacherTab>) -> Option<Self> {
+    /// The page for a `DialogFrame`'s name.
+    pub(crate) fn of_dialog(name: &str) -> Option<Self> {
         Some(match name {
             "help" | "more" => Self::Home,
             "share" | "explanation" => Self::Playground,
-            "map" | "drill" | "challenge-link" | "offer" | "hand-in" => Self::Course,
-            "desk" if tab != Some(TeacherTab::Grade) => Self::Teach,
-            "desk" | "feedback" => Self::Grades,
+            "challenge-link" | "offer" | "hand-in" => Self::Course,
+            "desk" => Self::Teach,
+            "feedback" => Self::Grades,
             "embed" => Self::Embed,
             "author" => Self::WriteLessons,
             "paste" => Self::Check,
@@ -103,18 +101,4 @@ impl ManualPage {
 /// `slotlab.html`, which SCORM packages also contain, has no files beside it.
 fn has_manual() -> bool {
     cfg!(target_arch = "wasm32") && super::connection::single_file_url().is_none()
-}
-
-#[derive(Properties, PartialEq)]
-pub(crate) struct DialogManualLinkProps {
-    pub(crate) name: &'static str,
-    pub(crate) lang: Lang,
-}
-
-/// The link in a dialog's header.
-#[component]
-pub(crate) fn DialogManualLink(props: &DialogManualLinkProps) -> Html {
-    let parts = use_context_parts();
-    let tab = (*parts.teacher).as_ref().map(|it| it.tab);
-    ManualPage::of_dialog(props.name, tab).map_or_else(|| Html::from(""), |it| it.link(props.lang))
 }

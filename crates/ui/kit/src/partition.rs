@@ -3,7 +3,6 @@
 use crate::action_button::ActionButton;
 use crate::browser;
 use crate::shared::Shared;
-use crate::view_parts::use_context_parts;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::partition::PartitionMsg;
 use slotlab_protocol::view::button::Button;
@@ -102,14 +101,17 @@ fn path(line: &[Point]) -> String {
 pub struct PartitionNoteProps {
     /// The note's content.
     pub note: PartitionNote,
+    /// The commands that its main button previews.
+    pub commands: Shared<Vec<String>>,
     /// Receives the user's actions.
     pub on_msg: Callback<Message>,
 }
 
 /// The note that explains a partition, with its options and the button that heals it.
 #[component]
-pub fn PartitionNoteView(PartitionNoteProps { note, on_msg }: &PartitionNoteProps) -> Html {
-    let commands = use_context_parts().partition_commands;
+pub fn PartitionNoteView(
+    PartitionNoteProps { note, commands, on_msg }: &PartitionNoteProps,
+) -> Html {
     let acts = note.acts.iter().enumerate().map(|(nth, act)| match (nth, act.msg.clone()) {
         (0, Some(msg)) if 1 < note.acts.len() => {
             let button =

@@ -16,34 +16,30 @@ use slotlab_protocol::model::spec::ContainerIx;
 use slotlab_protocol::msg::{ConsoleMessage, Message, PageMessage};
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::view::console::Console;
+use slotlab_protocol::view::screen::ScreenOptions;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Properties of [`ConsoleView`].
-#[derive(Properties)]
+#[derive(Properties, PartialEq)]
 pub struct ConsoleViewProps {
     /// The console's lines, prompt and selected tab.
     pub console: Shared<Console>,
+    /// Decides which tabs are offered.
+    pub screen: ScreenOptions,
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
     pub on_msg: Callback<Message>,
 }
 
-impl PartialEq for ConsoleViewProps {
-    /// Ignores `on_msg`, which never changes.
-    fn eq(&self, other: &ConsoleViewProps) -> bool {
-        (&self.console, self.lang) == (&other.console, other.lang)
-    }
-}
-
 /// The console.
 #[component]
-pub fn ConsoleView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> Html {
+pub fn ConsoleView(ConsoleViewProps { console, screen, lang, on_msg }: &ConsoleViewProps) -> Html {
     html! {
         <section class="con" aria-label={word(*lang, "console")} onclick={focus_prompt} onmousedown={keep_focus}>
             if console.open {
-                <PanelView console={console.clone()} lang={*lang} on_msg={on_msg.clone()} />
+                <PanelView console={console.clone()} screen={*screen} lang={*lang} on_msg={on_msg.clone()} />
             }
             <Prompt console={console.clone()} lang={*lang} on_msg={on_msg.clone()} />
         </section>
@@ -70,7 +66,7 @@ fn keep_focus(event: MouseEvent) {
 const AUTOSCROLL_MARGIN: i32 = 24;
 
 #[component]
-fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> Html {
+fn PanelView(ConsoleViewProps { console, screen, lang, on_msg }: &ConsoleViewProps) -> Html {
     let say = |id: &str| word(*lang, id);
     let panel = use_node_ref();
     let body = use_node_ref();
@@ -138,7 +134,7 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
         <div class="panel-con" ref={panel}>
             <Splitter height={console.height} most={console.most} lang={*lang} on_msg={on_msg.clone()} />
             <div class="tabs">
-                <ConsoleTabs open={Some(console.tab)} lang={*lang} {on_msg} />
+                <ConsoleTabs open={Some(console.tab)} screen={*screen} lang={*lang} {on_msg} />
                 <span class="grow" />
                 if console.tab == ConsoleTab::Cli { { cli_toolbar(console, *lang, on_msg) } }
                 if console.tab == ConsoleTab::Compose { { compose_toolbar(console, *lang, on_msg) } }

@@ -3,20 +3,22 @@
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{ConsoleMessage, Message, PageMessage};
 use slotlab_protocol::page::{ConsoleTab, Panel};
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_protocol::view::screen::ScreenOptions;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ConsoleTabsProps {
     /// The open tab; `None` for the files.
     pub(crate) open: Option<ConsoleTab>,
+    pub(crate) screen: ScreenOptions,
     pub(crate) lang: Lang,
     pub(crate) on_msg: Callback<Message>,
 }
 
 #[component]
-pub(crate) fn ConsoleTabs(ConsoleTabsProps { open, lang, on_msg }: &ConsoleTabsProps) -> Html {
-    let screen = use_context_parts().screen;
+pub(crate) fn ConsoleTabs(
+    ConsoleTabsProps { open, screen, lang, on_msg }: &ConsoleTabsProps,
+) -> Html {
     let tab = |tab: Option<ConsoleTab>, label: String| {
         let onclick = on_msg.reform(move |_| {
             tab.map_or(Message::Page(PageMessage::Show(Panel::Files)), |it| {

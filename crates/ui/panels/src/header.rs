@@ -8,18 +8,18 @@ use crate::top::Logo;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_protocol::page::Dialog;
-use slotlab_protocol::view::diagnosis::DiagnosisMessage;
+use slotlab_protocol::view::diagnosis::{DiagnosisMessage, DiagnosisView};
 use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::top::Top;
 use slotlab_protocol::view::undo::Undo;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {
     pub top: Shared<Top>,
     pub undo: Shared<Undo>,
+    pub diagnosis: Shared<Option<DiagnosisView>>,
     pub options: ScreenOptions,
     /// The open lab or lesson, after the logo.
     pub place: Html,
@@ -35,7 +35,8 @@ pub struct HeaderProps {
 
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { top, undo, options, place, action, clock, lang, on_msg } = props;
+    let HeaderProps { top, undo, diagnosis, options, place, action, clock, lang, on_msg } = props;
+    let dispatch = use_dispatch(on_msg);
     let say = |id: &str| word(*lang, id);
     let link = |class: &'static str, icon: Icon, id: &str, dialog: Dialog| {
         html! {
@@ -50,7 +51,8 @@ pub fn Header(props: &HeaderProps) -> Html {
             <div class="brand"><Logo /><h1 class="name">{ say("brand") }</h1>{ place.clone() }</div>
             if options.has_status {
                 <p class={classes!("state", top.tone, (!top.detail.is_empty()).then_some("has-detail"))} role="group" title={say("state-for-clients")}>
-                    <IconView icon={icon(top.tone)} /><span>{ &top.state }</span><i>{ &top.detail }</i><DiagnosisButton {on_msg} />
+                    <IconView icon={icon(top.tone)} /><span>{ &top.state }</span><i>{ &top.detail }</i>
+                    if let Some(it) = &**diagnosis { { diagnosis_button(it, &dispatch) } }
                 </p>
             }
             <nav aria-label={say("panels")}>
@@ -70,17 +72,9 @@ pub fn Header(props: &HeaderProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct DiagnosisButtonProps {
-    on_msg: Callback<Message>,
-}
-
-/// A button over the status pill that opens the diagnosis. It exists only while there is one.
-#[component]
-fn DiagnosisButton(DiagnosisButtonProps { on_msg }: &DiagnosisButtonProps) -> Html {
-    let diagnosis = use_context_parts().diagnosis;
-    let onclick = use_dispatch(on_msg).reform(|_| Message::Diagnosis(DiagnosisMessage::Open));
-    let Some(view) = &*diagnosis else { return Html::from("") };
+/// A button over the status pill that opens the diagnosis.
+fn diagnosis_button(view: &DiagnosisView, dispatch: &Callback<Message>) -> Html {
+    let onclick = dispatch.reform(|_| Message::Diagnosis(DiagnosisMessage::Open));
     html! { <button aria-label={view.title.clone()} title={view.title.clone()} {onclick}><IconView icon={Icon::Help} /></button> }
 }
 

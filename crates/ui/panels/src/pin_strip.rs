@@ -11,21 +11,22 @@ use slotlab_protocol::view::pins::{
 };
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`PinStrip`].
 #[derive(Properties, PartialEq)]
 pub struct PinStripProps {
+    pub pins: Shared<Option<PinsView>>,
     pub lang: Lang,
     pub on_msg: Callback<Message>,
 }
 
 /// The strip, if a key is pinned.
 #[component]
-pub fn PinStrip(PinStripProps { lang, on_msg }: &PinStripProps) -> Html {
-    let (pins, dispatch) = (use_context_parts().pins, use_dispatch(on_msg));
-    let Some(view) = &*pins else { return Html::from("") };
+pub fn PinStrip(PinStripProps { pins, lang, on_msg }: &PinStripProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
+    let Some(view) = &**pins else { return Html::from("") };
     let strip = Strip { view, lang: *lang, on_msg, dispatch };
     html! {
         <section class="pin-strip" aria-label={word(*lang, "pin-title")}>

@@ -11,10 +11,11 @@ use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_protocol::page::ConsoleTab;
 use slotlab_protocol::page::{Dialog, Panel};
+use slotlab_protocol::view::application::ApplicationOffers;
 use slotlab_protocol::view::files_panel::{DiagnosticView, FilesPanelView};
+use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::share::GuestCard;
 use slotlab_ui_kit::choice::buttons;
-use slotlab_ui_kit::view_parts::use_context_parts;
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -27,6 +28,10 @@ pub struct RailViewProps {
     pub rail: Shared<FilesPanelView>,
     /// Describes the open run, if it is not the user's own.
     pub guest: Shared<Option<GuestCard>>,
+    /// Has the next steps that are offered below the files.
+    pub offers: Shared<ApplicationOffers>,
+    /// Decides which tabs and buttons are offered.
+    pub screen: ScreenOptions,
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
@@ -35,9 +40,9 @@ pub struct RailViewProps {
 
 /// The files panel.
 #[component]
-pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProps) -> Html {
+pub fn RailView(props: &RailViewProps) -> Html {
+    let RailViewProps { open, rail, guest, offers, screen, lang, on_msg } = props;
     let say = |id: &str| word(*lang, id);
-    let context = use_context_parts();
     let frame = use_node_ref();
     use_overlay_focus(&frame, *open);
     // Render nothing until the panel is first opened, for a faster first screen. After that it stays mounted, so the
@@ -50,7 +55,7 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
     html! {
         <aside class="rail" tabindex="-1" aria-label={say("lab")} ref={frame}>
             <div class="tabs">
-                <ConsoleTabs open={None::<ConsoleTab>} lang={*lang} {on_msg} />
+                <ConsoleTabs open={None::<ConsoleTab>} screen={*screen} lang={*lang} {on_msg} />
                 <FileTools rail={rail.clone()} lang={*lang} on_msg={on_msg} />
                 <button class="ib" aria-label={say("rail-toggle")} title={say("rail-toggle")}
                     onclick={on_msg.reform(|_| Message::Page(PageMessage::Panel(Panel::Files)))}><IconView icon={Icon::Cross} /></button>
@@ -59,14 +64,14 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
             <FileTabs rail={rail.clone()} lang={*lang} on_msg={on_msg} />
             <Editor rail={rail.clone()} lang={*lang} on_msg={on_msg} />
             { diagnostics_view(rail, *lang, on_msg) }
-            if !context.offers.in_files.is_empty() {
-                <div class="next-step">{ buttons(&context.offers.in_files, on_msg) }</div>
+            if !offers.in_files.is_empty() {
+                <div class="next-step">{ buttons(&offers.in_files, on_msg) }</div>
             }
             <p class="foot-says" id="boot-says">{ &rail.boot_says }</p>
             <div class="foot">
                 <button class="btn pri" id="boot" aria-describedby="boot-says"
                     onclick={on_msg.reform(|_| Message::Project(ProjectMessage::Boot))}>{ &rail.boot }</button>
-                if context.screen.has_exits {
+                if screen.has_exits {
                     <button class="ib" aria-label={say("share-open")} title={say("share-open")}
                         onclick={on_msg.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Share))))}><IconView icon={Icon::Share} /></button>
                 }

@@ -57,20 +57,20 @@ pub(super) fn view(props: &ScreenProps) -> Html {
                     <NavigationBar {navigation} in_lesson={!screen.follows_run} {lang} {on_msg} />
                 </section>
                 <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>
-                <PinStrip {lang} {on_msg} />
+                <PinStrip pins={&parts.pins} {lang} {on_msg} />
                 // While the client settings fill the column, their replay panel replaces the timeline.
                 if parts.main_card.is_none() { { replay(parts, on_msg) } }
                 if screen.has_timeline {
                     <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
-                        track={places.track.clone()} {on_msg} /></div>
+                        action_marks={&parts.action_marks} flagged={&parts.flagged_writes} track={places.track.clone()} {on_msg} /></div>
                 } else if screen.has_clock {
                     <StepTime parts={parts.clone()} {on_msg} />
                 }
                 if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
             </div>
             if !has_panels_in_column { { side_panels(props) } }
-            <RailView open={parts.outline.open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
-            if screen.has_prompt || parts.console.open { <ConsoleView console={&parts.console} {lang} {on_msg} /> }
+            <RailView open={parts.outline.open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} offers={&parts.offers} {screen} {lang} {on_msg} />
+            if screen.has_prompt || parts.console.open { <ConsoleView console={&parts.console} {screen} {lang} {on_msg} /> }
         </>
     }
 }
@@ -137,7 +137,7 @@ fn CardColumn(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
 
 fn replay(parts: &Parts, on_msg: &Callback<Message>) -> Html {
     html! {
-        if parts.replay.is_some() { <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} lang={parts.outline.lang} {on_msg} /> }
+        if parts.replay.is_some() { <ReplayPanel view={&parts.replay} playing={parts.transport.playing} moment={&parts.moment} lang={parts.outline.lang} {on_msg} /> }
     }
 }
 

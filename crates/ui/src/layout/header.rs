@@ -34,7 +34,7 @@ pub(super) fn view(parts: &Parts, on_msg: &Callback<Message>) -> Html {
         }
     };
     let clock = html! { if has_clock(parts) { <HeaderClock parts={parts.clone()} {on_msg} /> } };
-    html! { <Header top={&parts.top} undo={&parts.undo} options={*parts.screen} {place} {action} {clock} {lang} {on_msg} /> }
+    html! { <Header top={&parts.top} undo={&parts.undo} diagnosis={&parts.diagnosis} options={*parts.screen} {place} {action} {clock} {lang} {on_msg} /> }
 }
 
 /// Whether the screen has a row with Play and the clock.

@@ -58,7 +58,8 @@ pub(super) fn Step(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     let onclick = dispatch.reform(|_| Message::Card(CardMessage::ShowDetails(true)));
     let run_link = html! { if has_details { <button class="link" {onclick}>{ word(lang, "play-run-details") }</button> } };
     let presented = (*parts.presentation).as_ref().map(|it| it.content.clone());
-    html! { <StepCard {class} {event} {details_link} {run_link} {presented} {lang} {on_msg} /> }
+    html! { <StepCard {class} lesson={&parts.lesson} controls={&parts.lesson_controls} input={&parts.lesson_input} design={&parts.design}
+    challenges={&parts.challenges} is_hosted={parts.scorm.is_hosted} {event} {details_link} {run_link} {presented} {lang} {on_msg} /> }
 }
 
 /// The step's playback row: Play and the clock, or the key moments of a finished prediction. An open prediction

@@ -4,12 +4,12 @@
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
 use slotlab_protocol::primitives::Slot;
-use slotlab_protocol::view::data::Boundary;
+use slotlab_protocol::view::data::{Boundary, DataView};
 use slotlab_protocol::view::nodes_panel::NodesMessage;
 use slotlab_protocol::view::slot_selection::Grip;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// The index of the focused boundary, and the number of slots by which the keys have moved it.
@@ -17,6 +17,7 @@ pub(crate) type FocusedBoundary = Option<(usize, i16)>;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct BoundariesProps {
+    pub(crate) data: Shared<DataView>,
     pub(crate) focused: UseStateHandle<FocusedBoundary>,
     pub(crate) on_grip: Callback<(Option<MouseEvent>, Grip)>,
     pub(crate) on_msg: Callback<Message>,
@@ -24,14 +25,16 @@ pub(crate) struct BoundariesProps {
 
 /// The boundaries that can be moved now.
 #[hook]
-pub(crate) fn use_boundaries() -> Vec<Boundary> {
-    let (data, controls) = (use_context_parts().data, crate::controls::use_ring_controls());
+pub(crate) fn use_boundaries(data: &DataView) -> Vec<Boundary> {
+    let controls = crate::controls::use_ring_controls();
     data.ring.iter().filter(|_| controls.has_slots).flat_map(|it| it.boundaries.clone()).collect()
 }
 
 #[component]
-pub(crate) fn Boundaries(BoundariesProps { focused, on_grip, on_msg }: &BoundariesProps) -> Html {
-    let (boundaries, dispatch) = (use_boundaries(), use_dispatch(on_msg));
+pub(crate) fn Boundaries(
+    BoundariesProps { data, focused, on_grip, on_msg }: &BoundariesProps,
+) -> Html {
+    let (boundaries, dispatch) = (use_boundaries(data), use_dispatch(on_msg));
     // An element that is removed gets no blur event.
     let setter = focused.setter();
     use_effect_with(focused.is_some_and(|it| boundaries.len() <= it.0), move |is_gone| {

@@ -13,12 +13,11 @@ use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
 use slotlab_protocol::view::curve::{Point, angle_of};
-use slotlab_protocol::view::data::Boundary;
-use slotlab_protocol::view::nodes_panel::NodesMessage;
+use slotlab_protocol::view::data::{Boundary, DataView};
+use slotlab_protocol::view::nodes_panel::{NodeDragView, NodesMessage};
 use slotlab_protocol::view::slot_selection::{Grip, MoveCard};
 use slotlab_protocol::view::stage::Stage;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::view_parts::use_context_parts;
 use std::rc::Rc;
 use web_sys::{Element, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
@@ -165,11 +164,13 @@ pub struct DragHandlers {
 pub fn use_ring_drag(
     layer: &NodeRef,
     stage: &Shared<Stage>,
+    data: &DataView,
+    drag: &Shared<NodeDragView>,
     on_msg: &Callback<Message>,
 ) -> DragHandlers {
     let state = use_mut_ref(DragState::default);
     let dispatch = use_dispatch(on_msg);
-    let (drag, boundaries) = (use_context_parts().node_drag, use_boundaries());
+    let (drag, boundaries) = (drag.clone(), use_boundaries(data));
     let at = use_state_eq(Point::default);
     let place = {
         let (layer, width) = (layer.clone(), stage.width);
@@ -250,14 +251,14 @@ pub fn Carried(CarriedProps { says, at, width }: &CarriedProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub(crate) struct ReplicaProps {
     pub(crate) stage: Shared<Stage>,
+    pub(crate) drag: Shared<NodeDragView>,
     /// The pointer, in pixels of the stage.
     pub(crate) at: Point,
 }
 
 /// Marks the masters that a held replica can move to.
 #[component]
-pub(crate) fn ReplicaTargets(ReplicaProps { stage, at }: &ReplicaProps) -> Html {
-    let drag = use_context_parts().node_drag;
+pub(crate) fn ReplicaTargets(ReplicaProps { stage, drag, at }: &ReplicaProps) -> Html {
     let Some(held) = &drag.held else { return Html::from("") };
     let over = stage.drop_target_at(*at).filter(|_| held.is_dragged);
     let targets =
@@ -278,8 +279,7 @@ pub(crate) fn ReplicaTargets(ReplicaProps { stage, at }: &ReplicaProps) -> Html 
 /// A hint that names a held replica's target. It is above the pointer during a drag, and otherwise in the ring's
 /// centre.
 #[component]
-pub(crate) fn ReplicaHint(ReplicaProps { stage, at }: &ReplicaProps) -> Html {
-    let drag = use_context_parts().node_drag;
+pub(crate) fn ReplicaHint(ReplicaProps { stage, drag, at }: &ReplicaProps) -> Html {
     let Some(held) = &drag.held else { return Html::from("") };
     let at = if held.is_dragged { *at } else { stage.ring.center };
     let over = stage.drop_target_at(at);
@@ -293,6 +293,8 @@ pub(crate) fn ReplicaHint(ReplicaProps { stage, at }: &ReplicaProps) -> Html {
 pub struct SlotCardProps {
     /// The card's content: the slots and the masters that can take them.
     pub card: MoveCard,
+    /// The state of the key-by-key switch, if it is offered.
+    pub is_key_by_key: Option<bool>,
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
@@ -301,12 +303,11 @@ pub struct SlotCardProps {
 
 /// The card that asks which master to move slots to. It has the focus while it is open.
 #[component]
-pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
+pub fn SlotCard(SlotCardProps { card, is_key_by_key, lang, on_msg }: &SlotCardProps) -> Html {
     let frame = use_node_ref();
     use_place(&frame, card.at);
     use_temporary_focus(&frame);
     let dispatch = use_dispatch(on_msg);
-    let is_key_by_key = use_context_parts().node_drag.is_key_by_key;
     let give = |msg: &Message| {
         let (on_msg, msg) = (on_msg.clone(), msg.clone());
         Callback::from(move |_: MouseEvent| {
@@ -336,7 +337,7 @@ pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
                         <button class="btn" onclick={give(msg)}>{ text(*lang, "hand-to-whom", &[("name", name.as_str().into())]) }</button>
                     }) }
                 </div>
-                if let Some(is_on) = is_key_by_key {
+                if let Some(is_on) = *is_key_by_key {
                     <button class="switch" role="switch" aria-checked={is_on.to_string()}
                         onclick={dispatch.reform(move |_| Message::Nodes(NodesMessage::SetKeyByKey(!is_on)))}>
                         <span>{ word(*lang, "nodes-key-by-key") }</span><i />

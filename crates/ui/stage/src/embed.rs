@@ -14,12 +14,11 @@ use slotlab_protocol::msg::figure::EmbedFormMessage;
 use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::embed::EmbedView;
-use slotlab_protocol::view::figure::EmbedFormView;
+use slotlab_protocol::view::figure::{EmbedFormView, ReelDetails};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::reel::PictureFrames;
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`EmbedDialog`].
@@ -27,8 +26,14 @@ use yew::prelude::*;
 pub struct EmbedDialogProps {
     /// The options, the code snippets and the preview's URL.
     pub embed: EmbedView,
+    /// The form of the embed: its kind, and the buttons of a figure.
+    pub form: Shared<EmbedFormView>,
+    /// The switches for the tabs that the embed offers.
+    pub tabs: Shared<Vec<Button>>,
     /// The frames that the engine captured for a picture export.
     pub reel: Shared<Option<PictureFrames>>,
+    /// The Redis keys and the diagram of each frame.
+    pub reel_data: Shared<ReelDetails>,
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
@@ -37,14 +42,15 @@ pub struct EmbedDialogProps {
 
 /// The dialog. The preview is last in the tab order, because it has many tab stops of its own.
 #[component]
-pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogProps) -> Html {
+pub fn EmbedDialog(props: &EmbedDialogProps) -> Html {
+    let EmbedDialogProps { embed, form, tabs, reel, reel_data, lang, on_msg } = props;
     let say = |id: &str| word(*lang, id);
     let close = use_node_ref();
     use_focus(&close);
-    let (export, progress) = use_picture_export(reel, on_msg);
+    let (export, progress) = use_picture_export(reel, reel_data, on_msg);
     let on_picture = export.reform(|(format, moves)| Export::Picture(format, moves));
     // The picture that belongs to a figure's snippet is its still.
-    let is_figure = use_context_parts().embed_form.buttons.is_some();
+    let is_figure = form.buttons.is_some();
     let on_snippet_picture = export.reform(move |(format, moves): (_, bool)| {
         if is_figure && !moves { Export::Still } else { Export::Picture(format, moves) }
     });
@@ -54,7 +60,7 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
             <p class="sec">{ say("embed-says") }</p>
             <div class="halves">
                 <div>
-                    <Choices embed={embed.clone()} lang={*lang} {on_msg} />
+                    <Choices embed={embed.clone()} {form} {tabs} lang={*lang} {on_msg} />
                     <SnippetPicker ways={embed.ways.clone()} lang={*lang} on_picture={on_snippet_picture} {on_msg} />
                     if let Some(warning) = &embed.warning { <p class="sec">{ warning }</p> }
                 </div>
@@ -89,6 +95,8 @@ fn use_debounced(address: Option<String>) -> Option<String> {
 #[derive(Properties, PartialEq)]
 struct ChoicesProps {
     embed: EmbedView,
+    form: Shared<EmbedFormView>,
+    tabs: Shared<Vec<Button>>,
     lang: Lang,
     on_msg: Callback<Message>,
 }
@@ -96,9 +104,8 @@ struct ChoicesProps {
 /// The embed options. A component whose field shows the engine's text must have no state of its own: a render caused by
 /// anything but the engine's reply would discard the letters that the engine has not echoed yet.
 #[component]
-fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
-    let (lang, parts, dispatch) = (*lang, use_context_parts(), use_dispatch(on_msg));
-    let (tabs, form) = (&parts.embed_tabs, &parts.embed_form);
+fn Choices(ChoicesProps { embed, form, tabs, lang, on_msg }: &ChoicesProps) -> Html {
+    let (lang, dispatch) = (*lang, use_dispatch(on_msg));
     let press = |choice: &Choice| {
         let msg = choice.msg.clone();
         filter_messages(on_msg, move |_: MouseEvent| msg.clone())

@@ -42,18 +42,18 @@ pub(super) enum Export {
 #[hook]
 pub(super) fn use_picture_export(
     reel: &Shared<Option<PictureFrames>>,
+    details: &Shared<ReelDetails>,
     on_msg: &Callback<Message>,
 ) -> (Callback<Export>, ExportProgress) {
     let state = use_state_eq(|| ExportProgress::Idle);
-    let data = use_context::<Shared<ReelDetails>>().unwrap_or_default();
     let wanted = use_mut_ref(|| None::<PictureFormat>);
     {
-        let (wanted, state) = (wanted.clone(), state.setter());
+        let (wanted, state, details) = (wanted.clone(), state.setter(), details.clone());
         use_effect_with(reel.clone(), move |reel| {
             let (Some(format), reel) = (wanted.take(), reel.clone()) else { return };
             spawn_local(async move {
                 let tell = |done| state.set(ExportProgress::Busy(done));
-                let saved = save((*reel).as_ref(), &data, format, tell).await;
+                let saved = save((*reel).as_ref(), &details, format, tell).await;
                 state.set(saved.map_or(ExportProgress::Failed, ExportProgress::Saved));
             });
         });

@@ -13,12 +13,15 @@ use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_protocol::view::client::ClientSign;
+use slotlab_protocol::view::data::DataView;
+use slotlab_protocol::view::nodes_panel::NodeDragView;
 use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::rails::{ReplicationRail, Stem};
 use slotlab_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick};
 use slotlab_protocol::view::slot_selection::Grip;
 use slotlab_protocol::view::stage::Stage;
 use slotlab_protocol::view::wall::Wall;
+use slotlab_ui_kit::non_empty::non_empty;
 use yew::prelude::*;
 
 /// Properties of [`StageView`].
@@ -28,6 +31,12 @@ pub struct StageViewProps {
     pub stage: Shared<Stage>,
     /// The packets.
     pub packets: Shared<Packets>,
+    /// The Redis keys on the ring, and what the client sends.
+    pub data: Shared<DataView>,
+    /// The replicas that can be dragged, and the one that is.
+    pub node_drag: Shared<NodeDragView>,
+    /// Whether pressing the keys looks them up.
+    pub can_find_key: bool,
     /// The number of user actions so far. A change hides the tooltip.
     pub acts: u64,
     /// The language.
@@ -40,10 +49,11 @@ pub struct StageViewProps {
 /// labels.
 #[component]
 pub fn StageView(props: &StageViewProps) -> Html {
-    let StageViewProps { stage, packets, acts, lang, on_msg } = props;
+    let StageViewProps { stage, packets, data, node_drag, can_find_key, acts, lang, on_msg } =
+        props;
     let (on_point, tip) = use_tip(stage, packets, *acts);
     let layer = use_node_ref();
-    let drag = use_ring_drag(&layer, stage, on_msg);
+    let drag = use_ring_drag(&layer, stage, data, node_drag, on_msg);
     let fold = on_msg.reform(|_: MouseEvent| Message::Selection(SelectionMessage::Unfold(None)));
     let focused = use_state_eq(FocusedBoundary::default);
     let opened = use_state_eq(|| None::<u64>);
@@ -66,20 +76,23 @@ pub fn StageView(props: &StageViewProps) -> Html {
             onpointerdown={drag.down} onpointermove={drag.moved} onpointerup={drag.up}
             onpointercancel={drag.cancel}>
             <rect class="ground" width="100%" height="100%" onclick={fold} />
-            <StaticLayer {stage} on_point={&on_point} on_grip={&drag.press} {on_msg} />
-            <Boundaries focused={focused.clone()} on_grip={drag.press} {on_msg} />
+            <ArcLayer {stage} on_point={&on_point} on_grip={&drag.press} {on_msg} />
+                <KeyLayer {data} can_find={can_find_key} covered={stage.drawing} {on_msg} />
+                <LinkLayer {stage} on_point={&on_point} on_grip={&drag.press} {on_msg} />
+            <Boundaries {data} focused={focused.clone()} on_grip={drag.press} {on_msg} />
             <PacketWays packets={packets} />
             { for stage.discs.iter().map(|disc| {
                 html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_msg={on_msg} on_point={&on_point} /> }
             }) }
-            <ReplicaTargets {stage} at={drag.at} />
+            <ReplicaTargets {stage} drag={node_drag} at={drag.at} />
             <PacketShapes packets={packets} on_point={&on_point} on_open={on_open} />
-            <Labels {stage} />
+            // Hidden from screen readers, because tooltips and ARIA labels have the same text.
+                <g class="labels" aria-hidden="true"><KeyLabels {data} /><Labels {stage} /></g>
             if stage.drawing {
                 <LineLayer {stage} {on_msg} />
             }
         </svg>
-        <ReplicaHint {stage} at={drag.at} />
+        <ReplicaHint {stage} drag={node_drag} at={drag.at} />
         if let Some(flight) = chosen {
             <PacketMenu flight={flight.clone()} {on_msg} {on_close} />
         } else if focused.is_some() {
@@ -87,7 +100,7 @@ pub fn StageView(props: &StageViewProps) -> Html {
         } else if let Some(hand) = carried {
             <Carried says={hand.says.clone()} at={drag.at} width={stage.width} />
         } else if let Some(card) = card {
-            <SlotCard card={card.clone()} lang={*lang} {on_msg} />
+            <SlotCard card={card.clone()} is_key_by_key={node_drag.is_key_by_key} lang={*lang} {on_msg} />
         } else {
             { tip }
         }
@@ -96,20 +109,16 @@ pub fn StageView(props: &StageViewProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct StaticLayerProps {
+struct LayerProps {
     stage: Shared<Stage>,
     on_point: Callback<Pointing>,
     on_grip: Callback<(Option<MouseEvent>, Grip)>,
     on_msg: Callback<Message>,
 }
 
-/// The layer below the packets. It is rendered again only when the stage changes.
+/// The ring's arcs, below the keys. They are rendered again only when the stage changes.
 #[component]
-fn StaticLayer(StaticLayerProps { stage, on_point, on_grip, on_msg }: &StaticLayerProps) -> Html {
-    let press = on_msg.reform(|_: Option<MouseEvent>| Message::Console(ConsoleMessage::Prompt));
-    let take = |slot: u16, key: Option<String>| {
-        on_grip.reform(move |event| (event, Grip { slot, key: key.clone() }))
-    };
+fn ArcLayer(LayerProps { stage, on_point, on_grip, .. }: &LayerProps) -> Html {
     let controls = crate::controls::use_ring_controls();
     let (width, covered) = (stage.ring.band, stage.drawing || !controls.has_slots);
     html! {
@@ -117,45 +126,61 @@ fn StaticLayer(StaticLayerProps { stage, on_point, on_grip, on_msg }: &StaticLay
             <Patterns />
             <path class="band" d={stage.band.clone()} stroke-width={width.to_string()} />
             { for stage.arcs.iter().enumerate().map(|(nth, arc)| html! {
-                <Explained what={Pointed::Arc(nth)} says={arc.says.clone()} {on_point} stop={nth == 0} {covered} grip=true on_press={take(arc.first, None)}>
+                <Explained what={Pointed::Arc(nth)} says={arc.says.clone()} {on_point} stop={nth == 0} {covered} grip=true on_press={take(on_grip, arc.first, None)}>
                     { arc_view(arc, width) }
                 </Explained>
             }) }
-            <KeyLayer covered={stage.drawing} {on_msg} />
-            // Yew matches children from the end: a changing number of them would remount the keys.
-            <>
-            { for stage.on_the_way.iter().enumerate().map(|(nth, way)| html! {
-                <Explained what={Pointed::Trip(nth)} says={way.says.clone()} {on_point} {covered}>
-                    <path class={classes!("on-the-way", way.hue)} d={way.path.clone()} />
-                </Explained>
-            }) }
-            { for stage.stems.iter().map(stem_view) }
-            { for stage.keys.iter().enumerate().map(|(nth, key)| html! {
-                <Explained what={Pointed::Key(nth)} says={key.says.clone()} {on_point} {covered} grip=true on_press={take(key.slot, Some(key.name.clone()))}>
-                    { key_view(key) }
-                </Explained>
-            }) }
-            { for stage.rails.iter().enumerate().map(|(nth, rail)| html! {
-                <Explained what={Pointed::Rail(nth)} says={rail.says.clone()} {on_point} {covered}>
-                    { rail_view(rail) }
-                </Explained>
-            }) }
-            { for stage.walls.iter().enumerate().map(|(nth, wall)| html! {
-                <Explained what={Pointed::Wall(nth)} says={wall.says.clone()} {on_point} {covered}>
-                    { wall_view(wall) }
-                </Explained>
-            }) }
-            if let Some(hand) = &stage.hand {
-                <path class="hand" d={hand.path.clone()} />
-            }
-            if !stage.client.name.is_empty() {
-                <Explained what={Pointed::Client} says={stage.client.says.clone()} {on_point} stop=true {covered} on_press={press}>
-                    { client_view(&stage.client) }
-                </Explained>
-            }
-            </>
         </>
     }
+}
+
+/// The links, walls and client, between the keys and the packets. They are rendered again only when the stage changes.
+#[component]
+fn LinkLayer(LayerProps { stage, on_point, on_grip, on_msg }: &LayerProps) -> Html {
+    let press = on_msg.reform(|_: Option<MouseEvent>| Message::Console(ConsoleMessage::Prompt));
+    let controls = crate::controls::use_ring_controls();
+    let covered = stage.drawing || !controls.has_slots;
+    non_empty(html! {
+        <>
+        { for stage.on_the_way.iter().enumerate().map(|(nth, way)| html! {
+            <Explained what={Pointed::Trip(nth)} says={way.says.clone()} {on_point} {covered}>
+                <path class={classes!("on-the-way", way.hue)} d={way.path.clone()} />
+            </Explained>
+        }) }
+        { for stage.stems.iter().map(stem_view) }
+        { for stage.keys.iter().enumerate().map(|(nth, key)| html! {
+            <Explained what={Pointed::Key(nth)} says={key.says.clone()} {on_point} {covered} grip=true on_press={take(on_grip, key.slot, Some(key.name.clone()))}>
+                { key_view(key) }
+            </Explained>
+        }) }
+        { for stage.rails.iter().enumerate().map(|(nth, rail)| html! {
+            <Explained what={Pointed::Rail(nth)} says={rail.says.clone()} {on_point} {covered}>
+                { rail_view(rail) }
+            </Explained>
+        }) }
+        { for stage.walls.iter().enumerate().map(|(nth, wall)| html! {
+            <Explained what={Pointed::Wall(nth)} says={wall.says.clone()} {on_point} {covered}>
+                { wall_view(wall) }
+            </Explained>
+        }) }
+        if let Some(hand) = &stage.hand {
+            <path class="hand" d={hand.path.clone()} />
+        }
+        if !stage.client.name.is_empty() {
+            <Explained what={Pointed::Client} says={stage.client.says.clone()} {on_point} stop=true {covered} on_press={press}>
+                { client_view(&stage.client) }
+            </Explained>
+        }
+        </>
+    })
+}
+
+fn take(
+    on_grip: &Callback<(Option<MouseEvent>, Grip)>,
+    slot: u16,
+    key: Option<String>,
+) -> Callback<Option<MouseEvent>> {
+    on_grip.reform(move |event| (event, Grip { slot, key: key.clone() }))
 }
 
 /// Defines one hatch pattern per shard colour, for slots that no node serves and for failed nodes.
@@ -273,16 +298,10 @@ struct LabelsProps {
     stage: Shared<Stage>,
 }
 
-/// All static labels. They are hidden from screen readers, because tooltips and ARIA labels have the same text.
+/// All static labels.
 #[component]
 fn Labels(LabelsProps { stage }: &LabelsProps) -> Html {
-    html! {
-        <g class="labels" aria-hidden="true">
-            <KeyLabels />
-            { for stage.ranges.iter().map(curved) }
-            { for stage.labels.iter().map(label) }
-        </g>
-    }
+    non_empty(stage.ranges.iter().map(curved).chain(stage.labels.iter().map(label)).collect())
 }
 
 fn curved(label: &CurvedText) -> Html {

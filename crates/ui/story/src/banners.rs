@@ -10,12 +10,10 @@ use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Dialog;
-use slotlab_protocol::view::hints::Hints;
-use slotlab_protocol::view::share::GuestCard;
 use slotlab_ui_kit::choice::button;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
-use slotlab_ui_kit::view_parts::{ContextParts, Parts, use_context_parts};
+use slotlab_ui_kit::view_parts::Parts;
 use yew::prelude::*;
 
 /// Properties of [`Banners`].
@@ -28,50 +26,24 @@ pub struct BannersProps {
 /// The banners.
 #[component]
 pub fn Banners(BannersProps { parts, on_msg }: &BannersProps) -> Html {
-    let (context, dispatch, outline) = (use_context_parts(), use_dispatch(on_msg), &parts.outline);
-    let source = BannerSource {
-        task: outline.article.as_ref().map(|it| it.task.as_str()),
-        guest: &parts.guest,
-        hints: parts.hashing.is_none().then_some(&*parts.hints),
-        has_assignment: outline.has_assignment,
-        is_drafting: outline.drafting,
-        lang: outline.lang,
-    };
-    non_empty(source.view(&context, on_msg, &dispatch))
-}
-
-pub(crate) struct BannerSource<'a> {
-    pub(crate) task: Option<&'a str>,
-    pub(crate) guest: &'a Option<GuestCard>,
-    pub(crate) hints: Option<&'a Hints>,
-    pub(crate) has_assignment: bool,
-    pub(crate) is_drafting: bool,
-    pub(crate) lang: Lang,
-}
-
-impl BannerSource<'_> {
-    pub(crate) fn view(
-        &self,
-        context: &ContextParts,
-        on_msg: &Callback<Message>,
-        dispatch: &Callback<Message>,
-    ) -> Html {
-        let lang = self.lang;
-        html! {
-            <>
-                if let Some(task) = self.task.filter(|task| !task.is_empty()) { <p class="task">{ task }</p> }
-                { guest_banner(self.guest, lang, on_msg) }
-                { for context.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, lang, on_msg)) }
-                { for self.hints.and_then(|hints| hints.watching.as_ref()).map(|it| watching(it, on_msg)) }
-                if self.has_assignment { { back_to_assignment(lang, on_msg) } }
-                if context.lesson.can_return { { return_button(lang, dispatch) } }
-                if self.is_drafting {
-                    <p><button class="btn" onclick={on_msg.reform(|_| Message::Author(AuthorMsg::Open))}>{ word(lang, "author-back") }</button></p>
-                }
-                if let Some(offer) = &context.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
-            </>
-        }
-    }
+    let dispatch = use_dispatch(on_msg);
+    let (outline, lang) = (&parts.outline, parts.outline.lang);
+    let task = outline.article.as_ref().map(|it| &it.task).filter(|it| !it.is_empty());
+    let watched = parts.hints.watching.as_ref().filter(|_| parts.hashing.is_none());
+    non_empty(html! {
+        <>
+            if let Some(task) = task { <p class="task">{ task }</p> }
+            { guest_banner(parts, on_msg) }
+            { for parts.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, lang, on_msg)) }
+            { for watched.map(|it| watching(it, on_msg)) }
+            if outline.has_assignment { { back_to_assignment(lang, on_msg) } }
+            if parts.lesson.can_return { { return_button(lang, &dispatch) } }
+            if outline.drafting {
+                <p><button class="btn" onclick={on_msg.reform(|_| Message::Author(AuthorMsg::Open))}>{ word(lang, "author-back") }</button></p>
+            }
+            if let Some(offer) = &parts.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
+        </>
+    })
 }
 
 /// Not inlined, so that it stays out of the code that the first screen needs.
@@ -82,7 +54,8 @@ fn back_to_assignment(lang: Lang, on_msg: &Callback<Message>) -> Html {
 }
 
 /// A notice that another person's lab is open, with a button that returns to the user's own.
-fn guest_banner(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn guest_banner(parts: &Parts, on_msg: &Callback<Message>) -> Html {
+    let (guest, lang) = (&*parts.guest, parts.outline.lang);
     let Some((card, says)) = guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
     else {
         return html! {};
@@ -90,7 +63,7 @@ fn guest_banner(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Message
     html! {
         <div class="greeting" role="status">
             <p>{ says }</p>
-            <ChallengeLinks {on_msg} />
+            <ChallengeLinks challenges={&parts.challenges} {on_msg} />
             if card.is_hand_in {
                 <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(Some(Dialog::Desk))))}>{ word(lang, "guest-to-desk") }</button>
             }

@@ -8,8 +8,8 @@ use slotlab_protocol::view::action_marks::ActionMark;
 use slotlab_protocol::view::branches::{OtherBranch, THIS_RUN};
 use slotlab_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
 use slotlab_protocol::view::timeline::TimelineView;
+use slotlab_protocol::view::writes::FlaggedWrites;
 use slotlab_ui_kit::non_empty::non_empty;
-use slotlab_ui_kit::view_parts::use_context_parts;
 use web_sys::PointerEvent;
 use yew::prelude::*;
 
@@ -18,6 +18,10 @@ use yew::prelude::*;
 pub struct BranchProps {
     /// The marks, outages and branches on the track.
     pub timeline: Shared<TimelineView>,
+    /// The marks for added keys and changes of the traffic.
+    pub action_marks: Shared<Vec<ActionMark>>,
+    /// The writes that are flagged, such as those applied twice.
+    pub flagged: Shared<FlaggedWrites>,
     /// Receives the user's actions.
     pub on_msg: Callback<Message>,
 }
@@ -27,7 +31,7 @@ const BRANCH_HEIGHT: f64 = 26.0;
 
 /// The parts of the track that do not change on every frame.
 #[component]
-pub fn BranchView(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
+pub fn BranchView(BranchProps { timeline, action_marks, flagged, on_msg }: &BranchProps) -> Html {
     let at = |x: f64| share(x, timeline.width);
     let line = THIS_RUN.to_string();
     let height = (72.0 + BRANCH_HEIGHT * timeline.lanes.len() as f64).to_string();
@@ -54,11 +58,11 @@ pub fn BranchView(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
                 <text class="mid empty halo" x="50%" y={(THIS_RUN + 4.0).to_string()}>{ &timeline.empty }</text>
             }
             { writes::ticks(&timeline.writes, timeline.width) }
-            <writes::FlaggedTicks width={timeline.width} />
+            <writes::FlaggedTicks {flagged} width={timeline.width} />
             { for timeline.lanes.iter().map(|branch| html! {
                 <OtherBranchView key={branch.id.0} lane={branch.clone()} width={timeline.width} {on_msg} />
             }) }
-            <ActionMarks timeline={timeline.clone()} {on_msg} />
+            <ActionMarks marks={action_marks} width={timeline.width} {on_msg} />
             { for timeline.marks.iter().map(|mark| mark_view(mark, timeline.width, on_msg)) }
         </svg>
     }
@@ -88,16 +92,22 @@ fn press_handlers(
     )
 }
 
+#[derive(Properties, PartialEq)]
+struct ActionMarksProps {
+    marks: Shared<Vec<ActionMark>>,
+    width: f64,
+    on_msg: Callback<Message>,
+}
+
 /// The marks for added keys and changes of the traffic.
 #[component]
-fn ActionMarks(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
-    let context = use_context_parts();
+fn ActionMarks(ActionMarksProps { marks, width, on_msg }: &ActionMarksProps) -> Html {
     let view = |mark: &ActionMark| {
         let (onclick, onkeydown) =
             press_handlers(on_msg, Message::Playback(PlaybackMessage::Seek(mark.at)));
         let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
         html! {
-            <svg class="ev action-mark" x={share(mark.x, timeline.width)} y={THIS_RUN.to_string()} overflow="visible"
+            <svg class="ev action-mark" x={share(mark.x, *width)} y={THIS_RUN.to_string()} overflow="visible"
                 role="button" tabindex="0" aria-label={mark.text.clone()} {onpointerdown} {onclick} {onkeydown}>
                 <title>{ &mark.text }</title>
                 <rect class="hit" rx="6" />
@@ -106,7 +116,7 @@ fn ActionMarks(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
             </svg>
         }
     };
-    non_empty(context.action_marks.iter().map(view).collect())
+    non_empty(marks.iter().map(view).collect())
 }
 
 fn mark_view(mark: &TrackMark, width: f64, on_msg: &Callback<Message>) -> Html {

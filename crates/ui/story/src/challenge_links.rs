@@ -1,19 +1,22 @@
 //! The row of a challenge's scores and links.
 
 use slotlab_protocol::msg::Message;
+use slotlab_protocol::view::challenges::ChallengesView;
 use slotlab_ui_kit::action_button::ActionButton;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ChallengeLinksProps {
+    pub(crate) challenges: Shared<Option<ChallengesView>>,
     pub(crate) on_msg: Callback<Message>,
 }
 
 /// The score to beat, the learner's best, and links that share the challenge and list the others.
 #[component]
-pub(crate) fn ChallengeLinks(ChallengeLinksProps { on_msg }: &ChallengeLinksProps) -> Html {
-    let challenges = use_context_parts().challenges;
+pub(crate) fn ChallengeLinks(
+    ChallengeLinksProps { challenges, on_msg }: &ChallengeLinksProps,
+) -> Html {
     let Some(view) = challenges.iter().find(|it| !it.links.is_empty()) else {
         return Html::from("");
     };

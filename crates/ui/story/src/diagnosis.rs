@@ -8,17 +8,20 @@ use slotlab_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::diagnosis::{
-    CardView, DiagnosisMessage, EvidenceView, FindingView, RemediesView, RemedyResult, RemedyRow,
+    CardView, DiagnosisMessage, DiagnosisView, EvidenceView, FindingView, RemediesView,
+    RemedyResult, RemedyRow,
 };
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::result_row::{ResultMark, result_row};
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`DiagnosisCard`].
 #[derive(Properties, PartialEq)]
 pub struct DiagnosisProps {
+    /// The diagnosis, if something is down.
+    pub view: Shared<Option<DiagnosisView>>,
     /// The language.
     pub lang: Lang,
     /// Receives the user's actions.
@@ -27,8 +30,7 @@ pub struct DiagnosisProps {
 
 /// The card, the button that opens it, or nothing.
 #[component]
-pub fn DiagnosisCard(DiagnosisProps { lang, on_msg }: &DiagnosisProps) -> Html {
-    let view = use_context_parts().diagnosis;
+pub fn DiagnosisCard(DiagnosisProps { view, lang, on_msg }: &DiagnosisProps) -> Html {
     let send = use_dispatch(on_msg).reform(Message::Diagnosis);
     let card = view.as_ref().and_then(|it| it.card.as_ref());
     use_effect_with(card.and_then(|it| it.remedies.as_ref()?.selected), |selected| {
@@ -37,7 +39,7 @@ pub fn DiagnosisCard(DiagnosisProps { lang, on_msg }: &DiagnosisProps) -> Html {
         }
     });
     let painter = Card { lang: *lang, send: &send, on_msg };
-    match (&*view, card) {
+    match (&**view, card) {
         (Some(view), Some(card)) => painter.open(&view.title, card),
         (Some(view), None) if view.has_button => painter.closed(&view.title),
         _ => Html::from(""),

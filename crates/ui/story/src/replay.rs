@@ -12,13 +12,14 @@ use slotlab_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
-use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`ReplayPanel`].
 #[derive(Properties, PartialEq)]
 #[non_exhaustive]
 pub struct ReplayPanelProps {
+    /// The comparison, if one is open.
+    pub view: Shared<Option<ReplayView>>,
     /// Whether the simulation is playing.
     pub playing: bool,
     /// The clock.
@@ -33,9 +34,8 @@ pub struct ReplayPanelProps {
 #[component]
 pub fn ReplayPanel(props: &ReplayPanelProps) -> Html {
     let dispatch = use_dispatch(&props.on_msg);
-    let context = use_context_parts();
     non_empty(
-        html! { if let Some(view) = &*context.replay { { panel(view, props, &dispatch.reform(Message::Replay)) } } },
+        html! { if let Some(view) = &*props.view { { panel(view, props, &dispatch.reform(Message::Replay)) } } },
     )
 }
 

@@ -13,9 +13,11 @@ use crate::writes::WritesLegend;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::zoom::Zoom;
 use slotlab_protocol::msg::{Message, PlaybackMessage};
+use slotlab_protocol::view::action_marks::ActionMark;
 use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::timeline::TimelineView;
 use slotlab_protocol::view::transport;
+use slotlab_protocol::view::writes::FlaggedWrites;
 use yew::prelude::*;
 
 /// Properties of [`TimelineRow`].
@@ -27,6 +29,10 @@ pub struct TimelineRowProps {
     pub transport: transport::Transport,
     /// The clock, the playhead, the loupe.
     pub moment: Shared<Moment>,
+    /// The marks for added keys and changes of the traffic.
+    pub action_marks: Shared<Vec<ActionMark>>,
+    /// The writes that are flagged, such as those applied twice.
+    pub flagged: Shared<FlaggedWrites>,
     /// The language.
     pub lang: Lang,
     /// A reference to the track's element, whose width is measured.
@@ -38,7 +44,16 @@ pub struct TimelineRowProps {
 /// The row.
 #[component]
 pub fn TimelineRow(props: &TimelineRowProps) -> Html {
-    let TimelineRowProps { timeline, transport, moment, lang, track, on_msg } = props;
+    let TimelineRowProps {
+        timeline,
+        transport,
+        moment,
+        action_marks,
+        flagged,
+        lang,
+        track,
+        on_msg,
+    } = props;
     let clock: AttrValue = moment.clock.clone().into();
     let branches = (!timeline.lanes.is_empty()).then(|| format!("lanes-{}", timeline.lanes.len()));
     let writes = !timeline.writes.legend.is_empty();
@@ -48,12 +63,12 @@ pub fn TimelineRow(props: &TimelineRowProps) -> Html {
         <section class={classes!("time", branches, writes.then_some("has-writes"))} aria-label={word(*lang, "timeline")}>
             <Transport playing={transport.playing} lang={*lang} {on_msg} />
             <Clock clock={clock.clone()} pace={moment.pace.clone()} past={moment.past} lang={*lang} {on_msg} />
-            <Track {timeline} head={moment.head} {clock} lang={*lang} {track} {on_msg} />
+            <Track {timeline} head={moment.head} {clock} {action_marks} {flagged} lang={*lang} {track} {on_msg} />
             <div class="by-track">
                 if let Some(loupe) = &moment.loupe {
                     <LoupeView loupe={loupe.clone()} />
                 } else if writes {
-                    <WritesLegend writes={timeline.writes.clone()} lang={*lang} />
+                    <WritesLegend writes={timeline.writes.clone()} {flagged} lang={*lang} />
                 }
                 // Where only one of them fits, the run menu is hidden while the loupe is shown.
                 <RunMenu label={timeline.label.clone()} lang={*lang} {on_msg} />

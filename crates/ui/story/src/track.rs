@@ -8,8 +8,10 @@ use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::zoom::Zoom;
 use slotlab_protocol::msg::{Message, PlaybackMessage};
+use slotlab_protocol::view::action_marks::ActionMark;
 use slotlab_protocol::view::branches::THIS_RUN;
 use slotlab_protocol::view::timeline::TimelineView;
+use slotlab_protocol::view::writes::FlaggedWrites;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -25,6 +27,10 @@ pub struct TrackProps {
     pub head: f64,
     /// The clock at the playhead.
     pub clock: AttrValue,
+    /// The marks for added keys and changes of the traffic.
+    pub action_marks: Shared<Vec<ActionMark>>,
+    /// The writes that are flagged, such as those applied twice.
+    pub flagged: Shared<FlaggedWrites>,
     /// The language.
     pub lang: Lang,
     /// A reference to the track's element, whose width is measured.
@@ -46,7 +52,7 @@ struct ActivePointers {
 /// The track.
 #[component]
 pub fn Track(props: &TrackProps) -> Html {
-    let TrackProps { timeline, head, clock, lang, track, on_msg } = props;
+    let TrackProps { timeline, head, clock, action_marks, flagged, lang, track, on_msg } = props;
     let fingers = use_mut_ref(ActivePointers::default);
     use_wheel(track, timeline, on_msg);
     let moves = {
@@ -97,7 +103,7 @@ pub fn Track(props: &TrackProps) -> Html {
     html! {
         <div class="track" ref={track.clone()} {onpointerdown} {onpointermove} onpointerup={up.clone()}
             onpointercancel={up}>
-            <BranchView {timeline} {on_msg} />
+            <BranchView {timeline} {action_marks} {flagged} {on_msg} />
             <Playhead {timeline} {head} {clock} lang={*lang} {on_msg} />
         </div>
     }

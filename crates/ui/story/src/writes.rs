@@ -1,9 +1,9 @@
 //! Draws the application's writes as a row of small marks below the timeline's track, with a legend beside it.
 
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::view::writes::{WriteFlag, WriteResult, WritesRow};
+use slotlab_protocol::view::writes::{FlaggedWrites, WriteFlag, WriteResult, WritesRow};
 use slotlab_ui_kit::non_empty::non_empty;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// The row's distance from the top of the track, in pixels.
@@ -36,18 +36,18 @@ fn shape(result: WriteResult) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(super) struct FlaggedTicksProps {
+    pub(super) flagged: Shared<FlaggedWrites>,
     pub(super) width: f64,
 }
 
 /// The marks of flagged writes, such as those applied twice. They are drawn over the outcome marks.
 #[component]
-pub(super) fn FlaggedTicks(FlaggedTicksProps { width }: &FlaggedTicksProps) -> Html {
-    let context = use_context_parts();
+pub(super) fn FlaggedTicks(FlaggedTicksProps { flagged, width }: &FlaggedTicksProps) -> Html {
     let tick = |(x, flag): &(f64, WriteFlag)| {
         let x = format!("{:.3}%", x / width.max(1.0) * 100.0);
         html! { <svg {x} y={ROW_Y.to_string()} overflow="visible">{ flag_shape(*flag) }</svg> }
     };
-    non_empty(context.flagged_writes.ticks.iter().map(tick).collect())
+    non_empty(flagged.ticks.iter().map(tick).collect())
 }
 
 fn flag_shape(flag: WriteFlag) -> Html {
@@ -64,21 +64,22 @@ fn flag_shape(flag: WriteFlag) -> Html {
 pub struct WritesLegendProps {
     /// The writes and their counts by outcome.
     pub writes: WritesRow,
+    /// The writes that are flagged, such as those applied twice.
+    pub flagged: Shared<FlaggedWrites>,
     /// The language.
     pub lang: Lang,
 }
 
 /// The legend: the number of writes with each outcome.
 #[component]
-pub fn WritesLegend(WritesLegendProps { writes, lang }: &WritesLegendProps) -> Html {
-    let context = use_context_parts();
+pub fn WritesLegend(WritesLegendProps { writes, flagged, lang }: &WritesLegendProps) -> Html {
     html! {
         <div class="legend-of-writes">
             <b>{ word(*lang, "writes") }</b>
             { for writes.legend.iter().map(|(result, text)| html! {
                 <span><svg viewBox="-6 -7 12 14" aria-hidden="true">{ shape(*result) }</svg>{ text }</span>
             }) }
-            { for context.flagged_writes.legend.iter().map(|(flag, text)| html! {
+            { for flagged.legend.iter().map(|(flag, text)| html! {
                 <span><svg viewBox="-6 -7 12 14" aria-hidden="true">{ flag_shape(*flag) }</svg>{ text }</span>
             }) }
         </div>

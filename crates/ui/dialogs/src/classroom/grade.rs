@@ -5,28 +5,24 @@
 use super::prompts::Prompts;
 use super::roster::{self, RosterPanel};
 use super::wrong_answers::WrongAnswers;
-use super::{details, fold, gradebook};
+use super::{ClassroomDialogProps, details, fold, gradebook};
 use crate::choose::ChooseFiles;
-use crate::feedback::FeedbackProps;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab_protocol::view::classroom::{ClassroomView, progress};
-use slotlab_protocol::view::roster::RosterView;
-use slotlab_protocol::view::teacher::Prompt;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_protocol::view::classroom::progress;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 pub(super) fn section(
-    classroom: &ClassroomView,
-    (roster, prompts): (&RosterView, &[Prompt]),
-    lang: Lang,
+    props: &ClassroomDialogProps,
     on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
+    let ClassroomDialogProps { desk: classroom, teacher, roster, feedback, .. } = props;
+    let (lang, prompts) = (props.lang, teacher.iter().flat_map(|it| &it.prompts));
     let (book, say) = (&classroom.gradebook, |id: &str| word(lang, id));
-    let (settled, open): (Vec<_>, Vec<_>) = prompts.iter().cloned().partition(|it| it.is_settled);
+    let (settled, open): (Vec<_>, Vec<_>) = prompts.cloned().partition(|it| it.is_settled);
     let has_hand_ins = !book.columns.is_empty();
     html! {
         <div class={classes!("grade", book.rows.is_empty().then_some("is-empty"))}>
@@ -49,16 +45,16 @@ pub(super) fn section(
                 } else if has_hand_ins {
                     <p class="grade-save">{ say("teacher-needs-roster") }</p>
                 }
-                <BackupNote {lang} {on_msg} />
+                if teacher.iter().any(|it| it.saves_backup) { { backup_note(lang, on_msg) } }
             </div>
             { gradebook::section(book, lang, on_msg, dispatch) }
             if !settled.is_empty() {
                 { fold(say("teacher-settled"), html! { <Prompts id="settled-prompts" prompts={settled} {lang} {dispatch} /> }) }
             }
             if let Some(export) = &roster.export { { roster::options(export, lang, on_msg) } }
-            <RosterPanel text={book.roster.clone()} {lang} {on_msg} />
+            <RosterPanel view={roster} text={book.roster.clone()} {lang} {on_msg} />
             if has_hand_ins {
-                { fold(say("teacher-feedback"), html! { <WrongAnswers {lang} {on_msg} /> }) }
+                { fold(say("teacher-feedback"), html! { <WrongAnswers {feedback} {lang} {on_msg} /> }) }
                 { fold(say("gradebook-details"), details::section(classroom, lang, on_msg)) }
             }
             { gradebook::settings(book, lang, on_msg) }
@@ -67,23 +63,25 @@ pub(super) fn section(
 }
 
 /// Explains the second download, and offers it alone for a browser that blocks it.
-#[component]
-fn BackupNote(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
+fn backup_note(lang: Lang, on_msg: &Callback<Message>) -> Html {
     let onclick = super::send(on_msg, ClassroomMsg::Gradebook(GradebookMsg::Backup));
-    if !use_context_parts().teacher.iter().any(|it| it.saves_backup) {
-        return Html::from("");
-    }
     html! {
         <p class="row-of grade-backup">
-            <span class="sec" id="grade-backup">{ word(*lang, "gradebook-backup-says") }</span>
-            <button class="btn bare" aria-describedby="grade-backup" {onclick}>{ word(*lang, "gradebook-backup") }</button>
+            <span class="sec" id="grade-backup">{ word(lang, "gradebook-backup-says") }</span>
+            <button class="btn bare" aria-describedby="grade-backup" {onclick}>{ word(lang, "gradebook-backup") }</button>
         </p>
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct HandInInputsProps {
+    lang: Lang,
+    on_msg: Callback<Message>,
+}
+
 /// The inputs for hand-ins: a drop zone, a file chooser, and a field for pasted text.
 #[component]
-fn HandInInputs(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
+fn HandInInputs(HandInInputsProps { lang, on_msg }: &HandInInputsProps) -> Html {
     let field = use_node_ref();
     let say = |id: &str| word(*lang, id);
     let add = {

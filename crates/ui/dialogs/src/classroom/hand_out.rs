@@ -1,44 +1,45 @@
 //! The Hand out tab of the teacher's dialog: the assignment form, its link, and the editor for the teacher's own
 //! exercises.
 
-use super::send;
+use super::{ClassroomDialogProps, send};
 use crate::input;
 use crate::scorm_download::ScormDownload;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView};
+use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView, HandOutView};
 use slotlab_protocol::view::presentation::{PresentationMessage, Subject};
 use slotlab_protocol::view::qr::QrCodeView;
-use slotlab_protocol::view::teacher::ExerciseGroup;
+use slotlab_protocol::view::teacher::{ExerciseGroup, TeacherView};
 use slotlab_ui_kit::copy_status::CopyStatus;
 use slotlab_ui_kit::manual::ManualPage;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 const SHARED: Message = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Shared));
 
 /// The section.
 pub(super) fn section(
-    classroom: &ClassroomView,
+    props: &ClassroomDialogProps,
     copied: &CopyStatus,
-    lang: Lang,
     on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
+    let ClassroomDialogProps { desk: classroom, teacher, hand_out, .. } = props;
+    let lang = props.lang;
     let say = |id: &str| word(lang, id);
     html! {
         <div class="desk-top">
             <section>
-                if let Some(form) = &classroom.assignment { <AssignmentFields form={form.clone()} {lang} {on_msg} /> }
+                if let Some(form) = &classroom.assignment { <AssignmentFields form={form.clone()} {teacher} {hand_out} {lang} {on_msg} /> }
             </section>
             <section class="ways">
                 if let Some(address) = &classroom.link {
                     <h3>{ say("desk-link") }</h3>
                     { link(address, classroom.code.as_ref(), copied, lang, on_msg) }
                     { for classroom.link_note.iter().chain(&classroom.only_here).map(|says| html! { <p class="sec">{ says }</p> }) }
-                    { other_ways(classroom, lang, dispatch) }
+                    { other_ways(props, dispatch) }
                 } else {
                     <p class="sec">{ say("teacher-no-link") }</p>
                 }
@@ -56,7 +57,8 @@ pub(super) fn section(
 }
 
 /// The alternatives to the link: presenting the exercise, and downloading it as a SCORM package.
-fn other_ways(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
+fn other_ways(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Html {
+    let (classroom, lang) = (&props.desk, props.lang);
     let (title, present) = match &classroom.assignment {
         Some(form) => (
             form.saved.get(form.index).unwrap_or(&form.title),
@@ -74,7 +76,7 @@ fn other_ways(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message
                 </p>
                 <p class="sec">{ word(lang, "present-says") }</p>
             }
-            <ScormDownload title={title.clone()} run={classroom.handout.clone()} {lang} on_saved={dispatch.reform(|()| SHARED.into())} />
+            <ScormDownload title={title.clone()} run={classroom.handout.clone()} scorm={&props.scorm} {lang} on_saved={dispatch.reform(|()| SHARED.into())} />
         </>
     }
 }
@@ -130,16 +132,18 @@ fn editor(text: &str, error: Option<&str>, lang: Lang, on_msg: &Callback<Message
 #[derive(Properties, PartialEq)]
 struct AssignmentFieldsProps {
     form: AssignmentForm,
+    teacher: Shared<Option<TeacherView>>,
+    hand_out: Shared<HandOutView>,
     lang: Lang,
     on_msg: Callback<Message>,
 }
 
 #[component]
-fn AssignmentFields(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFieldsProps) -> Html {
+fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
+    let AssignmentFieldsProps { form, teacher, hand_out, lang, on_msg } = props;
     let say = |id: &str| word(*lang, id);
-    let parts = use_context_parts();
-    let scoring = parts.teacher.iter().find_map(|it| it.scoring.clone());
-    let withholds = parts.hand_out.withholds_solutions;
+    let scoring = teacher.iter().find_map(|it| it.scoring.clone());
+    let withholds = hand_out.withholds_solutions;
     let effect = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
     let change = |msg: HandOutMsg| Message::Desk(ClassroomMsg::HandOut(msg));
     let open = on_msg.reform(move |event: Event| {
@@ -168,7 +172,7 @@ fn AssignmentFields(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFie
                     <button class="btn bare" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Delete))}>{ say("hand-out-delete") }</button>
                 </p>
             }
-            <Exercises form={form.clone()} lang={*lang} {on_msg} />
+            <Exercises form={form.clone()} {teacher} {hand_out} lang={*lang} {on_msg} />
             if form.is_full && !form.is_fixed { <p class="sec" id="hand-out-full">{ say("hand-out-full") }</p> }
             <p role="status" class="sec">{ &form.summary }</p>
             <label class="desk-option">
@@ -184,8 +188,8 @@ fn AssignmentFields(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFie
 
 /// A checkbox for each exercise, folded by chapter.
 #[component]
-fn Exercises(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFieldsProps) -> Html {
-    let parts = use_context_parts();
+fn Exercises(props: &AssignmentFieldsProps) -> Html {
+    let AssignmentFieldsProps { form, teacher, hand_out, lang, on_msg } = props;
     let exercise = |(key, title, is_in): &(String, String, bool)| {
         let toggle = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Toggle(key.clone())));
         let disabled = form.is_fixed || (form.is_full && !is_in);
@@ -195,11 +199,11 @@ fn Exercises(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFieldsProp
                 <input type="checkbox" checked={*is_in} {disabled} aria-describedby={disabled.then_some(reason)}
                     onchange={on_msg.reform(move |_: Event| toggle.clone())} />
                 { title }
-                if parts.hand_out.individual.contains(key) { { " " }<small>{ word(*lang, "hand-out-individual") }</small> }
+                if hand_out.individual.contains(key) { { " " }<small>{ word(*lang, "hand-out-individual") }</small> }
             </label>
         }
     };
-    let groups = (*parts.teacher).as_ref().map_or(&[][..], |it| &it.groups);
+    let groups = teacher.as_ref().map_or(&[][..], |it| &it.groups);
     let ticked = |group: &ExerciseGroup| group.exercises.iter().filter(|it| it.2).count();
     // Initially open the groups that have a ticked exercise, or else the first. Ticking later opens or closes nothing.
     let initial = use_memo((form.index, groups.len()), |_| {

@@ -7,21 +7,23 @@ use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::roster::{RosterChoice, RosterMsg};
 use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct RosterPanelProps {
     /// The roster as it was pasted or read.
     pub(super) text: String,
+    pub(super) view: Shared<RosterView>,
     pub(super) lang: Lang,
     pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
-pub(super) fn RosterPanel(RosterPanelProps { text, lang, on_msg }: &RosterPanelProps) -> Html {
-    let parts = use_context_parts();
-    let (view, say): (&RosterView, _) = (&parts.roster, |id: &str| word(*lang, id));
+pub(super) fn RosterPanel(
+    RosterPanelProps { text, view, lang, on_msg }: &RosterPanelProps,
+) -> Html {
+    let say = |id: &str| word(*lang, id);
     // It opens for an error, and only the teacher closes it.
     let details = use_node_ref();
     use_effect_with((!view.errors.is_empty(), details.clone()), |(opens, details)| {

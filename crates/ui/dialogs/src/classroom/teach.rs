@@ -2,7 +2,6 @@
 
 use super::{class_plan, file_editor};
 use crate::choose::ChooseFiles;
-use crate::feedback::FeedbackProps;
 use crate::input;
 use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Message;
@@ -12,16 +11,22 @@ use slotlab_protocol::view::classes::{ClassCard, ClassEditor, ClassList, Classes
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::manual::ManualPage;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use web_sys::HtmlTextAreaElement;
 use web_sys::wasm_bindgen::JsCast;
 use yew::prelude::*;
 
+#[derive(Properties, PartialEq)]
+pub(super) struct TeachTabProps {
+    pub(super) view: Shared<Option<ClassesView>>,
+    pub(super) lang: Lang,
+    pub(super) on_msg: Callback<Message>,
+}
+
 #[component]
-pub(super) fn TeachTab(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
+pub(super) fn TeachTab(TeachTabProps { view, lang, on_msg }: &TeachTabProps) -> Html {
     let dispatch = use_dispatch(on_msg);
-    let view = use_context_parts().classes;
-    let Some(view) = &*view else { return Html::from("") };
+    let Some(view) = &**view else { return Html::from("") };
     let content = match view {
         ClassesView::List(classes) => list(classes, on_msg, &dispatch),
         ClassesView::Editor(edited) => editor(edited, *lang, on_msg, &dispatch),

@@ -7,14 +7,12 @@ use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::feedback::FeedbackMsg;
 use slotlab_protocol::view::feedback::WrongAnswerRow;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[component]
-pub(super) fn WrongAnswers(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
+pub(super) fn WrongAnswers(FeedbackProps { feedback, lang, on_msg }: &FeedbackProps) -> Html {
     let dispatch = use_dispatch(on_msg);
-    let context = use_context_parts();
-    let Some(class) = &context.feedback.class else { return Html::from("") };
+    let Some(class) = &feedback.class else { return Html::from("") };
     let say = |id: &str| word(*lang, id);
     let send =
         |msg: FeedbackMsg| dispatch.reform(move |_: MouseEvent| Message::Feedback(msg.clone()));

@@ -4,7 +4,6 @@ use super::DesignProps;
 use crate::dispatch::use_dispatch;
 use crate::focus::step_among;
 use crate::result_row::{ResultMark, result_row};
-use crate::view_parts::use_context_parts;
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::design::{DesignMessage, ResultRow};
@@ -12,8 +11,7 @@ use yew::prelude::*;
 
 /// The button that starts the test. It is the main button of the footer.
 #[component]
-pub fn TestButton(DesignProps { lang, on_msg }: &DesignProps) -> Html {
-    let design = use_context_parts().design;
+pub fn TestButton(DesignProps { design, lang, on_msg }: &DesignProps) -> Html {
     let onclick = use_dispatch(on_msg).reform(|_| Message::Design(DesignMessage::Test));
     let Some(test) = design.iter().find_map(|it| it.test.as_ref()) else { return Html::from("") };
     html! {
@@ -25,8 +23,7 @@ pub fn TestButton(DesignProps { lang, on_msg }: &DesignProps) -> Html {
 
 /// Lists each tested failure as pending, passed or failed. Pressing a row plays that failure.
 #[component]
-pub fn DesignResults(DesignProps { lang, on_msg }: &DesignProps) -> Html {
-    let design = use_context_parts().design;
+pub fn DesignResults(DesignProps { design, lang, on_msg }: &DesignProps) -> Html {
     let send = use_dispatch(on_msg).reform(Message::Design);
     let Some(test) = design.iter().find_map(|it| it.test.as_ref()) else { return Html::from("") };
     let tab_stop = test.rows.iter().position(|it| it.is_selected).unwrap_or(0);

@@ -25,7 +25,7 @@ pub(super) fn view(
     html! {
         <div class="card-details">
             <>{ for details.paragraphs.iter().map(paragraph) }</>
-            <diagnosis::DiagnosisCard {lang} {on_msg} />
+            <diagnosis::DiagnosisCard view={&parts.diagnosis} {lang} {on_msg} />
             <>{ for parts.failures_panel.iter().filter(|_| details.has_faults).map(|it| failures_panel::fault_list(it, lang, on_msg)) }</>
             if let Some(figures) = &details.figures { { figures::figures(figures, lang, on_msg) } }
             if !details.actions.is_empty() {
@@ -33,7 +33,7 @@ pub(super) fn view(
             }
             if let Some(pace) = details.pace { { hints::pace_buttons(pace, false, lang, on_msg) } }
             if card.block != Some(Block::ClientSide) { { hints::side_switch(&parts.hints.sides, lang, on_msg) } }
-            if let Some(note) = &*parts.partition { <PartitionNoteView note={note.clone()} {on_msg} /> }
+            if let Some(note) = &*parts.partition { <PartitionNoteView note={note.clone()} commands={&parts.partition_commands} {on_msg} /> }
             <>{ for details.outranked.iter().map(|(title, text)| html! { <div class="outranked"><h3>{ title }</h3>{ paragraph(text) }</div> }) }</>
             if !libraries.is_empty() { { application::picker(libraries, lang, on_msg, dispatch) } }
             <>{ for parts.nodes_panel.iter().map(|it| nodes_panel::masters(it, parts.screen.sections, lang, on_msg, dispatch)) }</>

@@ -1,5 +1,4 @@
-//! Draws the stored Redis keys on the ring. They come from a context, because the stage's released properties have no
-//! field for them.
+//! Draws the stored Redis keys on the ring.
 
 mod client;
 mod motion;
@@ -10,13 +9,12 @@ use crate::shared::Shared;
 use motion::KeyMotion;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::primitives::Slot;
-use slotlab_protocol::view::bar::{BarMessage, Section};
+use slotlab_protocol::view::bar::BarMessage;
 use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::data::{AddButton, DataRing, DataView, KeyPath, KeyTarget, PinButton};
 use slotlab_protocol::view::keys_panel::KeysMessage;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
-use slotlab_ui_kit::view_parts::{ContextParts, use_context_parts};
 use yew::prelude::*;
 
 /// The minimum radial width of the area in which keys can be pressed, in pixels.
@@ -24,6 +22,9 @@ const MIN_TARGET: f64 = 44.0;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct KeyLayerProps {
+    pub(crate) data: Shared<DataView>,
+    /// Whether pressing the keys looks them up.
+    pub(crate) can_find: bool,
     /// Whether a partition is being drawn over it.
     pub(crate) covered: bool,
     pub(crate) on_msg: Callback<Message>,
@@ -31,9 +32,7 @@ pub(crate) struct KeyLayerProps {
 
 /// The key layer below the nodes: one path for each colour and state, and one button for all keys.
 #[component]
-pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Html {
-    let ContextParts { data, screen, .. } = use_context_parts();
-    let can_find = screen.sections.has(Section::FindKey);
+pub(crate) fn KeyLayer(KeyLayerProps { data, can_find, covered, on_msg }: &KeyLayerProps) -> Html {
     let dispatch = use_dispatch(on_msg);
     let send = dispatch.reform(Message::Keys);
     let Some(ring) = &data.ring else { return Html::from("") };
@@ -48,15 +47,15 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
             <g class="labels" aria-hidden="true">
                 <>{ for ring.background.iter().map(shape) }</>
                 <>{ for ring.paths.iter().map(path) }</>
-                <KeyMotion data={&data} />
+                <KeyMotion {data} />
                 { client::streams(&ring.client) }
             </g>
             if !ring.client.spoken.is_empty() {
                 <path class="hit labels request" d={format!("M{}m-1-1h2v2h-2z", ring.center.svg())} role="img" aria-label={ring.client.spoken.clone()} />
             }
             if 0 < data.totals.total() {
-                if can_find && !covered {
-                    <KeyArea data={&data} send={&send} />
+                if *can_find && !covered {
+                    <KeyArea {data} send={&send} />
                 } else {
                     <path class="hit labels" d={pressable_area(ring)} role="img" aria-label={ring.spoken.clone()} />
                 }
@@ -71,10 +70,14 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub(crate) struct KeyLabelsProps {
+    pub(crate) data: Shared<DataView>,
+}
+
 /// What lies above the nodes: timers, callouts, the legend and the hops of a request.
 #[component]
-pub(crate) fn KeyLabels() -> Html {
-    let data = use_context_parts().data;
+pub(crate) fn KeyLabels(KeyLabelsProps { data }: &KeyLabelsProps) -> Html {
     let Some(ring) = &data.ring else { return Html::from("") };
     html! { <>{ non_empty(ring.foreground.iter().map(shape).collect()) }{ client::hops(&ring.client) }</> }
 }

@@ -23,7 +23,6 @@ use slotlab_protocol::view::figure::{ReelDetails, Scene, Still};
 use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
 use slotlab_protocol::view::stage::Stage;
-use slotlab_ui_kit::view_parts::ContextParts;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
@@ -82,11 +81,8 @@ pub(crate) fn ShotView(ShotProps { stage, packets, data, diagram, lang }: &ShotP
     if let Some(diagram) = diagram {
         return crate::diagram::exported(diagram, (stage.width, stage.height));
     }
-    let context = ContextParts { data: data.clone(), ..ContextParts::default() };
     html! {
-        <ContextProvider<ContextParts> {context}>
-            <StageView {stage} {packets} acts=0 lang={*lang} on_msg={Callback::noop()} />
-        </ContextProvider<ContextParts>>
+        <StageView {stage} {packets} {data} node_drag={Shared::default()} can_find_key=false acts=0 lang={*lang} on_msg={Callback::noop()} />
     }
 }
 

@@ -8,7 +8,6 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::lesson::AnswerField;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::view_parts::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -17,6 +16,8 @@ pub(super) struct AnswerFormProps {
     pub(super) field: AnswerField,
     /// Whether a later question is still open.
     pub(super) precedes_open: bool,
+    /// Whether a learning platform hosts the page.
+    pub(super) is_hosted: bool,
     pub(super) lang: Lang,
     pub(super) on_msg: Callback<Message>,
 }
@@ -24,7 +25,7 @@ pub(super) struct AnswerFormProps {
 /// The controls of a closed question stay focusable, so that answering does not lose the focus.
 #[component]
 pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
-    let AnswerFormProps { index, field, precedes_open, lang, on_msg } = props;
+    let AnswerFormProps { index, field, precedes_open, is_hosted, lang, on_msg } = props;
     let draft = use_state(|| field.draft.clone());
     let (dispatch, index) = (use_dispatch(on_msg), *index);
     let answer = draft.as_ref().filter(|_| field.is_open).unwrap_or(&field.answer).clone();
@@ -32,7 +33,7 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
     let (question, status) = (format!("question-{index}"), format!("verdict-{index}"));
     let submitted = use_state(|| None::<String>);
     let is_unchecked = !answer.is_empty() && answer.trim() != field.answer && *draft != *submitted;
-    let unchecked = match (use_context_parts().scorm.is_hosted, field.student.is_empty()) {
+    let unchecked = match (*is_hosted, field.student.is_empty()) {
         (true, _) => "typed-unchecked-hosted",
         (false, false) => "typed-unchecked-assigned",
         (false, true) => "typed-unchecked",

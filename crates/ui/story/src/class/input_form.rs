@@ -3,24 +3,27 @@
 use crate::browser;
 use crate::input::value;
 use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::lesson_input::{FieldView, FormRow, LessonInputMessage};
+use slotlab_protocol::view::lesson_input::{
+    FieldView, FormRow, LessonInputMessage, LessonInputView,
+};
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct InputFormProps {
+    pub(super) view: Shared<Option<LessonInputView>>,
     pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
 pub(super) fn InputForm(props: &InputFormProps) -> Html {
     let send = use_dispatch(&props.on_msg).reform(Message::LessonInput);
-    let part = use_context_parts().lesson_input;
+    let part = &*props.view;
     let (result, shown) =
-        (use_node_ref(), (*part).clone().map(|it| (it.errors, it.note, it.exchanges)));
+        (use_node_ref(), part.clone().map(|it| (it.errors, it.note, it.exchanges)));
     use_effect_with((result.clone(), shown), |(result, _)| _ = reveal(result));
-    let Some(view) = &*part else { return Html::from("") };
+    let Some(view) = part else { return Html::from("") };
     html! {
         <div class="input-form" id="lesson-input" role="group" aria-labelledby="lesson-title">
             <div class="input-rows">{ for view.rows.iter().map(|it| row(it, &send)) }</div>

@@ -13,17 +13,27 @@ use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::class::{ClassMsg, LessonLine};
 use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::msg::{ConsoleMessage, Message, ShareMessage};
+use slotlab_protocol::view::challenges::ChallengesView;
 use slotlab_protocol::view::class::{CheckView, ClassView, Hint, PieceView, TaskView};
+use slotlab_protocol::view::design::DesignView;
 use slotlab_protocol::view::lesson::LessonScreenView;
 use slotlab_protocol::view::lesson_controls::LessonControlsView;
+use slotlab_protocol::view::lesson_input::LessonInputView;
 use slotlab_protocol::view::presentation::SlideContent;
 use slotlab_ui_kit::design_editor::DesignResults;
-use slotlab_ui_kit::view_parts::use_context_parts;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct StepCardProps {
     pub class: ClassView,
+    pub lesson: Shared<LessonScreenView>,
+    pub controls: Shared<Option<LessonControlsView>>,
+    pub input: Shared<Option<LessonInputView>>,
+    pub design: Shared<Option<DesignView>>,
+    pub challenges: Shared<Option<ChallengesView>>,
+    /// Whether a learning platform hosts the page.
+    pub is_hosted: bool,
     /// The run's current event.
     #[prop_or_default]
     pub event: Html,
@@ -44,8 +54,7 @@ pub struct StepCardProps {
 #[component]
 pub fn StepCard(props: &StepCardProps) -> Html {
     let StepCardProps { class, presented, lang, on_msg, .. } = props;
-    let parts = use_context_parts();
-    let (screen, play) = (&*parts.lesson, (*parts.lesson_controls).clone().unwrap_or_default());
+    let (screen, play) = (&*props.lesson, (*props.controls).clone().unwrap_or_default());
     let follow_up = follow_up(props).filter(|_| screen.shows_follow_up);
     use_focus_follow_up(follow_up.is_some());
     use_scroll_to_mistake(play.mistake.is_some());
@@ -83,13 +92,13 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                     if shows_task { { task(props, screen, &play) } }
                     { play::mistake(&play, *lang, on_msg) }
                     if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &class.body, *lang, on_msg) } }
-                    <ChallengeLinks {on_msg} />
+                    <ChallengeLinks challenges={&props.challenges} {on_msg} />
                     <div class="after" id="after">{ pieces(&class.after) }</div>
                     if let Some(summary) = summary { { play::rule(summary, *lang) }{ play::commands(&play.commands, true, *lang) } }
                     if shows_task {
-                        <input_form::InputForm {on_msg} />
+                        <input_form::InputForm view={&props.input} {on_msg} />
                         if matches!(class.body, TaskView::Work { solved: true, .. }) { { props.event.clone() } }
-                        <DesignResults lang={*lang} {on_msg} />
+                        <DesignResults design={&props.design} lang={*lang} {on_msg} />
                         if summary.is_none() { { play::commands(&play.commands, false, *lang) } }
                         { below_controls(props, screen, &play) }
                     }
@@ -102,7 +111,7 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                 if let Some(follow_up) = follow_up { <div class="why" id="why" tabindex="-1">{ follow_up }</div> }
             </div>
             <p class="vh" role="status">{ &class.status }{ for summary.iter().map(|it| format!(" {}", it.rule.to_text())) }</p>
-            { footer::view(props, &parts) }
+            { footer::view(props) }
         </section>
     }
 }
@@ -221,7 +230,7 @@ fn answer_forms(props: &StepCardProps, screen: &LessonScreenView) -> Html {
     let forms = screen.answer_fields.iter().cloned().enumerate().map(|(index, field)| {
         let key = format!("{} {} {} {index}", field.student, class.lesson, screen.step);
         let precedes_open = screen.answer_fields[index + 1..].iter().any(|it| it.is_open);
-        html! { <AnswerForm {key} {index} {field} {precedes_open} lang={*lang} {on_msg} /> }
+        html! { <AnswerForm {key} {index} {field} {precedes_open} is_hosted={props.is_hosted} lang={*lang} {on_msg} /> }
     });
     forms.collect()
 }

@@ -8,16 +8,15 @@ use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::class::{Button, TaskView};
 use slotlab_ui_kit::design_editor::TestButton;
-use slotlab_ui_kit::view_parts::ContextParts;
 use yew::prelude::*;
 
 /// The main button comes first, so that Tab leads to it from the answers.
-pub(super) fn view(props: &StepCardProps, parts: &ContextParts) -> Html {
-    let StepCardProps { class, lang, on_msg, .. } = props;
+pub(super) fn view(props: &StepCardProps) -> Html {
+    let StepCardProps { class, lesson, controls, design, lang, on_msg, .. } = props;
     let back = class.back.as_ref();
     let label = back.map_or_else(|| word(*lang, "lesson-previous"), |it| it.label.clone());
-    let is_one_row = parts.lesson_controls.iter().any(|it| it.pins_task);
-    let next_skips_task = parts.lesson_controls.iter().any(|it| it.next_skips_task);
+    let is_one_row = controls.iter().any(|it| it.pins_task);
+    let next_skips_task = controls.iter().any(|it| it.next_skips_task);
     let button = |button: &Button, id: Option<&'static str>, class: &'static str| {
         let short = short_label(props, button, next_skips_task).filter(|_| is_one_row);
         html! {
@@ -30,11 +29,11 @@ pub(super) fn view(props: &StepCardProps, parts: &ContextParts) -> Html {
     let fits = |it: &&Button| {
         !(is_one_row && is_working && matches!(it.msg, Message::Class(ClassMsg::Part(_))))
     };
-    let time_button = parts.lesson.time_button.as_ref().filter(|_| parts.lesson_controls.is_none());
+    let time_button = lesson.time_button.as_ref().filter(|_| controls.is_none());
     html! {
         <div class="on" id="next-step">
-            if is_working && parts.design.iter().any(|it| it.test.is_some()) { <TestButton lang={*lang} {on_msg} /> }
-            if parts.lesson_controls.iter().any(|it| it.awaits_play) {
+            if is_working && design.iter().any(|it| it.test.is_some()) { <TestButton {design} lang={*lang} {on_msg} /> }
+            if controls.iter().any(|it| it.awaits_play) {
                 <button class="btn" id="step-play" onclick={on_msg.reform(|_| Message::Playback(PlaybackMessage::TogglePlay))}><IconView icon={Icon::Play} />{ word(*lang, "play-go-on") }</button>
             }
             if let Some(main) = &class.main { { button(main, Some("lesson-main"), "btn pri") } }
