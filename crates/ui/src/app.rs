@@ -34,8 +34,6 @@ pub(super) struct App {
     unload_effects: UnloadEffects,
     /// Created once, so that components whose view is unchanged get equal properties and are not rendered again.
     dispatch: Callback<Message>,
-    /// Like `dispatch`, for released components whose properties take a `Message` callback.
-    on_msg: Callback<Message>,
     places: ScreenRefs,
     sizes: crate::sizes::SizeWatcher,
     painter: Painter,
@@ -81,7 +79,6 @@ impl Component for App {
             storage: kept,
             unload_effects: UnloadEffects::default(),
             dispatch: ctx.link().callback(PageEvent::Message),
-            on_msg: ctx.link().callback(PageEvent::from),
             places: ScreenRefs::default(),
             sizes: crate::sizes::SizeWatcher::new(ctx.link().callback(|()| PageEvent::Resized)),
             painter: Painter::default(),
@@ -167,7 +164,7 @@ impl Component for App {
         html! {
             <ContextProvider<Callback<Message>> context={&self.dispatch}>
                 <CommandPreviewProvider>
-                    <Screen {parts} acts={self.connection.acts} pieces={self.rendered_components} places={self.places.clone()} on_msg={&self.on_msg} />
+                    <Screen {parts} acts={self.connection.acts} pieces={self.rendered_components} places={self.places.clone()} />
                 </CommandPreviewProvider>
             </ContextProvider<Callback<Message>>>
         }
@@ -221,7 +218,7 @@ impl App {
                 move |text| heard.emit(text),
             );
         } else {
-            slotlab_ui_kit::storage::check_persistence(self.on_msg.clone());
+            slotlab_ui_kit::storage::check_persistence(self.dispatch.clone());
         }
     }
 
@@ -282,7 +279,7 @@ impl App {
         if update.needs_persistence && self.storage.article.is_none() && !self.requested_persistence
         {
             self.requested_persistence = true;
-            slotlab_ui_kit::storage::request_persistence(self.on_msg.clone());
+            slotlab_ui_kit::storage::request_persistence(self.dispatch.clone());
         }
         match &update.embed_work {
             Some(EmbedWork::Lab { text, is_scripted }) => self.keep_embed_lab(text, *is_scripted),
@@ -377,7 +374,7 @@ impl App {
             Effect::Save { name, text } => transfer::save(&name, &text),
             Effect::HandOver { name, text } => transfer::copy_or_download(name, text),
             Effect::Pack { name, files } => transfer::save_lab(name, files),
-            Effect::Lessons(lang) => transfer::fetch_lessons(lang, self.on_msg.clone()),
+            Effect::Lessons(lang) => transfer::fetch_lessons(lang, self.dispatch.clone()),
             Effect::Keep { .. } | Effect::Forget(_) | Effect::Note { .. } | Effect::Store(_) => {
                 if let Some(answer) = browser::store(effect) {
                     // A closing page cannot wait for the engine's reply.

@@ -109,8 +109,8 @@ pub(super) fn listen(hear: &Callback<PageEvent>) {
         on(name, move |event| _ = hear.emit(event));
     }
     for name in ["dragover", "drop"] {
-        let on_msg = hear.reform(PageEvent::from);
-        on(name, move |event| on_file_drag(event.unchecked_ref(), &on_msg));
+        let dispatch = hear.reform(PageEvent::from);
+        on(name, move |event| on_file_drag(event.unchecked_ref(), &dispatch));
     }
 }
 
@@ -123,13 +123,13 @@ fn on(name: &str, hear: impl Fn(Event) + 'static) {
 }
 
 /// Handles files that are dragged over the page or dropped on it. Other drags are ignored.
-fn on_file_drag(event: &DragEvent, on_msg: &Callback<Message>) {
+fn on_file_drag(event: &DragEvent, dispatch: &Callback<Message>) {
     let Some(held) = event.data_transfer() else { return };
     if !held.types().includes(&"Files".into(), 0) {
         return;
     }
     event.prevent_default();
     if event.type_() == "drop" {
-        transfer::upload_dropped(&held, on_msg.clone());
+        transfer::upload_dropped(&held, dispatch.clone());
     }
 }

@@ -37,6 +37,7 @@ use slotlab_ui_dialogs::grade_changes::GradeChangesDialog;
 use slotlab_ui_dialogs::help_dialog::HelpDialog;
 use slotlab_ui_dialogs::learn::LearnPage;
 use slotlab_ui_kit::design_editor::DesignStage;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::more::Languages;
 use slotlab_ui_panels::top::Logo;
@@ -65,15 +66,13 @@ pub struct ScreenProps {
     /// References to the elements that are measured or painted on.
     #[prop_or_default]
     pub places: ScreenRefs,
-    /// Receives the user's actions.
-    #[prop_or_default]
-    pub on_msg: Callback<Message>,
 }
 
 /// The screen.
 #[component]
 pub fn Screen(props: &ScreenProps) -> Html {
-    let mut all = layout(props);
+    let dispatch = use_dispatch();
+    let mut all = layout(props, &dispatch);
     if let Some(mut kept) = props.pieces {
         take_after(&mut all, &mut kept);
     }
@@ -84,16 +83,15 @@ pub fn Screen(props: &ScreenProps) -> Html {
 pub(super) const COMPONENT_COUNT: usize = 17;
 
 /// Wraps `inner` in the glossary context, which lets terms open their explanations.
-pub(super) fn with_glossary(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
-    let context =
-        Glossary { lang: parts.outline.lang, card: parts.term.clone(), on_msg: on_msg.clone() };
+pub(super) fn with_glossary(ScreenProps { parts, .. }: &ScreenProps, inner: Html) -> Html {
+    let context = Glossary { lang: parts.outline.lang, card: parts.term.clone() };
     html! { <ContextProvider<Glossary> {context}>{ inner }</ContextProvider<Glossary>> }
 }
 
-pub(super) fn layout(props: &ScreenProps) -> Html {
-    let ScreenProps { parts, on_msg, .. } = props;
+pub(super) fn layout(props: &ScreenProps, dispatch: &Callback<Message>) -> Html {
+    let ScreenProps { parts, .. } = props;
     if parts.screen.is_figure {
-        return html! { <figure::FigureScreen parts={parts.clone()} acts={props.acts} places={props.places.clone()} {on_msg} /> };
+        return html! { <figure::FigureScreen parts={parts.clone()} acts={props.acts} places={props.places.clone()} /> };
     }
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let class = classes!(
@@ -119,15 +117,15 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
             // A link and not a button, so that a space typed by accident does not activate it.
             <a class="skip to-step" href={if body::shows_step(parts) { "#next-step" } else { "#card" }} onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
-            { header::view(parts, on_msg) }
-            if parts.presentation.is_some() { <presentation::Presentation parts={parts.clone()} {on_msg} /> }
+            { header::view(parts, dispatch) }
+            if parts.presentation.is_some() { <presentation::Presentation parts={parts.clone()} /> }
             if !presentation::has_text_slide(parts) { { body::view(props) } }
-            if !is_on_card { <Notice notice={&parts.notice} {lang} {on_msg} /> }
+            if !is_on_card { <Notice notice={&parts.notice} {lang} /> }
             { dialog(props) }
             if let Some(opening) = &*parts.opening {
-                <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />
+                <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} />
             }
-            if let Some(question) = &*parts.grade_changes { <GradeChangesDialog question={question.clone()} {lang} {on_msg} /> }
+            if let Some(question) = &*parts.grade_changes { <GradeChangesDialog question={question.clone()} {lang} /> }
         </div>
     }
 }
@@ -137,89 +135,84 @@ fn has_board(parts: &Parts) -> bool {
 }
 
 /// The ring, a diagram or the design editor.
-pub(super) fn stage(
-    parts: &Parts,
-    acts: u64,
-    places: &ScreenRefs,
-    on_msg: &Callback<Message>,
-) -> Html {
+pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     html! {
         <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
             if has_board(parts) {
-                <DesignStage design={&parts.design} {lang} {on_msg} />
+                <DesignStage design={&parts.design} {lang} />
             } else if parts.diagram.is_some() {
-                <DiagramView key={navigation.view.name()} diagram={&parts.diagram} {lang} {on_msg} />
+                <DiagramView key={navigation.view.name()} diagram={&parts.diagram} {lang} />
             } else {
                 <StageView stage={&parts.stage} packets={&parts.packets} data={&parts.data} node_drag={&parts.node_drag}
-                    can_find_key={parts.screen.sections.has(Section::FindKey)} {acts} {lang} {on_msg} />
+                    can_find_key={parts.screen.sections.has(Section::FindKey)} {acts} {lang} />
             }
             <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
             { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
-            if let Some(menu) = &*parts.node_menu { <OpenMenu key={menu.node.0} menu={menu.clone()} {lang} {on_msg} /> }
+            if let Some(menu) = &*parts.node_menu { <OpenMenu key={menu.node.0} menu={menu.clone()} {lang} /> }
         </main>
     }
 }
 
 /// The dialog that is open.
-fn dialog(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+fn dialog(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let lang = parts.outline.lang;
     match parts.outline.dialog {
         None => match &*parts.explanation {
-            Some(it) => html! { <ExplanationDialog explanation={it.clone()} {lang} {on_msg} /> },
+            Some(it) => html! { <ExplanationDialog explanation={it.clone()} {lang} /> },
             None => html! {},
         },
-        Some(Dialog::Help) => html! { <HelpDialog {lang} {on_msg} /> },
-        Some(Dialog::More) => html! { <header::More parts={parts.clone()} {on_msg} /> },
+        Some(Dialog::Help) => html! { <HelpDialog {lang} /> },
+        Some(Dialog::More) => html! { <header::More parts={parts.clone()} /> },
         Some(Dialog::Share) => match &*parts.share {
-            Some(share) => html! { <ShareDialog share={share.clone()} {lang} {on_msg} /> },
+            Some(share) => html! { <ShareDialog share={share.clone()} {lang} /> },
             None => html! {},
         },
         Some(Dialog::Embed) => match &*parts.embed {
             Some(embed) => {
                 html! {
-                    <EmbedDialog embed={embed.clone()} form={&parts.embed_form} tabs={&parts.embed_tabs} reel={&parts.reel} reel_data={&parts.reel_data} {lang} {on_msg} />
+                    <EmbedDialog embed={embed.clone()} form={&parts.embed_form} tabs={&parts.embed_tabs} reel={&parts.reel} reel_data={&parts.reel_data} {lang} />
                 }
             }
             None => html! {},
         },
         Some(Dialog::Paste) => match &*parts.pasted {
-            Some(paste) => html! { <PasteDialog paste={paste.clone()} {lang} {on_msg} /> },
+            Some(paste) => html! { <PasteDialog paste={paste.clone()} {lang} /> },
             None => html! {},
         },
         Some(Dialog::Lessons | Dialog::Drill) => {
-            let (logo, languages) = (html! { <Logo /> }, html! { <Languages {lang} {on_msg} /> });
-            html! { <LearnPage {logo} {languages} practice={(*parts.drill).clone()} learn={&parts.learn} challenges={&parts.challenges} {lang} {on_msg} /> }
+            let (logo, languages) = (html! { <Logo /> }, html! { <Languages {lang} /> });
+            html! { <LearnPage {logo} {languages} practice={(*parts.drill).clone()} learn={&parts.learn} challenges={&parts.challenges} {lang} /> }
         }
         Some(Dialog::Exercise) => match &*parts.offer {
             Some(offer) => {
-                html! { <OfferDialog key={offer.title.clone()} offer={offer.clone()} scorm={&parts.scorm} {lang} {on_msg} /> }
+                html! { <OfferDialog key={offer.title.clone()} offer={offer.clone()} scorm={&parts.scorm} {lang} /> }
             }
             None => html! {},
         },
         Some(Dialog::HandIn) => match &*parts.hand_in {
             Some(hand) => {
-                html! { <HandInDialog hand={hand.clone()} scorm={&parts.scorm} {lang} {on_msg} /> }
+                html! { <HandInDialog hand={hand.clone()} scorm={&parts.scorm} {lang} /> }
             }
-            None => html! { <FeedbackDialog feedback={&parts.feedback} {lang} {on_msg} /> },
+            None => html! { <FeedbackDialog feedback={&parts.feedback} {lang} /> },
         },
         Some(Dialog::Desk) => match &*parts.desk {
             Some(classroom) => {
                 html! {
                     <ClassroomDialog desk={classroom.clone()} teacher={&parts.teacher} classes={&parts.classes} hand_out={&parts.hand_out}
-                        scorm={&parts.scorm} roster={&parts.roster} feedback={&parts.feedback} {lang} {on_msg} />
+                        scorm={&parts.scorm} roster={&parts.roster} feedback={&parts.feedback} {lang} />
                 }
             }
             None => html! {},
         },
         Some(Dialog::Author) => match &*parts.author {
             Some(author) => {
-                html! { <AuthorDialog author={author.clone()} hand_out={&parts.hand_out} {lang} {on_msg} /> }
+                html! { <AuthorDialog author={author.clone()} hand_out={&parts.hand_out} {lang} /> }
             }
             None => html! {},
         },
         Some(Dialog::Ledger) => {
-            html! { <Ledger {lang} filter={parts.outline.ledger.clone()} {on_msg} /> }
+            html! { <Ledger {lang} filter={parts.outline.ledger.clone()} /> }
         }
     }
 }

@@ -27,7 +27,7 @@ pub(super) fn render_recorded_update() -> Option<()> {
     let lang = Lang::of_tag(&document.document_element()?.get_attribute("lang")?);
     parts.outline = Shared::new(Outline { lang, ..(*parts.outline).clone() });
     let props = yew::props!(ScreenProps { parts });
-    for component in take_after(&mut layout::layout(&props), &mut 0) {
+    for component in take_after(&mut layout::layout(&props, &Callback::noop()), &mut 0) {
         let (unseen, document) = (document.create_element("div").ok()?, document.clone());
         let piece = ChildrenProps { children: layout::with_glossary(&props, component) };
         let draw = move || {

@@ -118,7 +118,6 @@ fn typed_text_is_never_markup() {
         offers: Shared::default(),
         screen: Default::default(),
         lang: Lang::En,
-        on_msg: Callback::noop(),
     };
     let renderer = yew::LocalServerRenderer::<RailView>::with_props(props).hydratable(false);
     let html = block_on(renderer.render());

@@ -8,6 +8,7 @@ use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::view::exercise::{ExerciseList, ExerciseRow};
 use slotlab_protocol::view::scorm_package::ScormView;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
@@ -18,13 +19,13 @@ pub(crate) struct AssignmentDialogProps {
     pub(crate) list: ExerciseList,
     pub(crate) scorm: Shared<ScormView>,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The list. The first unfinished exercise takes the focus; without one, the hand-in does.
 #[component]
 pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
-    let AssignmentDialogProps { title, list, scorm, lang, on_msg } = props;
+    let AssignmentDialogProps { title, list, scorm, lang } = props;
+    let dispatch = use_dispatch();
     let (next, hand_in, close) = (use_node_ref(), use_node_ref(), use_node_ref());
     let first = list.exercises.iter().position(|row| !row.is_solved && row.open.is_some());
     let is_hosted = scorm.is_hosted;
@@ -33,24 +34,24 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
     let say = |id: &str| word(*lang, id);
     let note = say(hosted_note(scorm).unwrap_or("assignment-note"));
     html! {
-        <DialogFrame name="offer" title={title.clone()} lang={*lang} {close} {on_msg}>
+        <DialogFrame name="offer" title={title.clone()} lang={*lang} {close}>
             <div class="assignment">
                 <p class="student">
                     <span>{ &list.student }</span>
                     if !is_hosted {
-                        <button class="btn bare" onclick={send(AssignmentMsg::ChangeName, on_msg)}>{ say("assignment-change-name") }</button>
+                        <button class="btn bare" onclick={send(AssignmentMsg::ChangeName, &dispatch)}>{ say("assignment-change-name") }</button>
                     }
                 </p>
-                { exercises(&list.exercises, first.map(|nth| (nth, &next)), on_msg) }
+                { exercises(&list.exercises, first.map(|nth| (nth, &next)), &dispatch) }
                 { warnings(&list.warnings) }
                 <p class="sec">{ note }</p>
                 <p class="row-of">
                     if list.can_hand_in {
                         <button class={classes!("btn", if is_hosted { Some("bare") } else { first.is_none().then_some("pri") })} ref={hand_in}
-                            onclick={send(AssignmentMsg::HandIn, on_msg)}>{ say("hand-in") }</button>
+                            onclick={send(AssignmentMsg::HandIn, &dispatch)}>{ say("hand-in") }</button>
                     }
                     if !is_hosted {
-                        <button class="btn bare" onclick={send(AssignmentMsg::Leave, on_msg)}>{ say("assignment-close") }</button>
+                        <button class="btn bare" onclick={send(AssignmentMsg::Leave, &dispatch)}>{ say("assignment-close") }</button>
                     }
                 </p>
             </div>
@@ -58,15 +59,15 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
     }
 }
 
-pub(crate) fn send(msg: AssignmentMsg, on_msg: &Callback<Message>) -> Callback<MouseEvent> {
-    on_msg.reform(move |_| Message::Class(ClassMsg::Assignment(msg)))
+pub(crate) fn send(msg: AssignmentMsg, dispatch: &Callback<Message>) -> Callback<MouseEvent> {
+    dispatch.reform(move |_| Message::Class(ClassMsg::Assignment(msg)))
 }
 
 /// Renders the rows. `main` is the index of the row whose button is highlighted, and the node ref for that button.
 pub(crate) fn exercises(
     rows: &[ExerciseRow],
     main: Option<(usize, &NodeRef)>,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let row = |(nth, row): (usize, &ExerciseRow)| {
         let node = main.filter(|(main, _)| *main == nth).map(|(_, node)| node.clone());
@@ -78,7 +79,7 @@ pub(crate) fn exercises(
                 if let Some(open) = row.open.clone() {
                     <button class={classes!("btn", node.is_some().then_some("pri"))} ref={node.clone().unwrap_or_default()}
                         aria-label={format!("{}: {}", open.label, row.title)} aria-describedby={state_id}
-                        onclick={on_msg.reform(move |_: MouseEvent| open.msg.clone())}>{ open.label.clone() }</button>
+                        onclick={dispatch.reform(move |_: MouseEvent| open.msg.clone())}>{ open.label.clone() }</button>
                 }
             </li>
         }

@@ -9,6 +9,7 @@ use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
 use slotlab_protocol::view::author::AuthorView;
 use slotlab_protocol::view::classroom::HandOutView;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -25,27 +26,24 @@ pub struct AuthorDialogProps {
     pub hand_out: Shared<HandOutView>,
     /// The language.
     pub lang: Lang,
-    /// Receives the author's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The title takes the focus.
 #[component]
-pub fn AuthorDialog(
-    AuthorDialogProps { author, hand_out, lang, on_msg }: &AuthorDialogProps,
-) -> Html {
+pub fn AuthorDialog(AuthorDialogProps { author, hand_out, lang }: &AuthorDialogProps) -> Html {
+    let dispatch = use_dispatch();
     let first = use_node_ref();
     use_focus(&first);
     let say = |id: &str| word(*lang, id);
     let AuthorView { lights: results, begins: start_description, works: is_valid, .. } = author;
-    let title =
-        on_msg.reform(|event: InputEvent| Message::Author(AuthorMsg::Title(input::value(&event))));
-    let task = on_msg.reform(|event: InputEvent| {
+    let title = dispatch
+        .reform(|event: InputEvent| Message::Author(AuthorMsg::Title(input::value(&event))));
+    let task = dispatch.reform(|event: InputEvent| {
         let field = event.target_dyn_into::<HtmlTextAreaElement>();
         Message::Author(AuthorMsg::Task(field.map(|field| field.value()).unwrap_or_default()))
     });
     html! {
-        <DialogFrame name="author" title={say("author-title")} lang={*lang} {on_msg}>
+        <DialogFrame name="author" title={say("author-title")} lang={*lang}>
             <div class="author-two">
                 <section>
                     <label for="author-name">{ say("author-name") }</label>
@@ -53,8 +51,8 @@ pub fn AuthorDialog(
                     <label for="author-task">{ say("author-task") }</label>
                     <textarea class="field" id="author-task" rows="4" value={author.task.clone()} oninput={task} />
                     <h3>{ say("author-checks") }</h3>
-                    <ul class="author-checks">{ for author.checks.iter().enumerate().map(|(nth, own)| check(nth, nth + 1 == author.checks.len(), own, *lang, on_msg)) }</ul>
-                    <button class="btn" id="author-other" onclick={send(on_msg, AuthorMsg::Add(DraftCheck::default()))}>{ say("author-other") }</button>
+                    <ul class="author-checks">{ for author.checks.iter().enumerate().map(|(nth, own)| check(nth, nth + 1 == author.checks.len(), own, *lang, &dispatch)) }</ul>
+                    <button class="btn" id="author-other" onclick={send(&dispatch, AuthorMsg::Add(DraftCheck::default()))}>{ say("author-other") }</button>
                 </section>
                 <section>
                     <ul class="lights" role="status">{ for results.iter().map(|(holds, text)| html! {
@@ -62,7 +60,7 @@ pub fn AuthorDialog(
                     }) }</ul>
                     <h3>{ say("author-offers") }</h3>
                     <ul class="author-offers">{ for author.offers.iter().map(|own| html! {
-                        <li key={own.ask.clone()}><button onclick={send(on_msg, AuthorMsg::Add(own.clone()))}>
+                        <li key={own.ask.clone()}><button onclick={send(&dispatch, AuthorMsg::Add(own.clone()))}>
                             <IconView icon={Icon::Plus} /><span>{ &own.says }</span><code>{ &own.ask }</code>
                         </button></li>
                     }) }</ul>
@@ -70,17 +68,17 @@ pub fn AuthorDialog(
             </div>
             <p class="sec">{ start_description }</p>
             <p class="row-of">
-                <button class="btn pri" disabled={!is_valid} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::HandOut)}>{ say("desk-hand-out") }</button>
-                <button class="btn" disabled={!is_valid} aria-describedby="author-error" onclick={send(on_msg, AuthorMsg::Save)}>{ say("share-save") }</button>
-                <button class="btn" onclick={send(on_msg, AuthorMsg::Anew)}>{ say("author-anew") }</button>
+                <button class="btn pri" disabled={!is_valid} aria-describedby="author-error" onclick={send(&dispatch, AuthorMsg::HandOut)}>{ say("desk-hand-out") }</button>
+                <button class="btn" disabled={!is_valid} aria-describedby="author-error" onclick={send(&dispatch, AuthorMsg::Save)}>{ say("share-save") }</button>
+                <button class="btn" onclick={send(&dispatch, AuthorMsg::Anew)}>{ say("author-anew") }</button>
                 <span class="sec" id="author-error">{ &hand_out.draft_error }</span>
             </p>
         </DialogFrame>
     }
 }
 
-fn send(on_msg: &Callback<Message>, msg: AuthorMsg) -> Callback<MouseEvent> {
-    on_msg.reform(move |_: MouseEvent| Message::Author(msg.clone()))
+fn send(dispatch: &Callback<Message>, msg: AuthorMsg) -> Callback<MouseEvent> {
+    dispatch.reform(move |_: MouseEvent| Message::Author(msg.clone()))
 }
 
 fn check(
@@ -88,12 +86,12 @@ fn check(
     is_last: bool,
     (own, says): &(DraftCheck, String),
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let word = |id: &str| word(lang, id);
     let kind = if own.stays { "lesson-stay" } else { "lesson-must" };
     let change = |make: fn(usize, String) -> AuthorMsg| {
-        on_msg.reform(move |event: InputEvent| Message::Author(make(nth, input::value(&event))))
+        dispatch.reform(move |event: InputEvent| Message::Author(make(nth, input::value(&event))))
     };
     html! {
         <li key={nth}>
@@ -102,7 +100,7 @@ fn check(
             <input class="field mono" value={own.ask.clone()} oninput={change(AuthorMsg::Asks)} aria-label={word("author-asks")} placeholder={EXAMPLE}
                 spellcheck="false" autocapitalize="off" autocomplete="off" />
             <small role="status">{ says }</small>
-            <button class="ib" aria-label={word("author-drop")} onclick={send(on_msg, AuthorMsg::Drop(nth))}><IconView icon={Icon::Trash} /></button>
+            <button class="ib" aria-label={word("author-drop")} onclick={send(dispatch, AuthorMsg::Drop(nth))}><IconView icon={Icon::Trash} /></button>
         </li>
     }
 }

@@ -57,15 +57,13 @@ pub struct ClassroomDialogProps {
     pub feedback: Shared<FeedbackView>,
     /// The language.
     pub lang: Lang,
-    /// Receives the teacher's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. Its open tab takes the focus. Outside Slotlab's page it has no tabs, and shows Hand out above Grade.
 #[component]
 pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
-    let ClassroomDialogProps { desk: classroom, teacher, classes, lang, on_msg, .. } = props;
-    let dispatch = use_dispatch(on_msg);
+    let ClassroomDialogProps { desk: classroom, teacher, classes, lang, .. } = props;
+    let dispatch = use_dispatch();
     let tab = teacher.as_ref().map(|it| it.tab);
     let (first, panel) = (use_node_ref(), use_node_ref());
     use_focus(if tab.is_some() { &first } else { &panel });
@@ -75,16 +73,16 @@ pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
     let label = TABS.iter().find(|it| Some(it.0) == tab).map(|it| it.1);
     let manual = (tab == Some(TeacherTab::Grade)).then_some(ManualPage::Grades);
     html! {
-        <DialogFrame name="desk" title={word(*lang, "desk-open")} {manual} lang={*lang} {on_msg}>
+        <DialogFrame name="desk" title={word(*lang, "desk-open")} {manual} lang={*lang}>
             if let Some(tab) = tab { { tabs(tab, &first, *lang, &dispatch) } }
             <div id="teacher-panel" ref={panel} role={tab.map(|_| "tabpanel")} aria-labelledby={label} tabindex="-1">
                 <p role="status" class="desk-notice">{ classroom.exercise_notice.as_deref().unwrap_or_default() }</p>
                 if let Some(says) = &classroom.taken {
-                    { gradebook::restore("desk-restore", says, send(on_msg, ClassroomMsg::Restore), *lang) }
+                    { gradebook::restore("desk-restore", says, send(&dispatch, ClassroomMsg::Restore), *lang) }
                 }
-                if tab == Some(TeacherTab::Teach) { <teach::TeachTab view={classes} lang={*lang} {on_msg} /> }
-                if shows(TeacherTab::HandOut) { { hand_out::section(props, &copied, on_msg, &dispatch) } }
-                if shows(TeacherTab::Grade) { { grade::section(props, on_msg, &dispatch) } }
+                if tab == Some(TeacherTab::Teach) { <teach::TeachTab view={classes} lang={*lang} /> }
+                if shows(TeacherTab::HandOut) { { hand_out::section(props, &copied, &dispatch) } }
+                if shows(TeacherTab::Grade) { { grade::section(props, &dispatch) } }
                 if tab != Some(TeacherTab::Grade) { <Downloads lang={*lang} /> }
             </div>
         </DialogFrame>
@@ -117,8 +115,8 @@ fn fold(title: String, content: Html) -> Html {
     html! { <details class="desk-more"><summary>{ title }</summary><div>{ content }</div></details> }
 }
 
-fn send(on_msg: &Callback<Message>, step: ClassroomMsg) -> Callback<MouseEvent> {
-    on_msg.reform(move |_: MouseEvent| Message::Desk(step.clone()))
+fn send(dispatch: &Callback<Message>, step: ClassroomMsg) -> Callback<MouseEvent> {
+    dispatch.reform(move |_: MouseEvent| Message::Desk(step.clone()))
 }
 
 /// Once a user has chosen an option, a browser ignores its `selected` attribute; the key makes a new element instead.

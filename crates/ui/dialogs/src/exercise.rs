@@ -10,6 +10,7 @@ use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
 use slotlab_protocol::view::scorm_package::ScormView;
 use slotlab_ui_kit::copy_status::use_copy_status;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -23,20 +24,18 @@ pub struct OfferDialogProps {
     pub scorm: Shared<ScormView>,
     /// The language.
     pub lang: Lang,
-    /// Receives the student's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// Asks for the name; for an assignment, lists its exercises once the name is known.
 #[component]
-pub fn OfferDialog(OfferDialogProps { offer, scorm, lang, on_msg }: &OfferDialogProps) -> Html {
+pub fn OfferDialog(OfferDialogProps { offer, scorm, lang }: &OfferDialogProps) -> Html {
     match offer.list.clone() {
         Some(list) => {
-            html! { <AssignmentDialog title={offer.title.clone()} {list} {scorm} lang={*lang} {on_msg} /> }
+            html! { <AssignmentDialog title={offer.title.clone()} {list} {scorm} lang={*lang} /> }
         }
         // The key gives the field the focus when it appears.
         None => {
-            html! { <NameDialog key={u8::from(offer.works)} offer={offer.clone()} lang={*lang} {on_msg} /> }
+            html! { <NameDialog key={u8::from(offer.works)} offer={offer.clone()} lang={*lang} /> }
         }
     }
 }
@@ -45,30 +44,30 @@ pub fn OfferDialog(OfferDialogProps { offer, scorm, lang, on_msg }: &OfferDialog
 struct NameDialogProps {
     offer: ExerciseOffer,
     lang: Lang,
-    on_msg: Callback<Message>,
 }
 
 /// Asks for the name, on which the run depends, or says why nothing can begin. The field takes the focus.
 #[component]
-fn NameDialog(NameDialogProps { offer, lang, on_msg }: &NameDialogProps) -> Html {
+fn NameDialog(NameDialogProps { offer, lang }: &NameDialogProps) -> Html {
+    let dispatch = use_dispatch();
     let (field, close) = (use_node_ref(), use_node_ref());
     use_focus(if offer.works { &field } else { &close });
     let say = |id: &str| word(*lang, id);
     let begin = if offer.continues { "exercise-continue" } else { "map-begin" };
     let onsubmit = {
-        let (field, on_msg) = (field.clone(), on_msg.clone());
+        let (field, dispatch) = (field.clone(), dispatch.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                on_msg.emit(Message::Class(ClassMsg::Accept(field.value())));
+                dispatch.emit(Message::Class(ClassMsg::Accept(field.value())));
             }
         })
     };
     html! {
-        <DialogFrame name="offer" title={offer.title.clone()} lang={*lang} {close} {on_msg}>
+        <DialogFrame name="offer" title={offer.title.clone()} lang={*lang} {close}>
             <p class="sec" role={(!offer.works).then_some("alert")}>{ &offer.says }</p>
             if offer.can_retry {
-                <p class="row-of"><button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Class(ClassMsg::Fetch))}>{ say("map-again") }</button></p>
+                <p class="row-of"><button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Class(ClassMsg::Fetch))}>{ say("map-again") }</button></p>
             }
             if offer.works {
                 <form {onsubmit}>
@@ -95,33 +94,32 @@ pub struct HandInDialogProps {
     pub scorm: Shared<ScormView>,
     /// The language.
     pub lang: Lang,
-    /// Receives the student's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog that offers the hand-in as a link, a code or a file. The button that copies the link takes the focus.
 #[component]
-pub fn HandInDialog(HandInDialogProps { hand, scorm, lang, on_msg }: &HandInDialogProps) -> Html {
+pub fn HandInDialog(HandInDialogProps { hand, scorm, lang }: &HandInDialogProps) -> Html {
+    let dispatch = use_dispatch();
     let button = use_node_ref();
     use_focus(&button);
     let copied = use_copy_status();
     let say = |id: &str| word(*lang, id);
     let copy = |text: &str| {
         let text = text.to_owned();
-        on_msg.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(text.clone())))
+        dispatch.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(text.clone())))
     };
     let says = copied.message("hand-in-copied").unwrap_or("hand-in-note");
     let is_set = !hand.exercises.is_empty();
     let note = hosted_note(scorm);
     html! {
-        <DialogFrame name="hand-in" title={say("hand-in")} lang={*lang} {on_msg}>
+        <DialogFrame name="hand-in" title={say("hand-in")} lang={*lang}>
             if let Some(id) = note { <p><b>{ say(id) }</b></p> }
             <p>{ &hand.title }</p>
             if is_set {
-                { exercises(&hand.exercises, None, on_msg) }
+                { exercises(&hand.exercises, None, &dispatch) }
                 <p id="hand-in-summary"><b>{ &hand.summary }</b></p>
             } else {
-                <ul class="tasks">{ for hand.tasks.iter().map(|own| task(own, *lang, on_msg)) }</ul>
+                <ul class="tasks">{ for hand.tasks.iter().map(|own| task(own, *lang, &dispatch)) }</ul>
             }
             { warnings(&hand.warnings) }
             <p class="sec" role="status">{ say(says) }</p>
@@ -129,14 +127,14 @@ pub fn HandInDialog(HandInDialogProps { hand, scorm, lang, on_msg }: &HandInDial
             <p class="row-of">
                 <button class="btn pri" ref={button} aria-describedby={is_set.then_some("hand-in-summary")} onclick={copy(&hand.link)}>{ say("share-copy") }</button>
                 <button class="btn" onclick={copy(&hand.code)}>{ say("hand-in-code") }</button>
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Class(ClassMsg::SaveHandIn))}>{ say("share-save") }</button>
-                if is_set { <button class="btn bare" onclick={send(AssignmentMsg::List, on_msg)}>{ say("assignment-list") }</button> }
+                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Class(ClassMsg::SaveHandIn))}>{ say("share-save") }</button>
+                if is_set { <button class="btn bare" onclick={send(AssignmentMsg::List, &dispatch)}>{ say("assignment-list") }</button> }
             </p>
         </DialogFrame>
     }
 }
 
-fn task(HandedTask { title, back }: &HandedTask, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn task(HandedTask { title, back }: &HandedTask, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let solved = back.is_none();
     let stands = if solved { "grade-solved" } else { "grade-not-yet" };
     html! {
@@ -145,7 +143,7 @@ fn task(HandedTask { title, back }: &HandedTask, lang: Lang, on_msg: &Callback<M
             <span>{ title }</span><small>{ word(lang, stands) }</small>
             if let Some(back) = back.clone() {
                 <button class="btn" aria-label={format!("{}: {title}", word(lang, "hand-in-back"))}
-                    onclick={on_msg.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "hand-in-back") }</button>
+                    onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "hand-in-back") }</button>
             }
         </li>
     }

@@ -8,6 +8,7 @@ use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::view::explanation::Explanation;
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::choice::buttons;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`ExplanationDialog`].
@@ -17,18 +18,15 @@ pub struct ExplanationProps {
     pub explanation: Explanation,
     /// The language.
     pub lang: Lang,
-    /// Receives what the user does.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. Its links close it first.
 #[component]
-pub fn ExplanationDialog(
-    ExplanationProps { explanation, lang, on_msg }: &ExplanationProps,
-) -> Html {
+pub fn ExplanationDialog(ExplanationProps { explanation, lang }: &ExplanationProps) -> Html {
+    let dispatch = use_dispatch();
     let close = use_node_ref();
     use_focus(&close);
-    let send = on_msg.clone();
+    let send = dispatch.clone();
     let follow = Callback::from(move |msg| {
         send.emit(Message::Page(PageMessage::Dialog(None)));
         send.emit(msg);
@@ -37,7 +35,7 @@ pub fn ExplanationDialog(
         html! { <div><dt><small>{ name }</small><code>{ value }</code></dt><dd><RichText text={meaning.clone()} /></dd></div> }
     };
     html! {
-        <DialogFrame name="explanation" title={explanation.title.clone()} lang={*lang} {close} {on_msg}>
+        <DialogFrame name="explanation" title={explanation.title.clone()} lang={*lang} {close}>
             <code class="quoted">{ &explanation.line }</code>
             { for explanation.paragraphs.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }
             if !explanation.fields.is_empty() { <dl>{ for explanation.fields.iter().map(field) }</dl> }

@@ -23,27 +23,24 @@ pub struct FeedbackProps {
     pub feedback: Shared<FeedbackView>,
     /// The language.
     pub lang: Lang,
-    /// Receives its messages.
-    pub on_msg: Callback<Message>,
 }
 
 /// The open feedback, if there is any.
 #[component]
-pub fn FeedbackDialog(FeedbackProps { feedback, lang, on_msg }: &FeedbackProps) -> Html {
+pub fn FeedbackDialog(FeedbackProps { feedback, lang }: &FeedbackProps) -> Html {
     let Some(report) = &feedback.report else { return Html::from("") };
-    html! { <ReportDialog key={report.title.clone()} report={report.clone()} lang={*lang} {on_msg} /> }
+    html! { <ReportDialog key={report.title.clone()} report={report.clone()} lang={*lang} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct ReportProps {
     report: FeedbackReport,
     lang: Lang,
-    on_msg: Callback<Message>,
 }
 
 #[component]
-fn ReportDialog(ReportProps { report, lang, on_msg }: &ReportProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+fn ReportDialog(ReportProps { report, lang }: &ReportProps) -> Html {
+    let dispatch = use_dispatch();
     let (first, copied) = (use_node_ref(), use_copy_status());
     use_focus(&first);
     let lang = *lang;
@@ -56,21 +53,21 @@ fn ReportDialog(ReportProps { report, lang, on_msg }: &ReportProps) -> Html {
                 <h3><span>{ &it.title }</span>{ " " }<span>{ &it.score }</span></h3>
                 if report.editor.is_some() { { override_field(index, it, lang, &dispatch) } }
                 <>{ for it.notes.iter().map(|note| html! { <p class="sec">{ note }</p> }) }</>
-                <>{ for it.tasks.iter().map(|task| task_card(task, lang, on_msg)) }</>
+                <>{ for it.tasks.iter().map(|task| task_card(task, lang, &dispatch)) }</>
                 if !it.questions.is_empty() { <h4>{ word(lang, "feedback-unscored") }</h4> }
                 <>{ for it.questions.iter().map(|(question, answer)| html! { <p>{ question }{ " " }<b>{ answer }</b></p> }) }</>
             </div>
         }
     };
     html! {
-        <DialogFrame name="feedback" title={report.title.clone()} {lang} {on_msg}>
+        <DialogFrame name="feedback" title={report.title.clone()} {lang}>
             <p class="feedback-total" role="status" tabindex="-1" ref={first}>{ &report.summary }</p>
             if let Some(editor) = &report.editor {
                 <label for="feedback-comment">{ word(lang, "feedback-comment") }</label>
                 <textarea class="field" id="feedback-comment" rows="3" maxlength={MAX_COMMENT_CHARS.to_string()}
                     value={report.comment.clone()} oninput={comment} />
-                { link(editor, &copied, lang, on_msg) }
-                { button_row(&editor.buttons, on_msg) }
+                { link(editor, &copied, lang, &dispatch) }
+                { button_row(&editor.buttons, &dispatch) }
             } else if !report.comment.is_empty() {
                 <h3>{ word(lang, "feedback-comment") }</h3>
                 <blockquote>{ &report.comment }</blockquote>
@@ -84,12 +81,12 @@ fn link(
     editor: &FeedbackEditor,
     copied: &CopyStatus,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let status = editor.link.as_ref().and_then(|it| copied.message_for(it, "share-code-copied"));
     let label = status.unwrap_or("share-copy");
     let copy = |link: String| {
-        on_msg.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(link.clone())))
+        dispatch.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(link.clone())))
     };
     html! {
         <>

@@ -6,6 +6,7 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`GradeChangesDialog`].
@@ -15,15 +16,12 @@ pub struct GradeChangesProps {
     pub question: GradeChangesView,
     /// The language.
     pub lang: Lang,
-    /// Receives the answer.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. Its list takes the focus, so that a key that was meant for the page behind it presses no button.
 #[component]
-pub fn GradeChangesDialog(
-    GradeChangesProps { question, lang, on_msg }: &GradeChangesProps,
-) -> Html {
+pub fn GradeChangesDialog(GradeChangesProps { question, lang }: &GradeChangesProps) -> Html {
+    let dispatch = use_dispatch();
     let (list, say) = (use_node_ref(), |id: &str| word(*lang, id));
     use_focus(&list);
     // The button that made the change may be gone.
@@ -34,7 +32,7 @@ pub fn GradeChangesDialog(
             }
         }
     });
-    let (message, on_confirm) = (question.confirm.clone(), on_msg.clone());
+    let (message, on_confirm) = (question.confirm.clone(), dispatch.clone());
     // The second click of a double click on the page behind it is no answer.
     let confirm = move |event: MouseEvent| {
         if event.detail() < 2 {
@@ -52,7 +50,7 @@ pub fn GradeChangesDialog(
                     { for question.gradebooks.iter().map(|(title, rows)| table(title, rows, *lang)) }
                 </div>
                 <p class="row-of">
-                    <button class="btn pri" onclick={on_msg.reform(|_| Message::Desk(ClassroomMsg::CancelChange))}>{ say("grade-changes-cancel") }</button>
+                    <button class="btn pri" onclick={dispatch.reform(|_| Message::Desk(ClassroomMsg::CancelChange))}>{ say("grade-changes-cancel") }</button>
                     <button class="btn" onclick={confirm}>{ say("grade-changes-confirm") }</button>
                 </p>
             </section>

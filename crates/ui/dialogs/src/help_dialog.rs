@@ -11,13 +11,13 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::terms;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`HelpDialog`].
 #[derive(Properties, PartialEq)]
 pub struct HelpDialogProps {
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
     /// Content to show above the legend.
     #[prop_or_default]
     pub children: Html,
@@ -25,7 +25,8 @@ pub struct HelpDialogProps {
 
 /// The help dialog. It takes the focus.
 #[component]
-pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) -> Html {
+pub fn HelpDialog(HelpDialogProps { lang, children }: &HelpDialogProps) -> Html {
+    let dispatch = use_dispatch();
     let close = use_node_ref();
     use_focus(&close);
     let say = |id: &str| word(*lang, id);
@@ -38,7 +39,7 @@ pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) 
         html! { <button class={classes!("link", class)} {onclick}>{ say(id) }</button> }
     };
     html! {
-        <DialogFrame name="help" title={say("help-title")} lang={*lang} {close} {on_msg}>
+        <DialogFrame name="help" title={say("help-title")} lang={*lang} {close}>
             <p class="ways">
                 { way("help-shapes", "", &shapes) }
                 { way("help-words", "", &words) }
@@ -61,7 +62,7 @@ pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) 
             </div>
             <h3>{ say("ledger-open") }</h3>
             <p class="sec">{ say("ledger-note") }</p>
-            <button class="btn" onclick={on_msg.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Ledger))))}>{ say("ledger-see") }</button>
+            <button class="btn" onclick={dispatch.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Ledger))))}>{ say("ledger-see") }</button>
         </DialogFrame>
     }
 }

@@ -43,14 +43,14 @@ pub struct LearnPageProps {
     /// Has the dialog of a shared challenge, while that is open.
     pub challenges: Shared<Option<ChallengesView>>,
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
 }
 
 /// The page, or the dialog of a shared challenge in its place.
 #[component]
 pub fn LearnPage(props: &LearnPageProps) -> Html {
-    let LearnPageProps { learn, challenges, lang, on_msg, .. } = props;
-    let (lang, dispatch) = (*lang, use_dispatch(on_msg));
+    let LearnPageProps { learn, challenges, lang, .. } = props;
+    let dispatch = use_dispatch();
+    let lang = *lang;
     let (title, search) = (use_node_ref(), use_node_ref());
     let dialog = challenges.iter().find_map(|it| it.dialog.clone());
     let part = learn.as_ref().map(|it| (it.shows_challenges, it.ending.is_some()));
@@ -59,10 +59,10 @@ pub fn LearnPage(props: &LearnPageProps) -> Html {
     });
     let view = match (dialog, &**learn) {
         (Some(ChallengesDialog::Share(view)), _) => {
-            return html! { <ShareChallengeDialog {view} {lang} {on_msg} /> };
+            return html! { <ShareChallengeDialog {view} {lang} /> };
         }
         (Some(ChallengesDialog::Received(view)), _) => {
-            return html! { <ReceivedDialog {view} {lang} {on_msg} /> };
+            return html! { <ReceivedDialog {view} {lang} /> };
         }
         (None, Some(view)) => view,
         (None, None) => return Html::from(""),
@@ -75,9 +75,9 @@ pub fn LearnPage(props: &LearnPageProps) -> Html {
     html! {
         <div class="dialog">
             <div class="learn" role="dialog" aria-modal="true" aria-labelledby="learn-title" {onkeydown}>
-                { header(props) }
+                { header(props, &dispatch) }
                 <div class="learn-body">
-                    { heading(props, view, &title, &search) }
+                    { heading(props, view, &title, &search, &dispatch) }
                     { content(props, view, &dispatch) }
                     { footer(props, view) }
                 </div>
@@ -102,30 +102,36 @@ fn button(
     message: impl Into<Message>,
 ) -> Html {
     let button = Button::new(word(props.lang, id), message.into());
-    html! { <ActionButton {button} {class} on_msg={&props.on_msg} /> }
+    html! { <ActionButton {button} {class} /> }
 }
 
-fn header(props: &LearnPageProps) -> Html {
-    let LearnPageProps { logo, languages, lang, on_msg, .. } = props;
+fn header(props: &LearnPageProps, dispatch: &Callback<Message>) -> Html {
+    let LearnPageProps { logo, languages, lang, .. } = props;
     html! {
         <div class="learn-header">
             { logo.clone() }<b>{ word(*lang, "brand") }</b>
             { button(props, "learn-playground", "btn bare to-playground", Message::Challenges(ChallengesMessage::Leave)) }
             { languages.clone() }
-            <button class="ib" aria-label={word(*lang, "close")} onclick={on_msg.reform(|_| Message::Page(PageMessage::Dialog(None)))}><IconView icon={Icon::Cross} /></button>
+            <button class="ib" aria-label={word(*lang, "close")} onclick={dispatch.reform(|_| Message::Page(PageMessage::Dialog(None)))}><IconView icon={Icon::Cross} /></button>
         </div>
     }
 }
 
-fn heading(props: &LearnPageProps, view: &LearnView, title: &NodeRef, search: &NodeRef) -> Html {
-    let LearnPageProps { practice, lang, on_msg, .. } = props;
+fn heading(
+    props: &LearnPageProps,
+    view: &LearnView,
+    title: &NodeRef,
+    search: &NodeRef,
+    dispatch: &Callback<Message>,
+) -> Html {
+    let LearnPageProps { practice, lang, .. } = props;
     let id = match practice {
         Some(_) => "drill-title",
         None if view.shows_challenges => "challenges-title",
         None => "learn-title",
     };
     let oninput =
-        on_msg.reform(|event: InputEvent| Message::Class(ClassMsg::Search(input::value(&event))));
+        dispatch.reform(|event: InputEvent| Message::Class(ClassMsg::Search(input::value(&event))));
     let label = word(*lang, "learn-search");
     html! {
         <div class="learn-top">
@@ -135,7 +141,7 @@ fn heading(props: &LearnPageProps, view: &LearnView, title: &NodeRef, search: &N
                 { button(props, "learn-all", "btn to-chapters", Message::Challenges(ChallengesMessage::Outline)) }
             } else {
                 <input id="learn-search" type="search" ref={search} value={view.search.clone()} {oninput} autocomplete="off" aria-label={label.clone()} placeholder={label} />
-                if let Some(button) = view.main.clone() { <ActionButton {button} class="btn pri" {on_msg} /> }
+                if let Some(button) = view.main.clone() { <ActionButton {button} class="btn pri" /> }
             }
             <p class="learn-status" role="status">{ &view.status }</p>
             if view.can_retry { { button(props, "map-again", "btn learn-retry", Message::Class(ClassMsg::Fetch)) } }
@@ -144,9 +150,9 @@ fn heading(props: &LearnPageProps, view: &LearnView, title: &NodeRef, search: &N
 }
 
 fn content(props: &LearnPageProps, view: &LearnView, dispatch: &Callback<Message>) -> Html {
-    let LearnPageProps { lang, on_msg, .. } = props;
+    let LearnPageProps { lang, .. } = props;
     if let Some(question) = &props.practice {
-        return html! { <div class="drill">{ practice::view(question, *lang, on_msg) }</div> };
+        return html! { <div class="drill">{ practice::view(question, *lang, dispatch) }</div> };
     }
     if let Some(found) = &view.found {
         return html! { <div class="learn-found">{ chapter::list(found, *lang, dispatch) }</div> };
@@ -161,7 +167,7 @@ fn content(props: &LearnPageProps, view: &LearnView, dispatch: &Callback<Message
             if let Some(it) = &view.ending { { ending(props, it) } }
             <div class="learn-chapters">
                 for (index, it) in chapters {
-                    <Chapter key={index} {index} chapter={it.clone()} shows_challenges={view.shows_challenges} lang={*lang} {dispatch} />
+                    <Chapter key={index} {index} chapter={it.clone()} shows_challenges={view.shows_challenges} lang={*lang} />
                 }
             </div>
         </>
@@ -176,7 +182,7 @@ fn ending(props: &LearnPageProps, ending: &CourseEnding) -> Html {
                 <p>{ &ending.text }</p>
                 if let Some(saved) = &ending.design { <p>{ text(props.lang, "ending-saved", &[("name", saved.name.as_str().into())]) }</p> }
                 <p class="row-of">
-                    <ActionButton button={ending.main.clone()} class="btn pri" on_msg={&props.on_msg} />
+                    <ActionButton button={ending.main.clone()} class="btn pri" />
                     if ending.design.is_some() { { button(props, "ending-export", "btn", Message::Design(DesignMessage::ExportSaved)) } }
                 </p>
             </div>
@@ -186,7 +192,7 @@ fn ending(props: &LearnPageProps, ending: &CourseEnding) -> Html {
 }
 
 fn footer(props: &LearnPageProps, view: &LearnView) -> Html {
-    let LearnPageProps { practice, lang, on_msg, .. } = props;
+    let LearnPageProps { practice, lang, .. } = props;
     html! {
         <p class="row-of learn-footer">
             if !view.shows_challenges { { button(props, "challenges-all", "btn to-challenges", Message::Course(CourseMsg::Challenges)) } }
@@ -195,7 +201,7 @@ fn footer(props: &LearnPageProps, view: &LearnView) -> Html {
                 <button class="btn" onclick={|_| _ = web_sys::window().map(|it| it.print())}>{ word(*lang, "learn-print") }</button>
             }
             { button(props, "map-save", "btn", Message::Class(ClassMsg::SaveProgress)) }
-            <ChooseFiles label={word(*lang, "map-load")} accept=".json,application/json" {on_msg} />
+            <ChooseFiles label={word(*lang, "map-load")} accept=".json,application/json" />
             { button(props, "desk-open", "btn", Message::Page(PageMessage::Dialog(Some(Dialog::Desk)))) }
             { ManualPage::Course.link(*lang) }
         </p>

@@ -9,6 +9,7 @@ use slotlab_protocol::page::LedgerFilter;
 use slotlab_protocol::view::ledger;
 use slotlab_protocol::view::ledger::{ClaimArea, StateFilter};
 use slotlab_ui_kit::connection;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`Ledger`].
@@ -18,13 +19,12 @@ pub struct LedgerProps {
     pub lang: Lang,
     /// The search filter.
     pub filter: LedgerFilter,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The search field takes the focus.
 #[component]
-pub fn Ledger(LedgerProps { lang, filter, on_msg }: &LedgerProps) -> Html {
+pub fn Ledger(LedgerProps { lang, filter }: &LedgerProps) -> Html {
+    let dispatch = use_dispatch();
     let search = use_node_ref();
     use_focus(&search);
     let data = use_state_eq(|| connection::text("ledger"));
@@ -38,14 +38,14 @@ pub fn Ledger(LedgerProps { lang, filter, on_msg }: &LedgerProps) -> Html {
         is_here.then(|| ledger::draw(&data, *lang, filter))
     });
     html! {
-        <DialogFrame name="ledger" title={word(*lang, "ledger-title")} lang={*lang} {on_msg}>
+        <DialogFrame name="ledger" title={word(*lang, "ledger-title")} lang={*lang}>
             <p class="sec">{ word(*lang, "ledger-note") }</p>
             <input type="search" ref={search} value={filter.words.clone()} aria-label={word(*lang, "ledger-search")}
                 placeholder={word(*lang, "ledger-search")}
-                oninput={on_msg.reform(|event: InputEvent| Message::Page(PageMessage::LedgerWords(input::value(&event))))} />
+                oninput={dispatch.reform(|event: InputEvent| Message::Page(PageMessage::LedgerWords(input::value(&event))))} />
             if let Some(shown) = &*shown {
                 <div class="chips" role="group" aria-label={word(*lang, "ledger-states")}>
-                    { for shown.states.iter().map(|choice| chip(choice, on_msg)) }
+                    { for shown.states.iter().map(|choice| chip(choice, &dispatch)) }
                 </div>
                 <p class="sec" role="status">{ &shown.shown }</p>
                 { for shown.areas.iter().map(area) }
@@ -54,11 +54,11 @@ pub fn Ledger(LedgerProps { lang, filter, on_msg }: &LedgerProps) -> Html {
     }
 }
 
-fn chip(choice: &StateFilter, on_msg: &Callback<Message>) -> Html {
+fn chip(choice: &StateFilter, dispatch: &Callback<Message>) -> Html {
     let which = choice.which;
     html! {
         <button aria-pressed={choice.chosen.to_string()}
-            onclick={on_msg.reform(move |_| Message::Page(PageMessage::LedgerState(which)))}>{ &choice.text }</button>
+            onclick={dispatch.reform(move |_| Message::Page(PageMessage::LedgerState(which)))}>{ &choice.text }</button>
     }
 }
 

@@ -4,6 +4,7 @@ use crate::focus::{trap_focus, use_focus};
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::share::OpeningView;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`OpeningDialog`].
@@ -13,13 +14,12 @@ pub struct OpeningDialogProps {
     pub opening: OpeningView,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. Its only button takes the focus.
 #[component]
-pub fn OpeningDialog(OpeningDialogProps { opening, lang, on_msg }: &OpeningDialogProps) -> Html {
+pub fn OpeningDialog(OpeningDialogProps { opening, lang }: &OpeningDialogProps) -> Html {
+    let dispatch = use_dispatch();
     let close = use_node_ref();
     use_focus(&close);
     let role = if opening.percent.is_some() { "dialog" } else { "alertdialog" };
@@ -37,7 +37,7 @@ pub fn OpeningDialog(OpeningDialogProps { opening, lang, on_msg }: &OpeningDialo
                     <progress max="100" value={percent.to_string()} aria-label={word(*lang, "opening-progress")} />
                 }
                 <p class="row-of">
-                    <button class="btn" ref={close} onclick={on_msg.reform(|_| Message::Share(ShareMessage::CloseOpening))}>{ &opening.close }</button>
+                    <button class="btn" ref={close} onclick={dispatch.reform(|_| Message::Share(ShareMessage::CloseOpening))}>{ &opening.close }</button>
                 </p>
             </section>
         </div>

@@ -7,6 +7,7 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::paste::PasteMsg;
 use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::paste::Paste;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -17,14 +18,13 @@ pub struct PasteDialogProps {
     pub paste: Paste,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The text field takes the focus. It is uncontrolled, so that megabytes of pasted text are not rendered
 /// again.
 #[component]
-pub fn PasteDialog(PasteDialogProps { paste, lang, on_msg }: &PasteDialogProps) -> Html {
+pub fn PasteDialog(PasteDialogProps { paste, lang }: &PasteDialogProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let field = use_node_ref();
     use_focus(&field);
@@ -36,16 +36,16 @@ pub fn PasteDialog(PasteDialogProps { paste, lang, on_msg }: &PasteDialogProps) 
             }
         });
     }
-    let typed = on_msg.reform(|event: InputEvent| {
+    let typed = dispatch.reform(|event: InputEvent| {
         let field = event.target_dyn_into::<HtmlTextAreaElement>();
         Message::Project(ProjectMessage::Cluster(PasteMsg::Text(
             field.map(|field| field.value()).unwrap_or_default(),
         )))
     });
     let open =
-        on_msg.reform(|_: MouseEvent| Message::Project(ProjectMessage::Cluster(PasteMsg::Open)));
+        dispatch.reform(|_: MouseEvent| Message::Project(ProjectMessage::Cluster(PasteMsg::Open)));
     html! {
-        <DialogFrame name="paste" title={say("paste-title")} lang={*lang} {on_msg}>
+        <DialogFrame name="paste" title={say("paste-title")} lang={*lang}>
             <p class="sec" id="paste-note">{ say("paste-note") }</p>
             <textarea class="field mono" ref={field} rows="8" spellcheck="false" autocomplete="off" autocapitalize="off"
                 wrap="off" aria-label={say("paste-field")} aria-describedby="paste-note" oninput={typed}
@@ -54,7 +54,7 @@ pub fn PasteDialog(PasteDialogProps { paste, lang, on_msg }: &PasteDialogProps) 
             { sentences(&paste.flaws) }
             <p class="row-of">
                 <button class="btn pri" disabled={!paste.opens} aria-describedby="paste-status" onclick={open}>{ say("paste-boot") }</button>
-                <ChooseFiles label={say("paste-file")} multiple=true {on_msg} />
+                <ChooseFiles label={say("paste-file")} multiple=true />
             </p>
             if !paste.quarrels.is_empty() {
                 <h2>{ say("paste-quarrels") }</h2>

@@ -11,6 +11,7 @@ use slotlab_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::share::Share;
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -21,31 +22,30 @@ pub struct ShareDialogProps {
     pub share: Share,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The button that copies the link takes the focus.
 #[component]
-pub fn ShareDialog(ShareDialogProps { share, lang, on_msg }: &ShareDialogProps) -> Html {
+pub fn ShareDialog(ShareDialogProps { share, lang }: &ShareDialogProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let (copy, close) = (use_node_ref(), use_node_ref());
     use_focus(if share.link.is_some() { &copy } else { &close });
     html! {
-        <DialogFrame name="share" title={say("share-title")} lang={*lang} {close} {on_msg}>
+        <DialogFrame name="share" title={say("share-title")} lang={*lang} {close}>
             <p class="sec">{ say("share-note") }</p>
-            <ShareLink share={share.clone()} button={copy} label="share-link" lang={*lang} on_msg={on_msg} />
+            <ShareLink share={share.clone()} button={copy} label="share-link" lang={*lang} />
             if share.works {
                 <h2>{ say("share-article") }</h2>
                 <p class="sec">{ say("share-article-says") }</p>
                 <p class="row-of">
-                    <button class="btn" onclick={on_msg.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Embed))))}>{ say("embed-title") }</button>
-                    <button class="btn" onclick={on_msg.reform(|_| Message::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
+                    <button class="btn" onclick={dispatch.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Embed))))}>{ say("embed-title") }</button>
+                    <button class="btn" onclick={dispatch.reform(|_| Message::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
                 </p>
             }
             <h2>{ say("record-title") }</h2>
             <p class="sec" id="record-note">{ say("record-note") }</p>
-            <OpenRecording lang={*lang} on_msg={on_msg} />
+            <OpenRecording lang={*lang} />
             <Downloads lang={*lang} />
         </DialogFrame>
     }
@@ -59,14 +59,12 @@ pub(crate) struct ShareLinkProps {
     /// The message ID of the link field's label.
     pub(crate) label: &'static str,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The link with a note on its length, and the buttons that copy it or save the run.
 #[component]
-pub(crate) fn ShareLink(
-    ShareLinkProps { share, button, label, lang, on_msg }: &ShareLinkProps,
-) -> Html {
+pub(crate) fn ShareLink(ShareLinkProps { share, button, label, lang }: &ShareLinkProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let field = use_node_ref();
     let copied = use_state(|| None::<bool>);
@@ -81,7 +79,7 @@ pub(crate) fn ShareLink(
             }
         })
     };
-    let tell = on_msg.reform(|_: MouseEvent| Message::Share(ShareMessage::Transcript));
+    let tell = dispatch.reform(|_: MouseEvent| Message::Share(ShareMessage::Transcript));
     let says = match (told.message("export-copied"), *copied) {
         (Some(id), _) => say(id),
         (None, None) => share.says.clone(),
@@ -104,8 +102,8 @@ pub(crate) fn ShareLink(
                 }
                 if share.works {
                     <button class={classes!("btn", share.link.is_none().then_some("pri"))}
-                        onclick={on_msg.reform(|_| Message::Share(ShareMessage::Save))}>{ say("share-save") }</button>
-                    <button class="btn" onclick={on_msg.reform(|_| Message::Share(ShareMessage::Export))}>{ say("export-open") }</button>
+                        onclick={dispatch.reform(|_| Message::Share(ShareMessage::Save))}>{ say("share-save") }</button>
+                    <button class="btn" onclick={dispatch.reform(|_| Message::Share(ShareMessage::Export))}>{ say("export-open") }</button>
                     <button class="btn" onclick={tell}>{ say("export-copy") }</button>
                 }
             </p>
@@ -123,19 +121,19 @@ pub fn select(event: FocusEvent) {
 #[derive(Properties, PartialEq)]
 struct OpenRecordingProps {
     lang: Lang,
-    on_msg: Callback<Message>,
 }
 
 /// The controls that open a recording: a field for a link, and a file chooser.
 #[component]
-fn OpenRecording(OpenRecordingProps { lang, on_msg }: &OpenRecordingProps) -> Html {
+fn OpenRecording(OpenRecordingProps { lang }: &OpenRecordingProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let field = use_node_ref();
     let open = {
-        let (field, on_msg) = (field.clone(), on_msg.clone());
+        let (field, dispatch) = (field.clone(), dispatch.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-                on_msg.emit(Message::Share(ShareMessage::Open(field.value())));
+                dispatch.emit(Message::Share(ShareMessage::Open(field.value())));
             }
         })
     };
@@ -145,7 +143,7 @@ fn OpenRecording(OpenRecordingProps { lang, on_msg }: &OpenRecordingProps) -> Ht
                 aria-label={say("record-link")} aria-describedby="record-note" placeholder="#run=1.…" />
             <p class="row-of">
                 <button class="btn" onclick={open}>{ say("record-open") }</button>
-                <ChooseFiles label={say("record-file")} accept=".json,application/json" {on_msg} />
+                <ChooseFiles label={say("record-file")} accept=".json,application/json" />
             </p>
         </>
     }

@@ -4,7 +4,6 @@ use super::command_preview::{CommandPreviewState, Preview};
 use crate::dispatch::use_dispatch;
 use crate::icon::{Icon, IconView};
 use crate::transfer;
-use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::button::Button;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -26,13 +25,12 @@ pub struct ActionButtonProps {
     /// Content to show after the label.
     #[prop_or_default]
     pub children: Html,
-    pub on_msg: Callback<Message>,
 }
 
 #[component]
 pub fn ActionButton(props: &ActionButtonProps) -> Html {
+    let dispatch = use_dispatch();
     let button = &props.button;
-    let dispatch = use_dispatch(&props.on_msg);
     // A button that its own press has disabled gives no reason, which would read like a refusal.
     let has_acted = use_state_eq(|| false);
     let pressed_label = use_mut_ref(String::new);

@@ -1,5 +1,6 @@
 //! Buttons and drop-down lists for the choices that a view offers.
 
+use crate::dispatch::use_dispatch;
 use crate::input::{filter_messages, value};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::partition::Choice;
@@ -7,22 +8,22 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// A button; the primary one if the choice is on.
-pub fn button(choice: &Choice, on_msg: &Callback<Message>) -> Html {
+pub fn button(choice: &Choice, dispatch: &Callback<Message>) -> Html {
     let msg = choice.msg.clone();
-    let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());
+    let onclick = filter_messages(dispatch, move |_: MouseEvent| msg.clone());
     html! { <button class={classes!("btn", choice.on.then_some("pri"))} {onclick}>{ &choice.label }</button> }
 }
 
 /// A row of buttons. Each keeps its element when one is added: without keys, Yew matches a list from its end.
-pub fn buttons(choices: &[Choice], on_msg: &Callback<Message>) -> Html {
-    let keyed = |(index, choice)| html! { <key={index}>{ button(choice, on_msg) }</> };
+pub fn buttons(choices: &[Choice], dispatch: &Callback<Message>) -> Html {
+    let keyed = |(index, choice)| html! { <key={index}>{ button(choice, dispatch) }</> };
     html! { <p class="row-of">{ for choices.iter().enumerate().map(keyed) }</p> }
 }
 
 /// One of several buttons in a `.seg` group.
-pub fn segment(choice: &Choice, on_msg: &Callback<Message>) -> Html {
+pub fn segment(choice: &Choice, dispatch: &Callback<Message>) -> Html {
     let msg = choice.msg.clone();
-    let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());
+    let onclick = filter_messages(dispatch, move |_: MouseEvent| msg.clone());
     html! { <button aria-pressed={choice.on.to_string()} {onclick}>{ &choice.label }</button> }
 }
 
@@ -33,13 +34,12 @@ pub struct ChoiceSelectProps {
     pub label: String,
     /// Its entries; the one that is on is selected.
     pub choices: Vec<Choice>,
-    /// Receives the message of the chosen entry.
-    pub on_msg: Callback<Message>,
 }
 
 /// A labelled drop-down list.
 #[component]
-pub fn ChoiceSelect(ChoiceSelectProps { label, choices, on_msg }: &ChoiceSelectProps) -> Html {
+pub fn ChoiceSelect(ChoiceSelectProps { label, choices }: &ChoiceSelectProps) -> Html {
+    let dispatch = use_dispatch();
     let (list, selected) = (use_node_ref(), choices.iter().position(|choice| choice.on));
     // Once the user has chosen, the `selected` attribute no longer decides.
     use_effect_with((list.clone(), selected, choices.len()), |(list, selected, _)| {
@@ -48,7 +48,7 @@ pub fn ChoiceSelect(ChoiceSelectProps { label, choices, on_msg }: &ChoiceSelectP
         }
     });
     let msgs: Vec<_> = choices.iter().map(|choice| choice.msg.clone()).collect();
-    let onchange = filter_messages(on_msg, move |event: Event| {
+    let onchange = filter_messages(&dispatch, move |event: Event| {
         msgs.get(value(&event).parse::<usize>().ok()?)?.clone()
     });
     let option = |(index, choice): (usize, &Choice)| {

@@ -1,5 +1,6 @@
 //! A button that opens the browser's file chooser. Files can also be dropped on the page.
 
+use crate::dispatch::use_dispatch;
 use crate::transfer;
 use slotlab_protocol::msg::Message;
 use web_sys::HtmlInputElement;
@@ -25,17 +26,19 @@ pub struct ChooseFilesProps {
     /// A description shown with the label.
     #[prop_or_default]
     pub says: String,
-    /// Receives the chosen files.
-    pub on_msg: Callback<Message>,
+    /// Receives the message with the chosen files, which otherwise goes straight to the engine.
+    #[prop_or_default]
+    pub on_upload: Option<Callback<Message>>,
 }
 
 /// The button.
 #[component]
 pub fn ChooseFiles(props: &ChooseFilesProps) -> Html {
-    let on_msg = props.on_msg.clone();
+    let dispatch = use_dispatch();
+    let on_upload = props.on_upload.clone().unwrap_or(dispatch);
     let choose = move |event: Event| {
         let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-        transfer::upload_chosen(input.files(), on_msg.clone());
+        transfer::upload_chosen(input.files(), on_upload.clone());
         // Otherwise choosing the same file again, after correcting it, fires no event.
         input.set_value("");
     };

@@ -23,14 +23,14 @@ use yew::prelude::*;
 pub struct DesignProps {
     pub design: Shared<Option<DesignView>>,
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
 }
 
 /// The editor, in place of the stage.
 #[component]
-pub fn DesignStage(DesignProps { design, lang, on_msg }: &DesignProps) -> Html {
+pub fn DesignStage(DesignProps { design, lang }: &DesignProps) -> Html {
+    let dispatch = use_dispatch();
     let lang = *lang;
-    let send = use_dispatch(on_msg).reform(Message::Design);
+    let send = dispatch.reform(Message::Design);
     let gestures = use_gestures(design, &send);
     let (Some(view), Some(board)) = (&**design, gestures.board()) else { return Html::from("") };
     html! {
@@ -46,7 +46,7 @@ pub fn DesignStage(DesignProps { design, lang, on_msg }: &DesignProps) -> Html {
                     if board.editing == Editing::Nodes { { tray(board, &gestures, lang) } }
                     <>{ for view.settings.iter().enumerate().map(|(index, it)| setting(index, it, &send)) }</>
                     <p>{ &view.hint }</p>
-                    <>{ for view.reset.iter().map(|it| choice::button(it, on_msg)) }</>
+                    <>{ for view.reset.iter().map(|it| choice::button(it, &dispatch)) }</>
                 </div>
             }
             <div class="design-scroll">{ board::editable(board, &gestures, lang) }</div>

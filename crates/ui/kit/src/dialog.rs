@@ -1,5 +1,6 @@
 //! The frame that all dialogs share: a title, a link to the manual, a close button and a focus trap.
 
+use crate::dispatch::use_dispatch;
 use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
 use crate::manual::ManualPage;
@@ -24,17 +25,16 @@ pub struct DialogFrameProps {
     pub manual: Option<ManualPage>,
     /// The dialog's content.
     pub children: Children,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The frame of a dialog. A click beside it closes it; so does Esc (`keyboard`).
 #[component]
 pub fn DialogFrame(props: &DialogFrameProps) -> Html {
-    let DialogFrameProps { name, title, lang, close, manual, children, on_msg } = props;
+    let DialogFrameProps { name, title, lang, close, manual, children } = props;
+    let dispatch = use_dispatch();
     let manual = manual.or_else(|| ManualPage::of_dialog(name));
     let id = format!("{name}-title");
-    let leave = on_msg.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(None)));
+    let leave = dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(None)));
     html! {
         <div class="dialog" onclick={leave.clone()}>
             <section class={*name} role="dialog" aria-modal="true" aria-labelledby={id.clone()}

@@ -3,8 +3,9 @@
 use slotlab_protocol::msg::Message;
 use yew::Callback;
 
-/// The callback for any message. Outside Slotlab's page, the released messages go to `on_msg`.
+/// The callback of the nearest `ContextProvider<Callback<Message>>`: the root component's, unless a component wraps it
+/// for its children. Without one, as in an exported picture, it does nothing.
 #[yew::hook]
-pub fn use_dispatch(on_msg: &Callback<Message>) -> Callback<Message> {
-    yew::use_context::<Callback<Message>>().unwrap_or_else(|| on_msg.clone())
+pub fn use_dispatch() -> Callback<Message> {
+    yew::use_context().unwrap_or_default()
 }

@@ -22,13 +22,13 @@ fn of(target: &EventTarget) -> String {
 
 /// A callback that sends a message only for the events for which `message` returns one.
 pub fn filter_messages<E: 'static>(
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
     message: impl Fn(E) -> Option<Message> + 'static,
 ) -> Callback<E> {
-    let on_msg = on_msg.clone();
+    let dispatch = dispatch.clone();
     Callback::from(move |event: E| {
         if let Some(msg) = message(event) {
-            on_msg.emit(msg);
+            dispatch.emit(msg);
         }
     })
 }

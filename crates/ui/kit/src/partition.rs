@@ -2,6 +2,7 @@
 
 use crate::action_button::ActionButton;
 use crate::browser;
+use crate::dispatch::use_dispatch;
 use crate::shared::Shared;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::partition::PartitionMsg;
@@ -19,8 +20,6 @@ use yew::prelude::*;
 pub struct LineLayerProps {
     /// The stage that the line is drawn on.
     pub stage: Shared<Stage>,
-    /// Receives the nodes that were put behind the line.
-    pub on_msg: Callback<Message>,
 }
 
 /// A pointer that moves less than this many pixels makes a click, not a stroke.
@@ -29,7 +28,8 @@ const DRAG_THRESHOLD: f64 = 8.0;
 /// The layer that covers the stage while a partition line is drawn. A stroke puts several nodes behind the line, and a
 /// click on a node toggles that one. Keyboard users operate the nodes themselves.
 #[component]
-pub fn LineLayer(LineLayerProps { stage, on_msg }: &LineLayerProps) -> Html {
+pub fn LineLayer(LineLayerProps { stage }: &LineLayerProps) -> Html {
+    let dispatch = use_dispatch();
     let line = use_state(Vec::<Point>::new);
     let drawn = use_mut_ref(Vec::<Point>::new);
     let layer = use_node_ref();
@@ -62,7 +62,7 @@ pub fn LineLayer(LineLayerProps { stage, on_msg }: &LineLayerProps) -> Html {
         })
     };
     let up = {
-        let (drawn, line, stage, on_msg) = (drawn, line.clone(), stage.clone(), on_msg.clone());
+        let (drawn, line, stage, dispatch) = (drawn, line.clone(), stage.clone(), dispatch.clone());
         Callback::from(move |_: PointerEvent| {
             let drawn = std::mem::take(&mut *drawn.borrow_mut());
             line.set(Vec::new());
@@ -76,7 +76,7 @@ pub fn LineLayer(LineLayerProps { stage, on_msg }: &LineLayerProps) -> Html {
                     None => return,
                 }
             };
-            on_msg.emit(Message::Partition(step));
+            dispatch.emit(Message::Partition(step));
         })
     };
     html! {
@@ -103,23 +103,20 @@ pub struct PartitionNoteProps {
     pub note: PartitionNote,
     /// The commands that its main button previews.
     pub commands: Shared<Vec<String>>,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The note that explains a partition, with its options and the button that heals it.
 #[component]
-pub fn PartitionNoteView(
-    PartitionNoteProps { note, commands, on_msg }: &PartitionNoteProps,
-) -> Html {
+pub fn PartitionNoteView(PartitionNoteProps { note, commands }: &PartitionNoteProps) -> Html {
+    let dispatch = use_dispatch();
     let acts = note.acts.iter().enumerate().map(|(nth, act)| match (nth, act.msg.clone()) {
         (0, Some(msg)) if 1 < note.acts.len() => {
             let button =
                 Button { commands: commands.to_vec(), ..Button::new(act.label.clone(), msg) };
-            html! { <ActionButton {button} class="btn pri" {on_msg} /> }
+            html! { <ActionButton {button} class="btn pri" /> }
         }
-        (0, None) => choice(act, "btn pri", false, on_msg),
-        _ => choice(act, "btn", false, on_msg),
+        (0, None) => choice(act, "btn pri", false, &dispatch),
+        _ => choice(act, "btn", false, &dispatch),
     });
     if note.drawing {
         return html! {
@@ -128,7 +125,7 @@ pub fn PartitionNoteView(
                 // The buttons are above the text that changes while nodes are marked, so that they do not move.
                 <div class="row-of">{ for acts }</div>
                 if !note.past.is_empty() { <p class="why">{ &note.past }</p> }
-                { editor(note, on_msg) }
+                { editor(note, &dispatch) }
             </section>
         };
     }
@@ -137,7 +134,7 @@ pub fn PartitionNoteView(
             <p class="since">{ &note.since }</p>
             <h2>{ &note.title }</h2>
             <p class="why">{ &note.text }</p>
-            { choices(note, on_msg) }
+            { choices(note, &dispatch) }
             <div class="row-of">{ for acts }</div>
             { for note.clients.iter().map(|client| html! {
                 <div class="beside">
@@ -152,41 +149,46 @@ pub fn PartitionNoteView(
 
 /// The selected nodes, how to select others, and the kind of fault.
 #[doc(hidden)]
-pub fn editor(note: &PartitionNote, on_msg: &Callback<Message>) -> Html {
+pub fn editor(note: &PartitionNote, dispatch: &Callback<Message>) -> Html {
     html! {
         <>
             <p class="who" role="status" id="partition-who">{ &note.who }</p>
             <p class="why">{ &note.text }<span class="keys">{ " " }{ &note.keys }</span></p>
-            { choices(note, on_msg) }
+            { choices(note, dispatch) }
         </>
     }
 }
 
 /// The controls for the partition's effect, direction and scope.
-fn choices(note: &PartitionNote, on_msg: &Callback<Message>) -> Html {
+fn choices(note: &PartitionNote, dispatch: &Callback<Message>) -> Html {
     html! {
         <>
             <p class="since">{ &note.does }</p>
-            { for note.choices.iter().map(|choices| segments(choices, &note.does, on_msg)) }
+            { for note.choices.iter().map(|choices| segments(choices, &note.does, dispatch)) }
             <p class="way-says">{ &note.way_says }</p>
         </>
     }
 }
 
-fn segments(choices: &[Choice], label: &str, on_msg: &Callback<Message>) -> Html {
+fn segments(choices: &[Choice], label: &str, dispatch: &Callback<Message>) -> Html {
     html! {
         <div class="seg" role="group" aria-label={label.to_owned()}>
-            { for choices.iter().map(|one| choice(one, "", true, on_msg)) }
+            { for choices.iter().map(|one| choice(one, "", true, dispatch)) }
         </div>
     }
 }
 
-fn choice(choice: &Choice, class: &'static str, one_of: bool, on_msg: &Callback<Message>) -> Html {
-    let (on_msg, msg) = (on_msg.clone(), choice.msg.clone());
+fn choice(
+    choice: &Choice,
+    class: &'static str,
+    one_of: bool,
+    dispatch: &Callback<Message>,
+) -> Html {
+    let (dispatch, msg) = (dispatch.clone(), choice.msg.clone());
     let off = msg.is_none();
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some(msg) = msg.clone() {
-            on_msg.emit(msg);
+            dispatch.emit(msg);
         }
     });
     html! {

@@ -8,20 +8,20 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Callback;
 
 /// Requests persistent storage, and reports whether it was granted.
-pub fn request_persistence(on_msg: Callback<Message>) {
+pub fn request_persistence(dispatch: Callback<Message>) {
     let Some(request) = call_storage_manager("persist") else { return };
     spawn_local(async move {
         let granted = JsFuture::from(request).await.is_ok_and(|answer| answer.is_truthy());
-        on_msg.emit(Message::Storage(StorageMsg::Persistent(granted)));
+        dispatch.emit(Message::Storage(StorageMsg::Persistent(granted)));
     });
 }
 
 /// Reports persistent storage that was granted on an earlier visit. It never shows a prompt.
-pub fn check_persistence(on_msg: Callback<Message>) {
+pub fn check_persistence(dispatch: Callback<Message>) {
     let Some(query) = call_storage_manager("persisted") else { return };
     spawn_local(async move {
         if JsFuture::from(query).await.is_ok_and(|answer| answer.is_truthy()) {
-            on_msg.emit(Message::Storage(StorageMsg::Persistent(true)));
+            dispatch.emit(Message::Storage(StorageMsg::Persistent(true)));
         }
     });
 }

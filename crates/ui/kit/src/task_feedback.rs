@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// The task.
 #[inline(never)]
-pub fn task_card(task: &TaskFeedback, lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub fn task_card(task: &TaskFeedback, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let check = |(text, holds): &(Rich, bool)| {
         let label = if *holds { "feedback-met" } else { "feedback-not-met" };
         html! {
@@ -31,15 +31,15 @@ pub fn task_card(task: &TaskFeedback, lang: Lang, on_msg: &Callback<Message>) ->
             <ul class="tasks">{ for task.checks.iter().map(check) }</ul>
             if let Some(mistake) = &task.mistake { <p class="first-mistake">{ mistake }</p> }
             { for task.notes.iter().map(|note| html! { <p class="sec">{ note }</p> }) }
-            if !task.buttons.is_empty() { { button_row(&task.buttons, on_msg) } }
+            if !task.buttons.is_empty() { { button_row(&task.buttons, dispatch) } }
         </div>
     }
 }
 
 /// Buttons in a row that wraps.
-pub fn button_row(buttons: &[Button], on_msg: &Callback<Message>) -> Html {
+pub fn button_row(buttons: &[Button], dispatch: &Callback<Message>) -> Html {
     let button = |Button { label, msg, .. }: Button| {
-        html! { <button class="btn" onclick={on_msg.reform(move |_| msg.clone())}>{ label }</button> }
+        html! { <button class="btn" onclick={dispatch.reform(move |_| msg.clone())}>{ label }</button> }
     };
     html! { <p class="feedback-buttons">{ for buttons.iter().cloned().map(button) }</p> }
 }

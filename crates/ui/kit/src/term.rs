@@ -5,6 +5,7 @@
 //! else. The session decides which card is open and what it says, so that time can pause meanwhile and only one card is
 //! ever open.
 
+use crate::dispatch::use_dispatch;
 use crate::non_empty::non_empty;
 use crate::shared::Shared;
 use crate::term_card::TermCardView;
@@ -29,8 +30,6 @@ pub struct Glossary {
     pub lang: Lang,
     /// The card that is open.
     pub card: Shared<Option<TermCard>>,
-    /// Receives the user's actions on terms.
-    pub on_msg: Callback<Message>,
 }
 
 /// Properties of [`Term`].
@@ -62,14 +61,16 @@ struct HoverState {
 /// A glossary term, with its card while that is open.
 #[component]
 pub fn Term(TermProps { id, text }: &TermProps) -> Html {
+    let dispatch = use_dispatch();
     let glossary = use_context::<Glossary>();
     let place = *use_memo((), |()| next_place());
     let button = use_node_ref();
     let hover = use_mut_ref(HoverState::default);
-    let Some(Glossary { lang, card, on_msg }) = glossary else { return html! { text } };
+    let Some(Glossary { lang, card }) = glossary else { return html! { text } };
     let of = OpenTerm { term: id, place };
     let card = card.as_ref().filter(|card| card.of == of);
-    let word = TermHandlers { of, is_open: card.is_some(), hover, button: button.clone(), on_msg };
+    let word =
+        TermHandlers { of, is_open: card.is_some(), hover, button: button.clone(), dispatch };
     let name = if text.is_empty() {
         terms::find(id).map(|term| term.name(lang)).unwrap_or_default().into()
     } else {
@@ -83,7 +84,7 @@ pub fn Term(TermProps { id, text }: &TermProps) -> Html {
                 onclick={word.on(TermHandlers::pressed)}>{ name }</button>
             if let Some(card) = card {
                 <TermCardView card={card.clone()} word={button} {lang} close={word.on(|word, ()| word.close())}
-                    back={word.on(|word, ()| word.back())} on_msg={&word.on_msg} />
+                    back={word.on(|word, ()| word.back())} />
             }
         </span>
     }
@@ -96,7 +97,7 @@ struct TermHandlers {
     is_open: bool,
     hover: Rc<RefCell<HoverState>>,
     button: NodeRef,
-    on_msg: Callback<Message>,
+    dispatch: Callback<Message>,
 }
 
 impl TermHandlers {
@@ -106,10 +107,10 @@ impl TermHandlers {
         Callback::from(move |event| act(&word, event))
     }
     fn ask(&self) {
-        self.on_msg.emit(Message::Page(PageMessage::Explain(self.of)));
+        self.dispatch.emit(Message::Page(PageMessage::Explain(self.of)));
     }
     fn close(&self) {
-        self.on_msg.emit(Message::Page(PageMessage::CloseTerm(self.of.place)));
+        self.dispatch.emit(Message::Page(PageMessage::CloseTerm(self.of.place)));
     }
     /// Closes the card and takes the focus back.
     fn back(&self) {

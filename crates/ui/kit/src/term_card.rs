@@ -1,5 +1,6 @@
 //! The popover card with a glossary term's definition. It is placed beside the term and kept inside the window.
 
+use crate::dispatch::use_dispatch;
 use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::view::popup_position::{ScreenRect, beside};
@@ -22,14 +23,13 @@ pub(super) struct TermCardViewProps {
     pub close: Callback<()>,
     /// Closes it and gives the focus back to the word.
     pub back: Callback<()>,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The card. It is mounted for as long as it is open.
 #[component]
 pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
-    let TermCardViewProps { card, word, lang, close, back, on_msg } = props;
+    let TermCardViewProps { card, word, lang, close, back } = props;
+    let dispatch = use_dispatch();
     let element = use_node_ref();
     let veil = use_node_ref();
     {
@@ -63,20 +63,20 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
             <strong>{ &card.name }</strong>
             <span class="says" role="status">{ &card.says }</span>
             if let Some((label, msg)) = &card.see {
-                <button type="button" class="link" onclick={see(msg, back, on_msg)}>{ label }</button>
+                <button type="button" class="link" onclick={see(msg, back, &dispatch)}>{ label }</button>
             }
         </span>
         </>
     }
 }
 
-fn see(msg: &Message, back: &Callback<()>, on_msg: &Callback<Message>) -> Callback<MouseEvent> {
-    let (msg, back, on_msg) = (msg.clone(), back.clone(), on_msg.clone());
+fn see(msg: &Message, back: &Callback<()>, dispatch: &Callback<Message>) -> Callback<MouseEvent> {
+    let (msg, back, dispatch) = (msg.clone(), back.clone(), dispatch.clone());
     Callback::from(move |_| {
         back.emit(());
         // Close any dialog, so that the effect of the message is visible.
-        on_msg.emit(Message::Page(PageMessage::Dialog(None)));
-        on_msg.emit(msg.clone());
+        dispatch.emit(Message::Page(PageMessage::Dialog(None)));
+        dispatch.emit(msg.clone());
     })
 }
 

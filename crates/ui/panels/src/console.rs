@@ -13,10 +13,11 @@ use crate::shared::Shared;
 use crate::splitter::Splitter;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::model::spec::ContainerIx;
-use slotlab_protocol::msg::{ConsoleMessage, Message, PageMessage};
+use slotlab_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::view::console::Console;
 use slotlab_protocol::view::screen::ScreenOptions;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -29,19 +30,17 @@ pub struct ConsoleViewProps {
     pub screen: ScreenOptions,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The console.
 #[component]
-pub fn ConsoleView(ConsoleViewProps { console, screen, lang, on_msg }: &ConsoleViewProps) -> Html {
+pub fn ConsoleView(ConsoleViewProps { console, screen, lang }: &ConsoleViewProps) -> Html {
     html! {
         <section class="con" aria-label={word(*lang, "console")} onclick={focus_prompt} onmousedown={keep_focus}>
             if console.open {
-                <PanelView console={console.clone()} screen={*screen} lang={*lang} on_msg={on_msg.clone()} />
+                <PanelView console={console.clone()} screen={*screen} lang={*lang} />
             }
-            <Prompt console={console.clone()} lang={*lang} on_msg={on_msg.clone()} />
+            <Prompt console={console.clone()} lang={*lang} />
         </section>
     }
 }
@@ -66,7 +65,8 @@ fn keep_focus(event: MouseEvent) {
 const AUTOSCROLL_MARGIN: i32 = 24;
 
 #[component]
-fn PanelView(ConsoleViewProps { console, screen, lang, on_msg }: &ConsoleViewProps) -> Html {
+fn PanelView(ConsoleViewProps { console, screen, lang }: &ConsoleViewProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let panel = use_node_ref();
     let body = use_node_ref();
@@ -92,13 +92,10 @@ fn PanelView(ConsoleViewProps { console, screen, lang, on_msg }: &ConsoleViewPro
             }
         });
     }
-    let go = {
-        let on_msg = on_msg.clone();
-        Callback::from(move |msg: Message| {
-            went.replace(true);
-            on_msg.emit(msg);
-        })
-    };
+    let on_seek = dispatch.reform(move |at| {
+        went.replace(true);
+        Message::Playback(PlaybackMessage::Seek(at))
+    });
     {
         let (body, at_end) = (body.clone(), at_end.clone());
         use_effect_with(console.tab, move |_| {
@@ -132,17 +129,17 @@ fn PanelView(ConsoleViewProps { console, screen, lang, on_msg }: &ConsoleViewPro
     };
     html! {
         <div class="panel-con" ref={panel}>
-            <Splitter height={console.height} most={console.most} lang={*lang} on_msg={on_msg.clone()} />
+            <Splitter height={console.height} most={console.most} lang={*lang} />
             <div class="tabs">
-                <ConsoleTabs open={Some(console.tab)} screen={*screen} lang={*lang} {on_msg} />
+                <ConsoleTabs open={Some(console.tab)} screen={*screen} lang={*lang} />
                 <span class="grow" />
-                if console.tab == ConsoleTab::Cli { { cli_toolbar(console, *lang, on_msg) } }
-                if console.tab == ConsoleTab::Compose { { compose_toolbar(console, *lang, on_msg) } }
+                if console.tab == ConsoleTab::Cli { { cli_toolbar(console, *lang, &dispatch) } }
+                if console.tab == ConsoleTab::Compose { { compose_toolbar(console, *lang, &dispatch) } }
                 <button class="ib" aria-label={say("shell-close")} title={say("shell-close")}
-                    onclick={on_msg.reform(|_| Message::Page(PageMessage::Panel(Panel::Console)))}><IconView icon={Icon::Cross} /></button>
+                    onclick={dispatch.reform(|_| Message::Page(PageMessage::Panel(Panel::Console)))}><IconView icon={Icon::Cross} /></button>
             </div>
             <div class="body" ref={body} role="tabpanel" tabindex="0" aria-label={say("console")} onscroll={scrolled} onkeydown={read}>
-                <Lines console={console.clone()} on_msg={go} />
+                <Lines console={console.clone()} {on_seek} />
                 if console.lines.is_empty() { <p class="none">{ say(empty_text_id(console.tab)) }</p> }
             </div>
             if !*at_end {
@@ -169,10 +166,10 @@ fn empty_text_id(tab: ConsoleTab) -> &'static str {
     }
 }
 
-fn cli_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn cli_toolbar(console: &Console, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let follow = !console.follow;
     let label = word(lang, "follow");
-    let choose = filter_messages(on_msg, |event: Event| {
+    let choose = filter_messages(dispatch, |event: Event| {
         let chosen = value(&event);
         Some(match chosen.parse() {
             Ok(node) => Message::Console(ConsoleMessage::OpenTerminal(ContainerIx(node))),
@@ -184,7 +181,7 @@ fn cli_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Message>) -> Htm
     html! {
         <div class="tools">
             <button class="switch" role="switch" aria-checked={console.follow.to_string()}
-                aria-label={label.clone()} title={label} onclick={on_msg.reform(move |_| Message::Console(ConsoleMessage::Follow(follow)))}>
+                aria-label={label.clone()} title={label} onclick={dispatch.reform(move |_| Message::Console(ConsoleMessage::Follow(follow)))}>
                 <i /><code>{ "-c" }</code>
             </button>
             <select class="select" aria-label={word(lang, "ask-node")} onchange={choose}>
@@ -203,17 +200,17 @@ fn cli_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Message>) -> Htm
 }
 
 /// The toolbar of the `docker compose logs` tab: a button that replays the boot, and a filter by service.
-fn compose_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn compose_toolbar(console: &Console, lang: Lang, dispatch: &Callback<Message>) -> Html {
     if console.services.is_empty() {
         return html! {};
     }
-    let choose = filter_messages(on_msg, |event: Event| {
+    let choose = filter_messages(dispatch, |event: Event| {
         Some(Message::Page(PageMessage::LogsOf(value(&event).parse().ok().map(ContainerIx))))
     });
     let all = console.services.iter().all(|(.., chosen)| !chosen);
     html! {
         <div class="tools">
-            <button class="btn" onclick={on_msg.reform(|_| Message::Console(ConsoleMessage::WatchBoot))}>
+            <button class="btn" onclick={dispatch.reform(|_| Message::Console(ConsoleMessage::WatchBoot))}>
                 <IconView icon={Icon::Start} /><span>{ word(lang, "shell-watch-boot") }</span>
             </button>
             <select class="select" aria-label={word(lang, "logs-of")} onchange={choose}>

@@ -4,6 +4,7 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{ConsoleMessage, Message, PageMessage};
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::view::screen::ScreenOptions;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -12,15 +13,13 @@ pub(crate) struct ConsoleTabsProps {
     pub(crate) open: Option<ConsoleTab>,
     pub(crate) screen: ScreenOptions,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 #[component]
-pub(crate) fn ConsoleTabs(
-    ConsoleTabsProps { open, screen, lang, on_msg }: &ConsoleTabsProps,
-) -> Html {
+pub(crate) fn ConsoleTabs(ConsoleTabsProps { open, screen, lang }: &ConsoleTabsProps) -> Html {
+    let dispatch = use_dispatch();
     let tab = |tab: Option<ConsoleTab>, label: String| {
-        let onclick = on_msg.reform(move |_| {
+        let onclick = dispatch.reform(move |_| {
             tab.map_or(Message::Page(PageMessage::Show(Panel::Files)), |it| {
                 Message::Console(ConsoleMessage::Console(it))
             })

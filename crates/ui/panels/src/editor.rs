@@ -13,6 +13,7 @@ use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::files_panel::{FilesPanelView, SourceLine};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -23,8 +24,6 @@ pub struct EditorProps {
     pub rail: Shared<FilesPanelView>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// A line's height in pixels, as in the style sheet.
@@ -32,7 +31,8 @@ const LINE_HEIGHT: i32 = 20;
 
 /// The editor.
 #[component]
-pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
+pub fn Editor(EditorProps { rail, lang }: &EditorProps) -> Html {
+    let dispatch = use_dispatch();
     let frame = use_node_ref();
     {
         let frame = frame.clone();
@@ -45,11 +45,11 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
     }
     let edit = {
         let file = rail.open.clone();
-        on_msg.reform(move |event: InputEvent| {
+        dispatch.reform(move |event: InputEvent| {
             Message::Project(ProjectMessage::Edit { file: file.clone(), text: value(&event) })
         })
     };
-    let press = press(rail.open.clone(), on_msg.clone());
+    let press = press(rail.open.clone(), dispatch.clone());
     let label = text(*lang, "editor", &[("file", rail.open.as_str().into())]);
     let lines = rail.lines.len().max(1);
     html! {
@@ -69,7 +69,7 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
         </p>
         if let Some(spread) = &rail.spread {
             <p class="ed-spread">
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Project(ProjectMessage::Files(FileChange::Spread)))}>{ &spread.label }</button>
+                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Project(ProjectMessage::Files(FileChange::Spread)))}>{ &spread.label }</button>
                 <code>{ &spread.settings }</code>
             </p>
         }
@@ -78,7 +78,7 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
 }
 
 /// The key handler: Enter and Tab indent, and Esc moves the focus to the diagnostics below the field.
-fn press(file: String, on_msg: Callback<Message>) -> Callback<KeyboardEvent> {
+fn press(file: String, dispatch: Callback<Message>) -> Callback<KeyboardEvent> {
     let yaml = file.ends_with(".yml") || file.ends_with(".yaml");
     Callback::from(move |event: KeyboardEvent| {
         // Ignore shortcuts, and keys that belong to an IME composition.
@@ -104,7 +104,7 @@ fn press(file: String, on_msg: Callback<Message>) -> Callback<KeyboardEvent> {
         event.prevent_default();
         // An edit that the browser typed fires an input event; any other must be sent here.
         if edit.is_some_and(|edit| !apply_edit(&field, &edit)) {
-            on_msg.emit(Message::Project(ProjectMessage::Edit {
+            dispatch.emit(Message::Project(ProjectMessage::Edit {
                 file: file.clone(),
                 text: field.value(),
             }));

@@ -2,7 +2,6 @@
 
 use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::bar::{Section, Sections};
 use slotlab_protocol::view::failures_panel::{FailuresPanelView, FaultTarget};
 use slotlab_ui_kit::action_button::ActionButton;
@@ -13,62 +12,61 @@ pub struct FailuresPanelProps {
     pub view: Shared<Option<FailuresPanelView>>,
     #[prop_or_default]
     pub sections: Sections,
-    pub on_msg: Callback<Message>,
 }
 
 #[component]
-pub fn FailuresPanel(FailuresPanelProps { view, sections, on_msg }: &FailuresPanelProps) -> Html {
+pub fn FailuresPanel(FailuresPanelProps { view, sections }: &FailuresPanelProps) -> Html {
     let Some(view) = &**view else { return Html::from("") };
     html! {
         <div class="control-panel failures-panel" id="failures-panel" tabindex="-1">
             <div class="tab-buttons">
-                if sections.has(Section::FailNode) { <ActionButton button={view.fail_node.clone()} class="btn" is_toggle=true {on_msg} /> }
-                if sections.has(Section::CutNetwork) { <ActionButton button={view.cut_network.clone()} class="btn" is_toggle=true {on_msg} /> }
-                if sections.has(Section::Links) { <ActionButton button={view.what_if.clone()} class="btn" {on_msg} /> }
-                if sections.has(Section::Restore) || sections.has(Section::CutNetwork) { <ActionButton button={view.restore_all.clone()} class="btn" {on_msg} /> }
+                if sections.has(Section::FailNode) { <ActionButton button={view.fail_node.clone()} class="btn" is_toggle=true /> }
+                if sections.has(Section::CutNetwork) { <ActionButton button={view.cut_network.clone()} class="btn" is_toggle=true /> }
+                if sections.has(Section::Links) { <ActionButton button={view.what_if.clone()} class="btn" /> }
+                if sections.has(Section::Restore) || sections.has(Section::CutNetwork) { <ActionButton button={view.restore_all.clone()} class="btn" /> }
             </div>
         </div>
     }
 }
 
-fn targets(targets: &[FaultTarget], on_msg: &Callback<Message>) -> Html {
+fn targets(targets: &[FaultTarget]) -> Html {
     html! {
         <div class="fault-targets">
             { for targets.iter().map(|it| html! {
-                <ActionButton button={it.button.clone()} class="btn" name={it.name.clone()} {on_msg}>{ " " }<small>{ &it.detail }</small></ActionButton>
+                <ActionButton button={it.button.clone()} class="btn" name={it.name.clone()}>{ " " }<small>{ &it.detail }</small></ActionButton>
             }) }
         </div>
     }
 }
 
 /// The nodes, while "Fail a node…" is open.
-pub fn node_list(view: &FailuresPanelView, on_msg: &Callback<Message>) -> Html {
+pub fn node_list(view: &FailuresPanelView) -> Html {
     html! {
         if !view.nodes.is_empty() {
             <div class="fault-picker" role="group" aria-label={view.fail_node.label.clone()}>
-                { targets(&view.nodes, on_msg) }
-                if !view.hosts.is_empty() { { targets(&view.hosts, on_msg) } }
+                { targets(&view.nodes) }
+                if !view.hosts.is_empty() { { targets(&view.hosts) } }
             </div>
         }
     }
 }
 
 /// Buttons that each isolate one master, shown while the user draws a partition.
-pub fn quick_cuts(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub fn quick_cuts(view: &FailuresPanelView, lang: Lang) -> Html {
     html! {
         if !view.quick_cuts.is_empty() {
-            <div class="quick-cuts"><span>{ word(lang, "failures-quick-cut") }</span>{ targets(&view.quick_cuts, on_msg) }</div>
+            <div class="quick-cuts"><span>{ word(lang, "failures-quick-cut") }</span>{ targets(&view.quick_cuts) }</div>
         }
     }
 }
 
 /// The active faults, each with the button that ends it.
-pub fn fault_list(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub fn fault_list(view: &FailuresPanelView, lang: Lang) -> Html {
     html! {
         if !view.faults.is_empty() {
             <ul class="active-faults" aria-label={word(lang, "failures-active")}>
                 { for view.faults.iter().map(|it| html! {
-                    <li><span>{ &it.text }</span><ActionButton button={it.restore.clone()} class="btn" {on_msg} /></li>
+                    <li><span>{ &it.text }</span><ActionButton button={it.restore.clone()} class="btn" /></li>
                 }) }
             </ul>
         }

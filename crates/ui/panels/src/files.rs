@@ -8,6 +8,7 @@ use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::files_panel::{FileTab, FilesPanelView};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`FileTabs`] and [`FileTools`].
@@ -17,8 +18,6 @@ pub struct FilesProps {
     pub rail: Shared<FilesPanelView>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The purpose of the path field: closed, naming a new file, or renaming the open file.
@@ -31,12 +30,13 @@ enum Naming {
 
 /// The tabs.
 #[component]
-pub fn FileTabs(FilesProps { rail, lang, on_msg }: &FilesProps) -> Html {
+pub fn FileTabs(FilesProps { rail, lang }: &FilesProps) -> Html {
+    let dispatch = use_dispatch();
     let list = use_node_ref();
     use_effect_with((list.clone(), rail.open.clone()), |(list, _)| _ = scroll_to_selected(list));
     html! {
         <div class="files" ref={list} role="tablist" aria-label={word(*lang, "files")}>
-            { for rail.files.iter().map(|file| tab(file, *lang, on_msg)) }
+            { for rail.files.iter().map(|file| tab(file, *lang, &dispatch)) }
         </div>
     }
 }
@@ -54,27 +54,28 @@ fn scroll_to_selected(list: &NodeRef) -> Option<()> {
 
 /// The toolbar that creates, uploads, renames and deletes files.
 #[component]
-pub fn FileTools(FilesProps { rail, lang, on_msg }: &FilesProps) -> Html {
+pub fn FileTools(FilesProps { rail, lang }: &FilesProps) -> Html {
+    let dispatch = use_dispatch();
     let naming = use_state(|| Naming::Nothing);
     let begin = |what: Naming| {
         let naming = naming.clone();
         Callback::from(move |_: MouseEvent| naming.set(what))
     };
     let done = {
-        let (naming, on_msg, from) = (naming.clone(), on_msg.clone(), rail.open.clone());
+        let (naming, dispatch, from) = (naming.clone(), dispatch.clone(), rail.open.clone());
         Callback::from(move |path: Option<String>| {
             let is_new = *naming == Naming::New;
             naming.set(Naming::Nothing);
             if let Some(path) = path {
                 let rename = |to| FileChange::Rename { from: from.clone(), to };
                 let change = if is_new { FileChange::New(path) } else { rename(path) };
-                on_msg.emit(Message::Project(ProjectMessage::Files(change)));
+                dispatch.emit(Message::Project(ProjectMessage::Files(change)));
             }
         })
     };
     let name = if *naming == Naming::Open { rail.open.clone() } else { String::new() };
     let open = rail.open.clone();
-    let delete = on_msg.reform(move |_: MouseEvent| {
+    let delete = dispatch.reform(move |_: MouseEvent| {
         Message::Project(ProjectMessage::Files(FileChange::Delete(open.clone())))
     });
     let on = |id: &str| text(*lang, id, &[("name", rail.open.as_str().into())]);
@@ -82,7 +83,7 @@ pub fn FileTools(FilesProps { rail, lang, on_msg }: &FilesProps) -> Html {
         <div class="file-tools">
             if *naming == Naming::Nothing {
                 { tool(Icon::Plus, word(*lang, "file-new"), begin(Naming::New)) }
-                <ChooseFiles label={word(*lang, "file-add")} multiple=true {on_msg} />
+                <ChooseFiles label={word(*lang, "file-add")} multiple=true />
                 if !rail.open.is_empty() {
                     { tool(Icon::Edit, on("file-rename"), begin(Naming::Open)) }
                     { tool(Icon::Trash, on("file-delete"), delete) }
@@ -98,9 +99,9 @@ fn tool(icon: Icon, label: String, onclick: Callback<MouseEvent>) -> Html {
     html! { <button class="ib" aria-label={label.clone()} title={label} {onclick}><IconView {icon} /></button> }
 }
 
-fn tab(file: &FileTab, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn tab(file: &FileTab, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let path = file.path.clone();
-    let onclick = on_msg
+    let onclick = dispatch
         .reform(move |_: MouseEvent| Message::Project(ProjectMessage::OpenFile(path.clone())));
     html! {
         <button role="tab" key={file.path.clone()} aria-selected={file.open.to_string()} {onclick}>

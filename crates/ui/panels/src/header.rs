@@ -30,18 +30,17 @@ pub struct HeaderProps {
     #[prop_or_default]
     pub clock: Html,
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
 }
 
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { top, undo, diagnosis, options, place, action, clock, lang, on_msg } = props;
-    let dispatch = use_dispatch(on_msg);
+    let HeaderProps { top, undo, diagnosis, options, place, action, clock, lang } = props;
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let link = |class: &'static str, icon: Icon, id: &str, dialog: Dialog| {
         html! {
             <button class={classes!("btn", "bare", class)} aria-haspopup="dialog" aria-label={say(id)} title={say(id)}
-                onclick={on_msg.reform(move |_: MouseEvent| Message::Page(PageMessage::Dialog(Some(dialog))))}>
+                onclick={dispatch.reform(move |_: MouseEvent| Message::Page(PageMessage::Dialog(Some(dialog))))}>
                 <IconView {icon} /><span>{ say(id) }</span>
             </button>
         }
@@ -57,15 +56,15 @@ pub fn Header(props: &HeaderProps) -> Html {
             }
             <nav aria-label={say("panels")}>
                 { clock.clone() }
-                if options.has_undo { <UndoButton undo={undo.clone()} lang={*lang} {on_msg} /> }
+                if options.has_undo { <UndoButton undo={undo.clone()} lang={*lang} /> }
                 if options.has_site_links {
                     { link("to-lessons", Icon::Book, "lesson-title", Dialog::Lessons) }
                     { action.clone().unwrap_or_else(|| link("to-share", Icon::Share, "share", Dialog::Share)) }
                 } else if options.has_exits {
                     <button class="ib" aria-label={say("window-open")} title={say("window-open")}
-                        onclick={on_msg.reform(|_: MouseEvent| Message::Share(ShareMessage::Window))}><IconView icon={Icon::Window} /></button>
+                        onclick={dispatch.reform(|_: MouseEvent| Message::Share(ShareMessage::Window))}><IconView icon={Icon::Window} /></button>
                 }
-                <Languages lang={*lang} {on_msg} />
+                <Languages lang={*lang} />
                 { link("to-more", Icon::Menu, "more-title", Dialog::More) }
             </nav>
         </header>

@@ -12,6 +12,7 @@ use slotlab_protocol::msg::{Message, PageMessage, SelectionMessage};
 use slotlab_protocol::page::{InspectorTab, Panel};
 use slotlab_protocol::view::disc::Disc;
 use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::topic_card::details_toggle;
 use yew::prelude::*;
 
@@ -26,7 +27,6 @@ pub struct InspectorPanelProps {
     /// The nodes to choose from while none is selected.
     pub nodes: Shared<Vec<ServerChoice>>,
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
     /// Extra content below the heading.
     #[prop_or_default]
     pub above_values: Html,
@@ -38,20 +38,21 @@ pub struct InspectorPanelProps {
 /// The panel.
 #[component]
 pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
-    let InspectorPanelProps { open, inspector, nodes, lang, on_msg, .. } = props;
+    let InspectorPanelProps { open, inspector, nodes, lang, .. } = props;
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let (frame, has_details) = (use_node_ref(), use_state(|| false));
     use_overlay_focus(&frame, *open);
     use_refocus_on_change(&frame, *open, inspector.as_ref().map(|node| node.title.clone()));
     let close = html! {
         <button class="ib" aria-label={say("close")} title={say("close")}
-            onclick={on_msg.reform(|_| Message::Page(PageMessage::Panel(Panel::Node)))}><IconView icon={Icon::Cross} /></button>
+            onclick={dispatch.reform(|_| Message::Page(PageMessage::Panel(Panel::Node)))}><IconView icon={Icon::Cross} /></button>
     };
     let Some(inspector) = &**inspector else {
         return html! {
             <aside class="insp" tabindex="-1" aria-label={say("inspector")} ref={frame}>
                 <div class="insp-head"><p class="empty">{ say("inspector-none") }</p>{ close }</div>
-                <ul class="nodes">{ for nodes.iter().map(|node| entry(node, on_msg)) }</ul>
+                <ul class="nodes">{ for nodes.iter().map(|node| entry(node, &dispatch)) }</ul>
             </aside>
         };
     };
@@ -61,7 +62,7 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
                 { inspector.disc.as_ref().map(portrait).unwrap_or_default() }
                 <div><h2>{ &inspector.title }</h2><p>{ &inspector.sub }</p></div>
                 <button class="ib" aria-label={say("inspector-all")} title={say("inspector-all")}
-                    onclick={on_msg.reform(|_| Message::Selection(SelectionMessage::Deselect))}><IconView icon={Icon::Menu} /></button>
+                    onclick={dispatch.reform(|_| Message::Selection(SelectionMessage::Deselect))}><IconView icon={Icon::Menu} /></button>
                 { close }
             </div>
             { props.above_values.clone() }
@@ -75,21 +76,21 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
                 }) }
             </dl>
             <div class="tabs" role="tablist" aria-label={say("inspector")}>
-                { tab(inspector, InspectorTab::Nodes, say("tab-nodes"), "", on_msg) }
-                { tab(inspector, InspectorTab::Keys, say("tab-keys"), &inspector.key_count, on_msg) }
-                { tab(inspector, InspectorTab::Log, say("tab-log"), "", on_msg) }
+                { tab(inspector, InspectorTab::Nodes, say("tab-nodes"), "", &dispatch) }
+                { tab(inspector, InspectorTab::Keys, say("tab-keys"), &inspector.key_count, &dispatch) }
+                { tab(inspector, InspectorTab::Log, say("tab-log"), "", &dispatch) }
             </div>
-            <div class="insp-body" role="tabpanel">{ props.above_tab.clone() }{ body(&inspector.body, *has_details, *lang, on_msg) }</div>
+            <div class="insp-body" role="tabpanel">{ props.above_tab.clone() }{ body(&inspector.body, *has_details, *lang, &dispatch) }</div>
         </aside>
     }
 }
 
 /// A list entry that selects its node.
-fn entry(node: &ServerChoice, on_msg: &Callback<Message>) -> Html {
+fn entry(node: &ServerChoice, dispatch: &Callback<Message>) -> Html {
     let ix = node.node;
     html! {
         <li key={ix.0}>
-            <button onclick={on_msg.reform(move |_: MouseEvent| Message::Selection(SelectionMessage::Select(ix)))}>
+            <button onclick={dispatch.reform(move |_: MouseEvent| Message::Selection(SelectionMessage::Select(ix)))}>
                 { node.disc.as_ref().map(portrait).unwrap_or_default() }
                 <b>{ &node.name }</b><span>{ &node.says }</span>
             </button>
@@ -111,10 +112,10 @@ fn tab(
     tab: InspectorTab,
     label: String,
     count: &str,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let selected = inspector.tab == tab;
-    let onclick = on_msg.reform(move |_: MouseEvent| Message::Page(PageMessage::Inspector(tab)));
+    let onclick = dispatch.reform(move |_: MouseEvent| Message::Page(PageMessage::Inspector(tab)));
     html! {
         <button role="tab" aria-selected={selected.to_string()} {onclick}>
             { label }
@@ -123,10 +124,10 @@ fn tab(
     }
 }
 
-fn body(body: &TabView, has_details: bool, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn body(body: &TabView, has_details: bool, lang: Lang, dispatch: &Callback<Message>) -> Html {
     match body {
         TabView::Empty(why) => html! { <p class="empty">{ why }</p> },
-        TabView::Keys(keys) => node_keys::view(keys, lang, on_msg),
+        TabView::Keys(keys) => node_keys::view(keys, lang, dispatch),
         TabView::Log { lines, text } => {
             html! { <>if has_details { { raw("log-raw", "raw tail", text, lang) } }{ list(lines) }</> }
         }

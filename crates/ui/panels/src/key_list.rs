@@ -9,6 +9,7 @@ use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::view::hashing::{
     FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
 };
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`KeyListPanel`].
@@ -18,16 +19,15 @@ pub struct KeyListProps {
     pub list: KeyListView,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The panel.
 #[component]
-pub fn KeyListPanel(KeyListProps { list, lang, on_msg }: &KeyListProps) -> Html {
+pub fn KeyListPanel(KeyListProps { list, lang }: &KeyListProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
-    let send = |msg: HashMsg| on_msg.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
-    let oninput = on_msg.reform(|event: InputEvent| Message::Hash(HashMsg::List(value(&event))));
+    let send = |msg: HashMsg| dispatch.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
+    let oninput = dispatch.reform(|event: InputEvent| Message::Hash(HashMsg::List(value(&event))));
     html! {
         <aside class="key-list" id="key-list" tabindex="-1" aria-labelledby="key-list-title">
             <header>
@@ -39,7 +39,7 @@ pub fn KeyListPanel(KeyListProps { list, lang, on_msg }: &KeyListProps) -> Html 
                     aria-label={say("key-list-text")} placeholder={say("key-list-empty")} />
             }
             <p class="row-of">
-                <ChooseFiles label={say("key-list-file")} multiple=true {on_msg} />
+                <ChooseFiles label={say("key-list-file")} multiple=true />
                 if list.masters.is_empty() {
                     <button class="btn" onclick={send(HashMsg::Sample)}>{ say("key-list-sample") }</button>
                 } else {
@@ -55,7 +55,7 @@ pub fn KeyListPanel(KeyListProps { list, lang, on_msg }: &KeyListProps) -> Html 
                 if !list.fullest.is_empty() {
                     <table class="fullest">
                         <caption>{ say("key-list-fullest") }</caption>
-                        <tbody>{ for list.fullest.iter().map(|row| full_slot(row, on_msg)) }</tbody>
+                        <tbody>{ for list.fullest.iter().map(|row| full_slot(row, &dispatch)) }</tbody>
                     </table>
                 }
                 <p class="sec">{ &list.fullest_note }</p>
@@ -91,12 +91,12 @@ fn share(row: &MasterShare, equal: f64) -> Html {
     }
 }
 
-fn full_slot(row: &FullSlot, on_msg: &Callback<Message>) -> Html {
+fn full_slot(row: &FullSlot, dispatch: &Callback<Message>) -> Html {
     html! {
         <tr>
             <th scope="row">{ row.slot }</th>
             <td>if let Some(key) = row.key.clone() {
-                <button class="link" onclick={on_msg.reform(move |_: MouseEvent| Message::Hash(HashMsg::Show(key.clone())))}>{ &row.label }</button>
+                <button class="link" onclick={dispatch.reform(move |_: MouseEvent| Message::Hash(HashMsg::Show(key.clone())))}>{ &row.label }</button>
             } else {
                 { &row.label }
             }</td>

@@ -20,15 +20,14 @@ pub struct KeysPanelProps {
     #[prop_or_default]
     pub sections: Sections,
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
 }
 
 /// The panel.
 #[component]
-pub fn KeysPanel(KeysPanelProps { view, sections, lang, on_msg }: &KeysPanelProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub fn KeysPanel(KeysPanelProps { view, sections, lang }: &KeysPanelProps) -> Html {
+    let dispatch = use_dispatch();
     let Some(KeysPanelView { add, traffic, .. }) = &**view else { return Html::from("") };
-    let panel = Panel { lang: *lang, on_msg, dispatch };
+    let panel = Panel { lang: *lang, dispatch };
     html! {
         <div class="control-panel keys-panel">
             <div class="add-section key-row">
@@ -53,13 +52,13 @@ pub fn KeysPanel(KeysPanelProps { view, sections, lang, on_msg }: &KeysPanelProp
     }
 }
 
-struct Panel<'a> {
+struct Panel {
     lang: Lang,
-    on_msg: &'a Callback<Message>,
+
     dispatch: Callback<Message>,
 }
 
-impl Panel<'_> {
+impl Panel {
     fn field(&self, view: &AddKeysView) -> Html {
         let rows = view.text.split('\n').take(4).count().to_string();
         let name = word(self.lang, "keys-field");
@@ -76,7 +75,7 @@ impl Panel<'_> {
     }
 
     fn traffic(&self, view: &TrafficView) -> Html {
-        let toggle = |it: &Button, class: &'static str| html! { <ActionButton button={it.clone()} {class} is_toggle=true on_msg={self.on_msg} /> };
+        let toggle = |it: &Button, class: &'static str| html! { <ActionButton button={it.clone()} {class} is_toggle=true /> };
         html! {
             <Dropdown class="traffic-menu" label={Html::from(&view.label)}>
                 { for view.modes.iter().map(|it| toggle(it, "")) }
@@ -88,7 +87,7 @@ impl Panel<'_> {
     }
 
     fn button(&self, button: &Button, class: &'static str) -> Html {
-        html! { <ActionButton button={button.clone()} {class} on_msg={self.on_msg} /> }
+        html! { <ActionButton button={button.clone()} {class} /> }
     }
 }
 

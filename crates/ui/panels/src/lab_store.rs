@@ -15,6 +15,7 @@ use slotlab_protocol::msg::storage::StorageMsg;
 use slotlab_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::manual::ManualPage;
 use yew::prelude::*;
 
@@ -25,17 +26,16 @@ pub struct LabButtonProps {
     pub shelf: Shared<LabMenu>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
-fn send_on_click(on_msg: &Callback<Message>, ask: LabStoreMsg) -> Callback<MouseEvent> {
-    on_msg.reform(move |_: MouseEvent| Message::Shelf(ask.clone()))
+fn send_on_click(dispatch: &Callback<Message>, ask: LabStoreMsg) -> Callback<MouseEvent> {
+    dispatch.reform(move |_: MouseEvent| Message::Shelf(ask.clone()))
 }
 
 /// The button, and the list while it is open.
 #[component]
-pub fn LabButton(LabButtonProps { shelf: lab_store, lang, on_msg }: &LabButtonProps) -> Html {
+pub fn LabButton(LabButtonProps { shelf: lab_store, lang }: &LabButtonProps) -> Html {
+    let dispatch = use_dispatch();
     let label = text(*lang, "lab-open", &[("name", lab_store.name.as_str().into())]);
     let unsaved = lab_store.unsaved.then(|| word(*lang, "storage-unsaved"));
     let label = unsaved.iter().fold(label, |label, unsaved| format!("{label}. {unsaved}"));
@@ -43,13 +43,13 @@ pub fn LabButton(LabButtonProps { shelf: lab_store, lang, on_msg }: &LabButtonPr
     html! {
         <div class="labs">
             <button class="labs-open" id="labs" aria-haspopup="dialog" aria-expanded={open.to_string()} aria-label={label}
-                onclick={send_on_click(on_msg, LabStoreMsg::List(!open))}>
+                onclick={send_on_click(&dispatch, LabStoreMsg::List(!open))}>
                 <span>{ &lab_store.name }</span>
                 if let Some(unsaved) = unsaved { <b class="unsaved">{ unsaved }</b> }
                 <IconView icon={Icon::Down} />
             </button>
             if let Some(list) = &lab_store.list {
-                <LabList list={list.clone()} lang={*lang} {on_msg} />
+                <LabList list={list.clone()} lang={*lang} />
             }
         </div>
     }
@@ -59,22 +59,24 @@ pub fn LabButton(LabButtonProps { shelf: lab_store, lang, on_msg }: &LabButtonPr
 struct LabListProps {
     list: LabListing,
     lang: Lang,
-    on_msg: Callback<Message>,
 }
 
 #[component]
-fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
+fn LabList(LabListProps { list, lang }: &LabListProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let first = use_node_ref();
     use_focus(&first);
     // The list restores the focus when it closes, so the dialog opens after that, in a timeout.
     let open = |dialog| {
-        let on_msg = on_msg.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
-            on_msg.emit(Message::Shelf(LabStoreMsg::List(false)));
-            let on_msg = on_msg.clone();
-            Timeout::new(0, move || on_msg.emit(Message::Page(PageMessage::Dialog(Some(dialog)))))
-                .forget();
+            dispatch.emit(Message::Shelf(LabStoreMsg::List(false)));
+            let dispatch = dispatch.clone();
+            Timeout::new(0, move || {
+                dispatch.emit(Message::Page(PageMessage::Dialog(Some(dialog))))
+            })
+            .forget();
         })
     };
     let dialog_entry = |dialog, title: &str, says: &str| {
@@ -83,91 +85,91 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
         }
     };
     let take = {
-        let on_msg = on_msg.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |files: Message| {
-            on_msg.emit(Message::Shelf(LabStoreMsg::List(false)));
-            on_msg.emit(files);
+            dispatch.emit(Message::Shelf(LabStoreMsg::List(false)));
+            dispatch.emit(files);
         })
     };
     let press = {
-        let on_msg = on_msg.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Escape" => {
                 event.prevent_default();
-                on_msg.emit(Message::Shelf(LabStoreMsg::List(false)));
+                dispatch.emit(Message::Shelf(LabStoreMsg::List(false)));
             }
             _ => trap_focus(&event),
         })
     };
     html! {
         <>
-            <div class="labs-behind" onclick={send_on_click(on_msg, LabStoreMsg::List(false))} />
+            <div class="labs-behind" onclick={send_on_click(&dispatch, LabStoreMsg::List(false))} />
             <section class="labs-list" role="dialog" aria-modal="true" aria-label={say("lab-list")} onkeydown={press}>
                 <div class="head">
                     <h2>{ say("labs-mine") }</h2>
                     { ManualPage::Playground.link(*lang) }
-                    <button class="ib" ref={first} aria-label={say("close")} onclick={send_on_click(on_msg, LabStoreMsg::List(false))}>
+                    <button class="ib" ref={first} aria-label={say("close")} onclick={send_on_click(&dispatch, LabStoreMsg::List(false))}>
                         <IconView icon={Icon::Cross} />
                     </button>
                 </div>
-                <ul>{ for list.unreadable.iter().map(|item| unreadable(item, *lang, on_msg)) }</ul>
+                <ul>{ for list.unreadable.iter().map(|item| unreadable(item, *lang, &dispatch)) }</ul>
                 if list.mine.is_empty() { <p class="mut">{ say("labs-none") }</p> }
                 <ul>{ for list.mine.iter().map(|lab| html! {
-                    <SavedLabRow key={lab.id.0.to_string()} lab={lab.clone()} lang={*lang} {on_msg} />
+                    <SavedLabRow key={lab.id.0.to_string()} lab={lab.clone()} lang={*lang} />
                 }) }</ul>
                 if !list.gone.is_empty() {
                     <details>
                         <summary>{ say("labs-gone") }</summary>
-                        <ul>{ for list.gone.iter().map(|lab| deleted_lab(lab, *lang, on_msg)) }</ul>
+                        <ul>{ for list.gone.iter().map(|lab| deleted_lab(lab, *lang, &dispatch)) }</ul>
                     </details>
                 }
                 { dialog_entry(Dialog::Lessons, "lesson-title", "lesson-door-says") }
-                <ChooseFiles class="lab" folder=true label={say("folder-door")} says={say("folder-door-says")} on_msg={take} />
+                <ChooseFiles class="lab" folder=true label={say("folder-door")} says={say("folder-door-says")} on_upload={take} />
                 { dialog_entry(Dialog::Paste, "paste-door", "paste-door-says") }
                 <h2>{ say("labs-ready") }</h2>
-                <ul>{ for list.ready.iter().map(|lab| preset_lab(lab, on_msg)) }</ul>
-                { saved_data(*lang, on_msg) }
+                <ul>{ for list.ready.iter().map(|lab| preset_lab(lab, &dispatch)) }</ul>
+                { saved_data(*lang, &dispatch) }
                 <p class="mut" id="storage-status" role="status">{ &list.storage }</p>
             </section>
         </>
     }
 }
 
-fn saved_data(lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn saved_data(lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let export = on_msg.reform(|_: MouseEvent| Message::Storage(StorageMsg::Export));
+    let export = dispatch.reform(|_: MouseEvent| Message::Storage(StorageMsg::Export));
     html! {
         <>
             <h2>{ say("storage-title") }</h2>
             <button class="lab" onclick={export}><b>{ say("storage-export") }</b><span>{ say("storage-export-says") }</span></button>
-            <ChooseFiles class="lab" accept=".json" label={say("storage-import")} says={say("storage-import-says")} {on_msg} />
+            <ChooseFiles class="lab" accept=".json" label={say("storage-import")} says={say("storage-import-says")} />
         </>
     }
 }
 
 /// Saved data that cannot be opened; a press downloads it.
-fn unreadable((key, reason): &(String, String), lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn unreadable((key, reason): &(String, String), lang: Lang, dispatch: &Callback<Message>) -> Html {
     let label = text(lang, "storage-download", &[("key", key.as_str().into())]);
     let key = key.clone();
     let onclick =
-        on_msg.reform(move |_: MouseEvent| Message::Storage(StorageMsg::Download(key.clone())));
+        dispatch.reform(move |_: MouseEvent| Message::Storage(StorageMsg::Download(key.clone())));
     html! { <li><button class="lab unreadable" {onclick}><b>{ label }</b><span>{ reason }</span></button></li> }
 }
 
 /// A deleted lab; a press brings it back.
-fn deleted_lab(lab: &OwnLabRow, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn deleted_lab(lab: &OwnLabRow, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let label = text(lang, "lab-restore", &[("name", lab.title.as_str().into())]);
     html! {
         <li key={lab.id.0.to_string()}>
-            <button class="lab" onclick={send_on_click(on_msg, LabStoreMsg::Restore(lab.id))}><b>{ label }</b><span>{ &lab.says }</span></button>
+            <button class="lab" onclick={send_on_click(dispatch, LabStoreMsg::Restore(lab.id))}><b>{ label }</b><span>{ &lab.says }</span></button>
         </li>
     }
 }
 
-fn preset_lab(lab: &BuiltInLabRow, on_msg: &Callback<Message>) -> Html {
+fn preset_lab(lab: &BuiltInLabRow, dispatch: &Callback<Message>) -> Html {
     let name = lab.name;
-    let onclick =
-        on_msg.reform(move |_: MouseEvent| Message::Project(ProjectMessage::OpenLab(name.into())));
+    let onclick = dispatch
+        .reform(move |_: MouseEvent| Message::Project(ProjectMessage::OpenLab(name.into())));
     html! {
         <li key={name}><button class="lab" {onclick}><b>{ &lab.title }</b><span>{ &lab.learn }</span></button></li>
     }
@@ -177,18 +179,18 @@ fn preset_lab(lab: &BuiltInLabRow, on_msg: &Callback<Message>) -> Html {
 struct SavedLabProps {
     lab: OwnLabRow,
     lang: Lang,
-    on_msg: Callback<Message>,
 }
 
 #[component]
-fn SavedLabRow(SavedLabProps { lab, lang, on_msg }: &SavedLabProps) -> Html {
+fn SavedLabRow(SavedLabProps { lab, lang }: &SavedLabProps) -> Html {
+    let dispatch = use_dispatch();
     let naming = use_state(|| false);
     let named = {
-        let (id, on_msg, naming) = (lab.id, on_msg.clone(), naming.clone());
+        let (id, dispatch, naming) = (lab.id, dispatch.clone(), naming.clone());
         Callback::from(move |name: Option<String>| {
             naming.set(false);
             name.into_iter()
-                .for_each(|name| on_msg.emit(Message::Shelf(LabStoreMsg::Name(id, name))));
+                .for_each(|name| dispatch.emit(Message::Shelf(LabStoreMsg::Name(id, name))));
         })
     };
     let on = |id: &str| text(*lang, id, &[("name", lab.title.as_str().into())]);
@@ -201,7 +203,7 @@ fn SavedLabRow(SavedLabProps { lab, lang, on_msg }: &SavedLabProps) -> Html {
         Callback::from(move |_: MouseEvent| naming.set(true))
     };
     let earlier = lab.earlier.iter().map(|(spot, says)| {
-        html! { <li><button class="lab" onclick={send_on_click(on_msg, LabStoreMsg::Run(*spot))}><span>{ says }</span></button></li> }
+        html! { <li><button class="lab" onclick={send_on_click(&dispatch, LabStoreMsg::Run(*spot))}><span>{ says }</span></button></li> }
     });
     html! {
         <li>
@@ -209,12 +211,12 @@ fn SavedLabRow(SavedLabProps { lab, lang, on_msg }: &SavedLabProps) -> Html {
                 <NameField label={word(*lang, "lab-name")} name={lab.title.clone()} done={named} />
             } else {
                 <div class="lab-row">
-                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={send_on_click(on_msg, LabStoreMsg::Go(lab.id))}>
+                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={send_on_click(&dispatch, LabStoreMsg::Go(lab.id))}>
                         <b>{ &lab.title }</b><span>{ &lab.says }</span>
                     </button>
                     { tool(Icon::Edit, "lab-rename", name) }
-                    { tool(Icon::Copy, "lab-copy", send_on_click(on_msg, LabStoreMsg::Copy(lab.id))) }
-                    { tool(Icon::Trash, "lab-delete", send_on_click(on_msg, LabStoreMsg::Delete(lab.id))) }
+                    { tool(Icon::Copy, "lab-copy", send_on_click(&dispatch, LabStoreMsg::Copy(lab.id))) }
+                    { tool(Icon::Trash, "lab-delete", send_on_click(&dispatch, LabStoreMsg::Delete(lab.id))) }
                 </div>
             }
             if !lab.earlier.is_empty() {

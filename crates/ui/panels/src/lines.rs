@@ -3,7 +3,7 @@
 use crate::shared::Shared;
 use crate::term::RichText;
 use crate::why;
-use slotlab_protocol::msg::{Message, PlaybackMessage};
+use slotlab_protocol::primitives::Time;
 use slotlab_protocol::view::console::{Console, ConsoleLine, StyledSpan};
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::non_empty::non_empty;
@@ -19,17 +19,17 @@ const LINES_PER_BLOCK: usize = 100;
 pub struct LinesProps {
     /// The console whose lines are shown.
     pub console: Shared<Console>,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
+    /// Receives the time of a log line that is pressed.
+    pub on_seek: Callback<Time>,
 }
 
 /// Renders all lines of the console.
 #[component]
-pub fn Lines(LinesProps { console, on_msg }: &LinesProps) -> Html {
+pub fn Lines(LinesProps { console, on_seek }: &LinesProps) -> Html {
     let blocks = console.lines.len().div_ceil(LINES_PER_BLOCK);
     non_empty(html! {
         { for (0..blocks).map(|nth| html! {
-            <Block key={nth} {nth} console={console.clone()} on_msg={on_msg.clone()} />
+            <Block key={nth} {nth} console={console.clone()} {on_seek} />
         }) }
     })
 }
@@ -38,7 +38,7 @@ pub fn Lines(LinesProps { console, on_msg }: &LinesProps) -> Html {
 struct BlockProps {
     nth: usize,
     console: Shared<Console>,
-    on_msg: Callback<Message>,
+    on_seek: Callback<Time>,
 }
 
 impl BlockProps {
@@ -48,7 +48,7 @@ impl BlockProps {
 }
 
 impl PartialEq for BlockProps {
-    /// Compares only this block's lines; `on_msg` never changes.
+    /// Compares only this block's lines; `on_seek` always does the same.
     fn eq(&self, other: &BlockProps) -> bool {
         self.lines() == other.lines()
     }
@@ -56,7 +56,7 @@ impl PartialEq for BlockProps {
 
 #[component]
 fn Block(props: &BlockProps) -> Html {
-    html! { <div class="block">{ for props.lines().iter().map(|line| view(line, &props.on_msg)) }</div> }
+    html! { <div class="block">{ for props.lines().iter().map(|line| view(line, &props.on_seek)) }</div> }
 }
 
 /// The key handler for the output. It stops scrolling keys from reaching the page, where they would move the timeline.
@@ -108,14 +108,14 @@ fn focus_adjacent_line(body: &NodeRef, down: bool) -> Option<()> {
 }
 
 /// Renders one line. A log line is a button that seeks to its time.
-fn view(line: &ConsoleLine, on_msg: &Callback<Message>) -> Html {
+fn view(line: &ConsoleLine, on_seek: &Callback<Time>) -> Html {
     let body = html! { <><time>{ &line.time }</time>{ text(line) }</> };
     if line.class != "say" {
         return html! { <div class="l">{ body }{ why::button_for_line(line) }</div> };
     }
     let at = line.at;
     html! {
-        <button class="l row" tabindex="-1" onclick={on_msg.reform(move |_: MouseEvent| Message::Playback(PlaybackMessage::Seek(at)))}>{ body }</button>
+        <button class="l row" tabindex="-1" onclick={on_seek.reform(move |_: MouseEvent| at)}>{ body }</button>
     }
 }
 

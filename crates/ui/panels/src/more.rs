@@ -6,18 +6,19 @@ use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Theme;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::ChoiceSelect;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Shows the running server version, as a selector if there are several.
 #[doc(hidden)]
-pub fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub fn server(choices: &[Choice], lang: Lang) -> Html {
     let label = word(lang, "server-version");
     match choices {
         [] => html! {},
         [only] => html! { <p class="server" title={label}>{ &only.label }</p> },
         _ => html! {
             <div class="server" title={word(lang, "server-version.hint")}>
-                <ChoiceSelect {label} choices={choices.to_vec()} {on_msg} />
+                <ChoiceSelect {label} choices={choices.to_vec()} />
             </div>
         },
     }
@@ -25,13 +26,13 @@ pub fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Message>) -> Htm
 
 /// A click handler that closes the menu and then sends `msg`. A theme change leaves the menu open.
 #[doc(hidden)]
-pub fn close_and_send(on_msg: &Callback<Message>, msg: Message) -> Callback<MouseEvent> {
-    let on_msg = on_msg.clone();
+pub fn close_and_send(dispatch: &Callback<Message>, msg: Message) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
     Callback::from(move |_| {
         if !matches!(msg, Message::Page(PageMessage::Theme(_))) {
-            on_msg.emit(Message::Page(PageMessage::Dialog(None)));
+            dispatch.emit(Message::Page(PageMessage::Dialog(None)));
         }
-        on_msg.emit(msg.clone());
+        dispatch.emit(msg.clone());
     })
 }
 
@@ -46,10 +47,11 @@ pub fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
 
 /// A button for each other language, labelled in that language so that its speakers can read it.
 #[component]
-pub fn Languages(LanguagesProps { lang, on_msg }: &LanguagesProps) -> Html {
+pub fn Languages(LanguagesProps { lang }: &LanguagesProps) -> Html {
+    let dispatch = use_dispatch();
     html! {
         { for Lang::ALL.into_iter().filter(|one| one != lang).map(|one| html! {
-            <button class="btn bare lang" lang={one.tag()} onclick={on_msg.reform(move |_: MouseEvent| Message::Page(PageMessage::Lang(one)))}>
+            <button class="btn bare lang" lang={one.tag()} onclick={dispatch.reform(move |_: MouseEvent| Message::Page(PageMessage::Lang(one)))}>
                 { word(*lang, name_of(one)) }
             </button>
         }) }
@@ -68,6 +70,4 @@ fn name_of(lang: Lang) -> &'static str {
 pub struct LanguagesProps {
     /// The current language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }

@@ -17,6 +17,7 @@ use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::transport;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::command_preview::ShowCommands;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::transfer;
 use yew::prelude::*;
 
@@ -29,44 +30,46 @@ pub struct MoreMenuProps {
     pub tempo: Option<PlaybackSpeed>,
     pub lang: Lang,
     pub theme: Theme,
-    pub on_msg: Callback<Message>,
     /// The entries of a lesson's step, which come first.
     #[prop_or_default]
     pub children: Html,
 }
 
 /// An entry, which closes the menu before it sends its message.
-pub fn more_entry(icon: Icon, label: &str, msg: Message, on_msg: &Callback<Message>) -> Html {
-    html! { <button class="btn" onclick={close_and_send(on_msg, msg)}><IconView {icon} />{ label }</button> }
+pub fn more_entry(icon: Icon, label: &str, msg: Message, dispatch: &Callback<Message>) -> Html {
+    html! { <button class="btn" onclick={close_and_send(dispatch, msg)}><IconView {icon} />{ label }</button> }
 }
 
 /// The dialog. It takes the focus.
 #[component]
 pub fn MoreMenu(props: &MoreMenuProps) -> Html {
-    let MoreMenuProps { options, lang, theme, on_msg, children, .. } = props;
+    let MoreMenuProps { options, lang, theme, children, .. } = props;
+    let dispatch = use_dispatch();
     let close = use_node_ref();
     use_focus(&close);
     let (other, icon, id) = theme_switch(*theme);
-    let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, on_msg);
+    let row =
+        |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, &dispatch);
     html! {
-        <DialogFrame name="more" title={word(*lang, "more-title")} lang={*lang} {close} {on_msg}>
+        <DialogFrame name="more" title={word(*lang, "more-title")} lang={*lang} {close}>
             { children.clone() }
             <h3>{ word(*lang, "more-lab") }</h3>
-            { lab_entries(props) }
-            { site_entries(props) }
+            { lab_entries(props, &dispatch) }
+            { site_entries(props, &dispatch) }
             <div class="more-group">
                 { row(Icon::Help, "help-title", Message::Page(PageMessage::Dialog(Some(Dialog::Help)))) }
                 { row(icon, id, Message::Page(PageMessage::Theme(other))) }
                 if options.has_site_links && options.follows_run { <ShowCommands lang={*lang} class="btn" /> }
-                <Languages lang={*lang} {on_msg} />
+                <Languages lang={*lang} />
             </div>
         </DialogFrame>
     }
 }
 
-fn lab_entries(props: &MoreMenuProps) -> Html {
-    let MoreMenuProps { options, navigation, tempo, lang, on_msg, .. } = props;
-    let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, on_msg);
+fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
+    let MoreMenuProps { options, navigation, tempo, lang, .. } = props;
+    let row =
+        |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, dispatch);
     let speed = |it: PlaybackSpeed| Choice {
         label: transport::speed(*lang, it),
         msg: Some(Message::Playback(PlaybackMessage::Tempo(it))),
@@ -74,9 +77,9 @@ fn lab_entries(props: &MoreMenuProps) -> Html {
     };
     html! {
         <div class="more-group panels">
-            { for navigation.iter().filter(|it| it.has_views).map(|it| view_entries(it, props)) }
+            { for navigation.iter().filter(|it| it.has_views).map(|it| view_entries(it, props, dispatch)) }
             if options.has_prompt {
-                <button class="btn if-small" onclick={close_and_send(on_msg, Message::Console(ConsoleMessage::Console(ConsoleTab::Cli)))}><IconView icon={Icon::Play} />{ word(*lang, "console") }</button>
+                <button class="btn if-small" onclick={close_and_send(dispatch, Message::Console(ConsoleMessage::Console(ConsoleTab::Cli)))}><IconView icon={Icon::Play} />{ word(*lang, "console") }</button>
             }
             if options.has_files { { row(Icon::File, "files", Message::Page(PageMessage::Show(Panel::Files))) } }
             if options.has_log {
@@ -86,21 +89,25 @@ fn lab_entries(props: &MoreMenuProps) -> Html {
             if options.has_start_over {
                 <button class="btn" onclick={|_| slotlab_ui_kit::resume::start_over()}><IconView icon={Icon::Start} />{ word(*lang, "lesson-again") }</button>
             }
-            if options.has_exits { { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share) } }
-            if options.follows_run { { for navigation.iter().map(|it| server(&it.servers, *lang, on_msg)) } }
+            if options.has_exits { { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share, dispatch) } }
+            if options.follows_run { { for navigation.iter().map(|it| server(&it.servers, *lang)) } }
             if options.has_timeline && tempo.is_some() {
-                <div class="all-speeds"><ChoiceSelect label={word(*lang, "speed")} choices={PlaybackSpeed::all().map(speed).collect::<Vec<_>>()} {on_msg} /></div>
+                <div class="all-speeds"><ChoiceSelect label={word(*lang, "speed")} choices={PlaybackSpeed::all().map(speed).collect::<Vec<_>>()} /></div>
             }
         </div>
     }
 }
 
 /// The view menu, for a window that has no room for it beside the picture.
-fn view_entries(navigation: &NavigationView, props: &MoreMenuProps) -> Html {
-    let MoreMenuProps { options, lang, on_msg, .. } = props;
+fn view_entries(
+    navigation: &NavigationView,
+    props: &MoreMenuProps,
+    dispatch: &Callback<Message>,
+) -> Html {
+    let MoreMenuProps { options, lang, .. } = props;
     let (open, is_text) = (navigation.view, navigation.is_text);
     let view = |it: &StageKind| {
-        let onclick = close_and_send(on_msg, Navigation::View(*it).into());
+        let onclick = close_and_send(dispatch, Navigation::View(*it).into());
         html! { <button class="btn" aria-pressed={(*it == open).to_string()} {onclick}>{ word(*lang, it.label()) }</button> }
     };
     html! {
@@ -108,16 +115,17 @@ fn view_entries(navigation: &NavigationView, props: &MoreMenuProps) -> Html {
             { for StageKind::ALL.iter().map(view) }
             // A step's own entries have the same switch.
             if options.follows_run {
-                <button class="btn" aria-pressed={is_text.to_string()} onclick={close_and_send(on_msg, Navigation::AsText(!is_text).into())}>{ word(*lang, "view-as-text") }</button>
+                <button class="btn" aria-pressed={is_text.to_string()} onclick={close_and_send(dispatch, Navigation::AsText(!is_text).into())}>{ word(*lang, "view-as-text") }</button>
             }
             if !is_text { <button class="btn" onclick={move |_| transfer::save_view(open)}>{ word(*lang, "view-save") }</button> }
         </div>
     }
 }
 
-fn site_entries(props: &MoreMenuProps) -> Html {
-    let MoreMenuProps { options, navigation, lang, on_msg, .. } = props;
-    let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, on_msg);
+fn site_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
+    let MoreMenuProps { options, navigation, lang, .. } = props;
+    let row =
+        |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, dispatch);
     let topic = |icon: Icon, topic: Topic| row(icon, topic.label(), Message::Topic(topic));
     let (is_site, is_lab) = (options.has_site_links, options.follows_run);
     html! {
@@ -131,12 +139,12 @@ fn site_entries(props: &MoreMenuProps) -> Html {
                     { topic(Icon::Plus, Topic::Build) }
                     { topic(Icon::Warning, Topic::WhatIf) }
                 }
-                { dialog_entry(props, true, Icon::Book, "lesson-title", Dialog::Lessons) }
+                { dialog_entry(props, true, Icon::Book, "lesson-title", Dialog::Lessons, dispatch) }
                 if is_site {
                     if is_lab {
-                        <button class="btn" onclick={close_and_send(on_msg, CourseMsg::Challenges.into())}><IconView icon={Icon::Star} />{ word(*lang, "challenges-title") }</button>
+                        <button class="btn" onclick={close_and_send(dispatch, CourseMsg::Challenges.into())}><IconView icon={Icon::Star} />{ word(*lang, "challenges-title") }</button>
                     }
-                    { dialog_entry(props, false, Icon::Board, "desk-open", Dialog::Desk) }
+                    { dialog_entry(props, false, Icon::Board, "desk-open", Dialog::Desk, dispatch) }
                 }
             </div>
         }
@@ -145,14 +153,15 @@ fn site_entries(props: &MoreMenuProps) -> Html {
 
 /// An entry that opens a dialog. With `is_in_header`, CSS hides it when the header has room for the same button.
 fn dialog_entry(
-    MoreMenuProps { lang, on_msg, .. }: &MoreMenuProps,
+    MoreMenuProps { lang, .. }: &MoreMenuProps,
     is_in_header: bool,
     icon: Icon,
     id: &str,
     dialog: Dialog,
+    dispatch: &Callback<Message>,
 ) -> Html {
     html! {
-        <button class={classes!("btn", is_in_header.then_some("in-header"))} onclick={close_and_send(on_msg, Message::Page(PageMessage::Dialog(Some(dialog))))}>
+        <button class={classes!("btn", is_in_header.then_some("in-header"))} onclick={close_and_send(dispatch, Message::Page(PageMessage::Dialog(Some(dialog))))}>
             <IconView {icon} />{ word(*lang, id) }
         </button>
     }

@@ -7,19 +7,19 @@ use slotlab_protocol::msg::{Message, OperationMessage};
 use slotlab_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 
-pub(crate) fn view(keys: &KeysListing, lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub(crate) fn view(keys: &KeysListing, lang: Lang, dispatch: &Callback<Message>) -> Html {
     html! {
         <>
-            if let Some(open) = &keys.open { { value_view(open, lang, on_msg) } }
-            <ul class="keys">{ for keys.rows.iter().map(|row| key_row(row, on_msg)) }</ul>
+            if let Some(open) = &keys.open { { value_view(open, lang, dispatch) } }
+            <ul class="keys">{ for keys.rows.iter().map(|row| key_row(row, dispatch)) }</ul>
             if !keys.note.is_empty() { <p class="empty">{ &keys.note }</p> }
         </>
     }
 }
 
-fn key_row(row: &KeyRow, on_msg: &Callback<Message>) -> Html {
+fn key_row(row: &KeyRow, dispatch: &Callback<Message>) -> Html {
     let (key, open) = (row.key.clone(), row.open);
-    let onclick = on_msg.reform(move |_: MouseEvent| {
+    let onclick = dispatch.reform(move |_: MouseEvent| {
         Message::Operation(OperationMessage::Keys(KeysMsg::Open((!open).then(|| key.clone()))))
     });
     html! {
@@ -31,12 +31,12 @@ fn key_row(row: &KeyRow, on_msg: &Callback<Message>) -> Html {
     }
 }
 
-fn value_view(open: &ValueView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn value_view(open: &ValueView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let hash = Message::Hash(HashMsg::Show(open.key.clone()));
-    let hash = on_msg.reform(move |_: MouseEvent| hash.clone());
+    let hash = dispatch.reform(move |_: MouseEvent| hash.clone());
     let key = open.key.clone();
-    let delete = on_msg.reform(move |_: MouseEvent| {
+    let delete = dispatch.reform(move |_: MouseEvent| {
         Message::Operation(OperationMessage::Keys(KeysMsg::Delete(key.clone())))
     });
     html! {
@@ -53,11 +53,11 @@ fn value_view(open: &ValueView, lang: Lang, on_msg: &Callback<Message>) -> Html 
                 if !open.moves.is_empty() { <span>{ say("keys-move") }</span> }
                 { for open.moves.iter().map(|(name, msg)| {
                     let msg = msg.clone();
-                    html! { <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>{ name }</button> }
+                    html! { <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| msg.clone())}>{ name }</button> }
                 }) }
                 <button class="btn" onclick={hash}>{ say("hash-this-key") }</button>
                 <button class="btn danger" onclick={delete}>{ say("keys-delete") }</button>
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Operation(OperationMessage::Keys(KeysMsg::Open(None))))}>{ say("close") }</button>
+                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Operation(OperationMessage::Keys(KeysMsg::Open(None))))}>{ say("close") }</button>
             </div>
         </section>
     }

@@ -21,27 +21,26 @@ pub struct NodesPanelProps {
     #[prop_or_default]
     pub sections: Sections,
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
 }
 
 #[component]
-pub fn NodesPanel(NodesPanelProps { view, sections, lang, on_msg }: &NodesPanelProps) -> Html {
+pub fn NodesPanel(NodesPanelProps { view, sections, lang }: &NodesPanelProps) -> Html {
     let Some(view) = &**view else { return Html::from("") };
     let has = |section| sections.has(section);
     html! {
         <div class="control-panel nodes-panel" id="nodes-panel" tabindex="-1">
             <div class="tab-buttons">
                 if has(Section::AddMaster) {
-                    <ActionButton button={view.add_master.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-master")} {on_msg} />
+                    <ActionButton button={view.add_master.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-master")} />
                 } else if has(Section::AddServer) {
-                    <ActionButton button={view.add_server.clone()} class="btn" icon={Icon::Plus} {on_msg} />
+                    <ActionButton button={view.add_server.clone()} class="btn" icon={Icon::Plus} />
                 }
-                if has(Section::AddReplica) { <ActionButton button={view.add_replica.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-replica")} {on_msg} /> }
-                if has(Section::Rebalance) { <ActionButton button={view.rebalance.clone()} class={classes!("btn", view.rebalance.is_on.then_some("pri"))} {on_msg} /> }
+                if has(Section::AddReplica) { <ActionButton button={view.add_replica.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-replica")} /> }
+                if has(Section::Rebalance) { <ActionButton button={view.rebalance.clone()} class={classes!("btn", view.rebalance.is_on.then_some("pri"))} /> }
                 if has(Section::Links) {
-                    <ActionButton button={view.new_cluster.clone()} class="btn" {on_msg} />
+                    <ActionButton button={view.new_cluster.clone()} class="btn" />
                 } else if has(Section::MoveSlots) {
-                    <ActionButton button={view.move_slots.clone()} class="btn" {on_msg} />
+                    <ActionButton button={view.move_slots.clone()} class="btn" />
                 }
             </div>
             <p class="panel-note" role="status">{ &view.note }</p>
@@ -58,12 +57,11 @@ pub fn masters(
     view: &NodesPanelView,
     sections: Sections,
     lang: Lang,
-    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     html! {
         if !view.masters.rows.is_empty() {
-            if sections.has(Section::MoveSlots) && sections.has(Section::Links) { <div class="panel-row"><ActionButton button={view.move_slots.clone()} class="btn" {on_msg} /></div> }
+            if sections.has(Section::MoveSlots) && sections.has(Section::Links) { <div class="panel-row"><ActionButton button={view.move_slots.clone()} class="btn" /></div> }
             { charts::masters(&view.masters, lang, dispatch) }
         }
     }

@@ -19,15 +19,14 @@ use yew::prelude::*;
 pub struct PinStripProps {
     pub pins: Shared<Option<PinsView>>,
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
 }
 
 /// The strip, if a key is pinned.
 #[component]
-pub fn PinStrip(PinStripProps { pins, lang, on_msg }: &PinStripProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub fn PinStrip(PinStripProps { pins, lang }: &PinStripProps) -> Html {
+    let dispatch = use_dispatch();
     let Some(view) = &**pins else { return Html::from("") };
-    let strip = Strip { view, lang: *lang, on_msg, dispatch };
+    let strip = Strip { view, lang: *lang, dispatch };
     html! {
         <section class="pin-strip" aria-label={word(*lang, "pin-title")}>
             <div>
@@ -42,7 +41,7 @@ pub fn PinStrip(PinStripProps { pins, lang, on_msg }: &PinStripProps) -> Html {
 struct Strip<'a> {
     view: &'a PinsView,
     lang: Lang,
-    on_msg: &'a Callback<Message>,
+
     dispatch: Callback<Message>,
 }
 
@@ -97,7 +96,7 @@ impl Strip<'_> {
     }
 
     fn button(&self, button: &Button, class: &'static str) -> Html {
-        html! { <ActionButton button={button.clone()} {class} on_msg={self.on_msg} /> }
+        html! { <ActionButton button={button.clone()} {class} /> }
     }
 
     fn sender(&self, message: PinsMessage) -> Callback<()> {

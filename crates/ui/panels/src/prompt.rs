@@ -22,6 +22,7 @@ use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::view::console::{Console, PromptSuggestion, PromptView};
 use slotlab_protocol::view::remark::REMARK_CLASS;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;
@@ -34,13 +35,12 @@ pub struct PromptProps {
     pub console: Shared<Console>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The prompt row.
 #[component]
-pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
+pub fn Prompt(PromptProps { console, lang }: &PromptProps) -> Html {
+    let dispatch = use_dispatch();
     let entry = &console.entry;
     let say = |id: &str| word(*lang, id);
     let shown = console.open && console.tab == ConsoleTab::Cli;
@@ -50,7 +50,7 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
         Message::Console(ConsoleMessage::Console(ConsoleTab::Cli))
     };
     let more =
-        on_msg.reform(|_: MouseEvent| Message::Console(ConsoleMessage::Console(ConsoleTab::Cli)));
+        dispatch.reform(|_: MouseEvent| Message::Console(ConsoleMessage::Console(ConsoleTab::Cli)));
     let error = entry
         .answer
         .iter()
@@ -65,33 +65,33 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
                 if entry.more && !shown { <button class="btn" onclick={more}>{ say("shell-more") }</button> }
             </div>
             <div class="type">
-                <Field console={console.clone()} lang={*lang} on_msg={on_msg.clone()} />
+                <Field console={console.clone()} lang={*lang} />
                 <span class="keys-in">{ for entry.inside.iter().map(hint) }</span>
                 <span class="keys-out">{ for entry.outside.iter().map(hint) }</span>
                 <button class="ib" aria-expanded={shown.to_string()} aria-label={say("shell-open")} title={say("shell-open")}
-                    onclick={on_msg.reform(move |_| toggle.clone())}>
+                    onclick={dispatch.reform(move |_| toggle.clone())}>
                     <IconView icon={if shown { Icon::Down } else { Icon::Up }} />
                 </button>
             </div>
             // Displayed above the field, but after it in the DOM, so that the field comes first in the tab order.
-            if let Some(choice) = &entry.choice { { unreachable_choices(choice, on_msg) } }
-            <TouchKeys lang={*lang} does={entry.does.clone()} playing={entry.playing} on_msg={on_msg.clone()} />
+            if let Some(choice) = &entry.choice { { unreachable_choices(choice, &dispatch) } }
+            <TouchKeys lang={*lang} does={entry.does.clone()} playing={entry.playing} />
         </div>
     }
 }
 
 /// The choices when a node does not reply: continue without it, or open a shell inside it.
-fn unreachable_choices(choice: &PromptSuggestion, on_msg: &Callback<Message>) -> Html {
+fn unreachable_choices(choice: &PromptSuggestion, dispatch: &Callback<Message>) -> Html {
     let go = if choice.plays {
-        play(on_msg)
+        play(dispatch)
     } else {
-        on_msg.reform(|_| Message::Console(ConsoleMessage::Press(PromptKey::Offer)))
+        dispatch.reform(|_| Message::Console(ConsoleMessage::Press(PromptKey::Offer)))
     };
     html! {
         <div class="choice">
             <span>{ &choice.why }</span>
             if let Some((name, line)) = choice.inside.clone() {
-                <button class="btn" title={line.clone()} onclick={enter_container(on_msg, line)}>
+                <button class="btn" title={line.clone()} onclick={enter_container(dispatch, line)}>
                     { name }
                 </button>
             }
@@ -102,22 +102,22 @@ fn unreachable_choices(choice: &PromptSuggestion, on_msg: &Callback<Message>) ->
 
 /// Toggles playback and focuses the prompt, so that Enter can retry after a failover. A touch does not focus it,
 /// because a phone's keyboard would hide the failover.
-fn play(on_msg: &Callback<Message>) -> Callback<MouseEvent> {
-    let on_msg = on_msg.clone();
+fn play(dispatch: &Callback<Message>) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event| {
-        on_msg.emit(Message::Playback(PlaybackMessage::TogglePlay));
+        dispatch.emit(Message::Playback(PlaybackMessage::TogglePlay));
         if !browser::is_touch(&event) {
-            on_msg.emit(Message::Console(ConsoleMessage::Prompt));
+            dispatch.emit(Message::Console(ConsoleMessage::Prompt));
         }
     })
 }
 
 /// Runs the command that enters a container, and focuses the prompt.
-fn enter_container(on_msg: &Callback<Message>, line: String) -> Callback<MouseEvent> {
-    let on_msg = on_msg.clone();
+fn enter_container(dispatch: &Callback<Message>, line: String) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
     Callback::from(move |_| {
-        on_msg.emit(Message::Console(ConsoleMessage::Say(line.clone())));
-        on_msg.emit(Message::Console(ConsoleMessage::Prompt));
+        dispatch.emit(Message::Console(ConsoleMessage::Say(line.clone())));
+        dispatch.emit(Message::Console(ConsoleMessage::Prompt));
     })
 }
 
@@ -126,7 +126,8 @@ fn hint((key, does): &(&'static str, String)) -> Html {
 }
 
 #[component]
-fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
+fn Field(PromptProps { console, lang }: &PromptProps) -> Html {
+    let dispatch = use_dispatch();
     let entry = &console.entry;
     let previews = use_context::<CommandPreviewState>();
     // Closes the command preview, which covers the field.
@@ -135,7 +136,7 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
         let uncover = uncover.clone();
         move |_| uncover.emit(())
     });
-    let press = on_key(console.clone(), on_msg.clone());
+    let press = on_key(console.clone(), dispatch.clone());
     let field = use_node_ref();
     use_effect_with((field.clone(), entry.line.clone()), |(field, line)| {
         // A browser scrolls to the cursor during typing, but not when the value is set by code.
@@ -147,28 +148,28 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
         }
     });
     let typed =
-        on_msg.reform(|event: InputEvent| Message::Console(ConsoleMessage::Input(value(&event))));
+        dispatch.reform(|event: InputEvent| Message::Console(ConsoleMessage::Input(value(&event))));
     // A single-line field drops line breaks, so the pasted text (commands, or the output of `CLUSTER NODES`) is sent to
     // the engine directly.
     let paste = {
-        let on_msg = on_msg.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let Some(text) =
-                transfer::pasted(&event).filter(|text| !send_lines(&event, text, &on_msg))
+                transfer::pasted(&event).filter(|text| !send_lines(&event, text, &dispatch))
             else {
                 return;
             };
-            let (on_msg, before) =
-                (on_msg.clone(), event.target_unchecked_into::<HtmlInputElement>().value());
+            let (dispatch, before) =
+                (dispatch.clone(), event.target_unchecked_into::<HtmlInputElement>().value());
             // The timeout fires after the browser has inserted the text.
             Timeout::new(0, move || {
-                on_msg.emit(Message::Project(ProjectMessage::PasteInPrompt { text, before }))
+                dispatch.emit(Message::Project(ProjectMessage::PasteInPrompt { text, before }))
             })
             .forget();
         })
     };
-    use_effect_with((field.clone(), on_msg.clone()), |(field, on_msg)| {
-        listen_for_insertions(field, on_msg.clone())
+    use_effect_with((field.clone(), dispatch.clone()), |(field, dispatch)| {
+        listen_for_insertions(field, dispatch.clone())
     });
     html! {
         <label class="line">
@@ -187,12 +188,12 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     }
 }
 
-fn on_key(console: Shared<Console>, on_msg: Callback<Message>) -> Callback<KeyboardEvent> {
+fn on_key(console: Shared<Console>, dispatch: Callback<Message>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         if let Some(msg) = key_message(&event, &console.entry) {
             event.prevent_default();
             event.stop_propagation();
-            on_msg.emit(msg);
+            dispatch.emit(msg);
         }
     })
 }
@@ -280,29 +281,23 @@ fn ctrl_key_message(
     }
 }
 
-#[derive(Properties)]
+#[derive(Properties, PartialEq)]
 struct TouchKeysProps {
     lang: Lang,
     /// A description of the typed command, for which the field has no room.
     does: String,
     playing: bool,
-    on_msg: Callback<Message>,
-}
-
-impl PartialEq for TouchKeysProps {
-    fn eq(&self, other: &TouchKeysProps) -> bool {
-        (self.lang, &self.does, self.playing) == (other.lang, &other.does, other.playing)
-    }
 }
 
 /// Buttons for the keys that a phone's keyboard lacks. They appear while the field has the focus and do not take it.
 /// They cover the play button, so they include their own: a user who typed while paused in the past could not otherwise
 /// resume.
 #[component]
-fn TouchKeys(TouchKeysProps { lang, does, playing, on_msg }: &TouchKeysProps) -> Html {
+fn TouchKeys(TouchKeysProps { lang, does, playing }: &TouchKeysProps) -> Html {
+    let dispatch = use_dispatch();
     let key = |label: Html, name: &str, msg: Message| {
         let hold = Callback::from(|event: PointerEvent| event.prevent_default());
-        let press = on_msg.reform(move |_: MouseEvent| msg.clone());
+        let press = dispatch.reform(move |_: MouseEvent| msg.clone());
         html! {
             <button class="btn" aria-label={word(*lang, name)} onpointerdown={hold}
                 onmousedown={|event: MouseEvent| event.prevent_default()} onclick={press}>{ label }</button>
@@ -322,7 +317,7 @@ fn TouchKeys(TouchKeysProps { lang, does, playing, on_msg }: &TouchKeysProps) ->
 }
 
 /// Sends a text of several lines in place of putting it into the field; false if it has only one.
-fn send_lines(event: &Event, text: &str, on_msg: &Callback<Message>) -> bool {
+fn send_lines(event: &Event, text: &str, dispatch: &Callback<Message>) -> bool {
     let field = event
         .target_dyn_into::<HtmlInputElement>()
         .filter(|_| text.trim_end().contains(['\n', '\r']));
@@ -331,15 +326,16 @@ fn send_lines(event: &Event, text: &str, on_msg: &Callback<Message>) -> bool {
     let kept = field.selection_start().ok().flatten().map_or(usize::MAX, |start| start as usize);
     let before =
         String::from_utf16_lossy(&field.value().encode_utf16().take(kept).collect::<Vec<_>>());
-    on_msg.emit(Message::Project(ProjectMessage::PasteInPrompt { text: text.to_owned(), before }));
+    dispatch
+        .emit(Message::Project(ProjectMessage::PasteInPrompt { text: text.to_owned(), before }));
     true
 }
 
 /// Listens for `beforeinput`, because a phone's keyboard inserts the clipboard without a paste event. Returns a
 /// function that removes the listener.
-fn listen_for_insertions(field: &NodeRef, on_msg: Callback<Message>) -> impl FnOnce() + use<> {
+fn listen_for_insertions(field: &NodeRef, dispatch: Callback<Message>) -> impl FnOnce() + use<> {
     let listener = Closure::<dyn Fn(InputEvent)>::new(move |event: InputEvent| {
-        send_lines(&event, &event.data().unwrap_or_default(), &on_msg);
+        send_lines(&event, &event.data().unwrap_or_default(), &dispatch);
     });
     let field = field.get();
     if let Some(field) = &field {

@@ -16,6 +16,7 @@ use slotlab_protocol::view::files_panel::{DiagnosticView, FilesPanelView};
 use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::share::GuestCard;
 use slotlab_ui_kit::choice::buttons;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -34,14 +35,13 @@ pub struct RailViewProps {
     pub screen: ScreenOptions,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The files panel.
 #[component]
 pub fn RailView(props: &RailViewProps) -> Html {
-    let RailViewProps { open, rail, guest, offers, screen, lang, on_msg } = props;
+    let RailViewProps { open, rail, guest, offers, screen, lang } = props;
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let frame = use_node_ref();
     use_overlay_focus(&frame, *open);
@@ -55,25 +55,25 @@ pub fn RailView(props: &RailViewProps) -> Html {
     html! {
         <aside class="rail" tabindex="-1" aria-label={say("lab")} ref={frame}>
             <div class="tabs">
-                <ConsoleTabs open={None::<ConsoleTab>} screen={*screen} lang={*lang} {on_msg} />
-                <FileTools rail={rail.clone()} lang={*lang} on_msg={on_msg} />
+                <ConsoleTabs open={None::<ConsoleTab>} screen={*screen} lang={*lang} />
+                <FileTools rail={rail.clone()} lang={*lang} />
                 <button class="ib" aria-label={say("rail-toggle")} title={say("rail-toggle")}
-                    onclick={on_msg.reform(|_| Message::Page(PageMessage::Panel(Panel::Files)))}><IconView icon={Icon::Cross} /></button>
+                    onclick={dispatch.reform(|_| Message::Page(PageMessage::Panel(Panel::Files)))}><IconView icon={Icon::Cross} /></button>
             </div>
-            { guest_view(guest, *lang, on_msg) }
-            <FileTabs rail={rail.clone()} lang={*lang} on_msg={on_msg} />
-            <Editor rail={rail.clone()} lang={*lang} on_msg={on_msg} />
-            { diagnostics_view(rail, *lang, on_msg) }
+            { guest_view(guest, *lang, &dispatch) }
+            <FileTabs rail={rail.clone()} lang={*lang} />
+            <Editor rail={rail.clone()} lang={*lang} />
+            { diagnostics_view(rail, *lang, &dispatch) }
             if !offers.in_files.is_empty() {
-                <div class="next-step">{ buttons(&offers.in_files, on_msg) }</div>
+                <div class="next-step">{ buttons(&offers.in_files, &dispatch) }</div>
             }
             <p class="foot-says" id="boot-says">{ &rail.boot_says }</p>
             <div class="foot">
                 <button class="btn pri" id="boot" aria-describedby="boot-says"
-                    onclick={on_msg.reform(|_| Message::Project(ProjectMessage::Boot))}>{ &rail.boot }</button>
+                    onclick={dispatch.reform(|_| Message::Project(ProjectMessage::Boot))}>{ &rail.boot }</button>
                 if screen.has_exits {
                     <button class="ib" aria-label={say("share-open")} title={say("share-open")}
-                        onclick={on_msg.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Share))))}><IconView icon={Icon::Share} /></button>
+                        onclick={dispatch.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Share))))}><IconView icon={Icon::Share} /></button>
                 }
             </div>
         </aside>
@@ -81,7 +81,7 @@ pub fn RailView(props: &RailViewProps) -> Html {
 }
 
 /// A notice that the open run does not come from the files below, with a button that returns to them.
-fn guest_view(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn guest_view(guest: &Option<GuestCard>, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let Some(card) = guest else { return html! {} };
     html! {
         <details class="guest" open={card.same.as_ref().is_some_and(|(same, _)| !same)}>
@@ -94,14 +94,14 @@ fn guest_view(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Message>)
             }
             <p class="mut">{ &card.files }</p>
             if let Some(back) = card.back.clone() {
-                <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
+                <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
             }
         </details>
     }
 }
 
 /// The diagnostics, collapsed to leave room for the editor. The most severe one is always visible.
-fn diagnostics_view(rail: &FilesPanelView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn diagnostics_view(rail: &FilesPanelView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let gravest = rail.gravest.and_then(|nth| rail.remarks.get(nth));
     html! {
         <details class="remarks">
@@ -116,20 +116,20 @@ fn diagnostics_view(rail: &FilesPanelView, lang: Lang, on_msg: &Callback<Message
                     <span class="says">{ word(lang, "remarks-none") }</span>
                 }
             </summary>
-            <ul>{ for rail.remarks.iter().map(|diagnostic| diagnostic_view(diagnostic, on_msg)) }</ul>
+            <ul>{ for rail.remarks.iter().map(|diagnostic| diagnostic_view(diagnostic, dispatch)) }</ul>
         </details>
     }
 }
 
-fn diagnostic_view(diagnostic: &DiagnosticView, on_msg: &Callback<Message>) -> Html {
+fn diagnostic_view(diagnostic: &DiagnosticView, dispatch: &Callback<Message>) -> Html {
     let (icon, class) = severity_style(diagnostic.severity);
     let (file, line) = (diagnostic.file.clone(), diagnostic.line);
-    let onclick = on_msg.reform(move |_: MouseEvent| {
+    let onclick = dispatch.reform(move |_: MouseEvent| {
         Message::Project(ProjectMessage::ShowRemark { file: file.clone(), line })
     });
     let make = |file: &String| {
         let file = file.clone();
-        on_msg.reform(move |_: MouseEvent| {
+        dispatch.reform(move |_: MouseEvent| {
             Message::Project(ProjectMessage::Files(FileChange::New(file.clone())))
         })
     };

@@ -2,6 +2,7 @@
 
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
@@ -14,8 +15,6 @@ pub struct SplitterProps {
     pub most: f64,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The height change per arrow key press, in pixels: a little more than one line.
@@ -23,7 +22,8 @@ const STEP: f64 = 24.0;
 
 /// The splitter. It captures the pointer during a drag, so that no text is selected.
 #[component]
-pub fn Splitter(SplitterProps { height, most, lang, on_msg }: &SplitterProps) -> Html {
+pub fn Splitter(SplitterProps { height, most, lang }: &SplitterProps) -> Html {
+    let dispatch = use_dispatch();
     let (height, most) = (*height, *most);
     let held = use_mut_ref(|| None::<(f64, f64)>);
     let down = {
@@ -38,10 +38,10 @@ pub fn Splitter(SplitterProps { height, most, lang, on_msg }: &SplitterProps) ->
         })
     };
     let moved = {
-        let (held, on_msg) = (held.clone(), on_msg.clone());
+        let (held, dispatch) = (held.clone(), dispatch.clone());
         Callback::from(move |event: PointerEvent| {
             if let Some((from, height)) = *held.borrow() {
-                on_msg.emit(Message::Console(ConsoleMessage::ConsoleHeight(
+                dispatch.emit(Message::Console(ConsoleMessage::ConsoleHeight(
                     height + from - f64::from(event.client_y()),
                 )));
             }
@@ -49,7 +49,7 @@ pub fn Splitter(SplitterProps { height, most, lang, on_msg }: &SplitterProps) ->
     };
     let up = Callback::from(move |_: PointerEvent| *held.borrow_mut() = None);
     let key = {
-        let on_msg = on_msg.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: KeyboardEvent| {
             let height = match event.key().as_str() {
                 "ArrowUp" => height + STEP,
@@ -61,12 +61,13 @@ pub fn Splitter(SplitterProps { height, most, lang, on_msg }: &SplitterProps) ->
                 _ => return,
             };
             event.prevent_default();
-            on_msg.emit(Message::Console(ConsoleMessage::ConsoleHeight(height)));
+            dispatch.emit(Message::Console(ConsoleMessage::ConsoleHeight(height)));
         })
     };
     let most_or_least = {
         let height = if height < most { most } else { 0.0 };
-        on_msg.reform(move |_: MouseEvent| Message::Console(ConsoleMessage::ConsoleHeight(height)))
+        dispatch
+            .reform(move |_: MouseEvent| Message::Console(ConsoleMessage::ConsoleHeight(height)))
     };
     html! {
         <div class="splitter" role="separator" tabindex="0" aria-orientation="horizontal" aria-label={word(*lang, "shell-height")}

@@ -5,6 +5,7 @@ use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, UndoMessage};
 use slotlab_protocol::view::undo::Undo;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`UndoButton`].
@@ -14,13 +15,12 @@ pub struct UndoButtonProps {
     pub undo: Shared<Undo>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The Undo and Redo buttons. Their tooltips name the action that would be undone or redone.
 #[component]
-pub fn UndoButton(UndoButtonProps { undo, lang, on_msg }: &UndoButtonProps) -> Html {
+pub fn UndoButton(UndoButtonProps { undo, lang }: &UndoButtonProps) -> Html {
+    let dispatch = use_dispatch();
     let title = match &undo.undo {
         Some(done) => format!("{} (Ctrl Z): {done}", word(*lang, "undo")),
         None => word(*lang, "undo-nothing"),
@@ -32,13 +32,13 @@ pub fn UndoButton(UndoButtonProps { undo, lang, on_msg }: &UndoButtonProps) -> H
     };
     html! {
         <>
-            <button class="btn bare undo" aria-disabled={off} {title} onclick={on_msg.reform(|_: MouseEvent| Message::Undo(UndoMessage::Undo))}>
+            <button class="btn bare undo" aria-disabled={off} {title} onclick={dispatch.reform(|_: MouseEvent| Message::Undo(UndoMessage::Undo))}>
                 <IconView icon={Icon::Undo} /><span>{ word(*lang, "undo") }</span>
             </button>
             // Redo's space is always reserved, so that Undo does not move between presses. A phone has no space for
             // that, and shows Redo before Undo only while there is something to redo.
             <button class="ib redo" aria-disabled={undo.redo.is_none().to_string()} aria-label={again.clone()} title={again}
-                onclick={on_msg.reform(|_: MouseEvent| Message::Undo(UndoMessage::Redo))}><IconView icon={Icon::Redo} /></button>
+                onclick={dispatch.reform(|_: MouseEvent| Message::Undo(UndoMessage::Redo))}><IconView icon={Icon::Redo} /></button>
         </>
     }
 }

@@ -6,6 +6,7 @@ use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::why::{Question, has_explanation};
 use slotlab_protocol::view::console::ConsoleLine;
 use slotlab_protocol::view::remark::REMARK_CLASS;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// The number of characters of the line in the button's label, so that a screen reader can distinguish the buttons.
@@ -31,7 +32,8 @@ pub(crate) struct WhyButtonProps {
 /// The "Why?" button. Its label is inserted by CSS, so that it is not copied with the output.
 #[component]
 pub(crate) fn WhyButton(WhyButtonProps { question }: &WhyButtonProps) -> Html {
-    let Some(Glossary { lang, on_msg, .. }) = use_context::<Glossary>() else {
+    let dispatch = use_dispatch();
+    let Some(Glossary { lang, .. }) = use_context::<Glossary>() else {
         return Html::from("");
     };
     let (Question::Line(subject, _) | Question::Peer(subject) | Question::Remark(subject, _)) =
@@ -42,6 +44,6 @@ pub(crate) fn WhyButton(WhyButtonProps { question }: &WhyButtonProps) -> Html {
     let label = word(lang, "ask-why");
     let spoken = format!("{label} {}", subject.chars().take(SPOKEN_CHARS).collect::<String>());
     let question = question.clone();
-    let onclick = on_msg.reform(move |_| Message::Why(Some(question.clone())));
+    let onclick = dispatch.reform(move |_| Message::Why(Some(question.clone())));
     html! { <button class="ask-why" data-label={label} aria-label={spoken} {onclick} /> }
 }

@@ -17,13 +17,12 @@ pub(super) struct BarProps {
     pub(super) tabs: Tabs,
     pub(super) open: Option<ControlTab>,
     pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Message>,
 }
 
 /// The tab bar. It is a single tab stop, and the arrow keys open the other tabs.
 #[component]
-pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
-    let on_open = use_dispatch(on_msg).reform(|tab| Message::Bar(BarMessage::Open(tab)));
+pub(super) fn Bar(BarProps { tabs, open, lang }: &BarProps) -> Html {
+    let on_open = use_dispatch().reform(|tab| Message::Bar(BarMessage::Open(tab)));
     let tabs: Vec<ControlTab> = tabs.iter().collect();
     let button = |(index, &tab): (usize, &ControlTab)| {
         let icon = match tab {

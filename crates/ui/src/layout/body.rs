@@ -12,7 +12,6 @@ use crate::rail::RailView;
 use crate::shared::Shared;
 use crate::timeline::TimelineRow;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Message;
 use slotlab_protocol::page::{Panel, Topic};
 use slotlab_protocol::view::bar::{ControlTab, PanelPlacement};
 use slotlab_protocol::view::card::CardPlacement;
@@ -34,7 +33,7 @@ use slotlab_ui_story::topic_text::TopicText;
 use yew::prelude::*;
 
 pub(super) fn view(props: &ScreenProps) -> Html {
-    let ScreenProps { parts, acts, places, on_msg, .. } = props;
+    let ScreenProps { parts, acts, places, .. } = props;
     let (lang, navigation, screen) = (parts.outline.lang, &parts.navigation, *parts.screen);
     let has_panels_in_column = navigation.tabs.contains(&SideTab::Text);
     let is_collapsed = parts.bar.placement == PanelPlacement::Collapsed;
@@ -45,32 +44,32 @@ pub(super) fn view(props: &ScreenProps) -> Html {
     );
     html! {
         <>
-            if shows_bar(parts) { <Bar tabs={screen.tabs} {open} {lang} {on_msg} /> }
+            if shows_bar(parts) { <Bar tabs={screen.tabs} {open} {lang} /> }
             <section class="text-column" aria-label={word(lang, "bar-column")}>
                 if has_panels_in_column { { side_panels(props) } }
-                { column(parts, on_msg) }
+                { column(parts) }
                 { announcements(parts) }
             </section>
             <div class="picture-area">
                 <section class="nav-bar" aria-label={word(lang, "views")}>
                     if let Some(loupe) = parts.moment.loupe.as_ref().filter(|_| screen.has_timeline) { <LoupeView loupe={loupe.clone()} /> }
-                    <NavigationBar {navigation} in_lesson={!screen.follows_run} {lang} {on_msg} />
+                    <NavigationBar {navigation} in_lesson={!screen.follows_run} {lang} />
                 </section>
-                <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>
-                <PinStrip pins={&parts.pins} {lang} {on_msg} />
+                <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places) }</ContextProvider<RingControls>>
+                <PinStrip pins={&parts.pins} {lang} />
                 // While the client settings fill the column, their replay panel replaces the timeline.
-                if parts.main_card.is_none() { { replay(parts, on_msg) } }
+                if parts.main_card.is_none() { { replay(parts) } }
                 if screen.has_timeline {
                     <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
-                        action_marks={&parts.action_marks} flagged={&parts.flagged_writes} track={places.track.clone()} {on_msg} /></div>
+                        action_marks={&parts.action_marks} flagged={&parts.flagged_writes} track={places.track.clone()} /></div>
                 } else if screen.has_clock {
-                    <StepTime parts={parts.clone()} {on_msg} />
+                    <StepTime parts={parts.clone()} />
                 }
-                if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
+                if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} /> }
             </div>
             if !has_panels_in_column { { side_panels(props) } }
-            <RailView open={parts.outline.open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} offers={&parts.offers} {screen} {lang} {on_msg} />
-            if screen.has_prompt || parts.console.open { <ConsoleView console={&parts.console} {screen} {lang} {on_msg} /> }
+            <RailView open={parts.outline.open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} offers={&parts.offers} {screen} {lang} />
+            if screen.has_prompt || parts.console.open { <ConsoleView console={&parts.console} {screen} {lang} /> }
         </>
     }
 }
@@ -84,12 +83,12 @@ fn shows_bar(parts: &Parts) -> bool {
 }
 
 /// A node's details and the key list. In a narrow window they take the column's place.
-fn side_panels(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+fn side_panels(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let Outline { lang, open, .. } = *parts.outline;
     html! {
         <>
-            <InspectorPanel open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
-            if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
+            <InspectorPanel open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} />
+            if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} /> }
         </>
     }
 }
@@ -102,56 +101,56 @@ pub(super) fn shows_step(parts: &Parts) -> bool {
 }
 
 /// The open tab's controls and the card, or else the text of a topic.
-fn column(parts: &Parts, on_msg: &Callback<Message>) -> Html {
+fn column(parts: &Parts) -> Html {
     let lang = parts.outline.lang;
     if parts.what_if.is_some() {
         let task = parts.outline.article.as_ref().map(|it| it.task.clone());
-        return html! { <WhatIfPanel view={&parts.what_if} {task} {lang} {on_msg} /> };
+        return html! { <WhatIfPanel view={&parts.what_if} {task} {lang} /> };
     }
     if parts.main_card.is_none() && !shows_step(parts) {
-        return html! { <TopicText parts={parts.clone()} {on_msg} /> };
+        return html! { <TopicText parts={parts.clone()} /> };
     }
-    html! { <CardColumn parts={parts.clone()} {on_msg} /> }
+    html! { <CardColumn parts={parts.clone()} /> }
 }
 
 #[component]
-fn CardColumn(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+fn CardColumn(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let onclick = use_focus_kept();
     let role = if shows_bar(parts) { "tabpanel" } else { "group" };
     let has_card = parts.main_card.iter().any(|it| it.placement == CardPlacement::Column);
     html! {
         <div class="lead has-card" tabindex="-1" {onclick}>
-            if parts.screen.follows_run { <Banners parts={parts.clone()} {on_msg} /> }
+            if parts.screen.follows_run { <Banners parts={parts.clone()} /> }
             if let Some(tab) = parts.bar.open {
-                <div id={PANEL_ID} class="tab-panel" {role} aria-label={word(parts.outline.lang, tab.label())}>{ controls(tab, parts, on_msg) }</div>
+                <div id={PANEL_ID} class="tab-panel" {role} aria-label={word(parts.outline.lang, tab.label())}>{ controls(tab, parts) }</div>
             }
             if parts.replay.is_some() {
-                { replay(parts, on_msg) }
+                { replay(parts) }
             } else if has_card {
-                <CardView parts={parts.clone()} {on_msg} />
+                <CardView parts={parts.clone()} />
             }
-            if shows_step(parts) { <Step parts={parts.clone()} {on_msg} /> }
+            if shows_step(parts) { <Step parts={parts.clone()} /> }
         </div>
     }
 }
 
-fn replay(parts: &Parts, on_msg: &Callback<Message>) -> Html {
+fn replay(parts: &Parts) -> Html {
     html! {
-        if parts.replay.is_some() { <ReplayPanel view={&parts.replay} playing={parts.transport.playing} moment={&parts.moment} lang={parts.outline.lang} {on_msg} /> }
+        if parts.replay.is_some() { <ReplayPanel view={&parts.replay} playing={parts.transport.playing} moment={&parts.moment} lang={parts.outline.lang} /> }
     }
 }
 
-fn controls(tab: ControlTab, parts: &Parts, on_msg: &Callback<Message>) -> Html {
+fn controls(tab: ControlTab, parts: &Parts) -> Html {
     let (lang, sections) = (parts.outline.lang, parts.screen.sections);
     match tab {
         ControlTab::Nodes => {
-            html! { <NodesPanel view={&parts.nodes_panel} {sections} {lang} {on_msg} /> }
+            html! { <NodesPanel view={&parts.nodes_panel} {sections} {lang} /> }
         }
         ControlTab::Keys => {
-            html! { <KeysPanel view={&parts.keys_panel} {sections} {lang} {on_msg} /> }
+            html! { <KeysPanel view={&parts.keys_panel} {sections} {lang} /> }
         }
         ControlTab::Failures => {
-            html! { <FailuresPanel view={&parts.failures_panel} {sections} {on_msg} /> }
+            html! { <FailuresPanel view={&parts.failures_panel} {sections} /> }
         }
     }
 }

@@ -25,12 +25,11 @@ pub(super) const EVENT_ID: &str = "step-event";
 #[derive(Properties, PartialEq)]
 pub(super) struct CardProps {
     pub(super) parts: Parts,
-    pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
-pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(super) fn CardView(CardProps { parts }: &CardProps) -> Html {
+    let dispatch = use_dispatch();
     let is_open = parts.main_card.iter().any(|it| it.details.is_some());
     use_effect_with((parts.main_card.as_ref().map(|it| it.kind), is_open), |_| browser::to_top());
     let Some(card) = &*parts.main_card else { return Html::from("") };
@@ -51,13 +50,13 @@ pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
                 if !is_replaced {
                     // The key makes a new subject's text a new element, so that the old one does not shift.
                     if !card.text.0.is_empty() { <p key={card.title.as_str()} class="card-text"><RichText text={card.text.clone()} /></p> }
-                    if let Some(it) = &card.block { <div class="card-block">{ block(it, parts, on_msg, &dispatch) }</div> }
+                    if let Some(it) = &card.block { <div class="card-block">{ block(it, parts, &dispatch) }</div> }
                 }
                 <>{ for card.notes.iter().map(|it| html! { <p class="card-note"><RichText text={it.clone()} /></p> }) }</>
-                if let Some(it) = &card.details { { details::view(card, it, parts, on_msg, &dispatch) } }
+                if let Some(it) = &card.details { { details::view(card, it, parts, &dispatch) } }
             </div>
             if !is_replaced && !card.actions.is_empty() {
-                <div class="card-actions">{ for card.actions.iter().enumerate().map(|it| action(it, on_msg)) }</div>
+                <div class="card-actions">{ for card.actions.iter().enumerate().map(|it| action(it, &dispatch)) }</div>
             }
         </section>
     }
@@ -111,19 +110,14 @@ pub(super) fn details_link(is_open: bool, lang: Lang, dispatch: &Callback<Messag
 
 /// The card as the current event of a lesson's step.
 #[inline(never)]
-pub(super) fn event(
-    card: &Card,
-    parts: &Parts,
-    on_msg: &Callback<Message>,
-    dispatch: &Callback<Message>,
-) -> Html {
+pub(super) fn event(card: &Card, parts: &Parts, dispatch: &Callback<Message>) -> Html {
     html! {
         <section id={EVENT_ID} class={classes!("step-event", card.kind.class(), card.is_running.then_some("is-running"))} aria-labelledby="event-title">
             <h3 id="event-title">{ &card.title }</h3>
             if !card.text.0.is_empty() { <p key={card.title.as_str()}><RichText text={card.text.clone()} /></p> }
-            if let Some(it) = &card.block { <div class="card-block">{ block(it, parts, on_msg, dispatch) }</div> }
+            if let Some(it) = &card.block { <div class="card-block">{ block(it, parts, dispatch) }</div> }
             if !card.actions.is_empty() {
-                <div class="card-actions">{ for card.actions.iter().enumerate().map(|it| action(it, on_msg)) }</div>
+                <div class="card-actions">{ for card.actions.iter().enumerate().map(|it| action(it, dispatch)) }</div>
             }
         </section>
     }
@@ -137,12 +131,7 @@ fn hop(button: &Button, tone: &'static str, dispatch: &Callback<Message>) -> Htm
     }
 }
 
-fn block(
-    block: &Block,
-    parts: &Parts,
-    on_msg: &Callback<Message>,
-    dispatch: &Callback<Message>,
-) -> Html {
+fn block(block: &Block, parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let lang = parts.outline.lang;
     match block {
         Block::Paragraph(text) => html! { <p>{ text }</p> },
@@ -156,17 +145,17 @@ fn block(
         Block::Comparison(view) => nodes_panel::comparison(view),
         Block::Remedy(row) => diagnosis::remedy(row, Html::default()),
         Block::Choices(buttons) => html! {
-            <div class="key-chips">{ for buttons.iter().map(|it| html! { <ActionButton button={it.clone()} class="chip" {on_msg} /> }) }</div>
+            <div class="key-chips">{ for buttons.iter().map(|it| html! { <ActionButton button={it.clone()} class="chip" /> }) }</div>
         },
-        Block::ClientSide => hints::side_switch(&parts.hints.sides, lang, on_msg),
+        Block::ClientSide => hints::side_switch(&parts.hints.sides, lang, dispatch),
         Block::NodeList => {
-            parts.failures_panel.iter().map(|it| failures_panel::node_list(it, on_msg)).collect()
+            parts.failures_panel.iter().map(|it| failures_panel::node_list(it)).collect()
         }
         Block::PartitionEditor => html! {
             <>
-                <>{ for parts.failures_panel.iter().map(|it| failures_panel::quick_cuts(it, lang, on_msg)) }</>
-                <div class="partition drawing">{ for parts.partition.iter().map(|it| partition::editor(it, on_msg)) }</div>
-                { hints::side_switch(&parts.hints.sides, lang, on_msg) }
+                <>{ for parts.failures_panel.iter().map(|it| failures_panel::quick_cuts(it, lang)) }</>
+                <div class="partition drawing">{ for parts.partition.iter().map(|it| partition::editor(it, dispatch)) }</div>
+                { hints::side_switch(&parts.hints.sides, lang, dispatch) }
             </>
         },
         Block::MoveForm => {
@@ -176,7 +165,7 @@ fn block(
     }
 }
 
-fn action((index, action): (usize, &CardAction), on_msg: &Callback<Message>) -> Html {
+fn action((index, action): (usize, &CardAction), dispatch: &Callback<Message>) -> Html {
     let (class, icon) = match action.style {
         ActionStyle::Main => ("btn pri main-action", None),
         ActionStyle::Danger => ("btn danger main-action", Some(Icon::Power)),
@@ -190,7 +179,7 @@ fn action((index, action): (usize, &CardAction), on_msg: &Callback<Message>) -> 
     } else {
         format!("{index}{}", action.button.label)
     };
-    let (close_menu, is_main) = (on_msg.clone(), action.style.is_main());
+    let (close_menu, is_main) = (dispatch.clone(), action.style.is_main());
     let onclick = move |event: MouseEvent| {
         // An open node menu would keep the simulation paused.
         close_menu.emit(Message::Selection(SelectionMessage::CloseMenu));
@@ -201,7 +190,7 @@ fn action((index, action): (usize, &CardAction), on_msg: &Callback<Message>) -> 
     };
     html! {
         <span {key} {onclick} onmousedown={move |event: MouseEvent| if is_main { event.prevent_default() }}>
-            <ActionButton button={action.button.clone()} {class} {icon} {on_msg}>
+            <ActionButton button={action.button.clone()} {class} {icon}>
                 if !action.code.is_empty() { { " " }<code>{ &action.code }</code> }
             </ActionButton>
         </span>

@@ -12,8 +12,8 @@ use slotlab_ui_stage::controls::RingControls;
 use yew::prelude::*;
 
 #[component]
-pub(super) fn FigureScreen(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
-    let send = use_dispatch(on_msg).reform(Message::Figure);
+pub(super) fn FigureScreen(ScreenProps { parts, acts, places, .. }: &ScreenProps) -> Html {
+    let send = use_dispatch().reform(Message::Figure);
     let Some(figure) = &*parts.figure else { return Html::from("") };
     let (lang, caption) = (parts.outline.lang, &figure.caption);
     // A screen reader could not keep up with the chapters of a replay.
@@ -22,7 +22,7 @@ pub(super) fn FigureScreen(ScreenProps { parts, acts, places, on_msg, .. }: &Scr
         <div class={classes!("app", "figure", parts.diagram.is_some().then_some("has-diagram"))}>
             <div class="figure-picture" role="img" aria-label={figure.description.clone()}>
                 <div inert=true>
-                    <ContextProvider<RingControls> context={RingControls::new(false, false)}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>
+                    <ContextProvider<RingControls> context={RingControls::new(false, false)}>{ stage(parts, *acts, places) }</ContextProvider<RingControls>>
                 </div>
             </div>
             <div class="figure-caption">

@@ -18,23 +18,24 @@ use slotlab_ui_panels::more::server;
 use slotlab_ui_panels::more_menu::{MoreMenu, more_entry};
 use yew::prelude::*;
 
-pub(super) fn view(parts: &Parts, on_msg: &Callback<Message>) -> Html {
+pub(super) fn view(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let (place, action) = match (&*parts.presentation, &*parts.class) {
-        (Some(it), _) => (presentation::position(it), Some(presentation::end_button(it, on_msg))),
+        (Some(it), _) => (presentation::position(it), Some(presentation::end_button(it, dispatch))),
         (None, Some(class)) => (
-            position(parts, class, on_msg),
-            parts.screen.has_exits.then(|| open_copy(parts, on_msg)),
+            position(parts, class, dispatch),
+            parts.screen.has_exits.then(|| open_copy(parts, dispatch)),
         ),
         (None, None) => {
             let servers =
                 if navigation.topic == Topic::Build { &navigation.servers[..] } else { &[] };
-            let place = html! { <><LabButton shelf={&parts.shelf} {lang} {on_msg} />{ server(servers, lang, on_msg) }</> };
+            let place =
+                html! { <><LabButton shelf={&parts.shelf} {lang} />{ server(servers, lang) }</> };
             (place, None)
         }
     };
-    let clock = html! { if has_clock(parts) { <HeaderClock parts={parts.clone()} {on_msg} /> } };
-    html! { <Header top={&parts.top} undo={&parts.undo} diagnosis={&parts.diagnosis} options={*parts.screen} {place} {action} {clock} {lang} {on_msg} /> }
+    let clock = html! { if has_clock(parts) { <HeaderClock parts={parts.clone()} /> } };
+    html! { <Header top={&parts.top} undo={&parts.undo} diagnosis={&parts.diagnosis} options={*parts.screen} {place} {action} {clock} {lang} /> }
 }
 
 /// Whether the screen has a row with Play and the clock.
@@ -45,13 +46,14 @@ fn has_clock(parts: &Parts) -> bool {
 
 /// Play, and the clock as a button that opens the timeline. CSS shows them only where the timeline gives way.
 #[component]
-fn HeaderClock(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+fn HeaderClock(ScreenProps { parts, .. }: &ScreenProps) -> Html {
+    let dispatch = use_dispatch();
     let (lang, is_playing) = (parts.outline.lang, parts.transport.playing);
-    let toggle = use_dispatch(on_msg).reform(|_| Message::Bar(BarMessage::ToggleTimeline));
+    let toggle = dispatch.reform(|_| Message::Bar(BarMessage::ToggleTimeline));
     let (icon, id) = if is_playing { (Icon::Pause, "go-pause") } else { (Icon::Play, "go-play") };
     html! {
         <div class="header-clock">
-            <button class="ib" aria-label={word(lang, id)} title={word(lang, id)} onclick={on_msg.reform(|_| Message::Playback(PlaybackMessage::TogglePlay))}><IconView {icon} class="solid" /></button>
+            <button class="ib" aria-label={word(lang, id)} title={word(lang, id)} onclick={dispatch.reform(|_| Message::Playback(PlaybackMessage::TogglePlay))}><IconView {icon} class="solid" /></button>
             <button class={classes!("to-timeline", parts.moment.past.then_some("is-past"))} title={word(lang, "timeline")}
                 aria-expanded={parts.bar.shows_timeline.to_string()} onclick={toggle}><span class="vh">{ word(lang, "timeline") }{ " " }</span>{ &parts.moment.clock }</button>
         </div>
@@ -59,10 +61,10 @@ fn HeaderClock(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
 }
 
 #[inline(never)]
-fn open_copy(parts: &Parts, on_msg: &Callback<Message>) -> Html {
+fn open_copy(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let label = word(parts.outline.lang, "lesson-open-playground");
     html! {
-        <button class="btn bare to-playground" aria-label={label.clone()} title={label.clone()} onclick={on_msg.reform(|_| LessonMsg::OpenInPlayground.into())}>
+        <button class="btn bare to-playground" aria-label={label.clone()} title={label.clone()} onclick={dispatch.reform(|_| LessonMsg::OpenInPlayground.into())}>
             <IconView icon={Icon::Window} /><span>{ label }</span>
         </button>
     }
@@ -70,7 +72,7 @@ fn open_copy(parts: &Parts, on_msg: &Callback<Message>) -> Html {
 
 /// The open chapter, challenge or lesson, as a button that opens the list that it belongs to.
 #[inline(never)]
-fn position(parts: &Parts, class: &ClassView, on_msg: &Callback<Message>) -> Html {
+fn position(parts: &Parts, class: &ClassView, dispatch: &Callback<Message>) -> Html {
     let challenge = parts.lesson_controls.iter().find_map(|it| it.challenge.as_ref());
     let lessons = Message::Page(PageMessage::Dialog(Some(Dialog::Lessons)));
     let (prefix, title, list, detail) = match (&parts.course.header, &class.assignment, challenge) {
@@ -86,7 +88,7 @@ fn position(parts: &Parts, class: &ClassView, on_msg: &Callback<Message>) -> Htm
             if is_only_lesson(&parts.outline) || !parts.screen.has_exits && class.assignment.is_none() {
                 <p class="lesson-name">{ name }</p>
             } else {
-                <button class="btn bare lesson-name" title={word(parts.outline.lang, hint)} aria-haspopup="dialog" onclick={on_msg.reform(move |_| list.clone())}>
+                <button class="btn bare lesson-name" title={word(parts.outline.lang, hint)} aria-haspopup="dialog" onclick={dispatch.reform(move |_| list.clone())}>
                     { name }<IconView icon={Icon::Down} />
                 </button>
             }
@@ -102,28 +104,23 @@ fn is_only_lesson(outline: &Outline) -> bool {
 }
 
 #[component]
-pub(super) fn More(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(super) fn More(ScreenProps { parts, .. }: &ScreenProps) -> Html {
+    let dispatch = use_dispatch();
     let Outline { lang, theme, .. } = *parts.outline;
     html! {
-        <MoreMenu options={*parts.screen} navigation={Some(parts.navigation.clone())} tempo={parts.transport.tempo} {lang} {theme} {on_msg}>
-            <>{ for parts.class.iter().map(|class| step_entries(parts, class, on_msg, &dispatch)) }</>
+        <MoreMenu options={*parts.screen} navigation={Some(parts.navigation.clone())} tempo={parts.transport.tempo} {lang} {theme}>
+            <>{ for parts.class.iter().map(|class| step_entries(parts, class, &dispatch)) }</>
         </MoreMenu>
     }
 }
 
 #[inline(never)]
-fn step_entries(
-    parts: &Parts,
-    class: &ClassView,
-    on_msg: &Callback<Message>,
-    dispatch: &Callback<Message>,
-) -> Html {
+fn step_entries(parts: &Parts, class: &ClassView, dispatch: &Callback<Message>) -> Html {
     let lang = parts.outline.lang;
-    let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(lang, id), msg, on_msg);
+    let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(lang, id), msg, dispatch);
     let step = |part: &PartMark| {
         let icon = if part.is_behind && !part.is_skipped { Icon::Check } else { Icon::Next };
-        Some(more_entry(icon, &part.title, part.to.clone()?, on_msg))
+        Some(more_entry(icon, &part.title, part.to.clone()?, dispatch))
     };
     let steps: Vec<Html> = match &*parts.presentation {
         Some(view) => presentation::slide_buttons(view, dispatch),
@@ -141,7 +138,7 @@ fn step_entries(
                 { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Message::Navigate(Navigation::AsText(!is_table))) }
                 if parts.screen.has_exits { { row(Icon::Window, "lesson-open-playground", LessonMsg::OpenInPlayground.into()) } }
                 if let Some(nav) = &class.assignment {
-                    if nav.next.msg != hand_in { { more_entry(Icon::Next, &nav.next.label, nav.next.msg.clone(), on_msg) } }
+                    if nav.next.msg != hand_in { { more_entry(Icon::Next, &nav.next.label, nav.next.msg.clone(), dispatch) } }
                     { row(Icon::Left, "assignment-back", nav.list.msg.clone()) }
                 } else if parts.screen.has_exits && !is_only_lesson(&parts.outline) {
                     { row(Icon::Left, "lesson-back", Message::Class(ClassMsg::Leave)) }

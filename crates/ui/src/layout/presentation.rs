@@ -14,7 +14,6 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct PresentationProps {
     pub(super) parts: Parts,
-    pub(super) on_msg: Callback<Message>,
 }
 
 /// Whether a slide of text takes the place of the column and the stage.
@@ -24,13 +23,13 @@ pub(super) fn has_text_slide(parts: &Parts) -> bool {
 
 /// The listener for the remote control's keys, and the text slide if there is one.
 #[component]
-pub(super) fn Presentation(PresentationProps { parts, on_msg }: &PresentationProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(super) fn Presentation(PresentationProps { parts }: &PresentationProps) -> Html {
+    let dispatch = use_dispatch();
     use_effect(|| _ = remote::fit_text());
     let text = (*parts.presentation).as_ref().zip((*parts.class).as_ref());
     html! {
         <>
-            <remote::Remote dispatch={&dispatch} />
+            <remote::Remote />
             if let Some((PresentationView { content: SlideContent::Text(text), slide: index, .. }, class)) = text {
                 { slide::view(text, *index, class, parts.outline.lang, &dispatch) }
             }
@@ -51,9 +50,9 @@ pub(super) fn position(view: &PresentationView) -> Html {
 }
 
 #[inline(never)]
-pub(super) fn end_button(view: &PresentationView, on_msg: &Callback<Message>) -> Html {
+pub(super) fn end_button(view: &PresentationView, dispatch: &Callback<Message>) -> Html {
     html! {
-        <button class="btn bare" id="end-presentation" aria-label={view.end_label.clone()} onclick={on_msg.reform(|_| Message::Class(ClassMsg::Leave))}>
+        <button class="btn bare" id="end-presentation" aria-label={view.end_label.clone()} onclick={dispatch.reform(|_| Message::Class(ClassMsg::Leave))}>
             <IconView icon={Icon::Cross} /><span>{ &view.end_label }</span>
         </button>
     }

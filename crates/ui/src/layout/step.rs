@@ -3,8 +3,8 @@
 use super::{ScreenProps, card, has_board};
 use crate::browser;
 use slotlab_protocol::i18n::word;
+use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::lesson::LessonMsg;
-use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::card::{CardMessage, CardPlacement};
 use slotlab_protocol::view::class::{ClassView, MomentLink, TaskView};
 use slotlab_protocol::view::lesson_controls::LessonControlsMessage;
@@ -39,8 +39,8 @@ pub(super) fn classes(parts: &Parts, class: &ClassView) -> Classes {
 /// The step's card. It stays mounted but hidden while another panel fills the column, so that its fields keep their
 /// text.
 #[component]
-pub(super) fn Step(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(super) fn Step(ScreenProps { parts, .. }: &ScreenProps) -> Html {
+    let dispatch = use_dispatch();
     let (lang, run_card) = (parts.outline.lang, (*parts.main_card).as_ref());
     let event = run_card.filter(|it| it.placement == CardPlacement::InStep);
     // While a prediction plays, scroll to each new event, which is shown after the question.
@@ -52,43 +52,38 @@ pub(super) fn Step(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
         }
     });
     let Some(class) = (*parts.class).clone() else { return Html::from("") };
-    let event = event.map(|it| card::event(it, parts, on_msg, &dispatch)).unwrap_or_default();
+    let event = event.map(|it| card::event(it, parts, &dispatch)).unwrap_or_default();
     let has_details = run_card.is_some_and(|it| it.has_details_link);
     let details_link = html! { if has_details { { card::details_link(false, lang, &dispatch) } } };
     let onclick = dispatch.reform(|_| Message::Card(CardMessage::ShowDetails(true)));
     let run_link = html! { if has_details { <button class="link" {onclick}>{ word(lang, "play-run-details") }</button> } };
     let presented = (*parts.presentation).as_ref().map(|it| it.content.clone());
     html! { <StepCard {class} lesson={&parts.lesson} controls={&parts.lesson_controls} input={&parts.lesson_input} design={&parts.design}
-    challenges={&parts.challenges} is_hosted={parts.scorm.is_hosted} {event} {details_link} {run_link} {presented} {lang} {on_msg} /> }
+    challenges={&parts.challenges} is_hosted={parts.scorm.is_hosted} {event} {details_link} {run_link} {presented} {lang} /> }
 }
 
 /// The step's playback row: Play and the clock, or the key moments of a finished prediction. An open prediction
 /// reserves the row, so that the picture does not move.
 #[component]
-pub(super) fn StepTime(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(super) fn StepTime(ScreenProps { parts, .. }: &ScreenProps) -> Html {
+    let dispatch = use_dispatch();
     let Some(class) = &*parts.class else { return Html::from("") };
     let (lang, moment) = (parts.outline.lang, &parts.moment);
     let has_clock = parts.lesson_controls.iter().any(|it| it.has_clock);
     // Here Next advances one second and pauses if no chapter is ahead.
-    let on_transport = dispatch.reform(|msg: Message| match msg {
-        Message::Playback(PlaybackMessage::Next) => {
-            Message::LessonControls(LessonControlsMessage::Step)
-        }
-        other => other.into(),
-    });
+    let next = Message::LessonControls(LessonControlsMessage::Step);
     let (css_class, content) = match class.body {
         _ if has_board(parts) => return Html::from(""),
         _ if has_clock => (
             "time no-track",
             html! {
                 <>
-                    <Transport playing={parts.transport.playing} {lang} on_msg={on_transport} />
-                    <Clock clock={moment.clock.clone()} pace={moment.pace.clone()} past=false {lang} {on_msg} />
+                    <Transport playing={parts.transport.playing} {next} {lang} />
+                    <Clock clock={moment.clock.clone()} pace={moment.pace.clone()} past=false {lang} />
                 </>
             },
         ),
-        TaskView::Seen { .. } => ("time moment-strip", moments(parts, on_msg)),
+        TaskView::Seen { .. } => ("time moment-strip", moments(parts, &dispatch)),
         TaskView::Ask { .. } => ("time is-reserved", Html::default()),
         _ => return Html::from(""),
     };
@@ -102,19 +97,19 @@ pub(super) fn StepTime(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html 
 
 /// The Replay button and one button per moment. The moments are omitted if a request diagram has its own buttons for
 /// the hops.
-fn moments(parts: &Parts, on_msg: &Callback<Message>) -> Html {
+fn moments(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let has_hops = parts.diagram.iter().filter_map(|it| it.steps()).any(|it| !it.steps.is_empty());
     let moment = |it: &MomentLink| {
         let msg = it.msg.clone();
         html! {
-            <button class="btn moment" aria-pressed={it.is_current.to_string()} title={it.text.clone()} onclick={on_msg.reform(move |_| msg.clone())}>
+            <button class="btn moment" aria-pressed={it.is_current.to_string()} title={it.text.clone()} onclick={dispatch.reform(move |_| msg.clone())}>
                 <span>{ &it.text }</span><small>{ &it.time }</small>
             </button>
         }
     };
     html! {
         <>
-            <button class="btn replay-part" onclick={on_msg.reform(|_| LessonMsg::Replay.into())}>
+            <button class="btn replay-part" onclick={dispatch.reform(|_| LessonMsg::Replay.into())}>
                 <IconView icon={Icon::Play} /><span>{ word(parts.outline.lang, "lesson-replay") }</span>
             </button>
             { for parts.lesson.moments.iter().filter(|_| !has_hops).map(moment) }

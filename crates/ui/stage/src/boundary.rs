@@ -20,7 +20,6 @@ pub(crate) struct BoundariesProps {
     pub(crate) data: Shared<DataView>,
     pub(crate) focused: UseStateHandle<FocusedBoundary>,
     pub(crate) on_grip: Callback<(Option<MouseEvent>, Grip)>,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The boundaries that can be moved now.
@@ -31,10 +30,9 @@ pub(crate) fn use_boundaries(data: &DataView) -> Vec<Boundary> {
 }
 
 #[component]
-pub(crate) fn Boundaries(
-    BoundariesProps { data, focused, on_grip, on_msg }: &BoundariesProps,
-) -> Html {
-    let (boundaries, dispatch) = (use_boundaries(data), use_dispatch(on_msg));
+pub(crate) fn Boundaries(BoundariesProps { data, focused, on_grip }: &BoundariesProps) -> Html {
+    let dispatch = use_dispatch();
+    let boundaries = use_boundaries(data);
     // An element that is removed gets no blur event.
     let setter = focused.setter();
     use_effect_with(focused.is_some_and(|it| boundaries.len() <= it.0), move |is_gone| {

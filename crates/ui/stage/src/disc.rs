@@ -7,6 +7,7 @@ use crate::term::has_moved;
 use slotlab_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_protocol::view::disc::{Disc, DiscMark};
 use slotlab_protocol::view::width::{Typeface, width};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use web_sys::{KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
@@ -15,17 +16,16 @@ use yew::prelude::*;
 pub struct DiscViewProps {
     /// The node's position, label and state marks.
     pub disc: Disc,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
     /// Receives changes of the node's hover and focus state.
     pub on_point: Callback<Pointing>,
 }
 
 /// A node. A click, Enter or Space selects it.
 #[component]
-pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Html {
+pub fn DiscView(DiscViewProps { disc, on_point }: &DiscViewProps) -> Html {
+    let dispatch = use_dispatch();
     let (ix, is_control) = (disc.ix, crate::controls::use_ring_controls().has_nodes);
-    let on_msg = &if is_control { on_msg.clone() } else { Callback::noop() };
+    let dispatch = if is_control { dispatch } else { Callback::noop() };
     // A disc that represents a whole shard expands into its nodes first.
     let folded = disc.count.is_some();
     let pick = if folded {
@@ -35,20 +35,20 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
     };
     let select = {
         let pick = pick.clone();
-        on_msg.reform(move |_: MouseEvent| pick.clone())
+        dispatch.reform(move |_: MouseEvent| pick.clone())
     };
     let open =
-        on_msg.reform(move |_: MouseEvent| Message::Console(ConsoleMessage::OpenTerminal(ix)));
-    let menu = on_msg.reform(move |event: MouseEvent| {
+        dispatch.reform(move |_: MouseEvent| Message::Console(ConsoleMessage::OpenTerminal(ix)));
+    let menu = dispatch.reform(move |event: MouseEvent| {
         event.prevent_default();
         Message::Selection(SelectionMessage::Menu(ix))
     });
     let hold = {
-        let on_msg = on_msg.clone();
+        let dispatch = dispatch.clone();
         move |event: PointerEvent| {
             long_press::watch(
                 &event,
-                on_msg.reform(move |()| Message::Selection(SelectionMessage::Menu(ix))),
+                dispatch.reform(move |()| Message::Selection(SelectionMessage::Menu(ix))),
             )
         }
     };
@@ -57,7 +57,7 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
     let (over, focus) = (point(TipTrigger::Pointer), point(TipTrigger::Focus));
     let (out, blur) = (off.clone(), off);
     let press = {
-        let on_msg = on_msg.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: KeyboardEvent| {
             let msg = match event.key().as_str() {
                 " " => pick.clone(),
@@ -69,7 +69,7 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
             };
             event.prevent_default();
             event.stop_propagation();
-            on_msg.emit(msg);
+            dispatch.emit(msg);
         })
     };
     let role = if is_control { "button" } else { "img" };

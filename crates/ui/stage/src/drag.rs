@@ -166,10 +166,9 @@ pub fn use_ring_drag(
     stage: &Shared<Stage>,
     data: &DataView,
     drag: &Shared<NodeDragView>,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> DragHandlers {
     let state = use_mut_ref(DragState::default);
-    let dispatch = use_dispatch(on_msg);
     let (drag, boundaries) = (drag.clone(), use_boundaries(data));
     let at = use_state_eq(Point::default);
     let place = {
@@ -211,8 +210,8 @@ pub fn use_ring_drag(
     });
     // Memoised per stage, so that the layer below the packets is not rendered on every frame.
     let press = use_callback(
-        (stage.clone(), on_msg.clone()),
-        move |(event, grip): (Option<MouseEvent>, Grip), (stage, on_msg)| {
+        (stage.clone(), dispatch.clone()),
+        move |(event, grip): (Option<MouseEvent>, Grip), (stage, dispatch)| {
             if std::mem::take(&mut *state.borrow_mut()) == DragState::Dropped {
                 return;
             }
@@ -220,7 +219,7 @@ pub fn use_ring_drag(
             let event = event.filter(|event| event.detail() != 0);
             let there = event.map(|event| place(event.client_x(), event.client_y()));
             let grip = there.and_then(|point| stage.grip_at(point)).unwrap_or(grip);
-            on_msg.emit(grip.take(false));
+            dispatch.emit(grip.take(false));
         },
     );
     DragHandlers { down, moved, up, cancel, press, at: *at }
@@ -297,33 +296,31 @@ pub struct SlotCardProps {
     pub is_key_by_key: Option<bool>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The card that asks which master to move slots to. It has the focus while it is open.
 #[component]
-pub fn SlotCard(SlotCardProps { card, is_key_by_key, lang, on_msg }: &SlotCardProps) -> Html {
+pub fn SlotCard(SlotCardProps { card, is_key_by_key, lang }: &SlotCardProps) -> Html {
+    let dispatch = use_dispatch();
     let frame = use_node_ref();
     use_place(&frame, card.at);
     use_temporary_focus(&frame);
-    let dispatch = use_dispatch(on_msg);
     let give = |msg: &Message| {
-        let (on_msg, msg) = (on_msg.clone(), msg.clone());
+        let (dispatch, msg) = (dispatch.clone(), msg.clone());
         Callback::from(move |_: MouseEvent| {
-            on_msg.emit(Message::Slots(SlotsMsg::Leave));
-            on_msg.emit(msg.clone());
+            dispatch.emit(Message::Slots(SlotsMsg::Leave));
+            dispatch.emit(msg.clone());
         })
     };
     html! {
         <div class="menu slots" role="dialog" tabindex="-1" aria-labelledby="hand-title" ref={frame.clone()}
-            onkeydown={keys(&frame, on_msg)} onfocusout={on_left(&frame, on_msg.reform(|()| Message::Slots(SlotsMsg::Leave)))}>
+            onkeydown={keys(&frame, &dispatch)} onfocusout={on_left(&frame, dispatch.reform(|()| Message::Slots(SlotsMsg::Leave)))}>
             <header><h2 id="hand-title">{ &card.title }</h2><p>{ &card.sub }</p></header>
             if !card.much.is_empty() {
                 <div class="seg" role="group" aria-label={card.title.clone()}>
                     { for card.much.iter().map(|(label, on, msg)| {
                         let msg = msg.clone();
-                        html! { <button aria-pressed={on.to_string()} onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>{ label }</button> }
+                        html! { <button aria-pressed={on.to_string()} onclick={dispatch.reform(move |_: MouseEvent| msg.clone())}>{ label }</button> }
                     }) }
                 </div>
             }
@@ -348,13 +345,13 @@ pub fn SlotCard(SlotCardProps { card, is_key_by_key, lang, on_msg }: &SlotCardPr
     }
 }
 
-fn keys(frame: &NodeRef, on_msg: &Callback<Message>) -> Callback<KeyboardEvent> {
-    let (frame, on_msg) = (frame.clone(), on_msg.clone());
+fn keys(frame: &NodeRef, dispatch: &Callback<Message>) -> Callback<KeyboardEvent> {
+    let (frame, dispatch) = (frame.clone(), dispatch.clone());
     Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
             "ArrowDown" | "ArrowRight" => step(&frame, 1),
             "ArrowUp" | "ArrowLeft" => step(&frame, -1),
-            "Escape" => on_msg.emit(Message::Slots(SlotsMsg::Leave)),
+            "Escape" => dispatch.emit(Message::Slots(SlotsMsg::Leave)),
             _ => return,
         }
         event.prevent_default();

@@ -36,18 +36,16 @@ pub struct EmbedDialogProps {
     pub reel_data: Shared<ReelDetails>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The dialog. The preview is last in the tab order, because it has many tab stops of its own.
 #[component]
 pub fn EmbedDialog(props: &EmbedDialogProps) -> Html {
-    let EmbedDialogProps { embed, form, tabs, reel, reel_data, lang, on_msg } = props;
+    let EmbedDialogProps { embed, form, tabs, reel, reel_data, lang } = props;
     let say = |id: &str| word(*lang, id);
     let close = use_node_ref();
     use_focus(&close);
-    let (export, progress) = use_picture_export(reel, reel_data, on_msg);
+    let (export, progress) = use_picture_export(reel, reel_data);
     let on_picture = export.reform(|(format, moves)| Export::Picture(format, moves));
     // The picture that belongs to a figure's snippet is its still.
     let is_figure = form.buttons.is_some();
@@ -56,12 +54,12 @@ pub fn EmbedDialog(props: &EmbedDialogProps) -> Html {
     });
     let preview = use_debounced(embed.preview.clone());
     html! {
-        <DialogFrame name="embed" title={say("embed-title")} lang={*lang} {close} {on_msg}>
+        <DialogFrame name="embed" title={say("embed-title")} lang={*lang} {close}>
             <p class="sec">{ say("embed-says") }</p>
             <div class="halves">
                 <div>
-                    <Choices embed={embed.clone()} {form} {tabs} lang={*lang} {on_msg} />
-                    <SnippetPicker ways={embed.ways.clone()} lang={*lang} on_picture={on_snippet_picture} {on_msg} />
+                    <Choices embed={embed.clone()} {form} {tabs} lang={*lang} />
+                    <SnippetPicker ways={embed.ways.clone()} lang={*lang} on_picture={on_snippet_picture} />
                     if let Some(warning) = &embed.warning { <p class="sec">{ warning }</p> }
                 </div>
                 <div>
@@ -98,17 +96,17 @@ struct ChoicesProps {
     form: Shared<EmbedFormView>,
     tabs: Shared<Vec<Button>>,
     lang: Lang,
-    on_msg: Callback<Message>,
 }
 
 /// The embed options. A component whose field shows the engine's text must have no state of its own: a render caused by
 /// anything but the engine's reply would discard the letters that the engine has not echoed yet.
 #[component]
-fn Choices(ChoicesProps { embed, form, tabs, lang, on_msg }: &ChoicesProps) -> Html {
-    let (lang, dispatch) = (*lang, use_dispatch(on_msg));
+fn Choices(ChoicesProps { embed, form, tabs, lang }: &ChoicesProps) -> Html {
+    let dispatch = use_dispatch();
+    let lang = *lang;
     let press = |choice: &Choice| {
         let msg = choice.msg.clone();
-        filter_messages(on_msg, move |_: MouseEvent| msg.clone())
+        filter_messages(&dispatch, move |_: MouseEvent| msg.clone())
     };
     let row = |(name, all): &(String, Vec<Choice>)| {
         html! {
@@ -126,16 +124,16 @@ fn Choices(ChoicesProps { embed, form, tabs, lang, on_msg }: &ChoicesProps) -> H
         if form.is_widget || form.buttons.is_some() { "embed-caption" } else { "embed-task" };
     html! {
         <div class="picks">
-            if !form.forms.is_empty() { { toggles(word(lang, "embed-form"), &form.forms, on_msg) } }
+            if !form.forms.is_empty() { { toggles(word(lang, "embed-form"), &form.forms) } }
             { for embed.rows.iter().take(usize::from(!form.is_widget)).map(row) }
             if let Some(task) = embed.task.clone() {
                 <label for="embed-task">{ word(lang, task_label) }</label>
                 <input class="field" id="embed-task" value={task} maxlength="400" autocomplete="off"
                     placeholder={word(lang, "embed-task-like")}
-                    oninput={on_msg.reform(|event: InputEvent| Message::Share(ShareMessage::Embed(EmbedMsg::Task(value(&event)))))} />
+                    oninput={dispatch.reform(|event: InputEvent| Message::Share(ShareMessage::Embed(EmbedMsg::Task(value(&event)))))} />
             } else {
                 <label for="embed-lesson">{ word(lang, "embed-which") }</label>
-                <select class="field" id="embed-lesson" onchange={on_msg.reform(|event: Event| Message::Share(ShareMessage::Embed(EmbedMsg::Lesson(value(&event)))))}>
+                <select class="field" id="embed-lesson" onchange={dispatch.reform(|event: Event| Message::Share(ShareMessage::Embed(EmbedMsg::Lesson(value(&event)))))}>
                     { for embed.lessons.iter().map(|(name, title, chosen)| html! {
                         <option value={name.clone()} selected={*chosen}>{ title }</option>
                     }) }
@@ -150,18 +148,18 @@ fn Choices(ChoicesProps { embed, form, tabs, lang, on_msg }: &ChoicesProps) -> H
                     }) }
                 </div>
             }
-            if !tabs.is_empty() { { toggles(word(lang, "embed-tabs"), tabs, on_msg) } }
+            if !tabs.is_empty() { { toggles(word(lang, "embed-tabs"), tabs) } }
             { for embed.rows.iter().skip(1).map(row) }
         </div>
     }
 }
 
-fn toggles(name: String, buttons: &[Button], on_msg: &Callback<Message>) -> Html {
+fn toggles(name: String, buttons: &[Button]) -> Html {
     html! {
         <>
             <b>{ &name }</b>
             <div class="seg" role="group" aria-label={name}>
-                { for buttons.iter().map(|it| html! { <ActionButton button={it.clone()} is_toggle=true {on_msg} /> }) }
+                { for buttons.iter().map(|it| html! { <ActionButton button={it.clone()} is_toggle=true /> }) }
             </div>
         </>
     }

@@ -19,21 +19,23 @@ use yew::prelude::*;
 pub struct OpenMenuProps {
     pub menu: NodeMenuView,
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
 }
 
 #[component]
-pub fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
+pub fn OpenMenu(OpenMenuProps { menu, lang }: &OpenMenuProps) -> Html {
+    let dispatch = use_dispatch();
     let frame = use_node_ref();
     let path = use_state(Vec::<usize>::new);
     let previews = use_context::<CommandPreviewState>();
     use_position(&frame, menu.at);
     use_menu_focus(&frame, &menu.title);
-    let dispatch = use_dispatch(on_msg);
     // An action closes the menu first, so that the simulation resumes if it was playing.
-    let act = Callback::from(move |message: Message| {
-        dispatch.emit(Message::Selection(SelectionMessage::CloseMenu).into());
-        dispatch.emit(message);
+    let act = dispatch.reform({
+        let dispatch = dispatch.clone();
+        move |message| {
+            dispatch.emit(Message::Selection(SelectionMessage::CloseMenu));
+            message
+        }
     });
     let open = |to: Vec<usize>| {
         let (path, frame) = (path.clone(), frame.clone());
@@ -45,7 +47,7 @@ pub fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
     };
     let item = |(index, item): (usize, &MenuItem)| match item {
         MenuItem::Action(button) => html! {
-            <ActionButton button={(**button).clone()} class="menu-item" {on_msg}>
+            <ActionButton button={(**button).clone()} class="menu-item">
                 if !path.is_empty() { <small>{ &button.description }</small> }
             </ActionButton>
         },
@@ -57,7 +59,7 @@ pub fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
     };
     html! {
         <div class="menu node-menu" role="dialog" tabindex="-1" aria-labelledby="menu-title" ref={frame.clone()}
-            onkeydown={keys(&frame, menu, on_msg, &act)} onfocusout={on_left(&frame, on_msg.reform(|()| Message::Selection(SelectionMessage::CloseMenu)))}>
+            onkeydown={keys(&frame, menu, &dispatch, &act)} onfocusout={on_left(&frame, dispatch.reform(|()| Message::Selection(SelectionMessage::CloseMenu)))}>
             if previews.is_some_and(|it| it.is_on()) { <div class="menu-preview"><CommandPreview lang={*lang} /></div> }
             <header>
                 <h2 id="menu-title">{ &menu.title }</h2>
@@ -117,18 +119,18 @@ fn take_focus(frame: &NodeRef) {
 fn keys(
     frame: &NodeRef,
     menu: &NodeMenuView,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
     act: &Callback<Message>,
 ) -> Callback<KeyboardEvent> {
     let (frame, shortcuts) = (frame.clone(), menu.shortcuts.clone());
-    let (on_msg, act) = (on_msg.clone(), act.clone());
+    let (dispatch, act) = (dispatch.clone(), act.clone());
     Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
             // No item has the focus yet: the first press focuses one, and the second activates it.
             "Enter" | " " if is_target(&event, &frame) => step(&frame, 1),
             "ArrowDown" => step(&frame, 1),
             "ArrowUp" => step(&frame, -1),
-            "Escape" => on_msg.emit(Message::Selection(SelectionMessage::CloseMenu)),
+            "Escape" => dispatch.emit(Message::Selection(SelectionMessage::CloseMenu)),
             _ => match shortcuts
                 .iter()
                 .find(|(own, _)| own.eq_ignore_ascii_case(&keyboard::name(&event)))

@@ -3,8 +3,8 @@
 
 use crate::focus::{on_left, use_temporary_focus};
 use crate::place::use_place;
-use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::packets::Flight;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
@@ -13,15 +13,14 @@ use yew::prelude::*;
 pub struct PacketMenuProps {
     /// The packet.
     pub flight: Flight,
-    /// Receives the chosen action.
-    pub on_msg: Callback<Message>,
     /// Called when the menu should close.
     pub on_close: Callback<()>,
 }
 
 /// The menu beside a packet.
 #[component]
-pub fn PacketMenu(PacketMenuProps { flight, on_msg, on_close }: &PacketMenuProps) -> Html {
+pub fn PacketMenu(PacketMenuProps { flight, on_close }: &PacketMenuProps) -> Html {
+    let dispatch = use_dispatch();
     let frame = use_node_ref();
     use_place(&frame, flight.menu_at);
     use_temporary_focus(&frame);
@@ -33,10 +32,10 @@ pub fn PacketMenu(PacketMenuProps { flight, on_msg, on_close }: &PacketMenuProps
         }
     });
     let items = flight.acts.iter().map(|act| {
-        let (on_msg, on_close, msg) = (on_msg.clone(), on_close.clone(), act.msg.clone());
+        let (dispatch, on_close, msg) = (dispatch.clone(), on_close.clone(), act.msg.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             on_close.emit(());
-            msg.iter().for_each(|msg| on_msg.emit(msg.clone()));
+            msg.iter().for_each(|msg| dispatch.emit(msg.clone()));
         });
         html! { <button {onclick}>{ &act.label }</button> }
     });

@@ -43,7 +43,6 @@ pub(super) enum Export {
 pub(super) fn use_picture_export(
     reel: &Shared<Option<PictureFrames>>,
     details: &Shared<ReelDetails>,
-    on_msg: &Callback<Message>,
 ) -> (Callback<Export>, ExportProgress) {
     let state = use_state_eq(|| ExportProgress::Idle);
     let wanted = use_mut_ref(|| None::<PictureFormat>);
@@ -58,7 +57,7 @@ pub(super) fn use_picture_export(
             });
         });
     }
-    let (now, dispatch) = ((*state).clone(), use_dispatch(on_msg));
+    let (now, dispatch) = ((*state).clone(), use_dispatch());
     let ask = Callback::from(move |export| {
         let (format, message) = match export {
             Export::Picture(format, moves) => {

@@ -5,6 +5,7 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::article::{Snippet, SnippetPreparation};
 use slotlab_ui_kit::copy_status::use_copy_status;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -20,15 +21,12 @@ pub struct SnippetPickerProps {
     pub lang: Lang,
     /// Starts a picture export: its format, and whether it is animated.
     pub on_picture: Callback<(PictureFormat, bool)>,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The platform buttons, and the instructions and code for the selected platform.
 #[component]
-pub fn SnippetPicker(
-    SnippetPickerProps { ways, lang, on_picture, on_msg }: &SnippetPickerProps,
-) -> Html {
+pub fn SnippetPicker(SnippetPickerProps { ways, lang, on_picture }: &SnippetPickerProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let chosen = use_state_eq(|| 0);
     let copied = use_copy_status();
@@ -38,7 +36,8 @@ pub fn SnippetPicker(
     };
     let Some(way) = ways.get(*chosen) else { return Html::from("") };
     let code = way.code.clone();
-    let copy = on_msg.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(code.clone())));
+    let copy =
+        dispatch.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(code.clone())));
     html! {
         <>
             <h3>{ say("article-where") }</h3>

@@ -21,6 +21,7 @@ use slotlab_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick};
 use slotlab_protocol::view::slot_selection::Grip;
 use slotlab_protocol::view::stage::Stage;
 use slotlab_protocol::view::wall::Wall;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use yew::prelude::*;
 
@@ -41,20 +42,18 @@ pub struct StageViewProps {
     pub acts: u64,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The stage. From bottom to top: the ring, keys, replication links, partition walls, packet paths, nodes, packets and
 /// labels.
 #[component]
 pub fn StageView(props: &StageViewProps) -> Html {
-    let StageViewProps { stage, packets, data, node_drag, can_find_key, acts, lang, on_msg } =
-        props;
+    let StageViewProps { stage, packets, data, node_drag, can_find_key, acts, lang } = props;
+    let dispatch = use_dispatch();
     let (on_point, tip) = use_tip(stage, packets, *acts);
     let layer = use_node_ref();
-    let drag = use_ring_drag(&layer, stage, data, node_drag, on_msg);
-    let fold = on_msg.reform(|_: MouseEvent| Message::Selection(SelectionMessage::Unfold(None)));
+    let drag = use_ring_drag(&layer, stage, data, node_drag, &dispatch);
+    let fold = dispatch.reform(|_: MouseEvent| Message::Selection(SelectionMessage::Unfold(None)));
     let focused = use_state_eq(FocusedBoundary::default);
     let opened = use_state_eq(|| None::<u64>);
     let on_open = {
@@ -76,31 +75,31 @@ pub fn StageView(props: &StageViewProps) -> Html {
             onpointerdown={drag.down} onpointermove={drag.moved} onpointerup={drag.up}
             onpointercancel={drag.cancel}>
             <rect class="ground" width="100%" height="100%" onclick={fold} />
-            <ArcLayer {stage} on_point={&on_point} on_grip={&drag.press} {on_msg} />
-                <KeyLayer {data} can_find={can_find_key} covered={stage.drawing} {on_msg} />
-                <LinkLayer {stage} on_point={&on_point} on_grip={&drag.press} {on_msg} />
-            <Boundaries {data} focused={focused.clone()} on_grip={drag.press} {on_msg} />
+            <ArcLayer {stage} on_point={&on_point} on_grip={&drag.press} />
+                <KeyLayer {data} can_find={can_find_key} covered={stage.drawing} />
+                <LinkLayer {stage} on_point={&on_point} on_grip={&drag.press} />
+            <Boundaries {data} focused={focused.clone()} on_grip={drag.press} />
             <PacketWays packets={packets} />
             { for stage.discs.iter().map(|disc| {
-                html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_msg={on_msg} on_point={&on_point} /> }
+                html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_point={&on_point} /> }
             }) }
             <ReplicaTargets {stage} drag={node_drag} at={drag.at} />
             <PacketShapes packets={packets} on_point={&on_point} on_open={on_open} />
             // Hidden from screen readers, because tooltips and ARIA labels have the same text.
                 <g class="labels" aria-hidden="true"><KeyLabels {data} /><Labels {stage} /></g>
             if stage.drawing {
-                <LineLayer {stage} {on_msg} />
+                <LineLayer {stage} />
             }
         </svg>
         <ReplicaHint {stage} drag={node_drag} at={drag.at} />
         if let Some(flight) = chosen {
-            <PacketMenu flight={flight.clone()} {on_msg} {on_close} />
+            <PacketMenu flight={flight.clone()} {on_close} />
         } else if focused.is_some() {
             <Carried says={carried.map_or_else(|| word(*lang, "boundary.keys"), |it| it.says.clone())} at={stage.ring.center} width={stage.width} />
         } else if let Some(hand) = carried {
             <Carried says={hand.says.clone()} at={drag.at} width={stage.width} />
         } else if let Some(card) = card {
-            <SlotCard card={card.clone()} is_key_by_key={node_drag.is_key_by_key} lang={*lang} {on_msg} />
+            <SlotCard card={card.clone()} is_key_by_key={node_drag.is_key_by_key} lang={*lang} />
         } else {
             { tip }
         }
@@ -113,7 +112,6 @@ struct LayerProps {
     stage: Shared<Stage>,
     on_point: Callback<Pointing>,
     on_grip: Callback<(Option<MouseEvent>, Grip)>,
-    on_msg: Callback<Message>,
 }
 
 /// The ring's arcs, below the keys. They are rendered again only when the stage changes.
@@ -136,8 +134,9 @@ fn ArcLayer(LayerProps { stage, on_point, on_grip, .. }: &LayerProps) -> Html {
 
 /// The links, walls and client, between the keys and the packets. They are rendered again only when the stage changes.
 #[component]
-fn LinkLayer(LayerProps { stage, on_point, on_grip, on_msg }: &LayerProps) -> Html {
-    let press = on_msg.reform(|_: Option<MouseEvent>| Message::Console(ConsoleMessage::Prompt));
+fn LinkLayer(LayerProps { stage, on_point, on_grip }: &LayerProps) -> Html {
+    let dispatch = use_dispatch();
+    let press = dispatch.reform(|_: Option<MouseEvent>| Message::Console(ConsoleMessage::Prompt));
     let controls = crate::controls::use_ring_controls();
     let covered = stage.drawing || !controls.has_slots;
     non_empty(html! {

@@ -15,16 +15,11 @@ use yew::prelude::*;
 
 /// The library picker beside the narration, while the panel is closed.
 #[inline(never)]
-pub fn picker(
-    libraries: &[Choice],
-    lang: Lang,
-    on_msg: &Callback<Message>,
-    dispatch: &Callback<Message>,
-) -> Html {
+pub fn picker(libraries: &[Choice], lang: Lang, dispatch: &Callback<Message>) -> Html {
     let onclick = dispatch.reform(|_| Message::Application(ApplicationMsg::Show(true)));
     html! {
         <div class="library compact">
-            <ChoiceSelect label={word(lang, "application-library")} choices={libraries.to_vec()} {on_msg} />
+            <ChoiceSelect label={word(lang, "application-library")} choices={libraries.to_vec()} />
             <button class="link" {onclick}>{ word(lang, "application-settings") }</button>
         </div>
     }
@@ -36,29 +31,26 @@ pub(crate) struct ApplicationProps {
     /// The switch for the client's side of a partition.
     pub(crate) sides: Html,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The card says how the application is doing. Details has the library's options and their code.
 #[component]
-pub(crate) fn ApplicationCard(
-    ApplicationProps { view, sides, lang, on_msg }: &ApplicationProps,
-) -> Html {
+pub(crate) fn ApplicationCard(ApplicationProps { view, sides, lang }: &ApplicationProps) -> Html {
+    let dispatch = use_dispatch();
     let (lang, is_open) = (*lang, use_state(|| false));
-    let on_close =
-        use_dispatch(on_msg).reform(|_| Message::Application(ApplicationMsg::Show(false)));
+    let on_close = dispatch.reform(|_| Message::Application(ApplicationMsg::Show(false)));
     let close = Some((word(lang, "application-close"), on_close));
-    let (title, actions) = (view.title.clone(), buttons(&view.actions, on_msg));
+    let (title, actions) = (view.title.clone(), buttons(&view.actions, &dispatch));
     html! {
         <TopicCard class="application" title_id="application-title" {title} is_open={is_open.clone()} {close} {actions} {lang}>
             if !*is_open { <p class="card-text cause"><RichText text={view.explanation.clone()} /></p> }
             { sides.clone() }
             <div class="library">
-                <ChoiceSelect label={word(lang, "application-library")} choices={view.libraries.clone()} {on_msg} />
-                if let Some(toggle) = &view.keep_writing { <div class="seg">{ segment(toggle, on_msg) }</div> }
+                <ChoiceSelect label={word(lang, "application-library")} choices={view.libraries.clone()} />
+                if let Some(toggle) = &view.keep_writing { <div class="seg">{ segment(toggle, &dispatch) }</div> }
             </div>
-            if *is_open && !view.options.is_empty() { { options(view, lang, on_msg) } }
-            if let Some(view) = view.snippet.as_ref().filter(|_| *is_open) { <Snippet view={view.clone()} {lang} {on_msg} /> }
+            if *is_open && !view.options.is_empty() { { options(view, lang) } }
+            if let Some(view) = view.snippet.as_ref().filter(|_| *is_open) { <Snippet view={view.clone()} {lang} /> }
             if !view.errors.is_empty() {
                 <h3>{ word(lang, "application-errors") }</h3>
                 <ul class="caller-errors">
@@ -71,13 +63,13 @@ pub(crate) fn ApplicationCard(
     }
 }
 
-fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn options(view: &ApplicationView, lang: Lang) -> Html {
     let row = |row: &OptionRow| {
         html! {
             <tr key={row.name.clone()} class={classes!(row.is_changed.then_some("changed"))}>
                 <th scope="row"><code>{ &row.name }</code>{ &row.help }</th>
                 if view.has_replay_column { <td>{ &row.current }</td> }
-                <td><ChoiceSelect label={row.name.clone()} choices={row.choices.clone()} {on_msg} /></td>
+                <td><ChoiceSelect label={row.name.clone()} choices={row.choices.clone()} /></td>
             </tr>
         }
     };
@@ -97,21 +89,21 @@ fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Message>) -> Ht
 struct SnippetProps {
     view: SnippetView,
     lang: Lang,
-    on_msg: Callback<Message>,
 }
 
 #[component]
-fn Snippet(SnippetProps { view, lang, on_msg }: &SnippetProps) -> Html {
+fn Snippet(SnippetProps { view, lang }: &SnippetProps) -> Html {
+    let dispatch = use_dispatch();
     let status = use_copy_status().message_for(&view.code, "application-copied");
     let (label, code) = (status.unwrap_or("application-copy"), view.code.clone());
-    let onclick = on_msg.reform(move |_| Message::Share(ShareMessage::Copy(code.clone())));
+    let onclick = dispatch.reform(move |_| Message::Share(ShareMessage::Copy(code.clone())));
     html! {
         <div class="client-snippet">
             <div class="head">
                 <h3>{ &view.title }</h3>
                 <button class="btn" aria-live="polite" {onclick}><IconView icon={Icon::Copy} />{ word(*lang, label) }</button>
             </div>
-            if 1 < view.formats.len() { <div class="seg">{ for view.formats.iter().map(|it| segment(it, on_msg)) }</div> }
+            if 1 < view.formats.len() { <div class="seg">{ for view.formats.iter().map(|it| segment(it, &dispatch)) }</div> }
             <pre tabindex="0" role="group" aria-label={view.title.clone()}>{ &view.code }</pre>
             <p>{ &view.status }</p>
         </div>

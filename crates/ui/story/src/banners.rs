@@ -20,41 +20,40 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct BannersProps {
     pub parts: Parts,
-    pub on_msg: Callback<Message>,
 }
 
 /// The banners.
 #[component]
-pub fn Banners(BannersProps { parts, on_msg }: &BannersProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub fn Banners(BannersProps { parts }: &BannersProps) -> Html {
+    let dispatch = use_dispatch();
     let (outline, lang) = (&parts.outline, parts.outline.lang);
     let task = outline.article.as_ref().map(|it| &it.task).filter(|it| !it.is_empty());
     let watched = parts.hints.watching.as_ref().filter(|_| parts.hashing.is_none());
     non_empty(html! {
         <>
             if let Some(task) = task { <p class="task">{ task }</p> }
-            { guest_banner(parts, on_msg) }
-            { for parts.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, lang, on_msg)) }
-            { for watched.map(|it| watching(it, on_msg)) }
-            if outline.has_assignment { { back_to_assignment(lang, on_msg) } }
+            { guest_banner(parts, &dispatch) }
+            { for parts.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, lang, &dispatch)) }
+            { for watched.map(|it| watching(it, &dispatch)) }
+            if outline.has_assignment { { back_to_assignment(lang, &dispatch) } }
             if parts.lesson.can_return { { return_button(lang, &dispatch) } }
             if outline.drafting {
-                <p><button class="btn" onclick={on_msg.reform(|_| Message::Author(AuthorMsg::Open))}>{ word(lang, "author-back") }</button></p>
+                <p><button class="btn" onclick={dispatch.reform(|_| Message::Author(AuthorMsg::Open))}>{ word(lang, "author-back") }</button></p>
             }
-            if let Some(offer) = &parts.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
+            if let Some(offer) = &parts.offers.on_new_version { <p class="version-offer">{ button(offer, &dispatch) }</p> }
         </>
     })
 }
 
 /// Not inlined, so that it stays out of the code that the first screen needs.
 #[inline(never)]
-fn back_to_assignment(lang: Lang, on_msg: &Callback<Message>) -> Html {
-    let onclick = on_msg.reform(|_| Message::Class(ClassMsg::Assignment(AssignmentMsg::List)));
+fn back_to_assignment(lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let onclick = dispatch.reform(|_| Message::Class(ClassMsg::Assignment(AssignmentMsg::List)));
     html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
 }
 
 /// A notice that another person's lab is open, with a button that returns to the user's own.
-fn guest_banner(parts: &Parts, on_msg: &Callback<Message>) -> Html {
+fn guest_banner(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let (guest, lang) = (&*parts.guest, parts.outline.lang);
     let Some((card, says)) = guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
     else {
@@ -63,15 +62,15 @@ fn guest_banner(parts: &Parts, on_msg: &Callback<Message>) -> Html {
     html! {
         <div class="greeting" role="status">
             <p>{ says }</p>
-            <ChallengeLinks challenges={&parts.challenges} {on_msg} />
+            <ChallengeLinks challenges={&parts.challenges} />
             if card.is_hand_in {
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(Some(Dialog::Desk))))}>{ word(lang, "guest-to-desk") }</button>
+                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(Some(Dialog::Desk))))}>{ word(lang, "guest-to-desk") }</button>
             }
             if let Some(back) = card.back.clone() {
-                <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
+                <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
             }
             <button class="ib" aria-label={word(lang, "close")} title={word(lang, "close")}
-                onclick={on_msg.reform(|_: MouseEvent| Message::Page(PageMessage::Greeted))}><IconView icon={Icon::Cross} /></button>
+                onclick={dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::Greeted))}><IconView icon={Icon::Cross} /></button>
         </div>
     }
 }

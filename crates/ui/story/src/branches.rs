@@ -9,6 +9,7 @@ use slotlab_protocol::view::branches::{OtherBranch, THIS_RUN};
 use slotlab_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
 use slotlab_protocol::view::timeline::TimelineView;
 use slotlab_protocol::view::writes::FlaggedWrites;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use web_sys::PointerEvent;
 use yew::prelude::*;
@@ -22,8 +23,6 @@ pub struct BranchProps {
     pub action_marks: Shared<Vec<ActionMark>>,
     /// The writes that are flagged, such as those applied twice.
     pub flagged: Shared<FlaggedWrites>,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The height that each other branch adds to the track, in pixels.
@@ -31,7 +30,8 @@ const BRANCH_HEIGHT: f64 = 26.0;
 
 /// The parts of the track that do not change on every frame.
 #[component]
-pub fn BranchView(BranchProps { timeline, action_marks, flagged, on_msg }: &BranchProps) -> Html {
+pub fn BranchView(BranchProps { timeline, action_marks, flagged }: &BranchProps) -> Html {
+    let dispatch = use_dispatch();
     let at = |x: f64| share(x, timeline.width);
     let line = THIS_RUN.to_string();
     let height = (72.0 + BRANCH_HEIGHT * timeline.lanes.len() as f64).to_string();
@@ -60,10 +60,10 @@ pub fn BranchView(BranchProps { timeline, action_marks, flagged, on_msg }: &Bran
             { writes::ticks(&timeline.writes, timeline.width) }
             <writes::FlaggedTicks {flagged} width={timeline.width} />
             { for timeline.lanes.iter().map(|branch| html! {
-                <OtherBranchView key={branch.id.0} lane={branch.clone()} width={timeline.width} {on_msg} />
+                <OtherBranchView key={branch.id.0} lane={branch.clone()} width={timeline.width} />
             }) }
-            <ActionMarks marks={action_marks} width={timeline.width} {on_msg} />
-            { for timeline.marks.iter().map(|mark| mark_view(mark, timeline.width, on_msg)) }
+            <ActionMarks marks={action_marks} width={timeline.width} />
+            { for timeline.marks.iter().map(|mark| mark_view(mark, timeline.width, &dispatch)) }
         </svg>
     }
 }
@@ -75,10 +75,10 @@ fn share(x: f64, width: f64) -> String {
 
 /// Click and key handlers that make an SVG element send `msg` like a button.
 fn press_handlers(
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
     msg: Message,
 ) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
-    let (click, press) = (on_msg.clone(), on_msg.clone());
+    let (click, press) = (dispatch.clone(), dispatch.clone());
     let (clicked, pressed) = (msg.clone(), msg);
     (
         Callback::from(move |_: MouseEvent| click.emit(clicked.clone())),
@@ -96,15 +96,15 @@ fn press_handlers(
 struct ActionMarksProps {
     marks: Shared<Vec<ActionMark>>,
     width: f64,
-    on_msg: Callback<Message>,
 }
 
 /// The marks for added keys and changes of the traffic.
 #[component]
-fn ActionMarks(ActionMarksProps { marks, width, on_msg }: &ActionMarksProps) -> Html {
+fn ActionMarks(ActionMarksProps { marks, width }: &ActionMarksProps) -> Html {
+    let dispatch = use_dispatch();
     let view = |mark: &ActionMark| {
         let (onclick, onkeydown) =
-            press_handlers(on_msg, Message::Playback(PlaybackMessage::Seek(mark.at)));
+            press_handlers(&dispatch, Message::Playback(PlaybackMessage::Seek(mark.at)));
         let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
         html! {
             <svg class="ev action-mark" x={share(mark.x, *width)} y={THIS_RUN.to_string()} overflow="visible"
@@ -119,10 +119,10 @@ fn ActionMarks(ActionMarksProps { marks, width, on_msg }: &ActionMarksProps) -> 
     non_empty(marks.iter().map(view).collect())
 }
 
-fn mark_view(mark: &TrackMark, width: f64, on_msg: &Callback<Message>) -> Html {
+fn mark_view(mark: &TrackMark, width: f64, dispatch: &Callback<Message>) -> Html {
     let (story, chapter) = mark.of;
     let (onclick, onkeydown) =
-        press_handlers(on_msg, Message::Playback(PlaybackMessage::Chapter(story, chapter)));
+        press_handlers(dispatch, Message::Playback(PlaybackMessage::Chapter(story, chapter)));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
         <svg class="ev" x={share(mark.x, width)} y={THIS_RUN.to_string()} overflow="visible" role="button" tabindex="0"
@@ -152,15 +152,15 @@ fn window_view(window: &DisruptionSpan, width: f64, y: f64, height: f64) -> Html
 struct OtherBranchProps {
     lane: OtherBranch,
     width: f64,
-    on_msg: Callback<Message>,
 }
 
 /// Another branch, drawn as one button with a thin line and small marks.
 #[component]
-fn OtherBranchView(OtherBranchProps { lane: branch, width, on_msg }: &OtherBranchProps) -> Html {
+fn OtherBranchView(OtherBranchProps { lane: branch, width }: &OtherBranchProps) -> Html {
+    let dispatch = use_dispatch();
     let at = |x: f64| share(x, *width);
     let (onclick, onkeydown) =
-        press_handlers(on_msg, Message::Playback(PlaybackMessage::Lane(branch.id)));
+        press_handlers(&dispatch, Message::Playback(PlaybackMessage::Lane(branch.id)));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     let ((from, to), y) = (branch.reach, branch.y.to_string());
     let (begins, ends) = (at(branch.ends.0), at(branch.ends.1));

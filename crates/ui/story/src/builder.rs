@@ -10,29 +10,30 @@ use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::builder::{BuildView, LayoutForm, NumberField};
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::choose::ChooseFiles;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct BuilderProps {
     pub(crate) builder: Shared<Option<BuildView>>,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 #[component]
-pub(crate) fn Builder(BuilderProps { builder, lang, on_msg }: &BuilderProps) -> Html {
+pub(crate) fn Builder(BuilderProps { builder, lang }: &BuilderProps) -> Html {
+    let dispatch = use_dispatch();
     let pasted = use_mut_ref(String::new);
     let content = match &**builder {
-        Some(BuildView::Form(layout)) => form(layout, *lang, on_msg),
+        Some(BuildView::Form(layout)) => form(layout, *lang, &dispatch),
         Some(BuildView::Steps(step)) => {
-            return html! { <create_steps::CreateStepCard step={step.clone()} lang={*lang} {on_msg} /> };
+            return html! { <create_steps::CreateStepCard step={step.clone()} lang={*lang} /> };
         }
         Some(BuildView::Paste(error)) => {
             let (typed, text) = (pasted.clone(), pasted.borrow().clone());
             let oninput = Callback::from(move |event: InputEvent| _ = typed.replace(value(&event)));
             let explain =
-                on_msg.reform(move |_| steps(CreateStepsMsg::Paste(pasted.borrow().clone())));
-            paste(error, text, (oninput, explain), *lang, on_msg)
+                dispatch.reform(move |_| steps(CreateStepsMsg::Paste(pasted.borrow().clone())));
+            paste(error, text, (oninput, explain), *lang, &dispatch)
         }
         _ => html! {},
     };
@@ -43,16 +44,16 @@ fn steps(msg: CreateStepsMsg) -> Message {
     Message::Build(BuildMsg::Steps(msg))
 }
 
-fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn form(form: &LayoutForm, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let button = |class: &'static str, id: &str, msg: Message| {
-        html! { <button {class} onclick={on_msg.reform(move |_| msg.clone())}>{ word(lang, id) }</button> }
+        html! { <button {class} onclick={dispatch.reform(move |_| msg.clone())}>{ word(lang, id) }</button> }
     };
     html! {
         <>
             <h2 id="build-title" tabindex="-1">{ word(lang, "build-title") }</h2>
             <p class="sec intro">{ word(lang, "build-intro") }</p>
-            { for form.fields.iter().map(|it| field(it, lang, on_msg)) }
-            <div class="build-server"><ChoiceSelect label={word(lang, "server-version")} choices={form.servers.clone()} {on_msg} /></div>
+            { for form.fields.iter().map(|it| field(it, lang, dispatch)) }
+            <div class="build-server"><ChoiceSelect label={word(lang, "server-version")} choices={form.servers.clone()} /></div>
             <div class="build-actions">
                 <p class="bad" id="build-error" tabindex="-1" role="alert">{ &form.error }</p>
                 { button("btn pri", "build-create", Message::Build(BuildMsg::Create)) }
@@ -75,14 +76,14 @@ fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Message>) -> Html {
     }
 }
 
-fn field(number: &NumberField, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn field(number: &NumberField, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let (field, [lower, higher]) = (number.field, number.neighbours);
     let set = move |text: String| Message::Build(BuildMsg::Set(field, text));
     let step = |id: &str, sign: char, to: usize| {
         let label = text(lang, id, &[("field", number.label.as_str().into())]);
-        html! { <button tabindex="-1" aria-label={label} onclick={on_msg.reform(move |_| set(to.to_string()))}>{ sign }</button> }
+        html! { <button tabindex="-1" aria-label={label} onclick={dispatch.reform(move |_| set(to.to_string()))}>{ sign }</button> }
     };
-    let onkeydown = filter_messages(on_msg, move |event: KeyboardEvent| {
+    let onkeydown = filter_messages(dispatch, move |event: KeyboardEvent| {
         let to = match event.key().as_str() {
             "ArrowUp" => higher,
             "ArrowDown" => lower,
@@ -98,7 +99,7 @@ fn field(number: &NumberField, lang: Lang, on_msg: &Callback<Message>) -> Html {
                 { step("build-less", '−', lower) }
                 <input role="spinbutton" inputmode="numeric" autocomplete="off" maxlength="7" aria-label={number.label.clone()}
                     aria-valuenow={number.text.clone()} value={number.text.clone()} {onkeydown}
-                    oninput={on_msg.reform(move |event: InputEvent| set(value(&event)))} />
+                    oninput={dispatch.reform(move |event: InputEvent| set(value(&event)))} />
                 { step("build-more", '+', higher) }
             </span>
         </div>
@@ -115,7 +116,7 @@ fn paste(
     text: String,
     (oninput, explain): (Callback<InputEvent>, Callback<MouseEvent>),
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     html! {
         <>
@@ -126,8 +127,8 @@ fn paste(
             <p class="bad" role="alert">{ error }</p>
             <p class="row-of">
                 <button class="btn pri" onclick={explain}>{ word(lang, "create-paste-explain") }</button>
-                <ChooseFiles label={word(lang, "key-list-file")} {on_msg} />
-                <button class="btn" onclick={on_msg.reform(|_| steps(CreateStepsMsg::Close))}>{ word(lang, "create-close") }</button>
+                <ChooseFiles label={word(lang, "key-list-file")} />
+                <button class="btn" onclick={dispatch.reform(|_| steps(CreateStepsMsg::Close))}>{ word(lang, "create-close") }</button>
             </p>
         </>
     }

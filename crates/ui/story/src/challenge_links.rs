@@ -1,6 +1,5 @@
 //! The row of a challenge's scores and links.
 
-use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::challenges::ChallengesView;
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::shared::Shared;
@@ -9,21 +8,18 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct ChallengeLinksProps {
     pub(crate) challenges: Shared<Option<ChallengesView>>,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The score to beat, the learner's best, and links that share the challenge and list the others.
 #[component]
-pub(crate) fn ChallengeLinks(
-    ChallengeLinksProps { challenges, on_msg }: &ChallengeLinksProps,
-) -> Html {
+pub(crate) fn ChallengeLinks(ChallengeLinksProps { challenges }: &ChallengeLinksProps) -> Html {
     let Some(view) = challenges.iter().find(|it| !it.links.is_empty()) else {
         return Html::from("");
     };
     html! {
         <p class="challenge-links">
             { for view.scores.iter().map(|score| html! { <b>{ score }</b> }) }
-            { for view.links.iter().cloned().map(|button| html! { <ActionButton {button} class="btn bare" {on_msg} /> }) }
+            { for view.links.iter().cloned().map(|button| html! { <ActionButton {button} class="btn bare" /> }) }
         </p>
     }
 }

@@ -11,6 +11,7 @@ use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::topic_card::TopicCard;
 use yew::prelude::*;
 
@@ -22,14 +23,14 @@ fn steps(msg: CreateStepsMsg) -> Message {
 pub(crate) struct CreateStepProps {
     pub(crate) step: CreateStepView,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The card has a step's first paragraph and its lines of output. Details has the other paragraphs.
 #[component]
-pub(crate) fn CreateStepCard(CreateStepProps { step, lang, on_msg }: &CreateStepProps) -> Html {
+pub(crate) fn CreateStepCard(CreateStepProps { step, lang }: &CreateStepProps) -> Html {
+    let dispatch = use_dispatch();
     let (lang, is_open) = (*lang, use_state(|| false));
-    let send = |msg: CreateStepsMsg| on_msg.reform(move |_: MouseEvent| steps(msg.clone()));
+    let send = |msg: CreateStepsMsg| dispatch.reform(move |_: MouseEvent| steps(msg.clone()));
     let place = [("nth", (step.step + 1).into()), ("count", step.names.len().into())];
     let line = |(nth, line): (usize, &OutputLine)| {
         html! {
@@ -51,7 +52,7 @@ pub(crate) fn CreateStepCard(CreateStepProps { step, lang, on_msg }: &CreateStep
                 </p>
                 <div onkeydown={|event| step_among(&event, ".output-line", false)}>{ for step.lines.iter().enumerate().map(line) }</div>
             </section>
-            { buttons(&step.buttons, on_msg) }
+            { buttons(&step.buttons, &dispatch) }
         </TopicCard>
     }
 }
@@ -63,16 +64,15 @@ pub struct StepBarProps {
     pub builder: Shared<Option<BuildView>>,
     /// The language.
     pub lang: Lang,
-    /// Receives what the user does.
-    pub on_msg: Callback<Message>,
 }
 
 /// The bar of all steps, which replaces the timeline. It is empty while no step is shown.
 #[component]
-pub fn StepBar(StepBarProps { builder, lang, on_msg }: &StepBarProps) -> Html {
+pub fn StepBar(StepBarProps { builder, lang }: &StepBarProps) -> Html {
+    let dispatch = use_dispatch();
     let Some(BuildView::Steps(step)) = &**builder else { return Html::from("") };
     let go = |to: Option<usize>| {
-        filter_messages(on_msg, move |_: MouseEvent| to.map(CreateStepsMsg::Go).map(steps))
+        filter_messages(&dispatch, move |_: MouseEvent| to.map(CreateStepsMsg::Go).map(steps))
     };
     let (previous, next) =
         (step.step.checked_sub(1), Some(step.step + 1).filter(|it| *it < step.names.len()));
@@ -93,9 +93,9 @@ pub fn StepBar(StepBarProps { builder, lang, on_msg }: &StepBarProps) -> Html {
                 aria-description={previous.is_none().then(|| word(*lang, "disabled-first-step"))}
                 aria-disabled={previous.is_none().to_string()} onclick={go(previous)}><IconView icon={Icon::Back} /></button>
             <button class="ib" aria-label={word(*lang, play)} title={word(*lang, play)}
-                onclick={on_msg.reform(move |_| steps(CreateStepsMsg::Play(plays)))}><IconView {icon} /></button>
+                onclick={dispatch.reform(move |_| steps(CreateStepsMsg::Play(plays)))}><IconView {icon} /></button>
             <ol>{ for choices.iter().enumerate().map(item) }</ol>
-            <ChoiceSelect label={word(*lang, "create-steps")} choices={choices.clone()} {on_msg} />
+            <ChoiceSelect label={word(*lang, "create-steps")} choices={choices.clone()} />
             <button class="btn pri" aria-disabled={next.is_none().to_string()} onclick={go(next)}
                 aria-description={next.is_none().then(|| word(*lang, "disabled-last-step"))}>{ word(*lang, "pace-next") }</button>
         </nav>

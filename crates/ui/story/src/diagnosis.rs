@@ -24,21 +24,19 @@ pub struct DiagnosisProps {
     pub view: Shared<Option<DiagnosisView>>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The card, the button that opens it, or nothing.
 #[component]
-pub fn DiagnosisCard(DiagnosisProps { view, lang, on_msg }: &DiagnosisProps) -> Html {
-    let send = use_dispatch(on_msg).reform(Message::Diagnosis);
+pub fn DiagnosisCard(DiagnosisProps { view, lang }: &DiagnosisProps) -> Html {
+    let send = use_dispatch().reform(Message::Diagnosis);
     let card = view.as_ref().and_then(|it| it.card.as_ref());
     use_effect_with(card.and_then(|it| it.remedies.as_ref()?.selected), |selected| {
         if selected.is_some() {
             browser::apply_focus_effect(&Effect::See("selected-remedy"));
         }
     });
-    let painter = Card { lang: *lang, send: &send, on_msg };
+    let painter = Card { lang: *lang, send: &send };
     match (&**view, card) {
         (Some(view), Some(card)) => painter.open(&view.title, card),
         (Some(view), None) if view.has_button => painter.closed(&view.title),
@@ -49,7 +47,6 @@ pub fn DiagnosisCard(DiagnosisProps { view, lang, on_msg }: &DiagnosisProps) -> 
 struct Card<'a> {
     lang: Lang,
     send: &'a Callback<DiagnosisMessage>,
-    on_msg: &'a Callback<Message>,
 }
 
 impl Card<'_> {
@@ -96,8 +93,8 @@ impl Card<'_> {
             <>
                 <pre tabindex="0" role="group" aria-label={word(self.lang, "down-command")}>{ command }</pre>
                 <div class="collect-buttons">
-                    <ActionButton button={copy} class="btn pri" icon={Icon::Copy} on_msg={self.on_msg} />
-                    <ActionButton button={paste} class="btn" on_msg={self.on_msg} />
+                    <ActionButton button={copy} class="btn pri" icon={Icon::Copy} />
+                    <ActionButton button={paste} class="btn" />
                 </div>
             </>
         }
@@ -146,7 +143,7 @@ impl Card<'_> {
                 </ul>
                 <p class="vh" role="status">{ &view.spoken }</p>
                 if !commands.is_empty() {
-                    <ActionButton button={copy} class="btn" icon={Icon::Copy} on_msg={self.on_msg} />
+                    <ActionButton button={copy} class="btn" icon={Icon::Copy} />
                 }
                 if view.has_buttons { { self.buttons(view) } }
             </div>
@@ -177,8 +174,8 @@ impl Card<'_> {
         html! {
             <div class={classes!("remedy-buttons", view.selected.map(|_| "has-selection"))}>
                 <p role="status">{ &view.notice }</p>
-                <ActionButton button={button("down-watch", DiagnosisMessage::Watch)} class="btn pri" icon={Icon::Play} on_msg={self.on_msg} />
-                <ActionButton button={apply} class="btn" on_msg={self.on_msg} />
+                <ActionButton button={button("down-watch", DiagnosisMessage::Watch)} class="btn pri" icon={Icon::Play} />
+                <ActionButton button={apply} class="btn" />
             </div>
         }
     }

@@ -7,6 +7,7 @@ use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::primitives::Slot;
 use slotlab_protocol::view::hashing::{HashView, HashedByte};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::topic_card::TopicCard;
 use yew::prelude::*;
 
@@ -16,13 +17,13 @@ const SLOT_BITS: u32 = Slot::COUNT.ilog2();
 pub(crate) struct HashStepsProps {
     pub(crate) view: HashView,
     pub(crate) lang: Lang,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 #[component]
-pub(crate) fn HashSteps(HashStepsProps { view, lang, on_msg }: &HashStepsProps) -> Html {
+pub(crate) fn HashSteps(HashStepsProps { view, lang }: &HashStepsProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
-    let send = |msg: HashMsg| on_msg.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
+    let send = |msg: HashMsg| dispatch.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
     let example = |key: &str| {
         html! { <button class="link mono" onclick={send(HashMsg::Key(view.selected, key.into()))}>{ key }</button> }
     };
@@ -36,7 +37,7 @@ pub(crate) fn HashSteps(HashStepsProps { view, lang, on_msg }: &HashStepsProps) 
     let (label, title) = (Html::from(say("hash-title")), view.spoken.clone());
     html! {
         <TopicCard class="hashing" {label} title_id="hash-title" {title} is_open={is_open.clone()} {actions} lang={*lang}>
-            <div>{ for (0..view.keys.len()).map(|index| field(view, index, *lang, on_msg)) }</div>
+            <div>{ for (0..view.keys.len()).map(|index| field(view, index, *lang, &dispatch)) }</div>
             if let Some((is_allowed, why)) = &view.together {
                 <p class={classes!("together", (!is_allowed).then_some("bad"))} role="status">{ why }</p>
             }
@@ -46,13 +47,13 @@ pub(crate) fn HashSteps(HashStepsProps { view, lang, on_msg }: &HashStepsProps) 
     }
 }
 
-fn field(view: &HashView, index: usize, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn field(view: &HashView, index: usize, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let ((key, slot), is_selected) = (&view.keys[index], index == view.selected);
     let label = text(lang, "hash-key", &[("nth", (index + 1).into())]);
     let oninput =
-        on_msg.reform(move |event: InputEvent| Message::Hash(HashMsg::Key(index, value(&event))));
-    let onfocus = on_msg.reform(move |_: FocusEvent| Message::Hash(HashMsg::Select(index)));
-    let remove = on_msg.reform(move |_: MouseEvent| Message::Hash(HashMsg::Remove(index)));
+        dispatch.reform(move |event: InputEvent| Message::Hash(HashMsg::Key(index, value(&event))));
+    let onfocus = dispatch.reform(move |_: FocusEvent| Message::Hash(HashMsg::Select(index)));
+    let remove = dispatch.reform(move |_: MouseEvent| Message::Hash(HashMsg::Remove(index)));
     html! {
         <p class={classes!("hash-field", is_selected.then_some("selected"))}>
             <input id={is_selected.then_some("hash-key")} value={key.clone()} aria-label={label} {oninput} {onfocus}

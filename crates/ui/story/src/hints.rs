@@ -12,32 +12,32 @@ use yew::prelude::*;
 /// Names the "What if" run that is being watched, with a button to go back. Not inlined: the first screen does not need
 /// it.
 #[inline(never)]
-pub(crate) fn watching((title, back): &(String, Choice), on_msg: &Callback<Message>) -> Html {
-    html! { <div class="watching"><p>{ title }</p>{ button(back, on_msg) }</div> }
+pub(crate) fn watching((title, back): &(String, Choice), dispatch: &Callback<Message>) -> Html {
+    html! { <div class="watching"><p>{ title }</p>{ button(back, dispatch) }</div> }
 }
 
 /// The client's side of a partition, if there is one, and the button that writes there.
-pub fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Message>) -> Html {
-    sides(&hints.sides, hints.write.as_ref(), lang, on_msg)
+pub fn client_side(hints: &Hints, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    sides(&hints.sides, hints.write.as_ref(), lang, dispatch)
 }
 
 /// The switch for the client's side of a partition, without the write button.
-pub fn side_switch(choices: &[Choice], lang: Lang, on_msg: &Callback<Message>) -> Html {
-    sides(choices, None, lang, on_msg)
+pub fn side_switch(choices: &[Choice], lang: Lang, dispatch: &Callback<Message>) -> Html {
+    sides(choices, None, lang, dispatch)
 }
 
 fn sides(
     choices: &[Choice],
     write: Option<&Choice>,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     html! {
         if !choices.is_empty() {
             <div class="client-side" role="group" aria-labelledby="client-side">
                 <span id="client-side">{ word(lang, "hint-side") }</span>
-                <div class="seg">{ for choices.iter().map(|side| segment(side, on_msg)) }</div>
-                { for write.map(|write| button(write, on_msg)) }
+                <div class="seg">{ for choices.iter().map(|side| segment(side, dispatch)) }</div>
+                { for write.map(|write| button(write, dispatch)) }
             </div>
         }
     }
@@ -48,7 +48,7 @@ pub fn pace_buttons(
     pace: NarrationPace,
     has_next: bool,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let paces = [
         (NarrationPace::Step, "pace-step"),
@@ -57,14 +57,14 @@ pub fn pace_buttons(
     ];
     let link = |(other, label): (NarrationPace, &str)| {
         html! {
-            <button class="link quiet" onclick={on_msg.reform(move |_| Message::Playback(PlaybackMessage::Pace(other)))}>{ word(lang, label) }</button>
+            <button class="link quiet" onclick={dispatch.reform(move |_| Message::Playback(PlaybackMessage::Pace(other)))}>{ word(lang, label) }</button>
         }
     };
     html! {
         <p class="pace">
             if has_next && pace != NarrationPace::Quick {
                 <button class={classes!("btn", (pace == NarrationPace::Step).then_some("pri"))}
-                    onclick={on_msg.reform(|_| Message::Playback(PlaybackMessage::Continue))}>{ word(lang, "pace-next") }</button>
+                    onclick={dispatch.reform(|_| Message::Playback(PlaybackMessage::Continue))}>{ word(lang, "pace-next") }</button>
             }
             { for paces.into_iter().filter(|(other, _)| *other != pace).map(link) }
         </p>

@@ -6,6 +6,7 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, Navigation};
 use slotlab_protocol::page::{StageKind, Topic};
 use slotlab_protocol::view::navigation::NavigationView;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::transfer;
 use yew::prelude::*;
@@ -19,25 +20,24 @@ pub struct NavigationBarProps {
     pub in_lesson: bool,
     /// The language.
     pub lang: Lang,
-    /// Receives what the user does.
-    pub on_msg: Callback<Message>,
 }
 
 /// The bar. An embed has the menu only if it names a topic or a view.
 #[component]
 pub fn NavigationBar(props: &NavigationBarProps) -> Html {
-    let NavigationBarProps { navigation, in_lesson, lang, on_msg } = props;
+    let NavigationBarProps { navigation, in_lesson, lang } = props;
+    let dispatch = use_dispatch();
     non_empty(html! {
         <>
             if *in_lesson && navigation.topic != Topic::Failover {
-                <button class="btn pri" onclick={on_msg.reform(|_| Message::Topic(Topic::Failover))}>{ word(*lang, "topic-lesson") }</button>
+                <button class="btn pri" onclick={dispatch.reform(|_| Message::Topic(Topic::Failover))}>{ word(*lang, "topic-lesson") }</button>
             }
-            if navigation.has_views { <div class="views">{ views(navigation, *lang, on_msg) }</div> }
+            if navigation.has_views { <div class="views">{ views(navigation, *lang, &dispatch) }</div> }
         </>
     })
 }
 
-fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn views(navigation: &NavigationView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let (open, is_text) = (navigation.view, navigation.is_text);
     let item = |&view: &StageKind| PickerItem {
         name: word(lang, view.label()),
@@ -52,13 +52,12 @@ fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Message>) ->
         shows,
         name,
         all: StageKind::ALL.iter().map(item).collect(),
-        on_msg: on_msg.clone(),
     };
     let mut actions = vec![MenuAction {
         label: word(lang, "view-as-text"),
         is_checked: Some(is_text),
         keeps_open: false,
-        run: on_msg.reform(move |()| Message::Navigate(Navigation::AsText(!is_text))),
+        run: dispatch.reform(move |()| Message::Navigate(Navigation::AsText(!is_text))),
     }];
     actions.extend((!is_text).then(|| MenuAction {
         label: word(lang, "view-save"),

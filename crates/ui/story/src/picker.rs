@@ -3,6 +3,7 @@
 use crate::focus::{focus_child, focused_child, on_left};
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
@@ -32,8 +33,6 @@ pub struct PickerProps {
     pub name: String,
     /// The items.
     pub all: Vec<PickerItem>,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The button, and the list if it is open.
@@ -62,14 +61,15 @@ pub(crate) struct DropdownProps {
 /// A picker whose list can end with actions.
 #[component]
 pub(crate) fn Dropdown(DropdownProps { picker, actions }: &DropdownProps) -> Html {
-    let PickerProps { class, shows, spoken, name, all, on_msg } = picker;
+    let PickerProps { class, shows, spoken, name, all } = picker;
+    let dispatch = use_dispatch();
     let open = use_state(|| false);
     let button = use_node_ref();
     let turn = {
-        let (open, on_msg) = (open.clone(), on_msg.clone());
+        let (open, dispatch) = (open.clone(), dispatch.clone());
         Callback::from(move |on: bool| {
             open.set(on);
-            on_msg.emit(Message::Playback(PlaybackMessage::Hold(on)));
+            dispatch.emit(Message::Playback(PlaybackMessage::Hold(on)));
         })
     };
     let onclick = {
@@ -83,7 +83,7 @@ pub(crate) fn Dropdown(DropdownProps { picker, actions }: &DropdownProps) -> Htm
                 <span>{ shows }</span><IconView icon={Icon::Down} />
             </button>
             if *open {
-                <List class={*class} name={name.clone()} all={all.clone()} actions={actions.clone()} {on_msg} {turn} {button} />
+                <List class={*class} name={name.clone()} all={all.clone()} actions={actions.clone()} {turn} {button} />
             }
         </div>
     }
@@ -95,14 +95,14 @@ struct ListProps {
     name: String,
     all: Vec<PickerItem>,
     actions: Vec<MenuAction>,
-    on_msg: Callback<Message>,
     turn: Callback<bool>,
     /// The button, which gets the focus back when the list closes.
     button: NodeRef,
 }
 
 #[component]
-fn List(ListProps { class, name, all, actions, on_msg, turn, button }: &ListProps) -> Html {
+fn List(ListProps { class, name, all, actions, turn, button }: &ListProps) -> Html {
+    let dispatch = use_dispatch();
     let frame = use_node_ref();
     let count = all.len() + actions.len();
     let chosen = all.iter().position(|one| one.chosen).unwrap_or(0);
@@ -143,9 +143,9 @@ fn List(ListProps { class, name, all, actions, on_msg, turn, button }: &ListProp
         <div class={format!("menu {class}s")} role="menu" tabindex="-1" aria-label={name.clone()} ref={frame} {onkeydown}
             {onfocusout}>
             <>{ for all.iter().map(|one| {
-                let (on_msg, close, msg) = (on_msg.clone(), close.clone(), one.msg.clone());
+                let (dispatch, close, msg) = (dispatch.clone(), close.clone(), one.msg.clone());
                 let onclick = Callback::from(move |_: MouseEvent| {
-                    on_msg.emit(msg.clone());
+                    dispatch.emit(msg.clone());
                     close.emit(());
                 });
                 html! {

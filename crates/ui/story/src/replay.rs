@@ -26,17 +26,13 @@ pub struct ReplayPanelProps {
     pub moment: Shared<Moment>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The comparison, if one is open.
 #[component]
 pub fn ReplayPanel(props: &ReplayPanelProps) -> Html {
-    let dispatch = use_dispatch(&props.on_msg);
-    non_empty(
-        html! { if let Some(view) = &*props.view { { panel(view, props, &dispatch.reform(Message::Replay)) } } },
-    )
+    let dispatch = use_dispatch();
+    non_empty(html! { if let Some(view) = &*props.view { { panel(view, props, &dispatch) } } })
 }
 
 fn percent(fraction: f64) -> String {
@@ -44,8 +40,8 @@ fn percent(fraction: f64) -> String {
 }
 
 #[inline(never)]
-fn panel(view: &ReplayView, props: &ReplayPanelProps, on_replay: &Callback<ReplayMsg>) -> Html {
-    let (lang, on_msg) = (props.lang, &props.on_msg);
+fn panel(view: &ReplayView, props: &ReplayPanelProps, dispatch: &Callback<Message>) -> Html {
+    let (lang, on_replay) = (props.lang, dispatch.reform(Message::Replay));
     let close = word(lang, "replay-close");
     let seek = on_replay.reform(ReplayMsg::Seek);
     let oninput = move |event: InputEvent| {
@@ -57,9 +53,9 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps, on_replay: &Callback<Repla
         <section class="replay" aria-labelledby="replay-title" aria-busy={view.is_computing.to_string()}>
             <div class="replay-head">
                 <h2 id="replay-title" tabindex="-1">{ word(lang, "card-replay") }</h2>
-                <ChoiceSelect label={word(lang, "replay-kind")} choices={view.kinds.clone()} {on_msg} />
-                if !view.values.is_empty() { <ChoiceSelect label={word(lang, "replay-value")} choices={view.values.clone()} {on_msg} /> }
-                <Transport playing={props.playing} {lang} {on_msg} />
+                <ChoiceSelect label={word(lang, "replay-kind")} choices={view.kinds.clone()} />
+                if !view.values.is_empty() { <ChoiceSelect label={word(lang, "replay-value")} choices={view.values.clone()} /> }
+                <Transport playing={props.playing} {lang} />
                 <b role="timer" aria-label={word(lang, "virtual-time")}>{ &props.moment.clock }</b>
                 <button class="ib" aria-label={close.clone()} title={close}
                     onclick={on_replay.reform(|_| ReplayMsg::Close)}><IconView icon={Icon::Cross} /></button>
@@ -70,7 +66,7 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps, on_replay: &Callback<Repla
             </p>
             <div class="replay-chart">
                 <div role="radiogroup" aria-label={word(lang, "replay-staged")} aria-live="polite">
-                    { for view.runs.iter().enumerate().map(|(index, it)| run(it, index == 1, on_replay)) }
+                    { for view.runs.iter().enumerate().map(|(index, it)| run(it, index == 1, &on_replay)) }
                 </div>
                 <div class="replay-axis">
                     <svg aria-hidden="true">
@@ -85,7 +81,7 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps, on_replay: &Callback<Repla
                 </div>
             </div>
             <div role="status">{ for view.notes.iter().map(|note| html! { <p class="warning-note">{ note }</p> }) }</div>
-            { buttons(&view.actions, on_msg) }
+            { buttons(&view.actions, dispatch) }
         </section>
     }
 }

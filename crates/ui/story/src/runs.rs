@@ -13,13 +13,11 @@ pub struct RunMenuProps {
     pub label: BranchesLabel,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The button, and the list if it is open; nothing while there is one run only.
 #[component]
-pub fn RunMenu(RunMenuProps { label, lang, on_msg }: &RunMenuProps) -> Html {
+pub fn RunMenu(RunMenuProps { label, lang }: &RunMenuProps) -> Html {
     if label.all.is_empty() {
         return Html::from("");
     }
@@ -31,5 +29,5 @@ pub fn RunMenu(RunMenuProps { label, lang, on_msg }: &RunMenuProps) -> Html {
         msg: Message::Playback(PlaybackMessage::Lane(run.lane)),
     });
     let all: Vec<PickerItem> = all.collect();
-    html! { <Picker class="run" shows={label.text.clone()} {spoken} name={word(*lang, "runs")} {all} {on_msg} /> }
+    html! { <Picker class="run" shows={label.text.clone()} {spoken} name={word(*lang, "runs")} {all} /> }
 }

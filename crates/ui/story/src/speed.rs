@@ -21,13 +21,11 @@ pub struct SpeedMenuProps {
     pub tempo: PlaybackSpeed,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The button, and the list if it is open.
 #[component]
-pub fn SpeedMenu(SpeedMenuProps { tempo, lang, on_msg }: &SpeedMenuProps) -> Html {
+pub fn SpeedMenu(SpeedMenuProps { tempo, lang }: &SpeedMenuProps) -> Html {
     let shows = transport::speed(*lang, *tempo);
     let spoken = text(*lang, "speed-spoken", &[("speed", shows.as_str().into())]);
     let choice = |one: PlaybackSpeed| PickerItem {
@@ -46,6 +44,6 @@ pub fn SpeedMenu(SpeedMenuProps { tempo, lang, on_msg }: &SpeedMenuProps) -> Htm
     };
     let all = PlaybackSpeed::all().filter(is_listed).map(choice).collect();
     let name = word(*lang, "speed");
-    let picker = PickerProps { class: "speed", shows, spoken, name, all, on_msg: on_msg.clone() };
+    let picker = PickerProps { class: "speed", shows, spoken, name, all };
     html! { <Dropdown {picker} actions={Vec::new()} /> }
 }

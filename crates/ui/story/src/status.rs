@@ -5,6 +5,7 @@ use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::view::caption::Caption;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`Status`].
@@ -35,19 +36,18 @@ pub struct NoticeProps {
     pub notice: Shared<Option<String>>,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// An error toast, shown until it is dismissed.
 #[component]
-pub fn Notice(NoticeProps { notice, lang, on_msg }: &NoticeProps) -> Html {
+pub fn Notice(NoticeProps { notice, lang }: &NoticeProps) -> Html {
+    let dispatch = use_dispatch();
     let Some(notice) = &**notice else { return Html::from("") };
     html! {
         <div class="toast" role="alert">
             <IconView icon={Icon::Warning} class="wrn" />
             <span>{ notice }</span>
-            <button class="ib" aria-label={word(*lang, "close")} onclick={on_msg.reform(|_| Message::Page(PageMessage::Dismiss))}>
+            <button class="ib" aria-label={word(*lang, "close")} onclick={dispatch.reform(|_| Message::Page(PageMessage::Dismiss))}>
                 <IconView icon={Icon::Cross} />
             </button>
         </div>

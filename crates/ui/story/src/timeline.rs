@@ -18,6 +18,7 @@ use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::timeline::TimelineView;
 use slotlab_protocol::view::transport;
 use slotlab_protocol::view::writes::FlaggedWrites;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`TimelineRow`].
@@ -37,33 +38,24 @@ pub struct TimelineRowProps {
     pub lang: Lang,
     /// A reference to the track's element, whose width is measured.
     pub track: NodeRef,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The row.
 #[component]
 pub fn TimelineRow(props: &TimelineRowProps) -> Html {
-    let TimelineRowProps {
-        timeline,
-        transport,
-        moment,
-        action_marks,
-        flagged,
-        lang,
-        track,
-        on_msg,
-    } = props;
+    let TimelineRowProps { timeline, transport, moment, action_marks, flagged, lang, track } =
+        props;
+    let dispatch = use_dispatch();
     let clock: AttrValue = moment.clock.clone().into();
     let branches = (!timeline.lanes.is_empty()).then(|| format!("lanes-{}", timeline.lanes.len()));
     let writes = !timeline.writes.legend.is_empty();
     let near =
-        on_msg.reform(|_: MouseEvent| Message::Playback(PlaybackMessage::Zoom(Zoom::Toggle)));
+        dispatch.reform(|_: MouseEvent| Message::Playback(PlaybackMessage::Zoom(Zoom::Toggle)));
     html! {
         <section class={classes!("time", branches, writes.then_some("has-writes"))} aria-label={word(*lang, "timeline")}>
-            <Transport playing={transport.playing} lang={*lang} {on_msg} />
-            <Clock clock={clock.clone()} pace={moment.pace.clone()} past={moment.past} lang={*lang} {on_msg} />
-            <Track {timeline} head={moment.head} {clock} {action_marks} {flagged} lang={*lang} {track} {on_msg} />
+            <Transport playing={transport.playing} lang={*lang} />
+            <Clock clock={clock.clone()} pace={moment.pace.clone()} past={moment.past} lang={*lang} />
+            <Track {timeline} head={moment.head} {clock} {action_marks} {flagged} lang={*lang} {track} />
             <div class="by-track">
                 if let Some(loupe) = &moment.loupe {
                     <LoupeView loupe={loupe.clone()} />
@@ -71,11 +63,11 @@ pub fn TimelineRow(props: &TimelineRowProps) -> Html {
                     <WritesLegend writes={timeline.writes.clone()} {flagged} lang={*lang} />
                 }
                 // Where only one of them fits, the run menu is hidden while the loupe is shown.
-                <RunMenu label={timeline.label.clone()} lang={*lang} {on_msg} />
+                <RunMenu label={timeline.label.clone()} lang={*lang} />
             </div>
             <button class="ib lens" aria-label={timeline.lens.clone()} title={timeline.lens.clone()}
                 aria-pressed={timeline.is_near.to_string()} onclick={near}><IconView icon={Icon::Lens} /></button>
-            <SpeedMenu tempo={transport.tempo} lang={*lang} {on_msg} />
+            <SpeedMenu tempo={transport.tempo} lang={*lang} />
         </section>
     }
 }

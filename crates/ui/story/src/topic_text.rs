@@ -8,8 +8,8 @@ use crate::hashing::HashSteps;
 use crate::hints::side_switch;
 use crate::status::Status;
 use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::builder::BuildView;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::view_parts::Parts;
 use yew::prelude::*;
 
@@ -17,12 +17,12 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct TopicTextProps {
     pub parts: Parts,
-    pub on_msg: Callback<Message>,
 }
 
 /// The open topic's text.
 #[component]
-pub fn TopicText(TopicTextProps { parts, on_msg }: &TopicTextProps) -> Html {
+pub fn TopicText(TopicTextProps { parts }: &TopicTextProps) -> Html {
+    let dispatch = use_dispatch();
     let lang = parts.outline.lang;
     let is_form = matches!(*parts.builder, Some(BuildView::Form(_) | BuildView::Paste(_)));
     use_effect_with(parts.navigation.topic, |_| browser::to_top());
@@ -31,13 +31,13 @@ pub fn TopicText(TopicTextProps { parts, on_msg }: &TopicTextProps) -> Html {
         <section class={classes!("lead", (!is_form).then_some("has-card"))} tabindex="-1" aria-label={word(lang, parts.navigation.topic.label())}>
             if parts.builder.is_some() {
                 if let Some(task) = task { <p class="task">{ task }</p> }
-                <Builder builder={&parts.builder} {lang} {on_msg} />
+                <Builder builder={&parts.builder} {lang} />
             } else {
-                <Banners parts={parts.clone()} {on_msg} />
+                <Banners parts={parts.clone()} />
                 if let Some(view) = &*parts.hashing {
-                    <HashSteps view={view.clone()} {lang} {on_msg} />
+                    <HashSteps view={view.clone()} {lang} />
                 } else if let Some(view) = &*parts.application {
-                    <ApplicationCard view={view.clone()} sides={side_switch(&parts.hints.sides, lang, on_msg)} {lang} {on_msg} />
+                    <ApplicationCard view={view.clone()} sides={side_switch(&parts.hints.sides, lang, &dispatch)} {lang} />
                 }
                 <div class="vh"><Status caption={&parts.caption} /></div>
             }

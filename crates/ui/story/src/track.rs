@@ -12,6 +12,7 @@ use slotlab_protocol::view::action_marks::ActionMark;
 use slotlab_protocol::view::branches::THIS_RUN;
 use slotlab_protocol::view::timeline::TimelineView;
 use slotlab_protocol::view::writes::FlaggedWrites;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -35,8 +36,6 @@ pub struct TrackProps {
     pub lang: Lang,
     /// A reference to the track's element, whose width is measured.
     pub track: NodeRef,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The pointers that are down on the track: their x positions in pixels, by pointer id.
@@ -52,11 +51,12 @@ struct ActivePointers {
 /// The track.
 #[component]
 pub fn Track(props: &TrackProps) -> Html {
-    let TrackProps { timeline, head, clock, action_marks, flagged, lang, track, on_msg } = props;
+    let TrackProps { timeline, head, clock, action_marks, flagged, lang, track } = props;
+    let dispatch = use_dispatch();
     let fingers = use_mut_ref(ActivePointers::default);
-    use_wheel(track, timeline, on_msg);
+    use_wheel(track, timeline, &dispatch);
     let moves = {
-        let (timeline, track, on_msg) = (timeline.clone(), track.clone(), on_msg.clone());
+        let (timeline, track, dispatch) = (timeline.clone(), track.clone(), dispatch.clone());
         let fingers = fingers.clone();
         move |event: &PointerEvent, down: bool| {
             let Some(x) = pointer_x(&track, f64::from(event.client_x())) else { return };
@@ -68,11 +68,11 @@ pub fn Track(props: &TrackProps) -> Html {
             fingers.down.insert(event.pointer_id(), x);
             if let Some(zoom) = pinch(&before, &fingers.down, &timeline) {
                 (fingers.is_seek_pending, fingers.pinched) = (false, true);
-                on_msg.emit(Message::Playback(PlaybackMessage::Zoom(zoom)));
+                dispatch.emit(Message::Playback(PlaybackMessage::Zoom(zoom)));
             } else if fingers.down.len() == 1 && !fingers.pinched {
                 fingers.is_seek_pending = down && event.pointer_type() == "touch";
                 if !fingers.is_seek_pending {
-                    on_msg.emit(Message::Playback(PlaybackMessage::Seek(timeline.time_at(x))));
+                    dispatch.emit(Message::Playback(PlaybackMessage::Seek(timeline.time_at(x))));
                 }
             }
         }
@@ -89,22 +89,22 @@ pub fn Track(props: &TrackProps) -> Html {
     };
     let onpointermove = Callback::from(move |event: PointerEvent| moves(&event, false));
     let up = {
-        let (timeline, on_msg) = (timeline.clone(), on_msg.clone());
+        let (timeline, dispatch) = (timeline.clone(), dispatch.clone());
         Callback::from(move |event: PointerEvent| {
             let mut fingers = fingers.borrow_mut();
             let x = fingers.down.remove(&event.pointer_id());
             fingers.pinched &= !fingers.down.is_empty();
             if let Some(x) = x.filter(|_| fingers.is_seek_pending && event.type_() == "pointerup") {
                 fingers.is_seek_pending = false;
-                on_msg.emit(Message::Playback(PlaybackMessage::Seek(timeline.time_at(x))));
+                dispatch.emit(Message::Playback(PlaybackMessage::Seek(timeline.time_at(x))));
             }
         })
     };
     html! {
         <div class="track" ref={track.clone()} {onpointerdown} {onpointermove} onpointerup={up.clone()}
             onpointercancel={up}>
-            <BranchView {timeline} {action_marks} {flagged} {on_msg} />
-            <Playhead {timeline} {head} {clock} lang={*lang} {on_msg} />
+            <BranchView {timeline} {action_marks} {flagged} />
+            <Playhead {timeline} {head} {clock} lang={*lang} />
         </div>
     }
 }
@@ -132,11 +132,11 @@ fn pinch(
 /// The wheel zooms, and pans if it scrolls sideways or Shift is held. It needs its own listener, because Yew's could
 /// not stop the browser from zooming the page.
 #[hook]
-fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback<Message>) {
-    let deps = (timeline.clone(), on_msg.clone());
+fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, dispatch: &Callback<Message>) {
+    let deps = (timeline.clone(), dispatch.clone());
     let track = track.clone();
-    use_effect_with(deps, move |(timeline, on_msg)| {
-        let (timeline, on_msg, at) = (timeline.clone(), on_msg.clone(), track.clone());
+    use_effect_with(deps, move |(timeline, dispatch)| {
+        let (timeline, dispatch, at) = (timeline.clone(), dispatch.clone(), track.clone());
         let turned = Closure::<dyn FnMut(WheelEvent)>::new(move |event: WheelEvent| {
             // In an embed, the wheel scrolls the article unless Ctrl or Shift is held.
             let framed = at.cast::<Element>().is_some_and(|it| it.matches(".framed *") == Ok(true));
@@ -152,7 +152,7 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback
             } else {
                 Zoom::By((up * 0.002).clamp(-0.5, 0.5).exp(), timeline.time_at(x))
             };
-            on_msg.emit(Message::Playback(PlaybackMessage::Zoom(zoom)));
+            dispatch.emit(Message::Playback(PlaybackMessage::Zoom(zoom)));
         });
         let element = track.cast::<Element>();
         if let Some(element) = &element {
@@ -176,17 +176,17 @@ struct PlayheadProps {
     head: f64,
     clock: AttrValue,
     lang: Lang,
-    on_msg: Callback<Message>,
 }
 
 /// The playhead: arrow keys scrub, with Shift by a millisecond; plus and minus zoom.
 #[component]
-fn Playhead(PlayheadProps { timeline, head, clock, lang, on_msg }: &PlayheadProps) -> Html {
+fn Playhead(PlayheadProps { timeline, head, clock, lang }: &PlayheadProps) -> Html {
+    let dispatch = use_dispatch();
     const MILLISECOND: i64 = 1_000;
     let share = head / timeline.width.max(1.0);
     let press = {
         let (step, now) = (timeline.span as i64 / 100, timeline.time_at(*head));
-        filter_messages(on_msg, move |event: KeyboardEvent| {
+        filter_messages(&dispatch, move |event: KeyboardEvent| {
             let step = if event.shift_key() { MILLISECOND } else { step };
             let msg = match event.key().as_str() {
                 "ArrowLeft" | "ArrowDown" => Message::Playback(PlaybackMessage::Nudge(-step)),

@@ -3,6 +3,7 @@
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`Transport`].
@@ -10,20 +11,22 @@ use yew::prelude::*;
 pub struct TransportProps {
     /// Whether the simulation is playing.
     pub playing: bool,
+    /// What the Next button sends.
+    #[prop_or(Message::Playback(PlaybackMessage::Next))]
+    pub next: Message,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The buttons that go to the start, play or pause, and go to the next chapter.
 #[component]
-pub fn Transport(TransportProps { playing, lang, on_msg }: &TransportProps) -> Html {
+pub fn Transport(TransportProps { playing, next, lang }: &TransportProps) -> Html {
+    let dispatch = use_dispatch();
     let button = |class: &'static str, icon: Icon, id: &str, msg: Message| {
         let label = word(*lang, id);
         let solid = if class == "play" { "solid" } else { "" };
         let paused = (class == "play" && !*playing).then_some("");
-        let onclick = on_msg.reform(move |_: MouseEvent| msg.clone());
+        let onclick = dispatch.reform(move |_: MouseEvent| msg.clone());
         html! {
             <button {class} data-paused={paused} aria-label={label.clone()} title={label} {onclick}>
                 <IconView {icon} class={solid} />
@@ -35,7 +38,7 @@ pub fn Transport(TransportProps { playing, lang, on_msg }: &TransportProps) -> H
         <div class="transport" role="group" aria-label={word(*lang, "transport")}>
             { button("first", Icon::Start, "go-start", Message::Playback(PlaybackMessage::Start)) }
             { button("play", icon, play, Message::Playback(PlaybackMessage::TogglePlay)) }
-            { button("next", Icon::Next, "go-next", Message::Playback(PlaybackMessage::Next)) }
+            { button("next", Icon::Next, "go-next", next.clone()) }
         </div>
     }
 }
@@ -51,18 +54,17 @@ pub struct ClockProps {
     pub past: bool,
     /// The language.
     pub lang: Lang,
-    /// Receives the user's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The clock and the playback speed.
 #[component]
-pub fn Clock(ClockProps { clock, pace, past, lang, on_msg }: &ClockProps) -> Html {
+pub fn Clock(ClockProps { clock, pace, past, lang }: &ClockProps) -> Html {
+    let dispatch = use_dispatch();
     html! {
         <div class="clock" role="timer" aria-label={word(*lang, "virtual-time")}>
             <b>{ clock }</b>
             if *past {
-                <button class="link" onclick={on_msg.reform(|_: MouseEvent| Message::Playback(PlaybackMessage::Now))}>{ word(*lang, "go-now") }</button>
+                <button class="link" onclick={dispatch.reform(|_: MouseEvent| Message::Playback(PlaybackMessage::Now))}>{ word(*lang, "go-now") }</button>
             } else {
                 <span>{ pace }</span>
             }

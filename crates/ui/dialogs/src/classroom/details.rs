@@ -12,10 +12,10 @@ use slotlab_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
 use yew::prelude::*;
 
 /// The section, for a gradebook that has columns.
-pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let choose =
-        on_msg.reform(|event: Event| Message::Desk(ClassroomMsg::Choose(input::value(&event))));
+        dispatch.reform(|event: Event| Message::Desk(ClassroomMsg::Choose(input::value(&event))));
     let columns = &classroom.gradebook.columns;
     let option = |it: &ScoreColumn| Some(super::option(it.key.as_ref()?, &it.title, it.is_chosen));
     let other =
@@ -26,13 +26,13 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<M
                 <select class="field" onchange={choose} aria-label={say("gradebook-details")}>{ for other.into_iter().chain(columns.iter().filter_map(option)) }</select>
                 <p>{ &classroom.says }</p>
                 if !classroom.csv.is_empty() {
-                    <button class="btn" onclick={send(on_msg, ClassroomMsg::Save(classroom.csv.clone()))}>{ say("desk-csv") }</button>
-                    <button class="btn bare" onclick={send(on_msg, ClassroomMsg::Clear)}>{ say("desk-clear") }</button>
+                    <button class="btn" onclick={send(dispatch, ClassroomMsg::Save(classroom.csv.clone()))}>{ say("desk-csv") }</button>
+                    <button class="btn bare" onclick={send(dispatch, ClassroomMsg::Clear)}>{ say("desk-clear") }</button>
                 }
             </div>
             if !classroom.rows.is_empty() {
                 <div class="desk-class">
-                    { table(classroom, lang, on_msg) }
+                    { table(classroom, lang, dispatch) }
                     <aside>
                         if !classroom.bars.is_empty() {
                             <h3>{ say("desk-predicted") }</h3>
@@ -47,11 +47,11 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<M
     }
 }
 
-fn table(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn table(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let head = |(nth, (title, sorted)): (usize, &(String, Option<bool>))| {
         let order = sorted.map(|turned| if turned { "descending" } else { "ascending" });
         html! {
-            <th scope="col" aria-sort={order}><button onclick={send(on_msg, ClassroomMsg::Sort(nth))}>
+            <th scope="col" aria-sort={order}><button onclick={send(dispatch, ClassroomMsg::Sort(nth))}>
                 { title }if let Some(turned) = sorted { <IconView icon={if *turned { Icon::Up } else { Icon::Down }} /> }
             </button></th>
         }
@@ -59,7 +59,7 @@ fn table(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Message>) -> H
     html! {
         <table>
             <thead><tr>{ for classroom.columns.iter().enumerate().map(head) }<td /></tr></thead>
-            <tbody>{ for classroom.rows.iter().map(|row| row_view(row, &classroom.columns, lang, on_msg)) }</tbody>
+            <tbody>{ for classroom.rows.iter().map(|row| row_view(row, &classroom.columns, lang, dispatch)) }</tbody>
         </table>
     }
 }
@@ -68,7 +68,7 @@ fn row_view(
     row: &GradeRow,
     columns: &[(String, Option<bool>)],
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let (class, icon) = match row.came {
         GradeOutcome::Solved => ("is-solved", Icon::Check),
@@ -102,7 +102,7 @@ fn row_view(
             { for cells.iter().enumerate().map(cell) }
             <td>if let Some(link) = &row.link {
                 <button class="btn bare" aria-label={format!("{}: {}", word(lang, "desk-watch"), row.name)}
-                    onclick={send(on_msg, ClassroomMsg::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
+                    onclick={send(dispatch, ClassroomMsg::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
             }</td>
         </tr>
     }

@@ -15,19 +15,14 @@ fn change(msg: GradebookMsg) -> Message {
     Message::Desk(ClassroomMsg::Gradebook(msg))
 }
 
-fn click(on_msg: &Callback<Message>, msg: GradebookMsg) -> Callback<MouseEvent> {
-    send(on_msg, ClassroomMsg::Gradebook(msg))
+fn click(dispatch: &Callback<Message>, msg: GradebookMsg) -> Callback<MouseEvent> {
+    send(dispatch, ClassroomMsg::Gradebook(msg))
 }
 
 /// The section.
-pub(super) fn section(
-    book: &GradebookView,
-    lang: Lang,
-    on_msg: &Callback<Message>,
-    dispatch: &Callback<Message>,
-) -> Html {
+pub(super) fn section(book: &GradebookView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let open = on_msg.reform(|event: Event| {
+    let open = dispatch.reform(|event: Event| {
         change(GradebookMsg::Open(input::value(&event).parse().unwrap_or_default()))
     });
     let books =
@@ -41,11 +36,11 @@ pub(super) fn section(
                 }
                 <p role="status">{ &book.summary }</p>
                 if !book.csv.is_empty() {
-                    <button class="btn" onclick={click(on_msg, GradebookMsg::Download(book.csv.clone()))}>{ say("gradebook-csv") }</button>
+                    <button class="btn" onclick={click(dispatch, GradebookMsg::Download(book.csv.clone()))}>{ say("gradebook-csv") }</button>
                 }
             </div>
             <div class="gradebook">
-                if let Some(says) = &book.deleted { { restore("gradebook-restore", says, click(on_msg, GradebookMsg::Restore), lang) } }
+                if let Some(says) = &book.deleted { { restore("gradebook-restore", says, click(dispatch, GradebookMsg::Restore), lang) } }
                 if !book.rows.is_empty() {
                     { table(book, lang, dispatch) }
                     <p class="sec">{ say("gradebook-scale") }</p>
@@ -71,19 +66,19 @@ pub(super) fn restore(
     }
 }
 
-pub(super) fn problems(lines: &[String], lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub(super) fn problems(lines: &[String], lang: Lang, dispatch: &Callback<Message>) -> Html {
     html! {
         <div class="problems">
             <ul tabindex="0" aria-label={word(lang, "account-problems")}>{ for lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
-            <button class="btn bare" onclick={click(on_msg, GradebookMsg::DismissProblems)}>{ word(lang, "account-dismiss") }</button>
+            <button class="btn bare" onclick={click(dispatch, GradebookMsg::DismissProblems)}>{ word(lang, "account-dismiss") }</button>
         </div>
     }
 }
 
-pub(super) fn settings(book: &GradebookView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub(super) fn settings(book: &GradebookView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let typed = |make: fn(String) -> GradebookMsg| {
-        on_msg.reform(move |event: InputEvent| change(make(input::value(&event))))
+        dispatch.reform(move |event: InputEvent| change(make(input::value(&event))))
     };
     html! {
         <details class="desk-more">
@@ -93,8 +88,8 @@ pub(super) fn settings(book: &GradebookView, lang: Lang, on_msg: &Callback<Messa
                 <input class="field" id="gradebook-title" value={book.title.clone()} oninput={typed(GradebookMsg::Rename)} maxlength="80" autocomplete="off" />
                 if !book.books.is_empty() {
                     <p class="row-of">
-                        <button class="btn" onclick={click(on_msg, GradebookMsg::New)}>{ say("gradebook-new") }</button>
-                        <button class="btn bare" onclick={click(on_msg, GradebookMsg::Delete)}>{ say("gradebook-delete") }</button>
+                        <button class="btn" onclick={click(dispatch, GradebookMsg::New)}>{ say("gradebook-new") }</button>
+                        <button class="btn bare" onclick={click(dispatch, GradebookMsg::Delete)}>{ say("gradebook-delete") }</button>
                     </p>
                 }
             </div>

@@ -13,6 +13,7 @@ use slotlab_protocol::view::presentation::{PresentationMessage, Subject};
 use slotlab_protocol::view::qr::QrCodeView;
 use slotlab_protocol::view::teacher::{ExerciseGroup, TeacherView};
 use slotlab_ui_kit::copy_status::CopyStatus;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
@@ -23,7 +24,6 @@ const SHARED: Message = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Shared))
 pub(super) fn section(
     props: &ClassroomDialogProps,
     copied: &CopyStatus,
-    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let ClassroomDialogProps { desk: classroom, teacher, hand_out, .. } = props;
@@ -32,12 +32,12 @@ pub(super) fn section(
     html! {
         <div class="desk-top">
             <section>
-                if let Some(form) = &classroom.assignment { <AssignmentFields form={form.clone()} {teacher} {hand_out} {lang} {on_msg} /> }
+                if let Some(form) = &classroom.assignment { <AssignmentFields form={form.clone()} {teacher} {hand_out} {lang} /> }
             </section>
             <section class="ways">
                 if let Some(address) = &classroom.link {
                     <h3>{ say("desk-link") }</h3>
-                    { link(address, classroom.code.as_ref(), copied, lang, on_msg) }
+                    { link(address, classroom.code.as_ref(), copied, lang, dispatch) }
                     { for classroom.link_note.iter().chain(&classroom.only_here).map(|says| html! { <p class="sec">{ says }</p> }) }
                     { other_ways(props, dispatch) }
                 } else {
@@ -46,9 +46,9 @@ pub(super) fn section(
             </section>
             <section class="desk-own">
                 <h3>{ say("hand-out-own") }</h3>
-                { choice(classroom, lang, on_msg) }
+                { choice(classroom, lang, dispatch) }
                 <p class="row-of">
-                    <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Message::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
+                    <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
                 </p>
                 <p class="sec">{ say("desk-own-says") }</p>
             </section>
@@ -81,11 +81,11 @@ fn other_ways(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Htm
     }
 }
 
-fn choice(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let choose =
-        on_msg.reform(|event: Event| Message::Desk(ClassroomMsg::Choose(input::value(&event))));
-    let edit = |msg: ExerciseEditorMsg| send(on_msg, ClassroomMsg::Editor(msg));
+        dispatch.reform(|event: Event| Message::Desk(ClassroomMsg::Choose(input::value(&event))));
+    let edit = |msg: ExerciseEditorMsg| send(dispatch, ClassroomMsg::Editor(msg));
     let none = classroom.exercises.iter().all(|(.., chosen)| !chosen);
     let options =
         classroom.exercises.iter().map(|(key, title, chosen)| super::option(key, title, *chosen));
@@ -96,13 +96,13 @@ fn choice(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Message>) -> 
                 { for options }
             </select>
             if let Some((text, error)) = &classroom.editor {
-                { editor(text, error.as_deref(), lang, on_msg) }
+                { editor(text, error.as_deref(), lang, dispatch) }
             } else if classroom.is_own {
                 <p class="row-of">
                     <button class="btn" id="exercise-edit" onclick={edit(ExerciseEditorMsg::Open)}>{ say("editor-open") }</button>
                     <button class="btn" onclick={edit(ExerciseEditorMsg::Download)}>{ say("editor-download") }</button>
                     <button class="btn" onclick={edit(ExerciseEditorMsg::Copy)}>{ say("editor-duplicate") }</button>
-                    <button class="btn bare" onclick={send(on_msg, ClassroomMsg::Remove)}>{ say("desk-remove") }</button>
+                    <button class="btn bare" onclick={send(dispatch, ClassroomMsg::Remove)}>{ say("desk-remove") }</button>
                 </p>
             } else if !none {
                 <p class="row-of"><button class="btn" onclick={edit(ExerciseEditorMsg::Copy)}>{ say("editor-copy") }</button></p>
@@ -111,11 +111,11 @@ fn choice(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Message>) -> 
     }
 }
 
-fn editor(text: &str, error: Option<&str>, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn editor(text: &str, error: Option<&str>, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let edit = |msg: ExerciseEditorMsg| send(on_msg, ClassroomMsg::Editor(msg));
+    let edit = |msg: ExerciseEditorMsg| send(dispatch, ClassroomMsg::Editor(msg));
     let typed =
-        on_msg.reform(|text| Message::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Text(text))));
+        dispatch.reform(|text| Message::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Text(text))));
     let help = say("editor-help");
     html! {
         <>
@@ -135,22 +135,22 @@ struct AssignmentFieldsProps {
     teacher: Shared<Option<TeacherView>>,
     hand_out: Shared<HandOutView>,
     lang: Lang,
-    on_msg: Callback<Message>,
 }
 
 #[component]
 fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
-    let AssignmentFieldsProps { form, teacher, hand_out, lang, on_msg } = props;
+    let AssignmentFieldsProps { form, teacher, hand_out, lang } = props;
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let scoring = teacher.iter().find_map(|it| it.scoring.clone());
     let withholds = hand_out.withholds_solutions;
     let effect = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
     let change = |msg: HandOutMsg| Message::Desk(ClassroomMsg::HandOut(msg));
-    let open = on_msg.reform(move |event: Event| {
+    let open = dispatch.reform(move |event: Event| {
         change(HandOutMsg::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
     });
     let title =
-        on_msg.reform(move |event: InputEvent| change(HandOutMsg::Title(input::value(&event))));
+        dispatch.reform(move |event: InputEvent| change(HandOutMsg::Title(input::value(&event))));
     let is_new = form.index == form.saved.len();
     let saved = form.saved.iter().enumerate();
     let saved = saved.map(|(nth, title)| super::option(&nth.to_string(), title, nth == form.index));
@@ -160,24 +160,24 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
                 <select class="field" onchange={open} hidden={form.saved.is_empty()} aria-label={say("hand-out-which")}>
                     { for saved.chain(is_new.then(|| super::option("", &say("hand-out-new"), true))) }
                 </select>
-                if !is_new { <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button> }
-                <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Course))}>{ say("course-assign") }</button>
+                if !is_new { <button class="btn" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button> }
+                <button class="btn" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Course))}>{ say("course-assign") }</button>
             </p>
             <input class="field" id="hand-out-title" value={form.title.clone()} oninput={title} maxlength="80" autocomplete="off"
                 aria-label={say("hand-out-title")} placeholder={say("hand-out-title")} />
             <p role="status" class="sec" id="hand-out-fixed">if form.is_fixed { { say("hand-out-fixed") } }</p>
             if !is_new {
                 <p class="row-of">
-                    <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Duplicate))}>{ say("hand-out-duplicate") }</button>
-                    <button class="btn bare" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Delete))}>{ say("hand-out-delete") }</button>
+                    <button class="btn" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Duplicate))}>{ say("hand-out-duplicate") }</button>
+                    <button class="btn bare" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Delete))}>{ say("hand-out-delete") }</button>
                 </p>
             }
-            <Exercises form={form.clone()} {teacher} {hand_out} lang={*lang} {on_msg} />
+            <Exercises form={form.clone()} {teacher} {hand_out} lang={*lang} />
             if form.is_full && !form.is_fixed { <p class="sec" id="hand-out-full">{ say("hand-out-full") }</p> }
             <p role="status" class="sec">{ &form.summary }</p>
             <label class="desk-option">
                 <input type="checkbox" checked={withholds} disabled={form.is_fixed} aria-describedby="hand-out-solutions"
-                    onchange={on_msg.reform(move |_: Event| change(HandOutMsg::WithholdSolutions(!withholds)))} />
+                    onchange={dispatch.reform(move |_: Event| change(HandOutMsg::WithholdSolutions(!withholds)))} />
                 { say("hand-out-withhold") }
             </label>
             <p class="sec" id="hand-out-solutions">{ say(effect) }</p>
@@ -189,7 +189,8 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
 /// A checkbox for each exercise, folded by chapter.
 #[component]
 fn Exercises(props: &AssignmentFieldsProps) -> Html {
-    let AssignmentFieldsProps { form, teacher, hand_out, lang, on_msg } = props;
+    let AssignmentFieldsProps { form, teacher, hand_out, lang } = props;
+    let dispatch = use_dispatch();
     let exercise = |(key, title, is_in): &(String, String, bool)| {
         let toggle = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Toggle(key.clone())));
         let disabled = form.is_fixed || (form.is_full && !is_in);
@@ -197,7 +198,7 @@ fn Exercises(props: &AssignmentFieldsProps) -> Html {
         html! {
             <label key={key.clone()}>
                 <input type="checkbox" checked={*is_in} {disabled} aria-describedby={disabled.then_some(reason)}
-                    onchange={on_msg.reform(move |_: Event| toggle.clone())} />
+                    onchange={dispatch.reform(move |_: Event| toggle.clone())} />
                 { title }
                 if hand_out.individual.contains(key) { { " " }<small>{ word(*lang, "hand-out-individual") }</small> }
             </label>
@@ -228,11 +229,11 @@ fn link(
     code: Option<&QrCodeView>,
     copied: &CopyStatus,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let says = copied.message_for(link, "share-code-copied").unwrap_or("share-copy");
     let message = Message::Share(ShareMessage::Copy(link.to_owned()));
-    let (shared, on_copy) = (on_msg.reform(|()| SHARED), on_msg.clone());
+    let (shared, on_copy) = (dispatch.reform(|()| SHARED), dispatch.clone());
     let copy = move |_: MouseEvent| {
         on_copy.emit(message.clone());
         on_copy.emit(SHARED);

@@ -5,6 +5,7 @@ use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::teacher::Prompt;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// The number of prompts listed at first. The list is limited because each prompt may offer the whole roster.
@@ -15,12 +16,12 @@ pub(super) struct PromptsProps {
     pub(super) id: &'static str,
     pub(super) prompts: Vec<Prompt>,
     pub(super) lang: Lang,
-    pub(super) dispatch: Callback<Message>,
 }
 
 /// The list. It takes the focus from a row that is answered, and stays when it is empty.
 #[component]
-pub(super) fn Prompts(PromptsProps { id, prompts, lang, dispatch }: &PromptsProps) -> Html {
+pub(super) fn Prompts(PromptsProps { id, prompts, lang }: &PromptsProps) -> Html {
+    let dispatch = use_dispatch();
     let (id, shown) = (*id, use_state_eq(|| SHORT_LIST));
     let on_answer = dispatch.reform(move |message| {
         browser::focus(id);

@@ -7,6 +7,7 @@ use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::roster::{RosterChoice, RosterMsg};
 use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
@@ -16,13 +17,11 @@ pub(super) struct RosterPanelProps {
     pub(super) text: String,
     pub(super) view: Shared<RosterView>,
     pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
-pub(super) fn RosterPanel(
-    RosterPanelProps { text, view, lang, on_msg }: &RosterPanelProps,
-) -> Html {
+pub(super) fn RosterPanel(RosterPanelProps { text, view, lang }: &RosterPanelProps) -> Html {
+    let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     // It opens for an error, and only the teacher closes it.
     let details = use_node_ref();
@@ -31,8 +30,8 @@ pub(super) fn RosterPanel(
             _ = details.set_attribute("open", "");
         }
     });
-    let on_book = on_msg.reform(|msg| Message::Desk(ClassroomMsg::Gradebook(msg)));
-    let send = sender(on_msg);
+    let on_book = dispatch.reform(|msg| Message::Desk(ClassroomMsg::Gradebook(msg)));
+    let send = sender(&dispatch);
     let on_file = send.filter_reform(|msg| match msg {
         Message::Project(ProjectMessage::Uploads(sheets)) => Some(RosterMsg::Files(sheets)),
         _ => None,
@@ -44,9 +43,9 @@ pub(super) fn RosterPanel(
             <summary id="roster-title">{ say("roster-title") }</summary>
             <div>
                 <p class="sec" id="roster-help">{ say("roster-help") }</p>
-                <p class="row-of"><ChooseFiles label={say("roster-file")} on_msg={on_file} /></p>
+                <p class="row-of"><ChooseFiles label={say("roster-file")} on_upload={on_file} /></p>
                 <textarea class="field" id="gradebook-roster" rows="4" wrap="off" value={text.clone()} {oninput}
-                    onblur={on_msg.reform(|_| Message::Desk(ClassroomMsg::EndTyping))}
+                    onblur={dispatch.reform(|_| Message::Desk(ClassroomMsg::EndTyping))}
                     spellcheck="false" aria-labelledby="roster-title" aria-describedby="roster-help" />
                 <div role="status">{ lines(&view.summary, "sec") }</div>
                 <div class="roster-fields">{ selects("roster-read", &view.selects, &send) }</div>
@@ -56,8 +55,8 @@ pub(super) fn RosterPanel(
     }
 }
 
-fn sender(on_msg: &Callback<Message>) -> Callback<RosterMsg> {
-    on_msg.reform(|msg| Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::RosterTable(msg))))
+fn sender(dispatch: &Callback<Message>) -> Callback<RosterMsg> {
+    dispatch.reform(|msg| Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::RosterTable(msg))))
 }
 
 pub(super) fn problems(view: &RosterView) -> Html {
@@ -108,8 +107,8 @@ fn preview(view: &RosterView, lang: Lang) -> Html {
 }
 
 /// The export section: questions that the roster leaves open, then the download button with a note on what it writes.
-pub(super) fn save(view: &RosterExportView, lang: Lang, on_msg: &Callback<Message>) -> Html {
-    let send = sender(on_msg);
+pub(super) fn save(view: &RosterExportView, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let send = sender(dispatch);
     html! {
         <div class="grade-save">
             if view.asks_points || !view.questions.is_empty() {
@@ -129,8 +128,8 @@ pub(super) fn save(view: &RosterExportView, lang: Lang, on_msg: &Callback<Messag
 }
 
 /// The collapsed section for overriding the export options that were derived from the roster.
-pub(super) fn options(view: &RosterExportView, lang: Lang, on_msg: &Callback<Message>) -> Html {
-    let send = sender(on_msg);
+pub(super) fn options(view: &RosterExportView, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let send = sender(dispatch);
     let fields = html! {
         <div class="roster-fields">
             { selects("roster-write", &view.selects, &send) }

@@ -20,21 +20,20 @@ use yew::prelude::*;
 pub(super) struct TeachTabProps {
     pub(super) view: Shared<Option<ClassesView>>,
     pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
-pub(super) fn TeachTab(TeachTabProps { view, lang, on_msg }: &TeachTabProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(super) fn TeachTab(TeachTabProps { view, lang }: &TeachTabProps) -> Html {
+    let dispatch = use_dispatch();
     let Some(view) = &**view else { return Html::from("") };
     let content = match view {
-        ClassesView::List(classes) => list(classes, on_msg, &dispatch),
-        ClassesView::Editor(edited) => editor(edited, *lang, on_msg, &dispatch),
+        ClassesView::List(classes) => list(classes, &dispatch),
+        ClassesView::Editor(edited) => editor(edited, *lang, &dispatch),
         ClassesView::Plan(plan) => html! {
             <>
                 <p class="row-of" id="classes" tabindex="-1">
                     <button class="btn pri" onclick={|_| _ = web_sys::window().map(|it| it.print())}>{ &plan.print }</button>
-                    { buttons(&plan.buttons, false, on_msg) }
+                    { buttons(&plan.buttons, false) }
                 </p>
                 { class_plan::plan(plan) }
             </>
@@ -43,7 +42,7 @@ pub(super) fn TeachTab(TeachTabProps { view, lang, on_msg }: &TeachTabProps) -> 
     html! { <div class="classes">{ content }</div> }
 }
 
-fn list(list: &ClassList, on_msg: &Callback<Message>, dispatch: &Callback<Message>) -> Html {
+fn list(list: &ClassList, dispatch: &Callback<Message>) -> Html {
     html! {
         <>
             <div class="class-status" id="classes" tabindex="-1">
@@ -52,13 +51,13 @@ fn list(list: &ClassList, on_msg: &Callback<Message>, dispatch: &Callback<Messag
                     <button class="btn" id="class-restore" onclick={dispatch.reform(move |_| message.clone())}>{ label }</button>
                 }
             </div>
-            <div class="class-cards">{ for list.cards.iter().map(|it| card(it, on_msg)) }</div>
-            <p class="row-of"><ChooseFiles label={list.open.clone()} multiple=true {on_msg} /></p>
+            <div class="class-cards">{ for list.cards.iter().map(|it| card(it)) }</div>
+            <p class="row-of"><ChooseFiles label={list.open.clone()} multiple=true /></p>
         </>
     }
 }
 
-fn card(card: &ClassCard, on_msg: &Callback<Message>) -> Html {
+fn card(card: &ClassCard) -> Html {
     let (Ok(summary) | Err(summary)) = &card.summary;
     let class = if card.summary.is_ok() { "class-summary" } else { "desk-warning" };
     html! {
@@ -66,17 +65,12 @@ fn card(card: &ClassCard, on_msg: &Callback<Message>) -> Html {
             <h3>{ &card.title }</h3>
             <p {class}>{ summary }</p>
             <p>{ class_plan::rich(&card.intro) }</p>
-            <p class="row-of">{ buttons(&card.buttons, true, on_msg) }</p>
+            <p class="row-of">{ buttons(&card.buttons, true) }</p>
         </div>
     }
 }
 
-fn editor(
-    editor: &ClassEditor,
-    lang: Lang,
-    on_msg: &Callback<Message>,
-    dispatch: &Callback<Message>,
-) -> Html {
+fn editor(editor: &ClassEditor, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let id = editor.id.clone();
     let on_text = dispatch.reform(move |text| {
         Message::Classes(ClassesMsg::Editor(id.clone(), ExerciseEditorMsg::Text(text)))
@@ -89,7 +83,7 @@ fn editor(
                 { file_editor::field(&editor.label, &editor.text, editor.summary.as_deref().map_err(String::as_str), &on_text) }
                 { ManualPage::ClassFormat.link(lang) }
                 <p class="row-of">
-                    { buttons(&editor.buttons, true, on_msg) }
+                    { buttons(&editor.buttons, true) }
                     if let Some((label, start, end)) = editor.error_line.clone() {
                         <button class="btn" onclick={move |_| _ = select(start, end)}>{ label }</button>
                     }
@@ -117,10 +111,10 @@ fn select(start: u32, end: u32) -> Option<()> {
     field.set_selection_range(start, end).ok()
 }
 
-fn buttons(buttons: &[Button], has_main: bool, on_msg: &Callback<Message>) -> Html {
+fn buttons(buttons: &[Button], has_main: bool) -> Html {
     let button = |(nth, button): (usize, &Button)| {
         let class = classes!("btn", (has_main && nth == 0).then_some("pri"));
-        html! { <ActionButton button={button.clone()} {class} {on_msg} /> }
+        html! { <ActionButton button={button.clone()} {class} /> }
     };
     buttons.iter().enumerate().map(button).collect()
 }

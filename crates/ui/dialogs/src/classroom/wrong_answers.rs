@@ -10,8 +10,8 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 #[component]
-pub(super) fn WrongAnswers(FeedbackProps { feedback, lang, on_msg }: &FeedbackProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(super) fn WrongAnswers(FeedbackProps { feedback, lang }: &FeedbackProps) -> Html {
+    let dispatch = use_dispatch();
     let Some(class) = &feedback.class else { return Html::from("") };
     let say = |id: &str| word(*lang, id);
     let send =
@@ -39,12 +39,12 @@ pub(super) fn WrongAnswers(FeedbackProps { feedback, lang, on_msg }: &FeedbackPr
             </div>
             <h4 id="wrong-answers">{ say("feedback-wrong-answers") }</h4>
             <p class="sec">{ &class.summary }</p>
-            <ol aria-labelledby="wrong-answers">{ for class.wrong_answers.iter().map(|it| row(it, *lang, on_msg)) }</ol>
+            <ol aria-labelledby="wrong-answers">{ for class.wrong_answers.iter().map(|it| row(it, *lang, &dispatch)) }</ol>
         </div>
     }
 }
 
-fn row(row: &WrongAnswerRow, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn row(row: &WrongAnswerRow, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let args = [("count", row.students.len().into()), ("of", row.handed_in.into())];
     html! {
         <li>
@@ -59,7 +59,7 @@ fn row(row: &WrongAnswerRow, lang: Lang, on_msg: &Callback<Message>) -> Html {
             </div>
             if let Some(button) = row.present.clone() {
                 <button class="btn" aria-label={format!("{}: {}", button.label, row.part)}
-                    onclick={on_msg.reform(move |_| button.msg.clone())}>{ &button.label }</button>
+                    onclick={dispatch.reform(move |_| button.msg.clone())}>{ &button.label }</button>
             }
         </li>
     }

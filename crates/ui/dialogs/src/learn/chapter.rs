@@ -4,6 +4,7 @@ use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::learn::{LearnChapter, LearnLink, LinkState};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -12,12 +13,12 @@ pub(super) struct ChapterProps {
     pub(super) chapter: LearnChapter,
     pub(super) shows_challenges: bool,
     pub(super) lang: Lang,
-    pub(super) dispatch: Callback<Message>,
 }
 
 #[component]
 pub(super) fn Chapter(props: &ChapterProps) -> Html {
-    let ChapterProps { index, chapter, shows_challenges, lang, dispatch } = props;
+    let ChapterProps { index, chapter, shows_challenges, lang } = props;
+    let dispatch = use_dispatch();
     let links = if *shows_challenges { &chapter.challenges } else { &chapter.steps };
     let done =
         links.iter().filter(|it| matches!(it.state, LinkState::Done | LinkState::Par)).count();
@@ -29,8 +30,8 @@ pub(super) fn Chapter(props: &ChapterProps) -> Html {
     html! {
         <div {class}>
             <h3><span class="learn-number">{ index + 1 }</span>{ " " }<span>{ &chapter.title }</span>{ " " }<small>{ format!("{done}/{}", links.len()) }</small></h3>
-            { list(links, *lang, dispatch) }
-            if !shows_challenges { <Related chapter={chapter.clone()} lang={*lang} {dispatch} /> }
+            { list(links, *lang, &dispatch) }
+            if !shows_challenges { <Related chapter={chapter.clone()} lang={*lang} /> }
         </div>
     }
 }
@@ -55,17 +56,17 @@ pub(super) fn list(links: &[LearnLink], lang: Lang, dispatch: &Callback<Message>
 struct RelatedProps {
     chapter: LearnChapter,
     lang: Lang,
-    dispatch: Callback<Message>,
 }
 
 /// The chapter's challenges and its first lesson. More shows all its lessons.
 #[component]
-fn Related(RelatedProps { chapter, lang, dispatch }: &RelatedProps) -> Html {
+fn Related(RelatedProps { chapter, lang }: &RelatedProps) -> Html {
+    let dispatch = use_dispatch();
     let expanded = use_state(|| false);
     let (is_open, more) = (*expanded, word(*lang, "learn-more"));
     let short = |link: &LearnLink| {
         html! {
-            <button class={classes!("learn-link", state(link.state).0)} title={link.note.clone()} onclick={open(link, dispatch)}>
+            <button class={classes!("learn-link", state(link.state).0)} title={link.note.clone()} onclick={open(link, &dispatch)}>
                 <span>{ link.label.to_text() }</span>if link.state != LinkState::New { { mark(link.state, *lang) } }
             </button>
         }
@@ -85,7 +86,7 @@ fn Related(RelatedProps { chapter, lang, dispatch }: &RelatedProps) -> Html {
                             onclick={move |_| expanded.set(!is_open)}>{ &more }<IconView icon={if is_open { Icon::Up } else { Icon::Down }} /></button>
                     }
                 </div>
-                if is_open { { list(others, *lang, dispatch) } }
+                if is_open { { list(others, *lang, &dispatch) } }
             }
         </div>
     }

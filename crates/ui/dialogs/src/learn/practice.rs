@@ -8,11 +8,11 @@ use slotlab_protocol::msg::drill::DrillMsg;
 use slotlab_protocol::view::drill::{DrillChoice, DrillView};
 use yew::prelude::*;
 
-pub(crate) fn view(drill: &DrillView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub(crate) fn view(drill: &DrillView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let send = |msg: &Message| {
         let msg = msg.clone();
-        on_msg.reform(move |_: MouseEvent| msg.clone())
+        dispatch.reform(move |_: MouseEvent| msg.clone())
     };
     html! {
         <>
@@ -33,7 +33,7 @@ pub(crate) fn view(drill: &DrillView, lang: Lang, on_msg: &Callback<Message>) ->
             </div>
             <p class="row-of">
                 if !drill.verdict.is_empty() {
-                    <button class="btn pri" onclick={on_msg.reform(|_: MouseEvent| Message::Drill(DrillMsg::Next))}>{ say("drill-next") }</button>
+                    <button class="btn pri" onclick={dispatch.reform(|_: MouseEvent| Message::Drill(DrillMsg::Next))}>{ say("drill-next") }</button>
                 }
                 <span class="sec">{ &drill.score }</span>
             </p>

@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 /// The button that starts the test. It is the main button of the footer.
 #[component]
-pub fn TestButton(DesignProps { design, lang, on_msg }: &DesignProps) -> Html {
-    let onclick = use_dispatch(on_msg).reform(|_| Message::Design(DesignMessage::Test));
+pub fn TestButton(DesignProps { design, lang }: &DesignProps) -> Html {
+    let onclick = use_dispatch().reform(|_| Message::Design(DesignMessage::Test));
     let Some(test) = design.iter().find_map(|it| it.test.as_ref()) else { return Html::from("") };
     html! {
         <button class="btn pri" id="design-test" aria-busy={test.is_running.to_string()} {onclick}>
@@ -23,8 +23,8 @@ pub fn TestButton(DesignProps { design, lang, on_msg }: &DesignProps) -> Html {
 
 /// Lists each tested failure as pending, passed or failed. Pressing a row plays that failure.
 #[component]
-pub fn DesignResults(DesignProps { design, lang, on_msg }: &DesignProps) -> Html {
-    let send = use_dispatch(on_msg).reform(Message::Design);
+pub fn DesignResults(DesignProps { design, lang }: &DesignProps) -> Html {
+    let send = use_dispatch().reform(Message::Design);
     let Some(test) = design.iter().find_map(|it| it.test.as_ref()) else { return Html::from("") };
     let tab_stop = test.rows.iter().position(|it| it.is_selected).unwrap_or(0);
     let row = |(index, row): (usize, &ResultRow)| {

@@ -8,9 +8,9 @@ use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 /// Fetches the lessons in a language.
-pub fn fetch_lessons(lang: Lang, on_msg: Callback<Message>) {
+pub fn fetch_lessons(lang: Lang, dispatch: Callback<Message>) {
     spawn_local(async move {
         let text = download_text(&format!("lessons-{}", lang.tag())).await;
-        on_msg.emit(Message::Class(ClassMsg::Book(lang, text)));
+        dispatch.emit(Message::Class(ClassMsg::Book(lang, text)));
     });
 }

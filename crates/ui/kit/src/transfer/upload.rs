@@ -19,8 +19,8 @@ extern "C" {
     fn read_sheets(bytes: &Uint8Array) -> Promise;
 }
 
-/// Reads chosen files, and sends them with their paths to `on_msg`.
-pub fn upload_chosen(files: Option<FileList>, on_msg: Callback<Message>) {
+/// Reads chosen files, and sends them with their paths to `dispatch`.
+pub fn upload_chosen(files: Option<FileList>, dispatch: Callback<Message>) {
     // The list is empty when the user cancels the dialog.
     let Some(files) = files.filter(|files| 0 < files.length()) else { return };
     let files: Vec<File> = (0..files.length()).filter_map(|nth| files.item(nth)).collect();
@@ -29,7 +29,7 @@ pub fn upload_chosen(files: Option<FileList>, on_msg: Callback<Message>) {
         for file in &files {
             read(&mut batch, &path_of(file), file).await;
         }
-        on_msg.emit(Message::Project(ProjectMessage::Uploads(batch.finish())));
+        dispatch.emit(Message::Project(ProjectMessage::Uploads(batch.finish())));
     });
 }
 
@@ -40,14 +40,14 @@ fn path_of(file: &File) -> String {
     path.unwrap_or_else(|| file.name())
 }
 
-/// Reads dropped files and folders recursively, and sends them to `on_msg`.
-pub fn upload_dropped(held: &DataTransfer, on_msg: Callback<Message>) {
+/// Reads dropped files and folders recursively, and sends them to `dispatch`.
+pub fn upload_dropped(held: &DataTransfer, dispatch: Callback<Message>) {
     let items = held.items();
     // Get the entries now, because the browser discards the items when the event handler returns.
     let entry = |nth| items.get(nth)?.webkit_get_as_entry().ok()?;
     let entries: Vec<FileSystemEntry> = (0..items.length()).filter_map(entry).collect();
     if entries.is_empty() {
-        return upload_chosen(held.files(), on_msg);
+        return upload_chosen(held.files(), dispatch);
     }
     spawn_local(async move {
         let mut batch = new_batch();
@@ -74,7 +74,7 @@ pub fn upload_dropped(held: &DataTransfer, on_msg: Callback<Message>) {
                 }
             }
         }
-        on_msg.emit(Message::Project(ProjectMessage::Uploads(batch.finish())));
+        dispatch.emit(Message::Project(ProjectMessage::Uploads(batch.finish())));
     });
 }
 

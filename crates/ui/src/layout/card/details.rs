@@ -16,7 +16,6 @@ pub(super) fn view(
     card: &Card,
     details: &Details,
     parts: &Parts,
-    on_msg: &Callback<Message>,
     dispatch: &Callback<Message>,
 ) -> Html {
     let lang = parts.outline.lang;
@@ -25,18 +24,18 @@ pub(super) fn view(
     html! {
         <div class="card-details">
             <>{ for details.paragraphs.iter().map(paragraph) }</>
-            <diagnosis::DiagnosisCard view={&parts.diagnosis} {lang} {on_msg} />
-            <>{ for parts.failures_panel.iter().filter(|_| details.has_faults).map(|it| failures_panel::fault_list(it, lang, on_msg)) }</>
-            if let Some(figures) = &details.figures { { figures::figures(figures, lang, on_msg) } }
+            <diagnosis::DiagnosisCard view={&parts.diagnosis} {lang} />
+            <>{ for parts.failures_panel.iter().filter(|_| details.has_faults).map(|it| failures_panel::fault_list(it, lang)) }</>
+            if let Some(figures) = &details.figures { { figures::figures(figures, lang, dispatch) } }
             if !details.actions.is_empty() {
-                <div class="panel-row">{ for details.actions.iter().map(|it| html! { <ActionButton button={it.clone()} class="btn" {on_msg} /> }) }</div>
+                <div class="panel-row">{ for details.actions.iter().map(|it| html! { <ActionButton button={it.clone()} class="btn" /> }) }</div>
             }
-            if let Some(pace) = details.pace { { hints::pace_buttons(pace, false, lang, on_msg) } }
-            if card.block != Some(Block::ClientSide) { { hints::side_switch(&parts.hints.sides, lang, on_msg) } }
-            if let Some(note) = &*parts.partition { <PartitionNoteView note={note.clone()} commands={&parts.partition_commands} {on_msg} /> }
+            if let Some(pace) = details.pace { { hints::pace_buttons(pace, false, lang, dispatch) } }
+            if card.block != Some(Block::ClientSide) { { hints::side_switch(&parts.hints.sides, lang, dispatch) } }
+            if let Some(note) = &*parts.partition { <PartitionNoteView note={note.clone()} commands={&parts.partition_commands} /> }
             <>{ for details.outranked.iter().map(|(title, text)| html! { <div class="outranked"><h3>{ title }</h3>{ paragraph(text) }</div> }) }</>
-            if !libraries.is_empty() { { application::picker(libraries, lang, on_msg, dispatch) } }
-            <>{ for parts.nodes_panel.iter().map(|it| nodes_panel::masters(it, parts.screen.sections, lang, on_msg, dispatch)) }</>
+            if !libraries.is_empty() { { application::picker(libraries, lang, dispatch) } }
+            <>{ for parts.nodes_panel.iter().map(|it| nodes_panel::masters(it, parts.screen.sections, lang, dispatch)) }</>
         </div>
     }
 }

@@ -4,6 +4,7 @@
 use crate::browser;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
@@ -12,15 +13,11 @@ use yew::prelude::*;
 /// The smallest text size, in percent of normal. Text that still does not fit scrolls.
 const MIN_TEXT_PERCENT: u32 = 60;
 
-#[derive(Properties, PartialEq)]
-pub(super) struct RemoteProps {
-    pub(super) dispatch: Callback<Message>,
-}
-
 /// Listens in the capture phase, before a focused control can take the key.
 #[component]
-pub(super) fn Remote(props: &RemoteProps) -> Html {
-    use_effect_with(props.dispatch.clone(), |dispatch| {
+pub(super) fn Remote() -> Html {
+    let dispatch = use_dispatch();
+    use_effect_with(dispatch, |dispatch| {
         const EVENTS: [&str; 2] = ["keydown", "resize"];
         let dispatch = dispatch.clone();
         let listener = Closure::<dyn Fn(Event)>::new(move |event: Event| match event.dyn_ref() {

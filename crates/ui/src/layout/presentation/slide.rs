@@ -10,6 +10,7 @@ use slotlab_protocol::view::presentation::{
 };
 use slotlab_protocol::view::qr::QrCodeView;
 use slotlab_ui_kit::copy_status::use_copy_status;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 const TICK_MS: u32 = 250;
@@ -33,8 +34,8 @@ pub(super) fn view(
                 <ul>{ for slide.items.iter().map(|it| html! { <li><RichText text={it.clone()} /></li> }) }</ul>
                 if !slide.note.is_empty() { <p class="slide-note">{ &slide.note }</p> }
             </div>
-            if let Some(link) = &slide.link { <Link key={index} link={link.clone()} {lang} {dispatch} /> }
-            if let Some(timer) = &slide.timer { <Timer timer={timer.clone()} slide={index} {dispatch} /> }
+            if let Some(link) = &slide.link { <Link key={index} link={link.clone()} {lang} /> }
+            if let Some(timer) = &slide.timer { <Timer timer={timer.clone()} slide={index} /> }
             if let Some(warning) = &slide.warning { <p class="slide-warning" role="note">{ warning }</p> }
             <div class="slide-buttons">
                 if let Some(back) = &class.back { <button class="btn" onclick={press(back)}>{ &back.label }</button> }
@@ -51,11 +52,11 @@ pub(super) fn view(
 struct LinkProps {
     link: SlideLink,
     lang: Lang,
-    dispatch: Callback<Message>,
 }
 
 #[component]
-fn Link(LinkProps { link, lang, dispatch }: &LinkProps) -> Html {
+fn Link(LinkProps { link, lang }: &LinkProps) -> Html {
+    let dispatch = use_dispatch();
     let status = use_copy_status().message_for(&link.address, "share-copied");
     let (label, address) = (word(*lang, status.unwrap_or("share-copy")), link.address.clone());
     let copy = dispatch.reform(move |_: MouseEvent| {
@@ -82,7 +83,6 @@ fn Link(LinkProps { link, lang, dispatch }: &LinkProps) -> Html {
 struct TimerProps {
     timer: TimerView,
     slide: usize,
-    dispatch: Callback<Message>,
 }
 
 fn now_ms() -> u64 {
@@ -91,7 +91,8 @@ fn now_ms() -> u64 {
 
 /// A countdown. It reads the clock and uses ticks only to redraw, so it stays correct when a hidden tab throttles them.
 #[component]
-fn Timer(TimerProps { timer, slide, dispatch }: &TimerProps) -> Html {
+fn Timer(TimerProps { timer, slide }: &TimerProps) -> Html {
+    let dispatch = use_dispatch();
     let (slide, redraw) = (*slide, use_force_update());
     let send = dispatch.reform(move |action| {
         Message::Presentation(PresentationMessage::Timer { slide, action, now_ms: now_ms() })

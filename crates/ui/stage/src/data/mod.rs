@@ -27,13 +27,12 @@ pub(crate) struct KeyLayerProps {
     pub(crate) can_find: bool,
     /// Whether a partition is being drawn over it.
     pub(crate) covered: bool,
-    pub(crate) on_msg: Callback<Message>,
 }
 
 /// The key layer below the nodes: one path for each colour and state, and one button for all keys.
 #[component]
-pub(crate) fn KeyLayer(KeyLayerProps { data, can_find, covered, on_msg }: &KeyLayerProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(crate) fn KeyLayer(KeyLayerProps { data, can_find, covered }: &KeyLayerProps) -> Html {
+    let dispatch = use_dispatch();
     let send = dispatch.reform(Message::Keys);
     let Some(ring) = &data.ring else { return Html::from("") };
     let path = |it: &KeyPath| {

@@ -17,12 +17,11 @@ use yew::prelude::*;
 pub(super) struct ListProps {
     pub(super) list: SearchList,
     pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
-pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(super) fn ListPanel(ListProps { list, lang }: &ListProps) -> Html {
+    let dispatch = use_dispatch();
     let (field, close, is_first) = (use_node_ref(), use_node_ref(), use_mut_ref(|| true));
     use_field_focus(&field, &close);
     // The button that opened another list has been removed, so move the focus to the header.
@@ -48,15 +47,15 @@ pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
             <div class="search-bar">
                 <input class="field" type="search" ref={field} value={list.query.clone()} aria-label={list.label.clone()}
                     placeholder={list.label.clone()} autocapitalize="off" spellcheck="false" {oninput} />
-                <div class="seg">{ for list.filters.iter().map(|it| segment(it, on_msg)) }</div>
+                <div class="seg">{ for list.filters.iter().map(|it| segment(it, &dispatch)) }</div>
             </div>
             // The key creates a new element for each page, which resets the scroll position.
             <><div key={list.summary.clone()} class="search-rows" tabindex={is_text.then_some("0")}>
-                { for list.rows.iter().enumerate().map(|(index, it)| row(it, index == 0, on_msg)) }
+                { for list.rows.iter().enumerate().map(|(index, it)| row(it, index == 0, &dispatch)) }
             </div></>
             <div class="search-bar">
                 <p role="status">{ &list.summary }</p>
-                { for list.pages.iter().map(|it| page(it, *lang, on_msg)) }
+                { for list.pages.iter().map(|it| page(it, *lang, &dispatch)) }
             </div>
         </section>
     }
@@ -65,17 +64,17 @@ pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
 fn row(
     (cells, msg): &([String; 3], Option<Message>),
     is_first: bool,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let cells = html! { <><span>{ &cells[0] }</span><code>{ &cells[1] }</code><span>{ &cells[2] }</span></> };
     let Some(msg) = msg.clone() else { return html! { <p class="search-row">{ cells }</p> } };
-    let onclick = on_msg.reform(move |_: MouseEvent| msg.clone());
+    let onclick = dispatch.reform(move |_: MouseEvent| msg.clone());
     html! { <button class="search-row" tabindex={if is_first { "0" } else { "-1" }} {onclick}>{ cells }</button> }
 }
 
-fn page(choice: &Choice, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn page(choice: &Choice, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let reason = choice.msg.is_none().then(|| word(lang, "disabled-no-page"));
     let msg = choice.msg.clone();
-    let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());
+    let onclick = filter_messages(dispatch, move |_: MouseEvent| msg.clone());
     html! { <button class="btn" aria-disabled={choice.msg.is_none().to_string()} aria-description={reason} {onclick}>{ &choice.label }</button> }
 }

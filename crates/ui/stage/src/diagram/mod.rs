@@ -7,9 +7,9 @@ mod steps;
 
 pub(crate) use picture::{Picture, exported, shape};
 use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::diagram::{Diagram, Table};
 use slotlab_ui_kit::choice::{self, ChoiceSelect};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use web_sys::Element;
 use yew::prelude::*;
@@ -24,28 +24,27 @@ pub struct DiagramProps {
     pub diagram: Shared<Option<Diagram>>,
     /// The language.
     pub lang: Lang,
-    /// Receives what the user does.
-    pub on_msg: Callback<Message>,
 }
 
 /// The diagram.
 #[component]
-pub fn DiagramView(DiagramProps { diagram: shared, lang, on_msg }: &DiagramProps) -> Html {
+pub fn DiagramView(DiagramProps { diagram: shared, lang }: &DiagramProps) -> Html {
+    let dispatch = use_dispatch();
     let scroller = use_node_ref();
     let growing = shared.as_ref().filter(|it| it.header.is_some()).map(|it| it.size);
     let onscroll = use_follow_end(&scroller, growing);
     let Some(diagram) = &**shared else { return Html::from("") };
     let menu = |(label, choices): &(String, Vec<_>)| {
-        html! { <ChoiceSelect key={label.clone()} label={label.clone()} choices={choices.clone()} {on_msg} /> }
+        html! { <ChoiceSelect key={label.clone()} label={label.clone()} choices={choices.clone()} /> }
     };
     let body = html! {
         <div class="diagram-scroll" ref={scroller} {onscroll} tabindex={diagram.targets.iter().all(picture::is_static).then_some("0")}>
-            if 0.0 < diagram.size.0 { <Picture diagram={shared} lang={*lang} {on_msg} /> }
+            if 0.0 < diagram.size.0 { <Picture diagram={shared} lang={*lang} /> }
             { for diagram.tables.iter().map(table) }
         </div>
     };
     if let Some(strip) = diagram.steps() {
-        return steps::view(diagram, strip, body, *lang, on_msg);
+        return steps::view(diagram, strip, body, *lang, &dispatch);
     }
     html! {
         <div class="diagram">
@@ -55,7 +54,7 @@ pub fn DiagramView(DiagramProps { diagram: shared, lang, on_msg }: &DiagramProps
                 <div class="diagram-foot">
                     <p role="status">{ &diagram.status }</p>
                     <>{ for diagram.menus.iter().map(menu) }</>
-                    { for diagram.buttons.iter().map(|it| choice::button(it, on_msg)) }
+                    { for diagram.buttons.iter().map(|it| choice::button(it, &dispatch)) }
                 </div>
             }
         </div>

@@ -36,12 +36,12 @@ struct Dragging {
 }
 
 #[component]
-pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps) -> Html {
-    let dispatch = use_dispatch(on_msg);
+pub(crate) fn Picture(DiagramProps { diagram, lang, .. }: &DiagramProps) -> Html {
+    let dispatch = use_dispatch();
     let svg = use_node_ref();
     let empty = Diagram::default();
     let diagram = diagram.as_ref().unwrap_or(&empty);
-    let dragging = use_drag(&svg, diagram, on_msg);
+    let dragging = use_drag(&svg, diagram, &dispatch);
     let (width, height) = (format!("{:.0}", diagram.size.0), format!("{:.0}", diagram.size.1));
     let view_box = format!("0 0 {width} {height}");
     let (pinned, others): (Vec<&Target>, _) =
@@ -51,7 +51,7 @@ pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps)
         let first = targets.iter().position(|it| !is_static(it));
         let tab_stop = targets.iter().position(|it| it.is_pressed).or(first).unwrap_or(0);
         let draw =
-            |(index, it): (usize, &&Target)| target(it, index == tab_stop, &dragging, on_msg);
+            |(index, it): (usize, &&Target)| target(it, index == tab_stop, &dragging, &dispatch);
         // Without keys, Yew matches a list from its end, and a new target would move the focus.
         let keyed = |it: (usize, &&Target)| html! { <key={it.0}>{ draw(it) }</> };
         html! { <g>{ for targets.iter().enumerate().map(keyed) }</g> }
@@ -131,7 +131,7 @@ fn target(
     target: &Target,
     is_tab_stop: bool,
     dragging: &Dragging,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     if is_static(target) {
         return html! {
@@ -141,7 +141,7 @@ fn target(
     let msg = target.msg.clone();
     let onclick = dragging.press.reform(move |_: MouseEvent| msg.clone());
     let msg = target.msg.clone();
-    let onkeydown = filter_messages(on_msg, move |event: KeyboardEvent| {
+    let onkeydown = filter_messages(dispatch, move |event: KeyboardEvent| {
         step_among(&event, ".target", true);
         let is_press = matches!(event.key().as_str(), "Enter" | " ");
         is_press.then(|| {
@@ -167,7 +167,7 @@ fn target(
 }
 
 #[hook]
-fn use_drag(svg: &NodeRef, diagram: &Diagram, on_msg: &Callback<Message>) -> Dragging {
+fn use_drag(svg: &NodeRef, diagram: &Diagram, dispatch: &Callback<Message>) -> Dragging {
     let (drag, has_dragged) = (use_state_eq(|| None::<Drag>), use_mut_ref(|| false));
     let (svg, width) = (svg.clone(), diagram.size.0.round());
     let point =
@@ -189,7 +189,7 @@ fn use_drag(svg: &NodeRef, diagram: &Diagram, on_msg: &Callback<Message>) -> Dra
         state.set(Some(Drag { to, ..drag }));
     });
     let (state, flag, zones) = (drag.clone(), has_dragged.clone(), diagram.drop_zones.clone());
-    let end = filter_messages(on_msg, move |event: Option<PointerEvent>| {
+    let end = filter_messages(dispatch, move |event: Option<PointerEvent>| {
         let drag = *state;
         state.set(None);
         let (drag, x) = (drag.filter(|drag| drag.to.is_some())?, point(&event?).x);
@@ -198,6 +198,6 @@ fn use_drag(svg: &NodeRef, diagram: &Diagram, on_msg: &Callback<Message>) -> Dra
         let (.., host) = zone(x).filter(|to| Some(*to) != zone(drag.from.x))?;
         Some(Message::Host(HostMsg::Move(drag.node, *host)))
     });
-    let press = filter_messages(on_msg, move |msg: Message| (!has_dragged.take()).then_some(msg));
+    let press = filter_messages(dispatch, move |msg: Message| (!has_dragged.take()).then_some(msg));
     Dragging { drag: *drag, start, moved, end, press }
 }

@@ -17,11 +17,11 @@ pub(super) fn view(
     strip: &StepStrip,
     body: Html,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let press = |choice: &Choice| {
         let msg = choice.msg.clone();
-        filter_messages(on_msg, move |_: MouseEvent| msg.clone())
+        filter_messages(dispatch, move |_: MouseEvent| msg.clone())
     };
     let step = |(index, step): (usize, &Choice)| {
         html! {
@@ -47,9 +47,9 @@ pub(super) fn view(
                 <div class="hops" role="group" aria-label={word(lang, "requests-hops")} {onkeydown}>
                     { for strip.steps.iter().enumerate().map(step) }
                 </div>
-                <>{ for diagram.buttons.iter().map(|it| choice::button(it, on_msg)) }</>
+                <>{ for diagram.buttons.iter().map(|it| choice::button(it, dispatch)) }</>
             </div>
-            if let Some(list) = diagram.list() { <ListPanel list={list.clone()} {lang} {on_msg} /> }
+            if let Some(list) = diagram.list() { <ListPanel list={list.clone()} {lang} /> }
         </div>
     }
 }

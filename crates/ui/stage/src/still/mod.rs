@@ -82,7 +82,7 @@ pub(crate) fn ShotView(ShotProps { stage, packets, data, diagram, lang }: &ShotP
         return crate::diagram::exported(diagram, (stage.width, stage.height));
     }
     html! {
-        <StageView {stage} {packets} {data} node_drag={Shared::default()} can_find_key=false acts=0 lang={*lang} on_msg={Callback::noop()} />
+        <StageView {stage} {packets} {data} node_drag={Shared::default()} can_find_key=false acts=0 lang={*lang} />
     }
 }
 

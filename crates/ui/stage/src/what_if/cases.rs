@@ -15,14 +15,14 @@ pub(super) fn list(
     group: &CaseGroup,
     is_selectable: bool,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let tab_stop = group.rows.iter().position(|row| row.explanation.is_some()).unwrap_or(0);
     html! {
         <>
             <h3>{ &group.title }</h3>
             <ul class="results cases" aria-label={group.title.clone()}>
-                { for group.rows.iter().enumerate().map(|(nth, it)| row(it, nth == tab_stop || !is_selectable, is_selectable, lang, on_msg)) }
+                { for group.rows.iter().enumerate().map(|(nth, it)| row(it, nth == tab_stop || !is_selectable, is_selectable, lang, dispatch)) }
             </ul>
             if !group.more.is_empty() { <p class="mut">{ &group.more }</p> }
         </>
@@ -34,11 +34,11 @@ fn row(
     is_tab_stop: bool,
     is_selectable: bool,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let (index, is_selected) = (row.index, row.explanation.is_some());
     let select = move || Message::WhatIf(WhatIfMsg::Select(index));
-    let onkeyup = filter_messages(on_msg, move |event: KeyboardEvent| {
+    let onkeyup = filter_messages(dispatch, move |event: KeyboardEvent| {
         event.key().starts_with("Arrow").then(select)
     });
     let tabindex = if is_tab_stop { "0" } else { "-1" };
@@ -46,12 +46,12 @@ fn row(
         <li key={index} class={classes!(row.class.clone(), row.fails.then_some("fails"), is_selected.then_some("selected"))}>
             if is_selectable {
                 <button class="case" id={is_selected.then_some("what-if-selected")} aria-expanded={is_selected.to_string()} {tabindex}
-                    onclick={on_msg.reform(move |_| select())} onkeydown={on_key(row, on_msg)} {onkeyup}>{ result(row, lang) }</button>
+                    onclick={dispatch.reform(move |_| select())} onkeydown={on_key(row, dispatch)} {onkeyup}>{ result(row, lang) }</button>
             } else {
                 <div class="case">{ result(row, lang) }</div>
             }
             if let Some((name, msg)) = row.watch.clone() {
-                <button class="btn bare watch" aria-label={name} {tabindex} onclick={on_msg.reform(move |_| msg.clone())}>
+                <button class="btn bare watch" aria-label={name} {tabindex} onclick={dispatch.reform(move |_| msg.clone())}>
                     <IconView icon={Icon::Play} />{ word(lang, "what-if-watch") }
                 </button>
             }
@@ -82,9 +82,9 @@ fn result(row: &CaseRow, lang: Lang) -> Html {
     result_row(mark, title, &row.verdict, details)
 }
 
-fn on_key(row: &CaseRow, on_msg: &Callback<Message>) -> Callback<KeyboardEvent> {
+fn on_key(row: &CaseRow, dispatch: &Callback<Message>) -> Callback<KeyboardEvent> {
     let watch = row.watch.as_ref().map(|(_, msg)| msg.clone());
-    filter_messages(on_msg, move |event: KeyboardEvent| {
+    filter_messages(dispatch, move |event: KeyboardEvent| {
         match event.key().as_str() {
             "ArrowUp" => browser::focus_on(".cases li:has(+ li :focus) .case"),
             "ArrowDown" => browser::focus_on(".cases li:focus-within + li .case"),

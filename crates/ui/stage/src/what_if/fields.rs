@@ -8,18 +8,18 @@ use slotlab_ui_kit::choice::{ChoiceSelect, button};
 use slotlab_ui_kit::input::{filter_messages, value};
 use yew::prelude::*;
 
-pub(super) fn all(fields: &[Field], on_msg: &Callback<Message>) -> Html {
-    html! { <>{ for fields.iter().map(|it| field(it, on_msg)) }</> }
+pub(super) fn all(fields: &[Field], dispatch: &Callback<Message>) -> Html {
+    html! { <>{ for fields.iter().map(|it| field(it, dispatch)) }</> }
 }
 
-fn field(field: &Field, on_msg: &Callback<Message>) -> Html {
+fn field(field: &Field, dispatch: &Callback<Message>) -> Html {
     match field {
         Field::Text { name, label, value: text, placeholder } => {
             let option = name.clone();
-            let oninput = on_msg.reform(move |event: InputEvent| {
+            let oninput = dispatch.reform(move |event: InputEvent| {
                 Message::WhatIf(WhatIfMsg::Type(option.clone(), value(&event)))
             });
-            let onkeydown = filter_messages(on_msg, |event: KeyboardEvent| {
+            let onkeydown = filter_messages(dispatch, |event: KeyboardEvent| {
                 (event.key() == "Enter" && !event.is_composing())
                     .then_some(Message::WhatIf(WhatIfMsg::Run))
             });
@@ -32,31 +32,31 @@ fn field(field: &Field, on_msg: &Callback<Message>) -> Html {
             }
         }
         Field::Select(label, choices) => {
-            html! { <ChoiceSelect key={label.clone()} label={label.clone()} choices={choices.clone()} {on_msg} /> }
+            html! { <ChoiceSelect key={label.clone()} label={label.clone()} choices={choices.clone()} /> }
         }
         Field::Checks(label, choices) => html! {
             <fieldset key={label.clone()}>
                 if !label.is_empty() { <legend>{ label }</legend> }
-                { for choices.iter().map(|it| check(it, on_msg)) }
+                { for choices.iter().map(|it| check(it, dispatch)) }
             </fieldset>
         },
-        Field::TextArea(area) => text_area(area, on_msg),
+        Field::TextArea(area) => text_area(area, dispatch),
         Field::Hint(text, choices) => html! {
             <div key="hint" class="field-hint">
                 <small role="status">{ text }</small>
-                { for choices.iter().map(|it| button(it, on_msg)) }
+                { for choices.iter().map(|it| button(it, dispatch)) }
             </div>
         },
         _ => html! {},
     }
 }
 
-fn text_area(area: &TextArea, on_msg: &Callback<Message>) -> Html {
+fn text_area(area: &TextArea, dispatch: &Callback<Message>) -> Html {
     let name = area.name.clone();
-    let oninput = on_msg.reform(move |event: InputEvent| {
+    let oninput = dispatch.reform(move |event: InputEvent| {
         Message::WhatIf(WhatIfMsg::Type(name.clone(), value(&event)))
     });
-    let onkeydown = filter_messages(on_msg, |event: KeyboardEvent| {
+    let onkeydown = filter_messages(dispatch, |event: KeyboardEvent| {
         (event.key() == "Enter" && (event.ctrl_key() || event.meta_key())).then(|| {
             event.prevent_default();
             Message::WhatIf(WhatIfMsg::Run)
@@ -72,8 +72,8 @@ fn text_area(area: &TextArea, on_msg: &Callback<Message>) -> Html {
     }
 }
 
-fn check(choice: &Choice, on_msg: &Callback<Message>) -> Html {
+fn check(choice: &Choice, dispatch: &Callback<Message>) -> Html {
     let msg = choice.msg.clone();
-    let onchange = filter_messages(on_msg, move |_: Event| msg.clone());
+    let onchange = filter_messages(dispatch, move |_: Event| msg.clone());
     html! { <label><input type="checkbox" checked={choice.on} {onchange} />{ &choice.label }</label> }
 }

@@ -14,6 +14,7 @@ use slotlab_protocol::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{ChoiceSelect, button, buttons};
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
@@ -29,24 +30,25 @@ pub struct WhatIfProps {
     pub task: Option<String>,
     /// The language.
     pub lang: Lang,
-    /// Receives what the user does.
-    pub on_msg: Callback<Message>,
 }
 
 /// The column.
 #[component]
-pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Html {
+pub fn WhatIfPanel(WhatIfProps { view, task, lang }: &WhatIfProps) -> Html {
     let details = use_node_ref();
     let is_open = use_state(|| false);
     let host_requests = use_host_requests(&details);
     let copied = use_copy_status();
-    let on_msg = &*use_memo(on_msg.clone(), |on_msg| {
+    let root = use_dispatch();
+    // Any message clears the note on the last copy.
+    let wrapped = use_memo(root, |root| {
         let copied = copied.setter();
-        on_msg.reform(move |msg: Message| {
+        root.reform(move |msg: Message| {
             copied.set(CopyStatus::default());
             msg
         })
     });
+    let dispatch = &*wrapped;
     let Some(view) = &**view else { return Html::from("") };
     let (lang, is_full) = (*lang, *is_open || !view.is_collapsible);
     let collapsed = (!is_full).then(|| collapsed::view(view, lang));
@@ -54,40 +56,42 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
     let group = |(index, group)| {
         html! {
             <key={index}>
-                { cases::list(group, is_full, lang, on_msg) }
-                if index == 0 { <div class="proposed">{ for view.fix.iter().map(|fix| card(fix, &view.fix_warnings, &view.fix_script, lang, on_msg)) }</div> }
+                { cases::list(group, is_full, lang, dispatch) }
+                if index == 0 { <div class="proposed">{ for view.fix.iter().map(|fix| card(fix, &view.fix_warnings, &view.fix_script, lang, dispatch)) }</div> }
             </>
         }
     };
     // Only a report has its options under Details. The fields of the other tools are their question.
     let has_form = view.question.is_some();
     let label = html! {
-        if is_full { <div class="questions"><ChoiceSelect label={word(lang, "what-if-tools")} choices={view.tools.clone()} {on_msg} /></div> }
+        if is_full { <div class="questions"><ChoiceSelect label={word(lang, "what-if-tools")} choices={view.tools.clone()} /></div> }
     };
     let title = view.question.as_ref().unwrap_or(&view.title).clone();
-    let actions = actions(view, lang, on_msg);
+    let actions = actions(view, lang, dispatch);
     html! {
         <section class="lead has-card" aria-label={word(lang, "topic-what-if")}>
             <>{ for task.iter().filter(|it| !it.is_empty()).map(|task| html! { <p class="task">{ task }</p> }) }</>
-            <TopicCard class="what-if" {label} title_id="what-if-title" {title} is_open={is_open.clone()} {actions} {lang}>
-                <div>if !has_form { { qualifiers(view) } }</div>
-                if *is_open || has_form || view.groups.is_empty() && view.plot.is_none() && view.story.is_empty() { <p class="sec intro">{ &view.intro }</p> }
-                if *is_open { { assumptions(view, &details, lang, on_msg) } }
-                if *is_open || has_form || view.groups.is_empty() { <div class="controls">{ fields::all(&view.fields, on_msg) }</div> }
-                if view.offers_hosts { { declare_hosts(&is_open, &host_requests, lang) } }
-                { status(view) }
-                <div aria-live="polite">if view.question.as_ref().is_some_and(|it| *it != view.title) { <h2>{ &view.title }</h2> }</div>
-                <div>if has_form { { qualifiers(view) } }</div>
-                <div>{ for view.applied.iter().map(|it| card(it, &view.applied_warnings, &view.applied_script, lang, on_msg)) }</div>
-                <div>{ for view.groups.iter().enumerate().map(group) }</div>
-                <div class="plot">{ for view.plot.iter().map(|it| plot(it, lang, on_msg)) }</div>
-                <div class="plot">{ for view.table.iter().map(table) }</div>
-                if !view.story.is_empty() { <ol class="found">{ for view.story.iter().map(|(at, step)| html! { <li><b>{ at }</b>{ " " }<span>{ step }</span></li> }) }</ol> }
-                <div>{ for view.notes.iter().map(|note| html! { <p class="note">{ note }</p> }) }</div>
-                { buttons(&view.buttons, on_msg) }
-                <p role="status" class="feedback">{ copied.message("what-if-copied").map(|id| word(lang, id)).unwrap_or_default() }</p>
-                if *is_open { { ManualPage::Check.link(lang) } }
-            </TopicCard>
+            <ContextProvider<Callback<Message>> context={dispatch}>
+                <TopicCard class="what-if" {label} title_id="what-if-title" {title} is_open={is_open.clone()} {actions} {lang}>
+                    <div>if !has_form { { qualifiers(view) } }</div>
+                    if *is_open || has_form || view.groups.is_empty() && view.plot.is_none() && view.story.is_empty() { <p class="sec intro">{ &view.intro }</p> }
+                    if *is_open { { assumptions(view, &details, lang, dispatch) } }
+                    if *is_open || has_form || view.groups.is_empty() { <div class="controls">{ fields::all(&view.fields, dispatch) }</div> }
+                    if view.offers_hosts { { declare_hosts(&is_open, &host_requests, lang) } }
+                    { status(view) }
+                    <div aria-live="polite">if view.question.as_ref().is_some_and(|it| *it != view.title) { <h2>{ &view.title }</h2> }</div>
+                    <div>if has_form { { qualifiers(view) } }</div>
+                    <div>{ for view.applied.iter().map(|it| card(it, &view.applied_warnings, &view.applied_script, lang, dispatch)) }</div>
+                    <div>{ for view.groups.iter().enumerate().map(group) }</div>
+                    <div class="plot">{ for view.plot.iter().map(|it| plot(it, lang)) }</div>
+                    <div class="plot">{ for view.table.iter().map(table) }</div>
+                    if !view.story.is_empty() { <ol class="found">{ for view.story.iter().map(|(at, step)| html! { <li><b>{ at }</b>{ " " }<span>{ step }</span></li> }) }</ol> }
+                    <div>{ for view.notes.iter().map(|note| html! { <p class="note">{ note }</p> }) }</div>
+                    { buttons(&view.buttons, dispatch) }
+                    <p role="status" class="feedback">{ copied.message("what-if-copied").map(|id| word(lang, id)).unwrap_or_default() }</p>
+                    if *is_open { { ManualPage::Check.link(lang) } }
+                </TopicCard>
+            </ContextProvider<Callback<Message>>>
         </section>
     }
 }
@@ -96,13 +100,13 @@ fn qualifiers(view: &WhatIfView) -> Html {
     html! { <>{ for view.details.iter().map(|line| html! { <p class="qualifier">{ line }</p> }) }</> }
 }
 
-fn actions(view: &WhatIfView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn actions(view: &WhatIfView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     html! {
         <>
             if view.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty()) {
                 <button class="btn pri" onclick={|_| browser::focus_on(".what-if .proposed h3")}>{ word(lang, "what-if-show-fix") }</button>
             }
-            <>{ for view.run.iter().map(|it| button(it, on_msg)) }</>
+            <>{ for view.run.iter().map(|it| button(it, dispatch)) }</>
         </>
     }
 }
@@ -140,14 +144,14 @@ fn assumptions(
     view: &WhatIfView,
     details: &NodeRef,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     html! {
         <details ref={details}>
             <summary><b>{ word(lang, "what-if-assumptions") }</b>{ " " }{ &view.settings }</summary>
             <div class="controls">
-                { fields::all(&view.assumption_fields, on_msg) }
-                <button class="btn" onclick={on_msg.reform(|_| Message::WhatIf(WhatIfMsg::Run))}>{ word(lang, "what-if-run-with") }</button>
+                { fields::all(&view.assumption_fields, dispatch) }
+                <button class="btn" onclick={dispatch.reform(|_| Message::WhatIf(WhatIfMsg::Run))}>{ word(lang, "what-if-run-with") }</button>
             </div>
             <ul>{ for view.assumptions.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
         </details>
@@ -166,11 +170,11 @@ fn status(view: &WhatIfView) -> Html {
     }
 }
 
-fn plot(diagram: &Diagram, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn plot(diagram: &Diagram, lang: Lang) -> Html {
     html! {
         <>
             <p class="mut">{ &diagram.title }</p>
-            <Picture diagram={Shared::new(Some(diagram.clone()))} {lang} {on_msg} />
+            <Picture diagram={Shared::new(Some(diagram.clone()))} {lang} />
         </>
     }
 }
@@ -180,7 +184,7 @@ fn card(
     warnings: &[String],
     script: &str,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     html! {
         <section class="fix">
@@ -190,14 +194,14 @@ fn card(
                 <ol>{ for fix.steps.iter().map(|(what, effect)| html! { <li>{ what }<small>{ effect }</small></li> }) }</ol>
             }
             <div role="status">{ for fix.result.iter().map(|line| html! { <p>{ line }</p> }) }</div>
-            { buttons(&fix.buttons, on_msg) }
-            if !script.is_empty() { { script_block(script, lang, on_msg) } }
+            { buttons(&fix.buttons, dispatch) }
+            if !script.is_empty() { { script_block(script, lang, dispatch) } }
         </section>
     }
 }
 
-fn script_block(script: &str, lang: Lang, on_msg: &Callback<Message>) -> Html {
-    let on_press = |msg: Message| on_msg.reform(move |_: MouseEvent| msg.clone());
+fn script_block(script: &str, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let on_press = |msg: Message| dispatch.reform(move |_: MouseEvent| msg.clone());
     let (copy, save) = (
         Message::Share(ShareMessage::Copy(script.into())),
         Message::WhatIf(WhatIfMsg::SaveFix(script.into())),

@@ -19,15 +19,15 @@ pub(super) struct AnswerFormProps {
     /// Whether a learning platform hosts the page.
     pub(super) is_hosted: bool,
     pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Message>,
 }
 
 /// The controls of a closed question stay focusable, so that answering does not lose the focus.
 #[component]
 pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
-    let AnswerFormProps { index, field, precedes_open, is_hosted, lang, on_msg } = props;
+    let AnswerFormProps { index, field, precedes_open, is_hosted, lang } = props;
+    let dispatch = use_dispatch();
     let draft = use_state(|| field.draft.clone());
-    let (dispatch, index) = (use_dispatch(on_msg), *index);
+    let index = *index;
     let answer = draft.as_ref().filter(|_| field.is_open).unwrap_or(&field.answer).clone();
     let msg = Message::Answer(index, answer.clone());
     let (question, status) = (format!("question-{index}"), format!("verdict-{index}"));

@@ -13,12 +13,11 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct InputFormProps {
     pub(super) view: Shared<Option<LessonInputView>>,
-    pub(super) on_msg: Callback<Message>,
 }
 
 #[component]
 pub(super) fn InputForm(props: &InputFormProps) -> Html {
-    let send = use_dispatch(&props.on_msg).reform(Message::LessonInput);
+    let send = use_dispatch().reform(Message::LessonInput);
     let part = &*props.view;
     let (result, shown) =
         (use_node_ref(), part.clone().map(|it| (it.errors, it.note, it.exchanges)));

@@ -45,7 +45,7 @@ fn meter(view: &ScoreView) -> Html {
     }
 }
 
-pub(super) fn result(score: Option<&ScoreView>, lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub(super) fn result(score: Option<&ScoreView>, lang: Lang) -> Html {
     html! {
         <>
             <p class="solved" id="checks" tabindex="-1">
@@ -53,20 +53,20 @@ pub(super) fn result(score: Option<&ScoreView>, lang: Lang, on_msg: &Callback<Me
                 if let Some(score) = score { { " " }<span class="par-result">{ &score.result }</span> }
             </p>
             if let Some(view) = score { { self::score(view, lang) } }
-            if let Some(msg) = score.and_then(|it| it.retry.clone()) { <ActionButton button={Button::new(word(lang, "play-retry"), msg)} class="btn retry" {on_msg} /> }
+            if let Some(msg) = score.and_then(|it| it.retry.clone()) { <ActionButton button={Button::new(word(lang, "play-retry"), msg)} class="btn retry" /> }
         </>
     }
 }
 
 /// The mistake notice with its Undo button. The live region is always mounted, so that a screen reader announces new
 /// content.
-pub(super) fn mistake(view: &LessonControlsView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+pub(super) fn mistake(view: &LessonControlsView, lang: Lang) -> Html {
     let undo = Message::LessonControls(LessonControlsMessage::UndoMistake);
     html! {
         <div class={classes!("mistake", view.is_progress.then_some("is-progress"))} aria-live="polite">
             if let Some(text) = &view.mistake {
                 <p><RichText text={text.clone()} /></p>
-                if !view.is_progress { <ActionButton button={Button::new(word(lang, "undo"), undo)} class="btn" {on_msg} /> }
+                if !view.is_progress { <ActionButton button={Button::new(word(lang, "undo"), undo)} class="btn" /> }
             }
         </div>
     }

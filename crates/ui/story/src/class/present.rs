@@ -10,6 +10,7 @@ use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::view::class::{CountedChoice, MomentLink, TaskView};
 use slotlab_protocol::view::presentation::{VoteChoice, VoteView, letter};
 use slotlab_protocol::view::rich::Rich;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`CountedView`].
@@ -29,14 +30,13 @@ pub struct CountedProps {
     pub cause: String,
     /// The language.
     pub lang: Lang,
-    /// Receives the presenter's actions.
-    pub on_msg: Callback<Message>,
 }
 
 /// The question with one vote.
 #[component]
 pub fn CountedView(props: &CountedProps) -> Html {
-    let CountedProps { question, choices, counts, other, moments, cause, lang, on_msg } = props;
+    let CountedProps { question, choices, counts, other, moments, cause, lang } = props;
+    let dispatch = use_dispatch();
     let choice = |(index, it): (usize, &CountedChoice)| VoteChoice {
         letter: letter(index),
         text: it.text.clone(),
@@ -54,7 +54,7 @@ pub fn CountedView(props: &CountedProps) -> Html {
         open_column: counts.then_some(0),
         choices: choices.iter().enumerate().map(choice).collect(),
     };
-    html! { <>{ vote(&view, *lang, on_msg) }{ outcome(*other, moments, cause, *lang, on_msg) }</> }
+    html! { <>{ vote(&view, *lang, &dispatch) }{ outcome(*other, moments, cause, *lang, &dispatch) }</> }
 }
 
 /// The question with both votes.
@@ -62,12 +62,12 @@ pub(super) fn view(
     view: &VoteView,
     task: &TaskView,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     html! {
         <>
-            { vote(view, lang, on_msg) }
-            if let TaskView::Counted { other, moments, cause, .. } = task { { outcome(*other, moments, cause, lang, on_msg) } }
+            { vote(view, lang, dispatch) }
+            if let TaskView::Counted { other, moments, cause, .. } = task { { outcome(*other, moments, cause, lang, dispatch) } }
         </>
     }
 }
@@ -77,18 +77,18 @@ fn outcome(
     moments: &[MomentLink],
     cause: &str,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     html! {
         <>
             if is_other { <p class="solved">{ word(lang, "lesson-other") }</p> }
-            if !moments.is_empty() { <ol class="moments" id="how">{ for moments.iter().map(|it| moment(it, on_msg)) }</ol> }
+            if !moments.is_empty() { <ol class="moments" id="how">{ for moments.iter().map(|it| moment(it, dispatch)) }</ol> }
             if !cause.is_empty() { <p class="stuck">{ cause }</p> }
         </>
     }
 }
 
-fn vote(view: &VoteView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn vote(view: &VoteView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let row = |(index, choice): (usize, &VoteChoice)| {
         html! {
             <tr class={choice.verdict.as_ref().map(|_| "was")}>
@@ -97,7 +97,7 @@ fn vote(view: &VoteView, lang: Lang, on_msg: &Callback<Message>) -> Html {
                     <RichText text={choice.text.clone()} />
                     if let Some(verdict) = &choice.verdict { { " " }<small><IconView icon={Icon::Check} />{ verdict }</small> }
                 </th>
-                { for (0..choice.counts.len()).map(|column| count(view, index, column, lang, on_msg)) }
+                { for (0..choice.counts.len()).map(|column| count(view, index, column, lang, dispatch)) }
             </tr>
         }
     };
@@ -120,7 +120,7 @@ fn count(
     index: usize,
     column: usize,
     lang: Lang,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let hands = view.choices[index].counts[column];
     if view.open_column != Some(column) {
@@ -129,7 +129,7 @@ fn count(
         return html! { <td class="votes">{ hands }<meter max={most.to_string()} value={hands.to_string()} aria-hidden="true" /></td> };
     }
     // Send the count on every input event, because the next key may come from the remote control.
-    let oninput = on_msg.reform(move |event: InputEvent| {
+    let oninput = dispatch.reform(move |event: InputEvent| {
         Message::Class(ClassMsg::Hands(index, input::value(&event).parse().unwrap_or(0)))
     });
     let label =
@@ -138,11 +138,11 @@ fn count(
     html! { <td class="votes"><input type="number" min="0" max="999" inputmode="numeric" {value} aria-label={label} {oninput} /></td> }
 }
 
-fn moment(moment: &MomentLink, on_msg: &Callback<Message>) -> Html {
+fn moment(moment: &MomentLink, dispatch: &Callback<Message>) -> Html {
     let msg = moment.msg.clone();
     html! {
         <li key={format!("{} {}", moment.time, moment.text)}>
-            <button aria-current={moment.is_current.then_some("true")} onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
+            <button aria-current={moment.is_current.then_some("true")} onclick={dispatch.reform(move |_: MouseEvent| msg.clone())}>
                 <span class="mono">{ &moment.time }</span>
                 if moment.is_code { <code>{ &moment.text }</code> } else { <span>{ &moment.text }</span> }
             </button>

@@ -16,12 +16,12 @@ pub(super) fn open(
     choices: &[(Rich, bool)],
     select: fn(usize) -> Message,
     main: Option<&Button>,
-    on_msg: &Callback<Message>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let count = choices.len();
     let choice = |(index, (text, is_selected)): (usize, &(Rich, bool))| {
         let submit = main.filter(|_| *is_selected).map(|main| main.msg.clone());
-        let onkeydown = filter_messages(on_msg, move |event: KeyboardEvent| {
+        let onkeydown = filter_messages(dispatch, move |event: KeyboardEvent| {
             let msg = match event.key().as_str() {
                 "Enter" => submit.clone().unwrap_or_else(|| select(index)),
                 key => {
@@ -40,7 +40,7 @@ pub(super) fn open(
         });
         html! {
             <label key={index}>
-                <input type="radio" name="answer" checked={*is_selected} {onkeydown} onchange={on_msg.reform(move |_: Event| select(index))} />
+                <input type="radio" name="answer" checked={*is_selected} {onkeydown} onchange={dispatch.reform(move |_: Event| select(index))} />
                 <span><RichText text={text.clone()} /></span>
             </label>
         }

@@ -21,6 +21,7 @@ use slotlab_protocol::view::lesson_controls::LessonControlsView;
 use slotlab_protocol::view::lesson_input::LessonInputView;
 use slotlab_protocol::view::presentation::SlideContent;
 use slotlab_ui_kit::design_editor::DesignResults;
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
@@ -47,21 +48,21 @@ pub struct StepCardProps {
     #[prop_or_default]
     pub presented: Option<SlideContent>,
     pub lang: Lang,
-    pub on_msg: Callback<Message>,
 }
 
 /// The card. An open question stays in view while the text above it scrolls.
 #[component]
 pub fn StepCard(props: &StepCardProps) -> Html {
-    let StepCardProps { class, presented, lang, on_msg, .. } = props;
+    let StepCardProps { class, presented, lang, .. } = props;
+    let dispatch = use_dispatch();
     let (screen, play) = (&*props.lesson, (*props.controls).clone().unwrap_or_default());
-    let follow_up = follow_up(props).filter(|_| screen.shows_follow_up);
+    let follow_up = follow_up(props, &dispatch).filter(|_| screen.shows_follow_up);
     use_focus_follow_up(follow_up.is_some());
     use_scroll_to_mistake(play.mistake.is_some());
     // The follow-up question takes the place of the finished task.
     let shows_task = follow_up.is_none() || class.body == TaskView::Read;
     let pieces = |all: &[PieceView]| -> Html {
-        all.iter().map(|it| piece_view(it, *lang, on_msg)).collect()
+        all.iter().map(|it| piece_view(it, *lang, &dispatch)).collect()
     };
     let before = if shows_task { &class.before[..] } else { &[] };
     let shows_task = shows_task && matches!(presented, None | Some(SlideContent::Task));
@@ -90,28 +91,28 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                         <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
                     }
                     if shows_task { { task(props, screen, &play) } }
-                    { play::mistake(&play, *lang, on_msg) }
-                    if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &class.body, *lang, on_msg) } }
-                    <ChallengeLinks challenges={&props.challenges} {on_msg} />
+                    { play::mistake(&play, *lang) }
+                    if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &class.body, *lang, &dispatch) } }
+                    <ChallengeLinks challenges={&props.challenges} />
                     <div class="after" id="after">{ pieces(&class.after) }</div>
                     if let Some(summary) = summary { { play::rule(summary, *lang) }{ play::commands(&play.commands, true, *lang) } }
                     if shows_task {
-                        <input_form::InputForm view={&props.input} {on_msg} />
+                        <input_form::InputForm view={&props.input} />
                         if matches!(class.body, TaskView::Work { solved: true, .. }) { { props.event.clone() } }
-                        <DesignResults design={&props.design} lang={*lang} {on_msg} />
+                        <DesignResults design={&props.design} lang={*lang} />
                         if summary.is_none() { { play::commands(&play.commands, false, *lang) } }
-                        { below_controls(props, screen, &play) }
+                        { below_controls(props, screen, &play, &dispatch) }
                     }
                 </div>
                 // Outside the scrolling text, so that the event stays visible without pushing the goals out of view.
                 if matches!(class.body, TaskView::Work { solved: false, .. }) { { props.event.clone() } }
                 if let TaskView::Ask { question, choices } = &class.body {
-                    { question::open(question, choices, |it| Message::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
+                    { question::open(question, choices, |it| Message::Class(ClassMsg::Guess(it)), class.main.as_ref(), &dispatch) }
                 }
                 if let Some(follow_up) = follow_up { <div class="why" id="why" tabindex="-1">{ follow_up }</div> }
             </div>
             <p class="vh" role="status">{ &class.status }{ for summary.iter().map(|it| format!(" {}", it.rule.to_text())) }</p>
-            { footer::view(props) }
+            { footer::view(props, &dispatch) }
         </section>
     }
 }
@@ -169,19 +170,22 @@ fn skip_to_prompt(event: MouseEvent) {
     browser::focus("cli");
 }
 
-fn follow_up(StepCardProps { class, lang, on_msg, .. }: &StepCardProps) -> Option<Html> {
+fn follow_up(
+    StepCardProps { class, lang, .. }: &StepCardProps,
+    dispatch: &Callback<Message>,
+) -> Option<Html> {
     class.before.iter().chain(&class.after).find_map(|piece| {
         let PieceView::Why { question, choices, says } = piece else { return None };
         let select = |index| LessonMsg::SelectAnswer(index).into();
         Some(match says {
             Some(verdict) => question::explained(question, choices, verdict, *lang),
-            None => question::open(question, choices, select, class.main.as_ref(), on_msg),
+            None => question::open(question, choices, select, class.main.as_ref(), dispatch),
         })
     })
 }
 
 fn task(props: &StepCardProps, screen: &LessonScreenView, play: &LessonControlsView) -> Html {
-    let StepCardProps { class, on_msg, .. } = props;
+    let StepCardProps { class, .. } = props;
     let lang = props.lang;
     let answers = screen.prediction.iter().map(|it| question::answered(it, lang));
     match &class.body {
@@ -190,9 +194,9 @@ fn task(props: &StepCardProps, screen: &LessonScreenView, play: &LessonControlsV
         TaskView::Seen { .. } => html! { { for answers } },
         TaskView::Counted { question, choices, counts, other, moments, cause } => html! {
             <CountedView question={question.clone()} choices={choices.clone()} {counts} {other} moments={moments.clone()}
-                cause={cause.clone()} {lang} {on_msg} />
+                cause={cause.clone()} {lang} />
         },
-        TaskView::Work { solved: true, .. } => play::result(play.score.as_ref(), lang, on_msg),
+        TaskView::Work { solved: true, .. } => play::result(play.score.as_ref(), lang),
         TaskView::Work { goals, rules, .. } => html! {
             <>
                 if let Some(score) = play.score.as_ref().filter(|_| !play.pins_task) { { play::score(score, lang) } }
@@ -209,8 +213,9 @@ fn below_controls(
     props: &StepCardProps,
     screen: &LessonScreenView,
     play: &LessonControlsView,
+    dispatch: &Callback<Message>,
 ) -> Html {
-    let StepCardProps { class, lang, on_msg, .. } = props;
+    let StepCardProps { class, lang, .. } = props;
     let TaskView::Work { goals, rules, hints, solved } = &class.body else { return html! {} };
     html! {
         if *solved {
@@ -218,7 +223,7 @@ fn below_controls(
             { answer_forms(props, screen) }
         } else {
             if play.pins_task { { checks(&[], rules, None, *lang) } }
-            <ol class="hints" id="hints" aria-live="polite">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, hints.get(nth), *lang, on_msg)) }</ol>
+            <ol class="hints" id="hints" aria-live="polite">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, hints.get(nth), *lang, dispatch)) }</ol>
         }
     }
 }
@@ -226,11 +231,11 @@ fn below_controls(
 /// The graded questions. Their keys reset the fields when the step or the student changes.
 #[inline(never)]
 fn answer_forms(props: &StepCardProps, screen: &LessonScreenView) -> Html {
-    let StepCardProps { class, lang, on_msg, .. } = props;
+    let StepCardProps { class, lang, .. } = props;
     let forms = screen.answer_fields.iter().cloned().enumerate().map(|(index, field)| {
         let key = format!("{} {} {} {index}", field.student, class.lesson, screen.step);
         let precedes_open = screen.answer_fields[index + 1..].iter().any(|it| it.is_open);
-        html! { <AnswerForm {key} {index} {field} {precedes_open} is_hosted={props.is_hosted} lang={*lang} {on_msg} /> }
+        html! { <AnswerForm {key} {index} {field} {precedes_open} is_hosted={props.is_hosted} lang={*lang} /> }
     });
     forms.collect()
 }
@@ -282,35 +287,35 @@ fn check(check: &CheckView, is_goal: bool, position: Option<String>) -> Html {
     }
 }
 
-fn hint(hint: &Hint, next: Option<&Hint>, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn hint(hint: &Hint, next: Option<&Hint>, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let Some(pieces) = &hint.says else { return html! {} };
     let is_last = next.is_none_or(|next| next.says.is_none());
     html! {
         <li id={is_last.then_some("last-hint")} tabindex={is_last.then_some("-1")}>
             <b>{ &hint.title }</b>
-            { for pieces.iter().map(|piece| piece_view(piece, lang, on_msg)) }
+            { for pieces.iter().map(|piece| piece_view(piece, lang, dispatch)) }
         </li>
     }
 }
 
-fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Message>) -> Html {
+fn piece_view(piece: &PieceView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     match piece {
         PieceView::Text(text) => {
-            html! { <p class="prose" onclick={to_prompt(on_msg)}><RichText text={text.clone()} /></p> }
+            html! { <p class="prose" onclick={to_prompt(dispatch)}><RichText text={text.clone()} /></p> }
         }
         PieceView::Output(lines) if lines.is_empty() => html! {},
         PieceView::Output(lines) => html! { <pre>{ lines.join("\n") }</pre> },
         PieceView::Do(lines) => html! {
             <ul class="do">{ for lines.iter().map(|(line, msg)| match msg.clone() {
                 Some(msg @ Message::Share(ShareMessage::Copy(_))) => html! {
-                    <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
+                    <li><button onclick={dispatch.reform(move |_: MouseEvent| msg.clone())}>
                         { line }<IconView icon={Icon::Copy} />
                     </button></li>
                 },
                 Some(msg) => {
                     let is_command = matches!(&msg, Message::Class(ClassMsg::Do(LessonLine::Type(it) | LessonLine::Do(it))) if it == line);
                     html! {
-                        <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
+                        <li><button onclick={dispatch.reform(move |_: MouseEvent| msg.clone())}>
                             if is_command { <code>{ line }</code> } else { <span>{ line }</span> }
                             <small>{ word(lang, "step-run") }</small>
                         </button></li>
@@ -326,15 +331,15 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Message>) -> Html
 
 /// A click on a command in the text copies it into the prompt, to be completed or sent. Typing it on a phone would be
 /// slow.
-fn to_prompt(on_msg: &Callback<Message>) -> Callback<MouseEvent> {
-    let on_msg = on_msg.clone();
+fn to_prompt(dispatch: &Callback<Message>) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         let code =
             event.target_dyn_into::<web_sys::Element>().filter(|it| it.class_name() == "command");
         if let Some(line) = code.and_then(|code| code.text_content()) {
             // The trailing space separates the next argument.
-            on_msg.emit(Message::Console(ConsoleMessage::Input(line + " ")));
-            on_msg.emit(Message::Console(ConsoleMessage::Prompt));
+            dispatch.emit(Message::Console(ConsoleMessage::Input(line + " ")));
+            dispatch.emit(Message::Console(ConsoleMessage::Prompt));
         }
     })
 }

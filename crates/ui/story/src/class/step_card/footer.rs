@@ -11,8 +11,8 @@ use slotlab_ui_kit::design_editor::TestButton;
 use yew::prelude::*;
 
 /// The main button comes first, so that Tab leads to it from the answers.
-pub(super) fn view(props: &StepCardProps) -> Html {
-    let StepCardProps { class, lesson, controls, design, lang, on_msg, .. } = props;
+pub(super) fn view(props: &StepCardProps, dispatch: &Callback<Message>) -> Html {
+    let StepCardProps { class, lesson, controls, design, lang, .. } = props;
     let back = class.back.as_ref();
     let label = back.map_or_else(|| word(*lang, "lesson-previous"), |it| it.label.clone());
     let is_one_row = controls.iter().any(|it| it.pins_task);
@@ -21,7 +21,7 @@ pub(super) fn view(props: &StepCardProps) -> Html {
         let short = short_label(props, button, next_skips_task).filter(|_| is_one_row);
         html! {
             <button {id} {class} aria-label={short.as_ref().map(|_| button.label.clone())} aria-disabled={(!button.works).then_some("true")}
-                onclick={press(Some(button), on_msg)}><span>{ short.as_ref().unwrap_or(&button.label) }</span></button>
+                onclick={press(Some(button), dispatch)}><span>{ short.as_ref().unwrap_or(&button.label) }</span></button>
         }
     };
     // The single-row footer has no room for the restart button, which is also in the More menu.
@@ -32,12 +32,12 @@ pub(super) fn view(props: &StepCardProps) -> Html {
     let time_button = lesson.time_button.as_ref().filter(|_| controls.is_none());
     html! {
         <div class="on" id="next-step">
-            if is_working && design.iter().any(|it| it.test.is_some()) { <TestButton {design} lang={*lang} {on_msg} /> }
+            if is_working && design.iter().any(|it| it.test.is_some()) { <TestButton {design} lang={*lang} /> }
             if controls.iter().any(|it| it.awaits_play) {
-                <button class="btn" id="step-play" onclick={on_msg.reform(|_| Message::Playback(PlaybackMessage::TogglePlay))}><IconView icon={Icon::Play} />{ word(*lang, "play-go-on") }</button>
+                <button class="btn" id="step-play" onclick={dispatch.reform(|_| Message::Playback(PlaybackMessage::TogglePlay))}><IconView icon={Icon::Play} />{ word(*lang, "play-go-on") }</button>
             }
             if let Some(main) = &class.main { { button(main, Some("lesson-main"), "btn pri") } }
-            <button class="btn previous" aria-label={label.clone()} title={label} onclick={press(back, on_msg)}
+            <button class="btn previous" aria-label={label.clone()} title={label} onclick={press(back, dispatch)}
                 aria-disabled={back.is_none().then_some("true")} aria-description={back.is_none().then(|| word(*lang, "disabled-first-step"))}>
                 <IconView icon={Icon::Down} />
             </button>
@@ -64,7 +64,7 @@ fn short_label(
     }
 }
 
-fn press(button: Option<&Button>, on_msg: &Callback<Message>) -> Callback<MouseEvent> {
+fn press(button: Option<&Button>, dispatch: &Callback<Message>) -> Callback<MouseEvent> {
     let msg = button.filter(|it| it.works).map(|it| it.msg.clone());
-    filter_messages(on_msg, move |_: MouseEvent| msg.clone())
+    filter_messages(dispatch, move |_: MouseEvent| msg.clone())
 }
