@@ -3,8 +3,6 @@
 use crate::events::{self, PageEvent};
 use crate::layout::{COMPONENT_COUNT, Screen, ScreenRefs};
 use crate::port::{ArticleListener, ArticlePort};
-use crate::traffic::Painter;
-use crate::{browser, keyboard, transfer};
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::effect::{BrowserState, Effect};
 use slotlab_protocol::msg::storage::StorageMsg;
@@ -20,6 +18,8 @@ use slotlab_ui_kit::command_preview::CommandPreviewProvider;
 use slotlab_ui_kit::connection::Connection;
 use slotlab_ui_kit::resume;
 use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_kit::{browser, keyboard, transfer};
+use slotlab_ui_stage::traffic::Painter;
 use yew::prelude::*;
 
 /// The root component.
@@ -134,7 +134,7 @@ impl Component for App {
             PageEvent::Message(msg) => self.handle_message(msg),
             PageEvent::BeforeUnload(event) => {
                 // The last changes are saved only now, and may not fit.
-                self.handle_message(Message::Browser(BrowserMessage::Leave).into());
+                self.handle_message(Message::Browser(BrowserMessage::Leave));
                 if self.has_unsaved_work {
                     event.prevent_default();
                 }
@@ -224,7 +224,7 @@ impl App {
 
     fn measure(&mut self) {
         if let Some(msg) = browser::sizes(&self.places.stage, &self.places.track) {
-            self.handle_message(msg.into());
+            self.handle_message(msg);
         }
     }
 
@@ -308,7 +308,7 @@ impl App {
         self.storage.noted.insert(EmbedWork::RESUMED_KEY.into(), text.into());
         let is_saved = resume::remember_lab(text, is_scripted);
         if std::mem::replace(&mut self.is_embed_saved, is_saved) != is_saved {
-            self.handle_message(Message::Storage(StorageMsg::FrameSaved(is_saved)).into());
+            self.handle_message(Message::Storage(StorageMsg::FrameSaved(is_saved)));
         }
     }
 
@@ -384,7 +384,7 @@ impl App {
                     ) {
                         self.set_unsaved(true);
                     }
-                    self.handle_message(answer.into());
+                    self.handle_message(answer);
                 }
             }
             // The engine converts this to `HandOver`, with the text, before it reaches the page.

@@ -7,22 +7,13 @@
 //!
 //! Labels, and whether a button is enabled and why, are decided in `view`.
 
-use slotlab_ui_dialogs::{author, classroom, exercise, explanation, ledger, opening, paste, share};
-pub use slotlab_ui_kit::shared;
-use slotlab_ui_kit::{browser, connection, keyboard, term, transfer};
-use slotlab_ui_panels::{console, key_list};
-pub use slotlab_ui_panels::{indent, rail};
-pub use slotlab_ui_stage::still;
-use slotlab_ui_stage::{diagram, embed, key_marks, stage, traffic};
-use slotlab_ui_story::{create_steps, navigation, status, timeline};
-
 mod app;
 mod events;
 mod history;
 mod incremental_render;
 pub mod layout;
 mod panic;
-pub mod port;
+mod port;
 mod sizes;
 mod warm_up;
 
@@ -33,7 +24,7 @@ pub fn mount() {
         .and_then(|window| window.document())
         .and_then(|document| document.get_element_by_id("app"))
         .expect("index.html has an element with the id app");
-    slotlab_protocol::i18n::fetch_with(connection::text);
+    slotlab_protocol::i18n::fetch_with(slotlab_ui_kit::connection::text);
     yew::Renderer::<app::App>::with_root(root).render();
     gloo_timers::callback::Timeout::new(0, || _ = warm_up::render_recorded_update()).forget();
 }

@@ -14,28 +14,28 @@ const VERSION_KEY: &str = "slotlab";
 
 /// The page's end of the channel.
 #[derive(Debug)]
-pub struct ArticlePort {
+pub(crate) struct ArticlePort {
     port: MessagePort,
     _on_message: Closure<dyn FnMut(MessageEvent)>,
 }
 
 impl ArticlePort {
     /// Sends a message to the article. It is dropped if the article is gone.
-    pub fn send(&self, text: &str) {
+    pub(crate) fn send(&self, text: &str) {
         let _ = self.port.post_message(&JsValue::from_str(text));
     }
 }
 
 /// A listener that waits for the embedding article to open a channel.
 #[derive(Debug)]
-pub struct ArticleListener {
+pub(crate) struct ArticleListener {
     _on_message: Closure<dyn FnMut(MessageEvent)>,
 }
 
 impl ArticleListener {
     /// Starts listening and posts the ready message to the parent window. `opened` receives the channel, and `heard`
     /// each message that arrives on it.
-    pub fn listen(
+    pub(crate) fn listen(
         opened: impl Fn(ArticlePort) + 'static,
         heard: impl Fn(String) + Clone + 'static,
     ) -> Option<ArticleListener> {

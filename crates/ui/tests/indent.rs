@@ -1,6 +1,6 @@
 //! Tests that Enter and Tab indent in the file editor as they do in common editors.
 
-use slotlab_ui::indent::{self, TextEdit};
+use slotlab_ui_panels::indent::{self, TextEdit};
 
 /// Applies a key's edit to `text`, in which `|` marks the cursor or both ends of the selection.
 fn typed(text: &str, press: impl Fn(&str, (u32, u32)) -> Option<TextEdit>) -> String {

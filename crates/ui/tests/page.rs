@@ -18,9 +18,9 @@ use slotlab::protocol::page::Page;
 use slotlab::protocol::view::console::ConsoleLine;
 use slotlab::sim::Action;
 use slotlab_ui::layout::{Screen, ScreenProps};
-use slotlab_ui::rail::{RailView, RailViewProps};
-use slotlab_ui::shared::Shared;
+use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_panels::rail::{RailView, RailViewProps};
 use yew::Callback;
 
 /// The first page a learner sees, as the server would send it.

@@ -7,7 +7,7 @@ use slotlab::protocol::msg::{ConsoleMessage, Message};
 use slotlab::protocol::page::{Page, Theme};
 use slotlab::protocol::view::reel::PictureOptions;
 use slotlab::sim::Action;
-use slotlab_ui::still;
+use slotlab_ui_stage::still;
 
 fn picture(link: &str, look: PictureOptions) -> Result<String, String> {
     let (frames, details) = slotlab::backend::session_access::reel(link, look)?;

@@ -1,15 +1,15 @@
 //! The dialog that turns the current moment of a run into an exercise.
 
-use crate::dialog::DialogFrame;
-use crate::focus::use_focus;
-use crate::icon::{Icon, IconView};
-use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
 use slotlab_protocol::view::author::AuthorView;
 use slotlab_protocol::view::classroom::HandOutView;
+use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::use_focus;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

@@ -1,8 +1,5 @@
 //! One student's feedback. The teacher sees it with fields for the comment and the scores, and with its link.
 
-use crate::dialog::DialogFrame;
-use crate::focus::use_focus;
-use crate::input;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
@@ -11,7 +8,10 @@ use slotlab_protocol::view::feedback::{
     ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView,
 };
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
+use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::use_focus;
+use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
 use yew::prelude::*;
@@ -111,7 +111,7 @@ fn override_field(
     let oninput = dispatch.reform(move |event: InputEvent| {
         Message::Feedback(FeedbackMsg::Score(index, input::value(&event)))
     });
-    let end = dispatch.reform(|()| Message::Desk(ClassroomMsg::EndTyping).into());
+    let end = dispatch.reform(|()| Message::Desk(ClassroomMsg::EndTyping));
     let (onblur, onchange) = (end.reform(|_| ()), end.reform(|_| ()));
     let (id, error) = (format!("override-{index}"), format!("override-error-{index}"));
     html! {

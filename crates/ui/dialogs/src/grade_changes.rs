@@ -1,12 +1,12 @@
 //! The question whether to save a change that lowers grades. It opens above any other dialog.
 
-use crate::browser;
-use crate::focus::{trap_focus, use_focus};
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::{trap_focus, use_focus};
 use yew::prelude::*;
 
 /// Properties of [`GradeChangesDialog`].

@@ -1,31 +1,29 @@
-//! The help: the legend, the glossary and the keyboard shortcuts. No part of the API.
+//! The help: the legend, the glossary and the keyboard shortcuts.
 
-use crate::browser;
-use crate::dialog::DialogFrame;
-use crate::focus::use_focus;
-use crate::input;
-use crate::keyboard::SHORTCUTS;
 use crate::legend::Legend;
-use crate::term::Term;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::terms;
+use slotlab_ui_kit::browser;
+use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::use_focus;
+use slotlab_ui_kit::input;
+use slotlab_ui_kit::keyboard::SHORTCUTS;
+use slotlab_ui_kit::term::Term;
 use yew::prelude::*;
 
 /// Properties of [`HelpDialog`].
 #[derive(Properties, PartialEq)]
 pub struct HelpDialogProps {
+    /// The language.
     pub lang: Lang,
-    /// Content to show above the legend.
-    #[prop_or_default]
-    pub children: Html,
 }
 
 /// The help dialog. It takes the focus.
 #[component]
-pub fn HelpDialog(HelpDialogProps { lang, children }: &HelpDialogProps) -> Html {
+pub fn HelpDialog(HelpDialogProps { lang }: &HelpDialogProps) -> Html {
     let dispatch = use_dispatch();
     let close = use_node_ref();
     use_focus(&close);
@@ -45,7 +43,6 @@ pub fn HelpDialog(HelpDialogProps { lang, children }: &HelpDialogProps) -> Html 
                 { way("help-words", "", &words) }
                 { way("help-keys", "by-key", &keys) }
             </p>
-            { children.clone() }
             <h3 ref={shapes} tabindex="-1">{ say("help-shapes") }</h3>
             <Legend lang={*lang} />
             <h3 ref={words} tabindex="-1">{ say("help-words") }</h3>

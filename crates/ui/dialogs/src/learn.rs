@@ -4,10 +4,6 @@ mod chapter;
 pub(crate) mod practice;
 
 use crate::challenge_link::{ReceivedDialog, ShareChallengeDialog};
-use crate::choose::ChooseFiles;
-use crate::focus::{focus_element, trap_focus};
-use crate::icon::{Icon, IconView};
-use crate::input;
 use chapter::Chapter;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::class::ClassMsg;
@@ -21,27 +17,30 @@ use slotlab_protocol::view::design::DesignMessage;
 use slotlab_protocol::view::drill::DrillView;
 use slotlab_protocol::view::learn::{CourseEnding, LearnView};
 use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::design_editor;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::{focus_element, trap_focus};
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
+/// Properties of [`LearnPage`].
 #[derive(Properties, PartialEq)]
 pub struct LearnPageProps {
     /// The logo, which begins the header.
-    #[prop_or_default]
     pub logo: Html,
     /// The button for the other language.
-    #[prop_or_default]
     pub languages: Html,
     /// The practice question that takes the place of the chapters.
-    #[prop_or_default]
     pub practice: Option<DrillView>,
     /// The chapters and their progress.
     pub learn: Shared<Option<LearnView>>,
     /// Has the dialog of a shared challenge, while that is open.
     pub challenges: Shared<Option<ChallengesView>>,
+    /// The language.
     pub lang: Lang,
 }
 

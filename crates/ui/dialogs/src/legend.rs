@@ -1,20 +1,20 @@
 //! The legend: everything that the stage draws, by the stage's own classes and shapes, with its name.
 
-use crate::glyph::GlyphView;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::view::packets::Glyph;
+use slotlab_ui_kit::glyph::GlyphView;
 use yew::prelude::*;
 
 /// Properties of [`Legend`].
 #[derive(Properties, PartialEq)]
-pub struct LegendProps {
+pub(crate) struct LegendProps {
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The legend: nodes, slots and lines, packets.
 #[component]
-pub fn Legend(LegendProps { lang }: &LegendProps) -> Html {
+pub(crate) fn Legend(LegendProps { lang }: &LegendProps) -> Html {
     let rows = |group: Vec<(&'static str, Html)>| {
         group
             .into_iter()

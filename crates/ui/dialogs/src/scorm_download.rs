@@ -1,31 +1,30 @@
 //! The controls that download an exercise or an assignment as a SCORM package for Moodle and Canvas.
 
-use crate::transfer;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::view::scorm_package::ScormView;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_kit::transfer;
 use yew::prelude::*;
 
 /// Properties of [`ScormDownload`].
 #[derive(Properties, PartialEq)]
-pub struct ScormDownloadProps {
+pub(crate) struct ScormDownloadProps {
     /// The exercise's title.
-    pub title: String,
+    pub(crate) title: String,
     /// The exercise's link from the `#` on.
-    pub run: String,
+    pub(crate) run: String,
     /// Has the link without solutions, if there is one.
-    pub scorm: Shared<ScormView>,
+    pub(crate) scorm: Shared<ScormView>,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
     /// Is called when a package has been downloaded.
-    #[prop_or_default]
-    pub on_saved: Callback<()>,
+    pub(crate) on_saved: Callback<()>,
 }
 
 /// The download button and its options. The package is built from `slotlab.html`, which the development server does not
 /// have.
 #[component]
-pub fn ScormDownload(
+pub(crate) fn ScormDownload(
     ScormDownloadProps { title, run, scorm, lang, on_saved }: &ScormDownloadProps,
 ) -> Html {
     let say = |id: &str| word(*lang, id);

@@ -9,11 +9,15 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// Properties of [`ActionButton`].
 #[derive(Properties, PartialEq)]
 pub struct ActionButtonProps {
+    /// Its label, message and commands.
     pub button: Button,
+    /// Its CSS classes.
     #[prop_or_default]
     pub class: Classes,
+    /// The icon before the label.
     #[prop_or_default]
     pub icon: Option<Icon>,
     /// The accessible name, if the label alone is too short.
@@ -27,6 +31,7 @@ pub struct ActionButtonProps {
     pub children: Html,
 }
 
+/// The button.
 #[component]
 pub fn ActionButton(props: &ActionButtonProps) -> Html {
     let dispatch = use_dispatch();

@@ -26,6 +26,7 @@ pub struct CommandPreviewState {
 }
 
 impl CommandPreviewState {
+    /// Whether Show commands is on.
     pub fn is_on(&self) -> bool {
         self.is_on
     }
@@ -36,6 +37,7 @@ impl CommandPreviewState {
     }
 }
 
+/// Holds the state for its children.
 #[component]
 pub fn CommandPreviewProvider(props: &html::ChildrenProps) -> Html {
     let (is_on, shown) = (use_state_eq(|| false), use_state_eq(|| None));
@@ -48,9 +50,12 @@ pub fn CommandPreviewProvider(props: &html::ChildrenProps) -> Html {
     html! { <ContextProvider<CommandPreviewState> {context}>{ props.children.clone() }</ContextProvider<CommandPreviewState>> }
 }
 
+/// Properties of [`ShowCommands`].
 #[derive(Properties, PartialEq)]
 pub struct ShowCommandsProps {
+    /// The language.
     pub lang: Lang,
+    /// Its CSS classes.
     pub class: Classes,
 }
 
@@ -72,8 +77,10 @@ pub fn ShowCommands(ShowCommandsProps { lang, class }: &ShowCommandsProps) -> Ht
     }
 }
 
+/// Properties of [`CommandPreview`].
 #[derive(Properties, PartialEq)]
 pub struct CommandPreviewProps {
+    /// The language.
     pub lang: Lang,
 }
 

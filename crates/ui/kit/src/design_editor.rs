@@ -19,9 +19,12 @@ use slotlab_protocol::view::design::{
 };
 use yew::prelude::*;
 
+/// Properties of [`DesignStage`], [`TestButton`] and [`DesignResults`].
 #[derive(Properties, PartialEq)]
 pub struct DesignProps {
+    /// The design, if one is open.
     pub design: Shared<Option<DesignView>>,
+    /// The language.
     pub lang: Lang,
 }
 

@@ -140,7 +140,6 @@ fn active() -> Option<HtmlElement> {
 }
 
 /// Focuses an element, unless the page is in a frame that does not have the focus.
-#[doc(hidden)]
 pub fn focus_element(element: Option<HtmlElement>) {
     if let Some(element) = element.filter(|_| !browser::is_unfocused_frame()) {
         // Without focus a dialog still closes with Esc.

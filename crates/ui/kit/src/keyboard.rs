@@ -48,9 +48,7 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Request> {
     }
     if event.ctrl_key() || event.meta_key() {
         // A text field with text in it has an undo of its own.
-        return undo(event)
-            .filter(|_| !browser::is_writing())
-            .map(|it| Request::Message(it.into()));
+        return undo(event).filter(|_| !browser::is_writing()).map(Request::Message);
     }
     let key = name(event);
     if needs_alt(&key) != event.alt_key() {
@@ -67,14 +65,11 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Request> {
         return None;
     }
     if key == "`" {
-        return Some(Request::Message(Message::Console(ConsoleMessage::Prompt).into()));
+        return Some(Request::Message(Message::Console(ConsoleMessage::Prompt)));
     }
     // A node's shortcut acts only on the focused node.
     let node = browser::node_in_focus().filter(|_| actions::is_key(&key));
-    keymap
-        .get(&key)
-        .map(|it| Request::Message(it.into()))
-        .or_else(|| Some(Request::NodeKey { node: node?, key }))
+    keymap.get(&key).map(Request::Message).or_else(|| Some(Request::NodeKey { node: node?, key }))
 }
 
 fn needs_alt(key: &str) -> bool {

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 /// A page of the manual that the interface links to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "named for their pages, which `file` lists")]
 pub enum ManualPage {
     Home,
     Playground,

@@ -148,7 +148,6 @@ pub fn PartitionNoteView(PartitionNoteProps { note, commands }: &PartitionNotePr
 }
 
 /// The selected nodes, how to select others, and the kind of fault.
-#[doc(hidden)]
 pub fn editor(note: &PartitionNote, dispatch: &Callback<Message>) -> Html {
     html! {
         <>

@@ -3,11 +3,16 @@
 use crate::icon::{Icon, IconView};
 use yew::prelude::*;
 
+/// The mark before a result.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ResultMark {
+    /// It is still being tried.
     Pending,
+    /// It works.
     Passing,
+    /// It works, with a drawback.
     Doubtful,
+    /// It does not work.
     Failing,
 }
 

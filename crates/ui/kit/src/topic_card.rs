@@ -7,20 +7,26 @@ use yew::prelude::*;
 /// Properties of [`TopicCard`].
 #[derive(Properties, PartialEq)]
 pub struct TopicCardProps {
+    /// Its CSS classes.
     pub class: Classes,
     /// The line above the title.
     #[prop_or_default]
     pub label: Html,
+    /// The id of the title's element.
     pub title_id: &'static str,
+    /// The title.
     pub title: String,
     /// Whether Details is open. The owner keeps this state, because its content depends on it.
     pub is_open: UseStateHandle<bool>,
     /// The name of the button that closes the topic, and its handler.
     #[prop_or_default]
     pub close: Option<(String, Callback<MouseEvent>)>,
+    /// The buttons at the lower edge.
     #[prop_or_default]
     pub actions: Html,
+    /// The card's body.
     pub children: Html,
+    /// The language.
     pub lang: Lang,
 }
 

@@ -8,6 +8,7 @@ macro_rules! define_parts {
     ($($($name:ident: $part:ty),*);*) => {
         /// The parts.
         #[derive(Clone, PartialEq, Debug)]
+        #[expect(missing_docs, reason = "each part is documented by its type")]
         pub struct Parts {
             $($(pub $name: Shared<$part>,)*)*
         }

@@ -3,13 +3,9 @@
 //! A click anywhere in it that selects no text puts the cursor into the prompt. The panel stays at its last
 //! line unless the reader has scrolled away from it.
 
-use crate::browser;
 use crate::console_tabs::ConsoleTabs;
-use crate::icon::{Icon, IconView};
-use crate::input::{filter_messages, value};
 use crate::lines::{Lines, focus_last_line, key_handler};
 use crate::prompt::Prompt;
-use crate::shared::Shared;
 use crate::splitter::Splitter;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::model::spec::ContainerIx;
@@ -17,7 +13,11 @@ use slotlab_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessag
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::view::console::Console;
 use slotlab_protocol::view::screen::ScreenOptions;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::{filter_messages, value};
+use slotlab_ui_kit::shared::Shared;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! A dropdown: a button that opens a popup of controls. It closes after a press, on Escape, or when it loses the focus.
 
-use crate::browser;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::CommandPreviewState;
 use slotlab_ui_kit::focus::{focus_element, on_left, step_among};
 use slotlab_ui_kit::icon::{Icon, IconView};

@@ -4,26 +4,26 @@
 //! colours and the marked lines. Both share one grid cell and one font. Enter and Tab insert indentation (see
 //! `indent`), so Esc is the key that leaves the field.
 
-use crate::browser;
-use crate::icon::{Icon, IconView};
 use crate::indent::{self, TextEdit};
-use crate::input::value;
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::files_panel::{FilesPanelView, SourceLine};
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::value;
+use slotlab_ui_kit::shared::Shared;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Properties of [`Editor`].
 #[derive(Properties, PartialEq)]
-pub struct EditorProps {
+pub(crate) struct EditorProps {
     /// The state of the files panel, including the open file.
-    pub rail: Shared<FilesPanelView>,
+    pub(crate) rail: Shared<FilesPanelView>,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// A line's height in pixels, as in the style sheet.
@@ -31,7 +31,7 @@ const LINE_HEIGHT: i32 = 20;
 
 /// The editor.
 #[component]
-pub fn Editor(EditorProps { rail, lang }: &EditorProps) -> Html {
+pub(crate) fn Editor(EditorProps { rail, lang }: &EditorProps) -> Html {
     let dispatch = use_dispatch();
     let frame = use_node_ref();
     {

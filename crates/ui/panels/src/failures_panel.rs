@@ -1,19 +1,22 @@
 //! The Failures panel: buttons to fail a node, cut the network and restore both, and the lists that they open.
 
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::view::bar::{Section, Sections};
 use slotlab_protocol::view::failures_panel::{FailuresPanelView, FaultTarget};
 use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
+/// Properties of [`FailuresPanel`].
 #[derive(Properties, PartialEq)]
 pub struct FailuresPanelProps {
+    /// The panel's buttons, if it is open.
     pub view: Shared<Option<FailuresPanelView>>,
-    #[prop_or_default]
+    /// The controls that the screen offers.
     pub sections: Sections,
 }
 
+/// The panel.
 #[component]
 pub fn FailuresPanel(FailuresPanelProps { view, sections }: &FailuresPanelProps) -> Html {
     let Some(view) = &**view else { return Html::from("") };

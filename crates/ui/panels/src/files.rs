@@ -1,23 +1,23 @@
 //! The project's files as tabs, and the toolbar that creates, uploads, renames and deletes files.
 
-use crate::choose::ChooseFiles;
-use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::msg::{Message, ProjectMessage};
 use slotlab_protocol::view::files_panel::{FileTab, FilesPanelView};
+use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`FileTabs`] and [`FileTools`].
 #[derive(Properties, PartialEq)]
-pub struct FilesProps {
+pub(crate) struct FilesProps {
     /// The state of the files panel, including the list of files.
-    pub rail: Shared<FilesPanelView>,
+    pub(crate) rail: Shared<FilesPanelView>,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The purpose of the path field: closed, naming a new file, or renaming the open file.
@@ -30,7 +30,7 @@ enum Naming {
 
 /// The tabs.
 #[component]
-pub fn FileTabs(FilesProps { rail, lang }: &FilesProps) -> Html {
+pub(crate) fn FileTabs(FilesProps { rail, lang }: &FilesProps) -> Html {
     let dispatch = use_dispatch();
     let list = use_node_ref();
     use_effect_with((list.clone(), rail.open.clone()), |(list, _)| _ = scroll_to_selected(list));
@@ -54,7 +54,7 @@ fn scroll_to_selected(list: &NodeRef) -> Option<()> {
 
 /// The toolbar that creates, uploads, renames and deletes files.
 #[component]
-pub fn FileTools(FilesProps { rail, lang }: &FilesProps) -> Html {
+pub(crate) fn FileTools(FilesProps { rail, lang }: &FilesProps) -> Html {
     let dispatch = use_dispatch();
     let naming = use_state(|| Naming::Nothing);
     let begin = |what: Naming| {

@@ -1,8 +1,6 @@
 //! The page header: the open lab or lesson, the cluster's status, Undo, Learn, Share, the language and More.
 
-use crate::icon::{Icon, IconView};
 use crate::more::Languages;
-use crate::shared::Shared;
 use crate::toast::UndoButton;
 use crate::top::Logo;
 use slotlab_protocol::i18n::{Lang, word};
@@ -13,25 +11,32 @@ use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::top::Top;
 use slotlab_protocol::view::undo::Undo;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
+/// Properties of [`Header`].
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {
+    /// The cluster's status.
     pub top: Shared<Top>,
+    /// The actions that can be undone and redone.
     pub undo: Shared<Undo>,
+    /// The diagnosis, if something is down.
     pub diagnosis: Shared<Option<DiagnosisView>>,
+    /// What the screen offers.
     pub options: ScreenOptions,
     /// The open lab or lesson, after the logo.
     pub place: Html,
     /// The button that takes the place of Share.
-    #[prop_or_default]
     pub action: Option<Html>,
     /// Play and the clock, for a window without room for the timeline.
-    #[prop_or_default]
     pub clock: Html,
+    /// The language.
     pub lang: Lang,
 }
 
+/// The header.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { top, undo, diagnosis, options, place, action, clock, lang } = props;

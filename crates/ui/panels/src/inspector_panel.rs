@@ -1,10 +1,6 @@
 //! The Node panel: the selected node's values, its view of the cluster, its keys and its log.
 
 use super::node_keys;
-use crate::focus::{use_overlay_focus, use_refocus_on_change};
-use crate::icon::{Icon, IconView};
-use crate::shared::Shared;
-use crate::term::RichText;
 use crate::why::WhyButton;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::why::Question;
@@ -13,6 +9,10 @@ use slotlab_protocol::page::{InspectorTab, Panel};
 use slotlab_protocol::view::disc::Disc;
 use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::{use_overlay_focus, use_refocus_on_change};
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::details_toggle;
 use yew::prelude::*;
 
@@ -22,23 +22,20 @@ const MAIN_VALUES: usize = 3;
 /// Properties of [`InspectorPanel`].
 #[derive(Properties, PartialEq)]
 pub struct InspectorPanelProps {
+    /// Whether the panel is open.
     pub open: bool,
+    /// The selected node, if there is one.
     pub inspector: Shared<Option<Inspector>>,
     /// The nodes to choose from while none is selected.
     pub nodes: Shared<Vec<ServerChoice>>,
+    /// The language.
     pub lang: Lang,
-    /// Extra content below the heading.
-    #[prop_or_default]
-    pub above_values: Html,
-    /// Extra content at the top of the open tab.
-    #[prop_or_default]
-    pub above_tab: Html,
 }
 
 /// The panel.
 #[component]
 pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
-    let InspectorPanelProps { open, inspector, nodes, lang, .. } = props;
+    let InspectorPanelProps { open, inspector, nodes, lang } = props;
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let (frame, has_details) = (use_node_ref(), use_state(|| false));
@@ -65,7 +62,6 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
                     onclick={dispatch.reform(|_| Message::Selection(SelectionMessage::Deselect))}><IconView icon={Icon::Menu} /></button>
                 { close }
             </div>
-            { props.above_values.clone() }
             <div class="insp-answer">
                 <p class="whose">{ &inspector.whose }</p>
                 { details_toggle(&has_details, *lang) }
@@ -80,7 +76,7 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
                 { tab(inspector, InspectorTab::Keys, say("tab-keys"), &inspector.key_count, &dispatch) }
                 { tab(inspector, InspectorTab::Log, say("tab-log"), "", &dispatch) }
             </div>
-            <div class="insp-body" role="tabpanel">{ props.above_tab.clone() }{ body(&inspector.body, *has_details, *lang, &dispatch) }</div>
+            <div class="insp-body" role="tabpanel">{ body(&inspector.body, *has_details, *lang, &dispatch) }</div>
         </aside>
     }
 }

@@ -1,24 +1,26 @@
 //! The Keys panel: adds and finds keys, and controls the client's traffic.
 
 use super::dropdown::Dropdown;
-use crate::browser;
-use crate::input::value;
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::bar::{Section, Sections};
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::keys_panel::{AddKeysView, KeysMessage, KeysPanelView, TrafficView};
 use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::input::value;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`KeysPanel`].
 #[derive(Properties, PartialEq)]
 pub struct KeysPanelProps {
+    /// The panel's field and buttons, if it is open.
     pub view: Shared<Option<KeysPanelView>>,
-    #[prop_or_default]
+    /// The controls that the screen offers.
     pub sections: Sections,
+    /// The language.
     pub lang: Lang,
 }
 

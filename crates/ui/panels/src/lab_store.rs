@@ -3,11 +3,7 @@
 //! The list holds the focus while it is open; Esc and a press beside it close it, and the focus goes back to
 //! the button.
 
-use crate::choose::ChooseFiles;
-use crate::focus::{trap_focus, use_focus};
-use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
-use crate::shared::Shared;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::lab_store::LabStoreMsg;
@@ -15,8 +11,12 @@ use slotlab_protocol::msg::storage::StorageMsg;
 use slotlab_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
+use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::{trap_focus, use_focus};
+use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`LabButton`].

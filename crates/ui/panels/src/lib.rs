@@ -2,39 +2,28 @@
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
-use slotlab_ui_kit::{browser, choose, dialog, focus, icon, input, shared, term, transfer};
-
 pub mod console;
 mod console_tabs;
-#[doc(hidden)]
 mod dropdown;
-pub mod editor;
-#[doc(hidden)]
+mod editor;
 pub mod failures_panel;
-pub mod files;
-#[doc(hidden)]
+mod files;
 pub mod header;
 pub mod indent;
-#[doc(hidden)]
 pub mod inspector_panel;
 pub mod key_list;
-#[doc(hidden)]
 pub mod keys_panel;
 pub mod lab_store;
-pub mod lines;
+mod lines;
 pub mod more;
-#[doc(hidden)]
 pub mod more_menu;
-pub mod name_field;
-#[doc(hidden)]
+mod name_field;
 mod node_keys;
-#[doc(hidden)]
 pub mod nodes_panel;
-#[doc(hidden)]
 pub mod pin_strip;
-pub mod prompt;
+mod prompt;
 pub mod rail;
-pub mod splitter;
-pub mod toast;
+mod splitter;
+mod toast;
 pub mod top;
 mod why;

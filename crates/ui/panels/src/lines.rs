@@ -1,12 +1,12 @@
 //! Renders a console's lines in blocks, so that appending a line renders only the last block again.
 
-use crate::shared::Shared;
-use crate::term::RichText;
 use crate::why;
 use slotlab_protocol::primitives::Time;
 use slotlab_protocol::view::console::{Console, ConsoleLine, StyledSpan};
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_kit::term::RichText;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -16,16 +16,16 @@ const LINES_PER_BLOCK: usize = 100;
 
 /// Properties of [`Lines`].
 #[derive(Properties, PartialEq)]
-pub struct LinesProps {
+pub(crate) struct LinesProps {
     /// The console whose lines are shown.
-    pub console: Shared<Console>,
+    pub(crate) console: Shared<Console>,
     /// Receives the time of a log line that is pressed.
-    pub on_seek: Callback<Time>,
+    pub(crate) on_seek: Callback<Time>,
 }
 
 /// Renders all lines of the console.
 #[component]
-pub fn Lines(LinesProps { console, on_seek }: &LinesProps) -> Html {
+pub(crate) fn Lines(LinesProps { console, on_seek }: &LinesProps) -> Html {
     let blocks = console.lines.len().div_ceil(LINES_PER_BLOCK);
     non_empty(html! {
         { for (0..blocks).map(|nth| html! {

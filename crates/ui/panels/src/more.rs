@@ -1,16 +1,15 @@
 //! Controls shared by the More menu and the header: the server version, the theme and the language.
 
-use crate::icon::Icon;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Theme;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::Icon;
 use yew::prelude::*;
 
 /// Shows the running server version, as a selector if there are several.
-#[doc(hidden)]
 pub fn server(choices: &[Choice], lang: Lang) -> Html {
     let label = word(lang, "server-version");
     match choices {
@@ -25,7 +24,6 @@ pub fn server(choices: &[Choice], lang: Lang) -> Html {
 }
 
 /// A click handler that closes the menu and then sends `msg`. A theme change leaves the menu open.
-#[doc(hidden)]
 pub fn close_and_send(dispatch: &Callback<Message>, msg: Message) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
@@ -37,7 +35,6 @@ pub fn close_and_send(dispatch: &Callback<Message>, msg: Message) -> Callback<Mo
 }
 
 /// The theme that the switch changes to, with its icon and the id of its label.
-#[doc(hidden)]
 pub fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
     match now {
         Theme::Dark => (Theme::Light, Icon::Sun, "theme-light"),

@@ -1,11 +1,7 @@
 //! The More menu: entries for the open lesson step, the lab's panels and settings, other pages, help, theme and
 //! language.
 
-use crate::dialog::DialogFrame;
-use crate::focus::use_focus;
-use crate::icon::{Icon, IconView};
 use crate::more::{Languages, close_and_send, server, theme_switch};
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::msg::speed::PlaybackSpeed;
@@ -17,21 +13,28 @@ use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::transport;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::command_preview::ShowCommands;
+use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::use_focus;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
 use yew::prelude::*;
 
+/// Properties of [`MoreMenu`].
 #[derive(Properties, PartialEq)]
 pub struct MoreMenuProps {
+    /// What the screen offers.
     pub options: ScreenOptions,
-    pub navigation: Option<Shared<NavigationView>>,
-    /// The chosen speed. Without it, no speeds are listed.
-    #[prop_or_default]
-    pub tempo: Option<PlaybackSpeed>,
+    /// The open topic and view.
+    pub navigation: Shared<NavigationView>,
+    /// The chosen speed.
+    pub tempo: PlaybackSpeed,
+    /// The language.
     pub lang: Lang,
+    /// The current theme.
     pub theme: Theme,
     /// The entries of a lesson's step, which come first.
-    #[prop_or_default]
     pub children: Html,
 }
 
@@ -73,11 +76,11 @@ fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
     let speed = |it: PlaybackSpeed| Choice {
         label: transport::speed(*lang, it),
         msg: Some(Message::Playback(PlaybackMessage::Tempo(it))),
-        on: Some(it) == *tempo,
+        on: it == *tempo,
     };
     html! {
         <div class="more-group panels">
-            { for navigation.iter().filter(|it| it.has_views).map(|it| view_entries(it, props, dispatch)) }
+            if navigation.has_views { { view_entries(props, dispatch) } }
             if options.has_prompt {
                 <button class="btn if-small" onclick={close_and_send(dispatch, Message::Console(ConsoleMessage::Console(ConsoleTab::Cli)))}><IconView icon={Icon::Play} />{ word(*lang, "console") }</button>
             }
@@ -90,8 +93,8 @@ fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
                 <button class="btn" onclick={|_| slotlab_ui_kit::resume::start_over()}><IconView icon={Icon::Start} />{ word(*lang, "lesson-again") }</button>
             }
             if options.has_exits { { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share, dispatch) } }
-            if options.follows_run { { for navigation.iter().map(|it| server(&it.servers, *lang)) } }
-            if options.has_timeline && tempo.is_some() {
+            if options.follows_run { { server(&navigation.servers, *lang) } }
+            if options.has_timeline {
                 <div class="all-speeds"><ChoiceSelect label={word(*lang, "speed")} choices={PlaybackSpeed::all().map(speed).collect::<Vec<_>>()} /></div>
             }
         </div>
@@ -99,12 +102,8 @@ fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
 }
 
 /// The view menu, for a window that has no room for it beside the picture.
-fn view_entries(
-    navigation: &NavigationView,
-    props: &MoreMenuProps,
-    dispatch: &Callback<Message>,
-) -> Html {
-    let MoreMenuProps { options, lang, .. } = props;
+fn view_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
+    let MoreMenuProps { options, navigation, lang, .. } = props;
     let (open, is_text) = (navigation.view, navigation.is_text);
     let view = |it: &StageKind| {
         let onclick = close_and_send(dispatch, Navigation::View(*it).into());
@@ -134,7 +133,7 @@ fn site_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
             <div class="more-group">
                 if is_site && is_lab { { row(Icon::Play, "more-tour", Message::Page(PageMessage::Steps(true))) } }
                 // The tabs also open these topics, but an embed that names a topic may have no tabs.
-                if !is_site && navigation.iter().any(|it| it.has_topics) {
+                if !is_site && navigation.has_topics {
                     { topic(Icon::Lens, Topic::Hash) }
                     { topic(Icon::Plus, Topic::Build) }
                     { topic(Icon::Warning, Topic::WhatIf) }

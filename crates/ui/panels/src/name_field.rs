@@ -2,24 +2,24 @@
 //!
 //! Enter or losing the focus accepts the name, and Esc cancels. Only the first of these events counts.
 
-use crate::focus::use_focus;
+use slotlab_ui_kit::focus::use_focus;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Properties of [`NameField`].
 #[derive(Properties, PartialEq)]
-pub struct NameFieldProps {
+pub(crate) struct NameFieldProps {
     /// The field's label for screen readers.
-    pub label: String,
+    pub(crate) label: String,
     /// The current name.
-    pub name: String,
+    pub(crate) name: String,
     /// Receives the new name, or `None` if it was cancelled, empty or unchanged.
-    pub done: Callback<Option<String>>,
+    pub(crate) done: Callback<Option<String>>,
 }
 
 /// The field. It takes the focus when it is mounted.
 #[component]
-pub fn NameField(NameFieldProps { label, name, done }: &NameFieldProps) -> Html {
+pub(crate) fn NameField(NameFieldProps { label, name, done }: &NameFieldProps) -> Html {
     let field = use_node_ref();
     use_focus(&field);
     let told = use_mut_ref(|| false);

@@ -6,23 +6,27 @@ mod move_form;
 pub use charts::comparison;
 pub use move_form::fields as move_fields;
 
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::bar::{Section, Sections};
 use slotlab_protocol::view::nodes_panel::NodesPanelView;
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::icon::Icon;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
+/// Properties of [`NodesPanel`].
 #[derive(Properties, PartialEq)]
 pub struct NodesPanelProps {
+    /// The panel's buttons, if it is open.
     pub view: Shared<Option<NodesPanelView>>,
-    #[prop_or_default]
+    /// The controls that the screen offers.
     pub sections: Sections,
+    /// The language.
     pub lang: Lang,
 }
 
+/// The panel.
 #[component]
 pub fn NodesPanel(NodesPanelProps { view, sections, lang }: &NodesPanelProps) -> Html {
     let Some(view) = &**view else { return Html::from("") };

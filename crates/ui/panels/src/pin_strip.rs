@@ -2,7 +2,6 @@
 
 use super::dropdown::Dropdown;
 use super::keys_panel::on_enter;
-use crate::input::value;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::button::Button;
@@ -11,13 +10,16 @@ use slotlab_protocol::view::pins::{
 };
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`PinStrip`].
 #[derive(Properties, PartialEq)]
 pub struct PinStripProps {
+    /// The pinned keys, if there are any.
     pub pins: Shared<Option<PinsView>>,
+    /// The language.
     pub lang: Lang,
 }
 

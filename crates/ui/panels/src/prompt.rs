@@ -4,12 +4,7 @@
 //! implements the terminal's editing keys; this file calls it, because only the browser's field knows the cursor
 //! position.
 
-use crate::browser;
-use crate::icon::{Icon, IconView};
-use crate::input::value;
 use crate::lines::text;
-use crate::shared::Shared;
-use crate::transfer;
 use crate::why;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::{Lang, word};
@@ -21,8 +16,13 @@ use slotlab_protocol::msg::{
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::view::console::{Console, PromptSuggestion, PromptView};
 use slotlab_protocol::view::remark::REMARK_CLASS;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::value;
+use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_kit::transfer;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;
@@ -30,16 +30,16 @@ use yew::prelude::*;
 
 /// Properties of [`Prompt`].
 #[derive(Properties, PartialEq)]
-pub struct PromptProps {
+pub(crate) struct PromptProps {
     /// The console's state, including the prompt and the typed line.
-    pub console: Shared<Console>,
+    pub(crate) console: Shared<Console>,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The prompt row.
 #[component]
-pub fn Prompt(PromptProps { console, lang }: &PromptProps) -> Html {
+pub(crate) fn Prompt(PromptProps { console, lang }: &PromptProps) -> Html {
     let dispatch = use_dispatch();
     let entry = &console.entry;
     let say = |id: &str| word(*lang, id);

@@ -3,9 +3,6 @@
 use crate::console_tabs::ConsoleTabs;
 use crate::editor::Editor;
 use crate::files::{FileTabs, FileTools, severity_style};
-use crate::focus::use_overlay_focus;
-use crate::icon::{Icon, IconView};
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::msg::{Message, PageMessage, ProjectMessage};
@@ -17,6 +14,9 @@ use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::share::GuestCard;
 use slotlab_ui_kit::choice::buttons;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::use_overlay_focus;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::shared::Shared;
 use std::cell::Cell;
 use yew::prelude::*;
 

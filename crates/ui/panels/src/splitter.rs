@@ -8,13 +8,13 @@ use yew::prelude::*;
 
 /// Properties of [`Splitter`].
 #[derive(Properties, PartialEq)]
-pub struct SplitterProps {
+pub(crate) struct SplitterProps {
     /// The panel's height in pixels.
-    pub height: f64,
+    pub(crate) height: f64,
     /// The panel's maximum height in pixels.
-    pub most: f64,
+    pub(crate) most: f64,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The height change per arrow key press, in pixels: a little more than one line.
@@ -22,7 +22,7 @@ const STEP: f64 = 24.0;
 
 /// The splitter. It captures the pointer during a drag, so that no text is selected.
 #[component]
-pub fn Splitter(SplitterProps { height, most, lang }: &SplitterProps) -> Html {
+pub(crate) fn Splitter(SplitterProps { height, most, lang }: &SplitterProps) -> Html {
     let dispatch = use_dispatch();
     let (height, most) = (*height, *most);
     let held = use_mut_ref(|| None::<(f64, f64)>);

@@ -1,25 +1,25 @@
 //! The buttons Undo and Redo.
 
-use crate::icon::{Icon, IconView};
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, UndoMessage};
 use slotlab_protocol::view::undo::Undo;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`UndoButton`].
 #[derive(Properties, PartialEq)]
-pub struct UndoButtonProps {
+pub(crate) struct UndoButtonProps {
     /// Descriptions of the actions that can be undone and redone.
-    pub undo: Shared<Undo>,
+    pub(crate) undo: Shared<Undo>,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The Undo and Redo buttons. Their tooltips name the action that would be undone or redone.
 #[component]
-pub fn UndoButton(UndoButtonProps { undo, lang }: &UndoButtonProps) -> Html {
+pub(crate) fn UndoButton(UndoButtonProps { undo, lang }: &UndoButtonProps) -> Html {
     let dispatch = use_dispatch();
     let title = match &undo.undo {
         Some(done) => format!("{} (Ctrl Z): {done}", word(*lang, "undo")),

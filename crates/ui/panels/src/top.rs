@@ -1,4 +1,4 @@
-//! The logo, and a re-export of the top bar that is kept for API compatibility.
+//! The logo.
 
 use yew::prelude::*;
 

@@ -2,8 +2,6 @@
 
 mod details;
 
-use crate::browser;
-use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PageMessage, SelectionMessage};
 use slotlab_protocol::view::button::Button;
@@ -11,9 +9,11 @@ use slotlab_protocol::view::card::{
     ActionStyle, Block, CARD_ID, Card, CardAction, CardKind, CardMessage,
 };
 use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::partition;
+use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::{failures_panel, nodes_panel};
 use slotlab_ui_story::{diagnosis, hints, voters};
@@ -97,7 +97,7 @@ fn header(card: &Card, lang: Lang, dispatch: &Callback<Message>) -> Html {
             if card.kind.has_details() { { details_link(is_open, lang, dispatch) } }
             if card.is_tour {
                 <button class="ib tour-close" aria-label={close.clone()} title={close}
-                    onclick={dispatch.reform(|_| Message::Page(PageMessage::Steps(false)).into())}><IconView icon={Icon::Cross} /></button>
+                    onclick={dispatch.reform(|_| Message::Page(PageMessage::Steps(false)))}><IconView icon={Icon::Cross} /></button>
             }
         </header>
     }
@@ -148,9 +148,7 @@ fn block(block: &Block, parts: &Parts, dispatch: &Callback<Message>) -> Html {
             <div class="key-chips">{ for buttons.iter().map(|it| html! { <ActionButton button={it.clone()} class="chip" /> }) }</div>
         },
         Block::ClientSide => hints::side_switch(&parts.hints.sides, lang, dispatch),
-        Block::NodeList => {
-            parts.failures_panel.iter().map(|it| failures_panel::node_list(it)).collect()
-        }
+        Block::NodeList => parts.failures_panel.iter().map(failures_panel::node_list).collect(),
         Block::PartitionEditor => html! {
             <>
                 <>{ for parts.failures_panel.iter().map(|it| failures_panel::quick_cuts(it, lang)) }</>

@@ -108,7 +108,7 @@ pub(super) fn More(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let dispatch = use_dispatch();
     let Outline { lang, theme, .. } = *parts.outline;
     html! {
-        <MoreMenu options={*parts.screen} navigation={Some(parts.navigation.clone())} tempo={parts.transport.tempo} {lang} {theme}>
+        <MoreMenu options={*parts.screen} navigation={&parts.navigation} tempo={parts.transport.tempo} {lang} {theme}>
             <>{ for parts.class.iter().map(|class| step_entries(parts, class, &dispatch)) }</>
         </MoreMenu>
     }

@@ -1,13 +1,13 @@
 //! Renders a lesson's step: its card, and the playback row that it gets in place of a timeline.
 
 use super::{ScreenProps, card, has_board};
-use crate::browser;
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::view::card::{CardMessage, CardPlacement};
 use slotlab_protocol::view::class::{ClassView, MomentLink, TaskView};
 use slotlab_protocol::view::lesson_controls::LessonControlsMessage;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
@@ -58,8 +58,10 @@ pub(super) fn Step(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let onclick = dispatch.reform(|_| Message::Card(CardMessage::ShowDetails(true)));
     let run_link = html! { if has_details { <button class="link" {onclick}>{ word(lang, "play-run-details") }</button> } };
     let presented = (*parts.presentation).as_ref().map(|it| it.content.clone());
-    html! { <StepCard {class} lesson={&parts.lesson} controls={&parts.lesson_controls} input={&parts.lesson_input} design={&parts.design}
-    challenges={&parts.challenges} is_hosted={parts.scorm.is_hosted} {event} {details_link} {run_link} {presented} {lang} /> }
+    html! {
+        <StepCard {class} lesson={&parts.lesson} controls={&parts.lesson_controls} input={&parts.lesson_input} design={&parts.design}
+            challenges={&parts.challenges} is_hosted={parts.scorm.is_hosted} {event} {details_link} {run_link} {presented} {lang} />
+    }
 }
 
 /// The step's playback row: Play and the clock, or the key moments of a finished prediction. An open prediction

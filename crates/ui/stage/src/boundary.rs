@@ -49,10 +49,10 @@ pub(crate) fn Boundaries(BoundariesProps { data, focused, on_grip }: &Boundaries
                 focused.set(next.map(|next| (index, next)));
                 match next.unwrap_or(0) {
                     0 if offset == 0 => {}
-                    0 => dispatch.emit(Message::Slots(end).into()),
+                    0 => dispatch.emit(Message::Slots(end)),
                     next => {
                         if offset == 0 {
-                            dispatch.emit(Grip { slot, key: None }.take(true).into());
+                            dispatch.emit(Grip { slot, key: None }.take(true));
                         }
                         dispatch.emit(Message::Nodes(NodesMessage::ShiftBoundary(next)));
                     }

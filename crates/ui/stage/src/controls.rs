@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 /// Which parts of the ring are interactive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RingControls {
     pub(crate) has_nodes: bool,
     pub(crate) has_slots: bool,

@@ -1,28 +1,28 @@
 //! Draws one node on the stage as a disc that acts as a button.
 
-use crate::focus::step_among;
 use crate::long_press;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
-use crate::term::has_moved;
 use slotlab_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_protocol::view::disc::{Disc, DiscMark};
 use slotlab_protocol::view::width::{Typeface, width};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::step_among;
+use slotlab_ui_kit::term::has_moved;
 use web_sys::{KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
 /// Properties of [`DiscView`].
 #[derive(Properties, PartialEq)]
-pub struct DiscViewProps {
+pub(crate) struct DiscViewProps {
     /// The node's position, label and state marks.
-    pub disc: Disc,
+    pub(crate) disc: Disc,
     /// Receives changes of the node's hover and focus state.
-    pub on_point: Callback<Pointing>,
+    pub(crate) on_point: Callback<Pointing>,
 }
 
 /// A node. A click, Enter or Space selects it.
 #[component]
-pub fn DiscView(DiscViewProps { disc, on_point }: &DiscViewProps) -> Html {
+pub(crate) fn DiscView(DiscViewProps { disc, on_point }: &DiscViewProps) -> Html {
     let dispatch = use_dispatch();
     let (ix, is_control) = (disc.ix, crate::controls::use_ring_controls().has_nodes);
     let dispatch = if is_control { dispatch } else { Callback::noop() };

@@ -2,11 +2,8 @@
 //! card that offers the same moves.
 
 use crate::boundary::use_boundaries;
-use crate::browser;
-use crate::focus::{on_left, use_temporary_focus};
 use crate::node_menu::step;
 use crate::place::use_place;
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::model::spec::ContainerIx;
 use slotlab_protocol::msg::Message;
@@ -17,7 +14,10 @@ use slotlab_protocol::view::data::{Boundary, DataView};
 use slotlab_protocol::view::nodes_panel::{NodeDragView, NodesMessage};
 use slotlab_protocol::view::slot_selection::{Grip, MoveCard};
 use slotlab_protocol::view::stage::Stage;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::{on_left, use_temporary_focus};
+use slotlab_ui_kit::shared::Shared;
 use std::rc::Rc;
 use web_sys::{Element, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
@@ -97,7 +97,7 @@ impl DragState {
         let mut messages = Vec::new();
         match self.clone() {
             DragState::Pressed(from, grip) if MIN_DRAG < from.distance(to) => {
-                messages.push(grip.take(true).into());
+                messages.push(grip.take(true));
                 *self = DragState::DragsSlots(None);
             }
             DragState::PressedReplica(from, replica) if MIN_DRAG < from.distance(to) => {
@@ -106,7 +106,7 @@ impl DragState {
                 *self = DragState::DragsReplica;
             }
             DragState::PressedBoundary(from, slot) if MIN_DRAG < from.distance(to) => {
-                messages.push(Grip { slot, key: None }.take(true).into());
+                messages.push(Grip { slot, key: None }.take(true));
                 *self = DragState::DragsBoundary(slot, 0);
             }
             _ => {}
@@ -119,7 +119,7 @@ impl DragState {
             && *over != stage.drop_target_at(to)
         {
             *over = stage.drop_target_at(to);
-            messages.push(Message::Slots(SlotsMsg::Over(*over)).into());
+            messages.push(Message::Slots(SlotsMsg::Over(*over)));
         }
         messages
     }
@@ -128,10 +128,10 @@ impl DragState {
     fn released(&mut self, stage: &Stage, at: Option<Point>) -> Option<Message> {
         let message = match (&self, at) {
             (DragState::DragsSlots(_) | DragState::DragsBoundary(..), Some(_)) => {
-                Some(Message::Slots(SlotsMsg::Drop).into())
+                Some(Message::Slots(SlotsMsg::Drop))
             }
             (DragState::DragsSlots(_) | DragState::DragsBoundary(..), None) => {
-                Some(Message::Slots(SlotsMsg::Leave).into())
+                Some(Message::Slots(SlotsMsg::Leave))
             }
             (DragState::DragsReplica, _) => Some(Message::Nodes(NodesMessage::DropReplica(
                 at.and_then(|at| stage.drop_target_at(at)),
@@ -144,24 +144,24 @@ impl DragState {
 }
 
 /// The stage's pointer handlers for dragging, and the position of the drag.
-pub struct DragHandlers {
+pub(crate) struct DragHandlers {
     /// The `pointerdown` handler.
-    pub down: Callback<PointerEvent>,
+    pub(crate) down: Callback<PointerEvent>,
     /// The `pointermove` handler.
-    pub moved: Callback<PointerEvent>,
+    pub(crate) moved: Callback<PointerEvent>,
     /// The `pointerup` handler.
-    pub up: Callback<PointerEvent>,
+    pub(crate) up: Callback<PointerEvent>,
     /// The `pointercancel` handler.
-    pub cancel: Callback<PointerEvent>,
+    pub(crate) cancel: Callback<PointerEvent>,
     /// Handles a press on the ring: on the slots under the pointer, or on the given `Grip` for a key press.
-    pub press: Callback<(Option<MouseEvent>, Grip)>,
+    pub(crate) press: Callback<(Option<MouseEvent>, Grip)>,
     /// The pointer's position during a drag, in stage pixels.
-    pub at: Point,
+    pub(crate) at: Point,
 }
 
 /// Returns the handlers that let a pointer drag slots, boundaries and replicas on the ring in `layer`.
 #[hook]
-pub fn use_ring_drag(
+pub(crate) fn use_ring_drag(
     layer: &NodeRef,
     stage: &Shared<Stage>,
     data: &DataView,
@@ -227,18 +227,18 @@ pub fn use_ring_drag(
 
 /// Properties of [`Carried`].
 #[derive(Properties, PartialEq)]
-pub struct CarriedProps {
+pub(crate) struct CarriedProps {
     /// The text that describes the dragged item and its target.
-    pub says: String,
+    pub(crate) says: String,
     /// The pointer's position, in stage pixels.
-    pub at: Point,
+    pub(crate) at: Point,
     /// The stage's width, in pixels.
-    pub width: f64,
+    pub(crate) width: f64,
 }
 
 /// The label that follows above the pointer during a drag.
 #[component]
-pub fn Carried(CarriedProps { says, at, width }: &CarriedProps) -> Html {
+pub(crate) fn Carried(CarriedProps { says, at, width }: &CarriedProps) -> Html {
     /// Half of the label's maximum width, in pixels.
     const HALF_WIDTH: f64 = 124.0;
     let element = use_node_ref();
@@ -289,18 +289,18 @@ pub(crate) fn ReplicaHint(ReplicaProps { stage, drag, at }: &ReplicaProps) -> Ht
 
 /// Properties of [`SlotCard`].
 #[derive(Properties, PartialEq)]
-pub struct SlotCardProps {
+pub(crate) struct SlotCardProps {
     /// The card's content: the slots and the masters that can take them.
-    pub card: MoveCard,
+    pub(crate) card: MoveCard,
     /// The state of the key-by-key switch, if it is offered.
-    pub is_key_by_key: Option<bool>,
+    pub(crate) is_key_by_key: Option<bool>,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The card that asks which master to move slots to. It has the focus while it is open.
 #[component]
-pub fn SlotCard(SlotCardProps { card, is_key_by_key, lang }: &SlotCardProps) -> Html {
+pub(crate) fn SlotCard(SlotCardProps { card, is_key_by_key, lang }: &SlotCardProps) -> Html {
     let dispatch = use_dispatch();
     let frame = use_node_ref();
     use_place(&frame, card.at);

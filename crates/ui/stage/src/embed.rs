@@ -1,10 +1,6 @@
 //! The Embed dialog, which puts a run into an article: a live preview, options, the code to paste, and picture export.
 
-use crate::dialog::DialogFrame;
-use crate::focus::use_focus;
-use crate::input::{filter_messages, value};
 use crate::picture_export::{Export, ExportProgress, use_picture_export};
-use crate::shared::Shared;
 use crate::snippet_picker::SnippetPicker;
 use crate::still::PictureFormat;
 use gloo_timers::callback::Timeout;
@@ -18,7 +14,11 @@ use slotlab_protocol::view::figure::{EmbedFormView, ReelDetails};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::reel::PictureFrames;
 use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::use_focus;
+use slotlab_ui_kit::input::{filter_messages, value};
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`EmbedDialog`].

@@ -4,7 +4,7 @@ use slotlab_protocol::view::labels::Label;
 use yew::prelude::*;
 
 /// Renders a label at the position that the view computed.
-pub fn label(label: &Label) -> Html {
+pub(crate) fn label(label: &Label) -> Html {
     let area = label.area;
     html! {
         <>

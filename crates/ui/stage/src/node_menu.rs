@@ -1,26 +1,30 @@
 //! A node's context menu. Arrow keys move through it, the node's shortcuts work in it, and Escape or a press elsewhere
 //! closes it. The focus then returns to the node.
 
-use crate::browser;
-use crate::focus::on_left;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, SelectionMessage};
 use slotlab_protocol::view::node_menu::{MenuItem, NodeMenuView};
 use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState, ShowCommands};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::on_left;
 use slotlab_ui_kit::keyboard;
 use slotlab_ui_kit::popup::place_popup;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
+/// Properties of [`OpenMenu`].
 #[derive(Properties, PartialEq)]
 pub struct OpenMenuProps {
+    /// The menu's title, items and position.
     pub menu: NodeMenuView,
+    /// The language.
     pub lang: Lang,
 }
 
+/// The menu. It takes the focus.
 #[component]
 pub fn OpenMenu(OpenMenuProps { menu, lang }: &OpenMenuProps) -> Html {
     let dispatch = use_dispatch();
@@ -30,12 +34,10 @@ pub fn OpenMenu(OpenMenuProps { menu, lang }: &OpenMenuProps) -> Html {
     use_position(&frame, menu.at);
     use_menu_focus(&frame, &menu.title);
     // An action closes the menu first, so that the simulation resumes if it was playing.
-    let act = dispatch.reform({
-        let dispatch = dispatch.clone();
-        move |message| {
-            dispatch.emit(Message::Selection(SelectionMessage::CloseMenu));
-            message
-        }
+    let root = dispatch.clone();
+    let act = Callback::from(move |message: Message| {
+        root.emit(Message::Selection(SelectionMessage::CloseMenu));
+        root.emit(message);
     });
     let open = |to: Vec<usize>| {
         let (path, frame) = (path.clone(), frame.clone());

@@ -1,25 +1,25 @@
 //! The menu of one packet while the simulation is paused: drop it, delay it or deliver it sooner. It has the focus
 //! while it is open; Escape or a press elsewhere closes it.
 
-use crate::focus::{on_left, use_temporary_focus};
 use crate::place::use_place;
 use slotlab_protocol::view::packets::Flight;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::{on_left, use_temporary_focus};
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 /// Properties of [`PacketMenu`].
 #[derive(Properties, PartialEq)]
-pub struct PacketMenuProps {
+pub(crate) struct PacketMenuProps {
     /// The packet.
-    pub flight: Flight,
+    pub(crate) flight: Flight,
     /// Called when the menu should close.
-    pub on_close: Callback<()>,
+    pub(crate) on_close: Callback<()>,
 }
 
 /// The menu beside a packet.
 #[component]
-pub fn PacketMenu(PacketMenuProps { flight, on_close }: &PacketMenuProps) -> Html {
+pub(crate) fn PacketMenu(PacketMenuProps { flight, on_close }: &PacketMenuProps) -> Html {
     let dispatch = use_dispatch();
     let frame = use_node_ref();
     use_place(&frame, flight.menu_at);

@@ -3,31 +3,31 @@
 //! Their paths are below the nodes and their shapes above. While the simulation is paused, packets in flight can be
 //! focused. A "ghost" is the fading mark of a packet that has arrived.
 
-use crate::focus::step_among;
-use crate::glyph::{GlyphView, LOST};
 use crate::label::label;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
-use crate::shared::Shared;
 use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::packets::{Flight, Ghost, Packets};
+use slotlab_ui_kit::focus::step_among;
+use slotlab_ui_kit::glyph::{GlyphView, LOST};
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of both layers.
 #[derive(Properties, PartialEq)]
-pub struct PacketsProps {
+pub(crate) struct PacketsProps {
     /// The packets in flight, the ghosts and their labels.
-    pub packets: Shared<Packets>,
+    pub(crate) packets: Shared<Packets>,
     /// Receives changes of the focused packet.
     #[prop_or_default]
-    pub on_point: Callback<Pointing>,
+    pub(crate) on_point: Callback<Pointing>,
     /// Receives the id of the packet whose menu should open.
     #[prop_or_default]
-    pub on_open: Callback<u64>,
+    pub(crate) on_open: Callback<u64>,
 }
 
 /// The packets' paths: a fading trail for an arrived packet; solid behind and dotted ahead of one in flight.
 #[component]
-pub fn PacketWays(PacketsProps { packets, .. }: &PacketsProps) -> Html {
+pub(crate) fn PacketWays(PacketsProps { packets, .. }: &PacketsProps) -> Html {
     html! {
         <g aria-hidden="true">
             { for packets.ghosts.iter().map(|ghost| html! {
@@ -40,7 +40,7 @@ pub fn PacketWays(PacketsProps { packets, .. }: &PacketsProps) -> Html {
 
 /// The shapes: ghosts below, packets in flight above.
 #[component]
-pub fn PacketShapes(PacketsProps { packets, on_point, on_open }: &PacketsProps) -> Html {
+pub(crate) fn PacketShapes(PacketsProps { packets, on_point, on_open }: &PacketsProps) -> Html {
     let flights = packets.flights.iter().enumerate().map(|(nth, packet)| {
         if packets.resting {
             focusable_packet(packet, nth == 0, on_point, on_open)

@@ -3,9 +3,7 @@
 //! The engine captures the frames. This module renders them one by one, yielding between them so that the page stays
 //! responsive.
 
-use crate::shared::Shared;
 use crate::still::{self, PictureFormat, RenderedFrames, ShotView};
-use crate::{picture, transfer};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
 use slotlab_protocol::msg::figure::EmbedFormMessage;
@@ -14,6 +12,8 @@ use slotlab_protocol::view::article::PICTURE;
 use slotlab_protocol::view::figure::ReelDetails;
 use slotlab_protocol::view::reel::PictureFrames;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_kit::{picture, transfer};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
@@ -61,7 +61,7 @@ pub(super) fn use_picture_export(
     let ask = Callback::from(move |export| {
         let (format, message) = match export {
             Export::Picture(format, moves) => {
-                (format, Message::Share(ShareMessage::Shoot { moves }).into())
+                (format, Message::Share(ShareMessage::Shoot { moves }))
             }
             Export::Still => (
                 PictureFormat::Svg,

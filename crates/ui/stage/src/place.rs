@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 /// Moves the element to `at`, in pixels relative to its container.
 #[hook]
-pub fn use_place(element: &NodeRef, at: (f64, f64)) {
+pub(crate) fn use_place(element: &NodeRef, at: (f64, f64)) {
     let element = element.clone();
     use_effect_with(at, move |&(x, y)| {
         if let Some(element) = element.cast::<HtmlElement>() {

@@ -1,16 +1,16 @@
 //! Tooltips for the stage: tracks which drawn item is hovered or focused, and shows its description.
 
-use crate::focus::step_among;
-use crate::term::has_moved;
 use crate::tip::Tip;
 use slotlab_protocol::model::spec::ContainerIx;
 use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::stage::Stage;
+use slotlab_ui_kit::focus::step_among;
+use slotlab_ui_kit::term::has_moved;
 use yew::prelude::*;
 
 /// The hovered or focused item. A `usize` is an index into the stage's list of that kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Pointed {
+pub(crate) enum Pointed {
     /// A node.
     Node(ContainerIx),
     /// The packet with this id.
@@ -31,7 +31,7 @@ pub enum Pointed {
 
 /// The event that opened a tooltip.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum TipTrigger {
+pub(crate) enum TipTrigger {
     /// The pointer is on it.
     Pointer,
     /// It has the focus.
@@ -39,36 +39,35 @@ pub enum TipTrigger {
 }
 
 /// The hovered or focused item and the trigger, or `None` when the pointer or focus leaves.
-pub type Pointing = Option<(Pointed, TipTrigger)>;
+pub(crate) type Pointing = Option<(Pointed, TipTrigger)>;
 
 /// Properties of [`Explained`].
 #[derive(Properties, PartialEq)]
-pub struct ExplainedProps {
+pub(crate) struct ExplainedProps {
     /// The item that this element draws.
-    pub what: Pointed,
+    pub(crate) what: Pointed,
     /// The item's description for screen readers.
-    pub says: String,
+    pub(crate) says: String,
     /// Receives changes of the item's hover and focus state.
-    pub on_point: Callback<Pointing>,
+    pub(crate) on_point: Callback<Pointing>,
     /// Called on a press, with the mouse event, or with `None` for a key press.
     #[prop_or_default]
-    pub on_press: Option<Callback<Option<MouseEvent>>>,
+    pub(crate) on_press: Option<Callback<Option<MouseEvent>>>,
     /// Whether it can also be dragged.
     #[prop_or_default]
-    pub grip: bool,
+    pub(crate) grip: bool,
     /// Whether it is the tab stop. The arrow keys move on to the other items.
     #[prop_or_default]
-    pub stop: bool,
+    pub(crate) stop: bool,
     /// Whether it ignores focus and presses, because the user is drawing a partition line across it.
-    #[prop_or_default]
-    pub covered: bool,
+    pub(crate) covered: bool,
     /// Its drawing.
-    pub children: Html,
+    pub(crate) children: Html,
 }
 
 /// Wraps a part of the drawing so that it shows a tooltip when hovered, tapped or focused.
 #[component]
-pub fn Explained(props: &ExplainedProps) -> Html {
+pub(crate) fn Explained(props: &ExplainedProps) -> Html {
     let ExplainedProps { what, says, on_point, on_press, grip, stop, covered, children } = props;
     let what = *what;
     let on = |by: TipTrigger| on_point.reform(move |()| Some((what, by)));
@@ -103,7 +102,7 @@ type TipState = (Pointed, TipTrigger, u64);
 /// Returns the callback to which items report hover and focus, and the current item's tooltip. The tooltip is hidden
 /// when its item disappears or when `acts`, the number of user actions, changes.
 #[hook]
-pub fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointing>, Html) {
+pub(crate) fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointing>, Html) {
     let pointed = use_state_eq(|| None::<TipState>);
     let known = use_mut_ref(|| acts);
     let told = use_mut_ref(|| None::<(Pointed, u64)>);

@@ -14,18 +14,20 @@ const CODEPEN_URL: &str = "https://codepen.io/pen/define";
 
 /// Properties of [`SnippetPicker`].
 #[derive(Properties, PartialEq)]
-pub struct SnippetPickerProps {
+pub(crate) struct SnippetPickerProps {
     /// One snippet for each platform.
-    pub ways: Vec<Snippet>,
+    pub(crate) ways: Vec<Snippet>,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
     /// Starts a picture export: its format, and whether it is animated.
-    pub on_picture: Callback<(PictureFormat, bool)>,
+    pub(crate) on_picture: Callback<(PictureFormat, bool)>,
 }
 
 /// The platform buttons, and the instructions and code for the selected platform.
 #[component]
-pub fn SnippetPicker(SnippetPickerProps { ways, lang, on_picture }: &SnippetPickerProps) -> Html {
+pub(crate) fn SnippetPicker(
+    SnippetPickerProps { ways, lang, on_picture }: &SnippetPickerProps,
+) -> Html {
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let chosen = use_state_eq(|| 0);

@@ -7,9 +7,7 @@ use crate::drag::{Carried, ReplicaHint, ReplicaTargets, SlotCard, use_ring_drag}
 use crate::label::label;
 use crate::packet_menu::PacketMenu;
 use crate::packets::{PacketShapes, PacketWays};
-use crate::partition::LineLayer;
 use crate::pointed::{Explained, Pointed, Pointing, use_tip};
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_protocol::view::client::ClientSign;
@@ -23,6 +21,8 @@ use slotlab_protocol::view::stage::Stage;
 use slotlab_protocol::view::wall::Wall;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::partition::LineLayer;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`StageView`].
@@ -76,8 +76,8 @@ pub fn StageView(props: &StageViewProps) -> Html {
             onpointercancel={drag.cancel}>
             <rect class="ground" width="100%" height="100%" onclick={fold} />
             <ArcLayer {stage} on_point={&on_point} on_grip={&drag.press} />
-                <KeyLayer {data} can_find={can_find_key} covered={stage.drawing} />
-                <LinkLayer {stage} on_point={&on_point} on_grip={&drag.press} />
+            <KeyLayer {data} can_find={can_find_key} covered={stage.drawing} />
+            <LinkLayer {stage} on_point={&on_point} on_grip={&drag.press} />
             <Boundaries {data} focused={focused.clone()} on_grip={drag.press} />
             <PacketWays packets={packets} />
             { for stage.discs.iter().map(|disc| {
@@ -86,7 +86,7 @@ pub fn StageView(props: &StageViewProps) -> Html {
             <ReplicaTargets {stage} drag={node_drag} at={drag.at} />
             <PacketShapes packets={packets} on_point={&on_point} on_open={on_open} />
             // Hidden from screen readers, because tooltips and ARIA labels have the same text.
-                <g class="labels" aria-hidden="true"><KeyLabels {data} /><Labels {stage} /></g>
+            <g class="labels" aria-hidden="true"><KeyLabels {data} /><Labels {stage} /></g>
             if stage.drawing {
                 <LineLayer {stage} />
             }
@@ -116,7 +116,7 @@ struct LayerProps {
 
 /// The ring's arcs, below the keys. They are rendered again only when the stage changes.
 #[component]
-fn ArcLayer(LayerProps { stage, on_point, on_grip, .. }: &LayerProps) -> Html {
+fn ArcLayer(LayerProps { stage, on_point, on_grip }: &LayerProps) -> Html {
     let controls = crate::controls::use_ring_controls();
     let (width, covered) = (stage.ring.band, stage.drawing || !controls.has_slots);
     html! {
@@ -141,35 +141,35 @@ fn LinkLayer(LayerProps { stage, on_point, on_grip }: &LayerProps) -> Html {
     let covered = stage.drawing || !controls.has_slots;
     non_empty(html! {
         <>
-        { for stage.on_the_way.iter().enumerate().map(|(nth, way)| html! {
-            <Explained what={Pointed::Trip(nth)} says={way.says.clone()} {on_point} {covered}>
-                <path class={classes!("on-the-way", way.hue)} d={way.path.clone()} />
-            </Explained>
-        }) }
-        { for stage.stems.iter().map(stem_view) }
-        { for stage.keys.iter().enumerate().map(|(nth, key)| html! {
-            <Explained what={Pointed::Key(nth)} says={key.says.clone()} {on_point} {covered} grip=true on_press={take(on_grip, key.slot, Some(key.name.clone()))}>
-                { key_view(key) }
-            </Explained>
-        }) }
-        { for stage.rails.iter().enumerate().map(|(nth, rail)| html! {
-            <Explained what={Pointed::Rail(nth)} says={rail.says.clone()} {on_point} {covered}>
-                { rail_view(rail) }
-            </Explained>
-        }) }
-        { for stage.walls.iter().enumerate().map(|(nth, wall)| html! {
-            <Explained what={Pointed::Wall(nth)} says={wall.says.clone()} {on_point} {covered}>
-                { wall_view(wall) }
-            </Explained>
-        }) }
-        if let Some(hand) = &stage.hand {
-            <path class="hand" d={hand.path.clone()} />
-        }
-        if !stage.client.name.is_empty() {
-            <Explained what={Pointed::Client} says={stage.client.says.clone()} {on_point} stop=true {covered} on_press={press}>
-                { client_view(&stage.client) }
-            </Explained>
-        }
+            { for stage.on_the_way.iter().enumerate().map(|(nth, way)| html! {
+                <Explained what={Pointed::Trip(nth)} says={way.says.clone()} {on_point} {covered}>
+                    <path class={classes!("on-the-way", way.hue)} d={way.path.clone()} />
+                </Explained>
+            }) }
+            { for stage.stems.iter().map(stem_view) }
+            { for stage.keys.iter().enumerate().map(|(nth, key)| html! {
+                <Explained what={Pointed::Key(nth)} says={key.says.clone()} {on_point} {covered} grip=true on_press={take(on_grip, key.slot, Some(key.name.clone()))}>
+                    { key_view(key) }
+                </Explained>
+            }) }
+            { for stage.rails.iter().enumerate().map(|(nth, rail)| html! {
+                <Explained what={Pointed::Rail(nth)} says={rail.says.clone()} {on_point} {covered}>
+                    { rail_view(rail) }
+                </Explained>
+            }) }
+            { for stage.walls.iter().enumerate().map(|(nth, wall)| html! {
+                <Explained what={Pointed::Wall(nth)} says={wall.says.clone()} {on_point} {covered}>
+                    { wall_view(wall) }
+                </Explained>
+            }) }
+            if let Some(hand) = &stage.hand {
+                <path class="hand" d={hand.path.clone()} />
+            }
+            if !stage.client.name.is_empty() {
+                <Explained what={Pointed::Client} says={stage.client.says.clone()} {on_point} stop=true {covered} on_press={press}>
+                    { client_view(&stage.client) }
+                </Explained>
+            }
         </>
     })
 }

@@ -6,18 +6,18 @@ use yew::prelude::*;
 
 /// Properties of [`Tip`].
 #[derive(Properties, PartialEq)]
-pub struct TipProps {
+pub(crate) struct TipProps {
     /// The tooltip's text.
-    pub text: String,
+    pub(crate) text: String,
     /// The midpoint of its top edge, in stage pixels.
-    pub at: (f64, f64),
+    pub(crate) at: (f64, f64),
     /// Whether hovering opened it, and not the focus. It then appears after a delay.
-    pub pointed: bool,
+    pub(crate) pointed: bool,
 }
 
 /// A tooltip.
 #[component]
-pub fn Tip(TipProps { text, at, pointed }: &TipProps) -> Html {
+pub(crate) fn Tip(TipProps { text, at, pointed }: &TipProps) -> Html {
     let element = use_node_ref();
     use_place(&element, *at);
     html! {

@@ -1,7 +1,5 @@
 //! The panel for the simulated client application: its state, its Redis library, the options and the code to copy.
 
-use crate::icon::{Icon, IconView};
-use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::application::ApplicationMsg;
 use slotlab_protocol::msg::{Message, ShareMessage};
@@ -10,6 +8,8 @@ use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::TopicCard;
 use yew::prelude::*;
 

@@ -3,7 +3,6 @@
 
 use crate::challenge_links::ChallengeLinks;
 use crate::hints::watching;
-use crate::icon::{Icon, IconView};
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
@@ -12,6 +11,7 @@ use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Dialog;
 use slotlab_ui_kit::choice::button;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::view_parts::Parts;
 use yew::prelude::*;
@@ -19,6 +19,7 @@ use yew::prelude::*;
 /// Properties of [`Banners`].
 #[derive(Properties, PartialEq)]
 pub struct BannersProps {
+    /// The view of every part of the screen.
     pub parts: Parts,
 }
 

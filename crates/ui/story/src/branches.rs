@@ -1,7 +1,6 @@
 //! Draws the timeline's track: this run with its chapter marks, and below it the other branches of its history.
 
 use crate::phase_icon::symbol;
-use crate::shared::Shared;
 use crate::writes;
 use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::view::action_marks::ActionMark;
@@ -11,18 +10,19 @@ use slotlab_protocol::view::timeline::TimelineView;
 use slotlab_protocol::view::writes::FlaggedWrites;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::shared::Shared;
 use web_sys::PointerEvent;
 use yew::prelude::*;
 
 /// Properties of [`BranchView`].
 #[derive(Properties, PartialEq)]
-pub struct BranchProps {
+pub(crate) struct BranchProps {
     /// The marks, outages and branches on the track.
-    pub timeline: Shared<TimelineView>,
+    pub(crate) timeline: Shared<TimelineView>,
     /// The marks for added keys and changes of the traffic.
-    pub action_marks: Shared<Vec<ActionMark>>,
+    pub(crate) action_marks: Shared<Vec<ActionMark>>,
     /// The writes that are flagged, such as those applied twice.
-    pub flagged: Shared<FlaggedWrites>,
+    pub(crate) flagged: Shared<FlaggedWrites>,
 }
 
 /// The height that each other branch adds to the track, in pixels.
@@ -30,7 +30,7 @@ const BRANCH_HEIGHT: f64 = 26.0;
 
 /// The parts of the track that do not change on every frame.
 #[component]
-pub fn BranchView(BranchProps { timeline, action_marks, flagged }: &BranchProps) -> Html {
+pub(crate) fn BranchView(BranchProps { timeline, action_marks, flagged }: &BranchProps) -> Html {
     let dispatch = use_dispatch();
     let at = |x: f64| share(x, timeline.width);
     let line = THIS_RUN.to_string();

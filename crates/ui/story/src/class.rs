@@ -3,10 +3,6 @@
 mod answer_form;
 mod input_form;
 mod play;
-pub mod present;
+mod present;
 mod question;
-#[doc(hidden)]
 pub mod step_card;
-
-#[doc(hidden)]
-pub use crate::hints::client_side;

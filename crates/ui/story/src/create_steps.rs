@@ -1,10 +1,5 @@
 //! `--cluster create` step by step: one step's text and output, and the bar that leads through the steps.
 
-use crate::focus::step_among;
-use crate::icon::{Icon, IconView};
-use crate::input::filter_messages;
-use crate::shared::Shared;
-use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
@@ -12,6 +7,11 @@ use slotlab_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::step_among;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::filter_messages;
+use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::TopicCard;
 use yew::prelude::*;
 

@@ -1,7 +1,5 @@
-//! The "Why is it down?" diagnosis in the card's Details: causes, evidence and remedies. Not part of the public API.
+//! The "Why is it down?" diagnosis in the card's Details: causes, evidence and remedies.
 
-use crate::browser;
-use crate::icon::{Icon, IconView};
 use slotlab_protocol::effect::Effect;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PageMessage, ShareMessage};
@@ -12,7 +10,9 @@ use slotlab_protocol::view::diagnosis::{
     RemedyResult, RemedyRow,
 };
 use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::result_row::{ResultMark, result_row};
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;

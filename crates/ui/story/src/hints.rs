@@ -4,7 +4,6 @@
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::page::NarrationPace;
-use slotlab_protocol::view::hints::Hints;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{button, segment};
 use yew::prelude::*;
@@ -16,40 +15,20 @@ pub(crate) fn watching((title, back): &(String, Choice), dispatch: &Callback<Mes
     html! { <div class="watching"><p>{ title }</p>{ button(back, dispatch) }</div> }
 }
 
-/// The client's side of a partition, if there is one, and the button that writes there.
-pub fn client_side(hints: &Hints, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    sides(&hints.sides, hints.write.as_ref(), lang, dispatch)
-}
-
-/// The switch for the client's side of a partition, without the write button.
+/// The switch for the client's side of a partition, if there is one.
 pub fn side_switch(choices: &[Choice], lang: Lang, dispatch: &Callback<Message>) -> Html {
-    sides(choices, None, lang, dispatch)
-}
-
-fn sides(
-    choices: &[Choice],
-    write: Option<&Choice>,
-    lang: Lang,
-    dispatch: &Callback<Message>,
-) -> Html {
     html! {
         if !choices.is_empty() {
             <div class="client-side" role="group" aria-labelledby="client-side">
                 <span id="client-side">{ word(lang, "hint-side") }</span>
                 <div class="seg">{ for choices.iter().map(|side| segment(side, dispatch)) }</div>
-                { for write.map(|write| button(write, dispatch)) }
             </div>
         }
     }
 }
 
-/// Links to the other paces, and Next where there is no main button.
-pub fn pace_buttons(
-    pace: NarrationPace,
-    has_next: bool,
-    lang: Lang,
-    dispatch: &Callback<Message>,
-) -> Html {
+/// Links to the other paces.
+pub fn pace_buttons(pace: NarrationPace, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let paces = [
         (NarrationPace::Step, "pace-step"),
         (NarrationPace::Read, "pace-read"),
@@ -62,10 +41,6 @@ pub fn pace_buttons(
     };
     html! {
         <p class="pace">
-            if has_next && pace != NarrationPace::Quick {
-                <button class={classes!("btn", (pace == NarrationPace::Step).then_some("pri"))}
-                    onclick={dispatch.reform(|_| Message::Playback(PlaybackMessage::Continue))}>{ word(lang, "pace-next") }</button>
-            }
             { for paces.into_iter().filter(|(other, _)| *other != pace).map(link) }
         </p>
     }

@@ -1,13 +1,13 @@
 //! The bar above the stage: the menu of views, and the button that returns to a lesson.
 
-use crate::picker::{Dropdown, MenuAction, PickerItem, PickerProps};
-use crate::shared::Shared;
+use crate::picker::{MenuAction, Picker, PickerItem};
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, Navigation};
 use slotlab_protocol::page::{StageKind, Topic};
 use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
 use yew::prelude::*;
 
@@ -46,24 +46,17 @@ fn views(navigation: &NavigationView, lang: Lang, dispatch: &Callback<Message>) 
         msg: Message::Navigate(Navigation::View(view)),
     };
     let (name, shows) = (word(lang, "views"), word(lang, open.label()));
-    let picker = PickerProps {
-        class: "view-option",
-        spoken: format!("{name}: {shows}"),
-        shows,
-        name,
-        all: StageKind::ALL.iter().map(item).collect(),
-    };
+    let spoken = format!("{name}: {shows}");
+    let all: Vec<_> = StageKind::ALL.iter().map(item).collect();
     let mut actions = vec![MenuAction {
         label: word(lang, "view-as-text"),
         is_checked: Some(is_text),
-        keeps_open: false,
         run: dispatch.reform(move |()| Message::Navigate(Navigation::AsText(!is_text))),
     }];
     actions.extend((!is_text).then(|| MenuAction {
         label: word(lang, "view-save"),
         is_checked: None,
-        keeps_open: false,
         run: Callback::from(move |()| transfer::save_view(open)),
     }));
-    html! { <Dropdown {picker} {actions} /> }
+    html! { <Picker class="view-option" {shows} {spoken} {name} {all} {actions} /> }
 }

@@ -1,44 +1,41 @@
 //! A dropdown for choosing one item from a list. The simulation pauses while it is open.
 
-use crate::focus::{focus_child, focused_child, on_left};
-use crate::icon::{Icon, IconView};
 use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::focus::{focus_child, focused_child, on_left};
+use slotlab_ui_kit::icon::{Icon, IconView};
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
 /// An item of the list.
 #[derive(Clone, PartialEq, Debug)]
-pub struct PickerItem {
+pub(crate) struct PickerItem {
     /// The item's label.
-    pub name: String,
+    pub(crate) name: String,
     /// A description below the label; may be empty.
-    pub says: String,
+    pub(crate) says: String,
     /// Whether it is the selected item.
-    pub chosen: bool,
+    pub(crate) chosen: bool,
     /// The message sent when it is chosen.
-    pub msg: Message,
+    pub(crate) msg: Message,
 }
 
 /// Properties of [`Picker`].
-#[derive(Clone, Properties, PartialEq)]
-pub struct PickerProps {
+#[derive(Properties, PartialEq)]
+pub(crate) struct PickerProps {
     /// The picker's CSS class. The list gets the same class with an `s` appended.
-    pub class: &'static str,
+    pub(crate) class: &'static str,
     /// The button's visible text.
-    pub shows: String,
+    pub(crate) shows: String,
     /// The button's accessible name and tooltip.
-    pub spoken: String,
+    pub(crate) spoken: String,
     /// The list's accessible name.
-    pub name: String,
+    pub(crate) name: String,
     /// The items.
-    pub all: Vec<PickerItem>,
-}
-
-/// The button, and the list if it is open.
-#[component]
-pub fn Picker(props: &PickerProps) -> Html {
-    html! { <Dropdown picker={props.clone()} /> }
+    pub(crate) all: Vec<PickerItem>,
+    /// The entries below the items.
+    #[prop_or_default]
+    pub(crate) actions: Vec<MenuAction>,
 }
 
 /// An entry below the choices.
@@ -47,21 +44,15 @@ pub(crate) struct MenuAction {
     pub(crate) label: String,
     /// None unless it is a switch.
     pub(crate) is_checked: Option<bool>,
-    pub(crate) keeps_open: bool,
+
     pub(crate) run: Callback<()>,
 }
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct DropdownProps {
-    pub(crate) picker: PickerProps,
-    #[prop_or_default]
-    pub(crate) actions: Vec<MenuAction>,
-}
-
-/// A picker whose list can end with actions.
+/// The button, and the list if it is open.
 #[component]
-pub(crate) fn Dropdown(DropdownProps { picker, actions }: &DropdownProps) -> Html {
-    let PickerProps { class, shows, spoken, name, all } = picker;
+pub(crate) fn Picker(
+    PickerProps { class, shows, spoken, name, all, actions }: &PickerProps,
+) -> Html {
     let dispatch = use_dispatch();
     let open = use_state(|| false);
     let button = use_node_ref();
@@ -161,12 +152,10 @@ fn List(ListProps { class, name, all, actions, turn, button }: &ListProps) -> Ht
 }
 
 fn action(action: &MenuAction, close: &Callback<()>) -> Html {
-    let (run, close, keeps_open) = (action.run.clone(), close.clone(), action.keeps_open);
+    let (run, close) = (action.run.clone(), close.clone());
     let onclick = move |_| {
         run.emit(());
-        if !keeps_open {
-            close.emit(());
-        }
+        close.emit(());
     };
     let role = if action.is_checked.is_some() { "menuitemcheckbox" } else { "menuitem" };
     html! {

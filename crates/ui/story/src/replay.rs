@@ -1,8 +1,5 @@
 //! The panel that compares a run with its replay under one changed setting, on one time axis with one playhead.
 
-use crate::icon::{Icon, IconView};
-use crate::input::value;
-use crate::shared::Shared;
 use crate::transport::Transport;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
@@ -11,12 +8,14 @@ use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::non_empty::non_empty;
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`ReplayPanel`].
 #[derive(Properties, PartialEq)]
-#[non_exhaustive]
 pub struct ReplayPanelProps {
     /// The comparison, if one is open.
     pub view: Shared<Option<ReplayView>>,

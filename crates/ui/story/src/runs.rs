@@ -8,16 +8,16 @@ use yew::prelude::*;
 
 /// Properties of [`RunMenu`].
 #[derive(Properties, PartialEq)]
-pub struct RunMenuProps {
+pub(crate) struct RunMenuProps {
     /// The current run's name and the list of all runs.
-    pub label: BranchesLabel,
+    pub(crate) label: BranchesLabel,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The button, and the list if it is open; nothing while there is one run only.
 #[component]
-pub fn RunMenu(RunMenuProps { label, lang }: &RunMenuProps) -> Html {
+pub(crate) fn RunMenu(RunMenuProps { label, lang }: &RunMenuProps) -> Html {
     if label.all.is_empty() {
         return Html::from("");
     }

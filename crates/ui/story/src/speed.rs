@@ -1,6 +1,6 @@
 //! The menu that sets the playback speed.
 
-use crate::picker::{Dropdown, PickerItem, PickerProps};
+use crate::picker::{Picker, PickerItem};
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed, Speed};
 use slotlab_protocol::msg::{Message, PlaybackMessage};
@@ -16,16 +16,16 @@ const LISTED_SPEEDS: [Speed; 3] = [
 
 /// Properties of [`SpeedMenu`].
 #[derive(Properties, PartialEq)]
-pub struct SpeedMenuProps {
+pub(crate) struct SpeedMenuProps {
     /// The speed that is chosen.
-    pub tempo: PlaybackSpeed,
+    pub(crate) tempo: PlaybackSpeed,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The button, and the list if it is open.
 #[component]
-pub fn SpeedMenu(SpeedMenuProps { tempo, lang }: &SpeedMenuProps) -> Html {
+pub(crate) fn SpeedMenu(SpeedMenuProps { tempo, lang }: &SpeedMenuProps) -> Html {
     let shows = transport::speed(*lang, *tempo);
     let spoken = text(*lang, "speed-spoken", &[("speed", shows.as_str().into())]);
     let choice = |one: PlaybackSpeed| PickerItem {
@@ -42,8 +42,7 @@ pub fn SpeedMenu(SpeedMenuProps { tempo, lang }: &SpeedMenuProps) -> Html {
         [PlaybackSpeed::Auto, *tempo].contains(it)
             || LISTED_SPEEDS.contains(&FIXED_SPEEDS[it.speed_index()])
     };
-    let all = PlaybackSpeed::all().filter(is_listed).map(choice).collect();
+    let all: Vec<_> = PlaybackSpeed::all().filter(is_listed).map(choice).collect();
     let name = word(*lang, "speed");
-    let picker = PickerProps { class: "speed", shows, spoken, name, all };
-    html! { <Dropdown {picker} actions={Vec::new()} /> }
+    html! { <Picker class="speed" {shows} {spoken} {name} {all} /> }
 }

@@ -2,10 +2,8 @@
 //!
 //! Every part has a fixed position and width, so that nothing moves when a text changes.
 
-use crate::icon::{Icon, IconView};
 use crate::loupe::LoupeView;
 use crate::runs::RunMenu;
-use crate::shared::Shared;
 use crate::speed::SpeedMenu;
 use crate::track::Track;
 use crate::transport::{Clock, Transport};
@@ -19,6 +17,8 @@ use slotlab_protocol::view::timeline::TimelineView;
 use slotlab_protocol::view::transport;
 use slotlab_protocol::view::writes::FlaggedWrites;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
 /// Properties of [`TimelineRow`].

@@ -2,13 +2,13 @@
 
 use crate::application::ApplicationCard;
 use crate::banners::Banners;
-use crate::browser;
 use crate::builder::Builder;
 use crate::hashing::HashSteps;
 use crate::hints::side_switch;
 use crate::status::Status;
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::view::builder::BuildView;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::view_parts::Parts;
 use yew::prelude::*;
@@ -16,6 +16,7 @@ use yew::prelude::*;
 /// Properties of [`TopicText`].
 #[derive(Properties, PartialEq)]
 pub struct TopicTextProps {
+    /// The view of every part of the screen.
     pub parts: Parts,
 }
 

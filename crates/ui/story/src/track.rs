@@ -3,8 +3,6 @@
 //! Positions on the track are percentages of its width, so that everything stays inside it when the device rotates.
 
 use crate::branches::BranchView;
-use crate::input::filter_messages;
-use crate::shared::Shared;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::zoom::Zoom;
 use slotlab_protocol::msg::{Message, PlaybackMessage};
@@ -13,6 +11,8 @@ use slotlab_protocol::view::branches::THIS_RUN;
 use slotlab_protocol::view::timeline::TimelineView;
 use slotlab_protocol::view::writes::FlaggedWrites;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::input::filter_messages;
+use slotlab_ui_kit::shared::Shared;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -21,21 +21,21 @@ use yew::prelude::*;
 
 /// Properties of [`Track`].
 #[derive(Properties, PartialEq)]
-pub struct TrackProps {
+pub(crate) struct TrackProps {
     /// The track's time range, marks and branches.
-    pub timeline: Shared<TimelineView>,
+    pub(crate) timeline: Shared<TimelineView>,
     /// The playhead in pixels.
-    pub head: f64,
+    pub(crate) head: f64,
     /// The clock at the playhead.
-    pub clock: AttrValue,
+    pub(crate) clock: AttrValue,
     /// The marks for added keys and changes of the traffic.
-    pub action_marks: Shared<Vec<ActionMark>>,
+    pub(crate) action_marks: Shared<Vec<ActionMark>>,
     /// The writes that are flagged, such as those applied twice.
-    pub flagged: Shared<FlaggedWrites>,
+    pub(crate) flagged: Shared<FlaggedWrites>,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
     /// A reference to the track's element, whose width is measured.
-    pub track: NodeRef,
+    pub(crate) track: NodeRef,
 }
 
 /// The pointers that are down on the track: their x positions in pixels, by pointer id.
@@ -50,7 +50,7 @@ struct ActivePointers {
 
 /// The track.
 #[component]
-pub fn Track(props: &TrackProps) -> Html {
+pub(crate) fn Track(props: &TrackProps) -> Html {
     let TrackProps { timeline, head, clock, action_marks, flagged, lang, track } = props;
     let dispatch = use_dispatch();
     let fingers = use_mut_ref(ActivePointers::default);

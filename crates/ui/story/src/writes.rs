@@ -61,18 +61,20 @@ fn flag_shape(flag: WriteFlag) -> Html {
 
 /// Properties of [`WritesLegend`].
 #[derive(Properties, PartialEq)]
-pub struct WritesLegendProps {
+pub(crate) struct WritesLegendProps {
     /// The writes and their counts by outcome.
-    pub writes: WritesRow,
+    pub(crate) writes: WritesRow,
     /// The writes that are flagged, such as those applied twice.
-    pub flagged: Shared<FlaggedWrites>,
+    pub(crate) flagged: Shared<FlaggedWrites>,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The legend: the number of writes with each outcome.
 #[component]
-pub fn WritesLegend(WritesLegendProps { writes, flagged, lang }: &WritesLegendProps) -> Html {
+pub(crate) fn WritesLegend(
+    WritesLegendProps { writes, flagged, lang }: &WritesLegendProps,
+) -> Html {
     html! {
         <div class="legend-of-writes">
             <b>{ word(*lang, "writes") }</b>

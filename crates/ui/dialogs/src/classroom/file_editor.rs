@@ -1,6 +1,6 @@
 //! The text field in which a teacher edits an exercise or a class.
 
-use crate::input;
+use slotlab_ui_kit::input;
 use yew::prelude::*;
 
 /// The field, and below it a remark or the error in the text.

@@ -2,7 +2,6 @@
 //! exercises.
 
 use super::{ClassroomDialogProps, send};
-use crate::input;
 use crate::scorm_download::ScormDownload;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::author::AuthorMsg;
@@ -14,6 +13,7 @@ use slotlab_protocol::view::qr::QrCodeView;
 use slotlab_protocol::view::teacher::{ExerciseGroup, TeacherView};
 use slotlab_ui_kit::copy_status::CopyStatus;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
@@ -66,7 +66,7 @@ fn other_ways(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Htm
                 form.index,
             )))),
         ),
-        None => (&classroom.title, classroom.present.clone().map(Message::from)),
+        None => (&classroom.title, classroom.present.clone()),
     };
     html! {
         <>
@@ -76,7 +76,7 @@ fn other_ways(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Htm
                 </p>
                 <p class="sec">{ word(lang, "present-says") }</p>
             }
-            <ScormDownload title={title.clone()} run={classroom.handout.clone()} scorm={&props.scorm} {lang} on_saved={dispatch.reform(|()| SHARED.into())} />
+            <ScormDownload title={title.clone()} run={classroom.handout.clone()} scorm={&props.scorm} {lang} on_saved={dispatch.reform(|()| SHARED)} />
         </>
     }
 }

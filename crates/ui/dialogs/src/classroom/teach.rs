@@ -1,15 +1,15 @@
 //! The tab Teach: the list of classes, or one class's plan or editor.
 
 use super::{class_plan, file_editor};
-use crate::choose::ChooseFiles;
-use crate::input;
 use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::classroom::ExerciseEditorMsg;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView};
 use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use web_sys::HtmlTextAreaElement;
@@ -51,7 +51,7 @@ fn list(list: &ClassList, dispatch: &Callback<Message>) -> Html {
                     <button class="btn" id="class-restore" onclick={dispatch.reform(move |_| message.clone())}>{ label }</button>
                 }
             </div>
-            <div class="class-cards">{ for list.cards.iter().map(|it| card(it)) }</div>
+            <div class="class-cards">{ for list.cards.iter().map(card) }</div>
             <p class="row-of"><ChooseFiles label={list.open.clone()} multiple=true /></p>
         </>
     }

@@ -1,12 +1,12 @@
 //! The class's most common wrong answers, and the downloads of those and of the feedback links.
 
 use crate::feedback::FeedbackProps;
-use crate::input;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::feedback::FeedbackMsg;
 use slotlab_protocol::view::feedback::WrongAnswerRow;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::input;
 use yew::prelude::*;
 
 #[component]

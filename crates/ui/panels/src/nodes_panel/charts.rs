@@ -89,7 +89,7 @@ fn table(
         let node = row.node;
         html! {
             <tr key={node.0} class={row.hue.clone()}>
-                <th scope="row"><button onclick={dispatch.reform(move |_| Message::Selection(SelectionMessage::Pick(node)).into())}>{ &row.name }</button></th>
+                <th scope="row"><button onclick={dispatch.reform(move |_| Message::Selection(SelectionMessage::Pick(node)))}>{ &row.name }</button></th>
                 <td>{ &row.slots }</td><td>{ &row.keys }</td><td>{ row.replicas }</td>
             </tr>
         }

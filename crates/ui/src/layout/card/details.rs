@@ -1,11 +1,11 @@
 //! The card's Details section: evidence, figures, the individual faults, and the lower-priority cards that it hides.
 
-use crate::term::RichText;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::card::{Block, Card, Details};
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::partition::PartitionNoteView;
+use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::{failures_panel, nodes_panel};
 use slotlab_ui_story::{application, diagnosis, figures, hints};
@@ -30,7 +30,7 @@ pub(super) fn view(
             if !details.actions.is_empty() {
                 <div class="panel-row">{ for details.actions.iter().map(|it| html! { <ActionButton button={it.clone()} class="btn" /> }) }</div>
             }
-            if let Some(pace) = details.pace { { hints::pace_buttons(pace, false, lang, dispatch) } }
+            if let Some(pace) = details.pace { { hints::pace_buttons(pace, lang, dispatch) } }
             if card.block != Some(Block::ClientSide) { { hints::side_switch(&parts.hints.sides, lang, dispatch) } }
             if let Some(note) = &*parts.partition { <PartitionNoteView note={note.clone()} commands={&parts.partition_commands} /> }
             <>{ for details.outranked.iter().map(|(title, text)| html! { <div class="outranked"><h3>{ title }</h3>{ paragraph(text) }</div> }) }</>

@@ -1,9 +1,9 @@
 //! Browser handling for presentation mode: maps a remote control's keys to slide changes, and fits the text to the
 //! screen.
 
-use crate::browser;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

@@ -1,6 +1,5 @@
 //! Renders a presentation slide that does not show the cluster: text, a QR code and a timer.
 
-use crate::term::RichText;
 use gloo_timers::callback::Interval;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, ShareMessage};
@@ -11,6 +10,7 @@ use slotlab_protocol::view::presentation::{
 use slotlab_protocol::view::qr::QrCodeView;
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::term::RichText;
 use yew::prelude::*;
 
 const TICK_MS: u32 = 250;
@@ -23,7 +23,7 @@ pub(super) fn view(
     dispatch: &Callback<Message>,
 ) -> Html {
     let press = |button: &Button| {
-        let message = Message::from(button.msg.clone());
+        let message = button.msg.clone();
         dispatch.reform(move |_: MouseEvent| message.clone())
     };
     html! {
@@ -59,9 +59,8 @@ fn Link(LinkProps { link, lang }: &LinkProps) -> Html {
     let dispatch = use_dispatch();
     let status = use_copy_status().message_for(&link.address, "share-copied");
     let (label, address) = (word(*lang, status.unwrap_or("share-copy")), link.address.clone());
-    let copy = dispatch.reform(move |_: MouseEvent| {
-        Message::from(Message::Share(ShareMessage::Copy(address.clone())))
-    });
+    let copy =
+        dispatch.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(address.clone())));
     let code = match &link.code {
         Ok(QrCodeView { side, path }) => html! {
             <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(*lang, "desk-code-says")} shape-rendering="crispEdges">

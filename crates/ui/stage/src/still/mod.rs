@@ -11,7 +11,6 @@ mod sheet;
 
 pub use self::gif::Gif;
 
-use crate::shared::Shared;
 use crate::stage::StageView;
 use animation::{Frame, animate};
 use markup::{MarkupNode, read};
@@ -23,6 +22,7 @@ use slotlab_protocol::view::figure::{ReelDetails, Scene, Still};
 use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
 use slotlab_protocol::view::stage::Stage;
+use slotlab_ui_kit::shared::Shared;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 

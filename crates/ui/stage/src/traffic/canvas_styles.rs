@@ -1,8 +1,8 @@
 //! Draws canvas paths in the style of a `stage.css` class. Each class's computed style is read once, so a packet looks
 //! the same on the canvas as in SVG, in every theme and with forced colours.
 
-use crate::picture::SVG;
 use js_sys::Array;
+use slotlab_ui_kit::picture::SVG;
 use wasm_bindgen::JsValue;
 use web_sys::{CanvasRenderingContext2d, Path2d};
 

@@ -1,12 +1,12 @@
 //! A lesson's input form: its fields and buttons, and the result of the last submission.
 
-use crate::browser;
-use crate::input::value;
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::lesson_input::{
     FieldView, FormRow, LessonInputMessage, LessonInputView,
 };
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 

@@ -1,7 +1,5 @@
 //! The game elements of a lesson's task: the score, the result, the mistake notice and the equivalent Redis commands.
 
-use crate::icon::{Icon, IconView};
-use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::button::Button;
@@ -9,7 +7,9 @@ use slotlab_protocol::view::lesson_controls::{
     LessonControlsMessage, LessonControlsView, ScoreView, StepSummary,
 };
 use slotlab_ui_kit::action_button::ActionButton;
+use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
+use slotlab_ui_kit::term::RichText;
 use yew::prelude::*;
 
 /// The largest score scale that is drawn as dots. A larger one is a bar.

@@ -1,9 +1,6 @@
 //! A question in presentation mode: lettered choices, the show-of-hands counts of both votes, and the right choice once
 //! it is revealed.
 
-use crate::icon::{Icon, IconView};
-use crate::input;
-use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::class::ClassMsg;
@@ -11,30 +8,33 @@ use slotlab_protocol::view::class::{CountedChoice, MomentLink, TaskView};
 use slotlab_protocol::view::presentation::{VoteChoice, VoteView, letter};
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input;
+use slotlab_ui_kit::term::RichText;
 use yew::prelude::*;
 
 /// Properties of [`CountedView`].
 #[derive(Properties, PartialEq)]
-pub struct CountedProps {
+pub(crate) struct CountedProps {
     /// The question.
-    pub question: Rich,
+    pub(crate) question: Rich,
     /// The choices and their vote counts.
-    pub choices: Vec<CountedChoice>,
+    pub(crate) choices: Vec<CountedChoice>,
     /// Whether the vote counts can be edited now.
-    pub counts: bool,
+    pub(crate) counts: bool,
     /// Whether the outcome matches none of the choices.
-    pub other: bool,
+    pub(crate) other: bool,
     /// Links to the moments that led to the outcome, as far as they are revealed.
-    pub moments: Vec<MomentLink>,
+    pub(crate) moments: Vec<MomentLink>,
     /// The reason why no failover happened; otherwise empty.
-    pub cause: String,
+    pub(crate) cause: String,
     /// The language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
 }
 
 /// The question with one vote.
 #[component]
-pub fn CountedView(props: &CountedProps) -> Html {
+pub(crate) fn CountedView(props: &CountedProps) -> Html {
     let CountedProps { question, choices, counts, other, moments, cause, lang } = props;
     let dispatch = use_dispatch();
     let choice = |(index, it): (usize, &CountedChoice)| VoteChoice {

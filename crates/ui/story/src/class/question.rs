@@ -1,13 +1,13 @@
 //! A lesson's questions: open, with answers to select, and answered, with the outcome marked.
 
-use crate::icon::{Icon, IconView};
-use crate::input::filter_messages;
-use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::class::Button;
 use slotlab_protocol::view::lesson::AnsweredQuestion;
 use slotlab_protocol::view::rich::Rich;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::filter_messages;
+use slotlab_ui_kit::term::RichText;
 use yew::prelude::*;
 
 /// Arrows and digits only select. Enter on an answer presses the main button.
@@ -27,13 +27,15 @@ pub(super) fn open(
                 key => {
                     let index =
                         key.parse::<usize>().ok()?.checked_sub(1).filter(|it| *it < count)?;
-                    crate::browser::focus_on(&format!(".choices label:nth-of-type({key}) input"));
+                    slotlab_ui_kit::browser::focus_on(&format!(
+                        ".choices label:nth-of-type({key}) input"
+                    ));
                     select(index)
                 }
             };
             if event.key() == "Enter" && submit.is_some() {
                 // Move the focus away, because the answers are about to be replaced.
-                crate::browser::focus("lesson-main");
+                slotlab_ui_kit::browser::focus("lesson-main");
             }
             event.prevent_default();
             Some(msg)

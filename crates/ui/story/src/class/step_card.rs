@@ -5,10 +5,7 @@ mod footer;
 use super::answer_form::AnswerForm;
 use super::present::{self, CountedView};
 use super::{input_form, play, question};
-use crate::browser;
 use crate::challenge_links::ChallengeLinks;
-use crate::icon::{Icon, IconView};
-use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::class::{ClassMsg, LessonLine};
 use slotlab_protocol::msg::lesson::LessonMsg;
@@ -20,33 +17,40 @@ use slotlab_protocol::view::lesson::LessonScreenView;
 use slotlab_protocol::view::lesson_controls::LessonControlsView;
 use slotlab_protocol::view::lesson_input::LessonInputView;
 use slotlab_protocol::view::presentation::SlideContent;
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::design_editor::DesignResults;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_kit::term::RichText;
 use yew::prelude::*;
 
+/// Properties of [`StepCard`].
 #[derive(Properties, PartialEq)]
 pub struct StepCardProps {
+    /// The step's text, task and buttons.
     pub class: ClassView,
+    /// The step's position, prediction and graded questions.
     pub lesson: Shared<LessonScreenView>,
+    /// The step's score, mistake and summary.
     pub controls: Shared<Option<LessonControlsView>>,
+    /// The step's input form, if it has one.
     pub input: Shared<Option<LessonInputView>>,
+    /// The design that the step tests, if it has one.
     pub design: Shared<Option<DesignView>>,
+    /// A challenge's scores and links.
     pub challenges: Shared<Option<ChallengesView>>,
     /// Whether a learning platform hosts the page.
     pub is_hosted: bool,
     /// The run's current event.
-    #[prop_or_default]
     pub event: Html,
     /// The link to Details.
-    #[prop_or_default]
     pub details_link: Html,
     /// The same link, as it is labelled within the step's own details.
-    #[prop_or_default]
     pub run_link: Html,
     /// The part of the step that the current slide shows, in presentation mode.
-    #[prop_or_default]
     pub presented: Option<SlideContent>,
+    /// The language.
     pub lang: Lang,
 }
 
