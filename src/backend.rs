@@ -24,10 +24,8 @@ use crate::app::view::{embed_figure, frame};
 use crate::app::{Session, view};
 use crate::export;
 use crate::i18n::Lang;
-use crate::protocol::msg::figure::EmbedFormMessage;
 use crate::protocol::msg::{Message, Request, ShareMessage};
 use crate::protocol::update::{EmbedWork, Update, ViewChanges};
-use crate::protocol::view::figure::ReelDetails;
 use crate::protocol::view::reel::PictureOptions;
 use crate::protocol::{FrameCadence, Packed, UnloadEffects, UnloadUpdate, pack};
 use crate::timeline::RecordingError;
@@ -189,11 +187,9 @@ impl Backend {
                 return self.build_update(anew);
             }
             Request::Message(Message::Share(ShareMessage::Shoot { moves })) => {
-                return self.send_frames(animation::session_with_data(&self.session, moves));
+                return self.send_frames(animation::of_session(&self.session, moves));
             }
-            Request::Message(Message::Share(ShareMessage::EmbedForm(
-                EmbedFormMessage::SaveStill,
-            ))) => {
+            Request::Message(Message::Share(ShareMessage::SaveStill)) => {
                 return self.send_frames(embed_figure::still(&self.session));
             }
             Request::Message(msg) => self.session.update(msg),
@@ -220,13 +216,11 @@ impl Backend {
     }
 
     /// An update with the frames of a picture to export.
-    fn send_frames(&mut self, frames: Option<(PictureFrames, ReelDetails)>) -> Update {
+    fn send_frames(&mut self, frames: Option<PictureFrames>) -> Update {
         let mut update = self.build_update(false);
-        let (reel, details) = frames.unzip();
-        update.changes.reel = Packed::of(&reel);
-        update.changes.reel_data = Packed::of(&details.unwrap_or_default());
+        update.changes.reel = Packed::of(&frames);
         // Forget that the frames were sent, so that the next view clears them.
-        (self.sent.reel, self.sent.reel_data) = Default::default();
+        self.sent.reel = Packed::default();
         update
     }
 
@@ -396,7 +390,6 @@ impl Backend {
         let view = view::of(session);
         let mut changes = view.pack();
         changes.reel = Packed::of(&None);
-        changes.reel_data = Packed::of(&ReelDetails::default());
         self.drawing_took = (self.gauges.wall)().saturating_sub(began);
         let edited = (session.bench.revision(), session.page.lang);
         if self.edited.replace(edited) != Some(edited) {

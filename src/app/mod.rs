@@ -38,7 +38,6 @@ use crate::protocol::article::Article;
 use crate::protocol::msg::Message;
 use crate::protocol::msg::why::Question;
 use crate::protocol::page::Page;
-use crate::protocol::view::bar::Tabs;
 use crate::sim::{EntryId, Refusal};
 use classroom::Classroom;
 use classroom::draft::ExerciseDraft;
@@ -193,9 +192,7 @@ pub struct Session {
     pub(crate) frame: session::embed_work::FrameState,
     /// The options chosen in the dialog for embedding the page in one's own article.
     pub embedding: Option<embed_options::Embedding>,
-    /// The tabs that the user has chosen to leave out of that embed.
-    pub(crate) omitted_embed_tabs: Tabs,
-    pub(crate) embed_form: embed_options::EmbedForm,
+    pub(crate) embed_draft: labs::sharing::embed_draft::EmbedDraft,
     /// Set if this embed is a figure.
     pub(crate) figure: Option<labs::sharing::figure::Figure>,
     /// The user's saved labs.

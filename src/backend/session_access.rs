@@ -16,7 +16,6 @@ use crate::app::view::frame::Moment;
 use crate::app::view::{self, View};
 use crate::client::CachedRange;
 use crate::protocol::view::card::Card;
-use crate::protocol::view::figure::ReelDetails;
 use crate::protocol::view::nodes_panel::MigrationView;
 use crate::sim::Place;
 
@@ -49,13 +48,13 @@ pub fn moment(session: &Session, view: &View) -> Moment {
     view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
 }
 
-/// The captured frames of a recording, and the keys in each. The error is a sentence for the user.
-pub fn reel(recording: &str, look: PictureOptions) -> Result<(PictureFrames, ReelDetails), String> {
-    animation::with_data(recording, look)
+/// The captured frames of a recording. The error is a sentence for the user.
+pub fn reel(recording: &str, look: PictureOptions) -> Result<PictureFrames, String> {
+    animation::of_recording(recording, look)
 }
 
 /// The frames of the still of a figure that has not been pressed. `None` if the session is no figure.
-pub fn still(session: &mut Session) -> Option<(PictureFrames, ReelDetails)> {
+pub fn still(session: &mut Session) -> Option<PictureFrames> {
     animation::still(session, String::new())
 }
 

@@ -22,8 +22,8 @@ pub(crate) fn write(
         Some(link) => link.to_owned(),
         None => read_text(path).map_err(|error| format!("{}: {error}", path.display()))?,
     };
-    let (reel, data) = slotlab::backend::session_access::reel(&text, look)?;
-    let print = still::print(&reel, &data);
+    let reel = slotlab::backend::session_access::reel(&text, look)?;
+    let print = still::print(&reel);
     let bytes = match format {
         PictureFormat::Svg => print.svg().into_bytes(),
         PictureFormat::Png => {

@@ -171,7 +171,7 @@ fn dialog(ScreenProps { parts, .. }: &ScreenProps) -> Html {
         Some(Dialog::Embed) => match &*parts.embed {
             Some(embed) => {
                 html! {
-                    <EmbedDialog embed={embed.clone()} form={&parts.embed_form} tabs={&parts.embed_tabs} reel={&parts.reel} reel_data={&parts.reel_data} {lang} />
+                    <EmbedDialog embed={embed.clone()} reel={&parts.reel} {lang} />
                 }
             }
             None => html! {},
@@ -199,7 +199,7 @@ fn dialog(ScreenProps { parts, .. }: &ScreenProps) -> Html {
         Some(Dialog::Desk) => match &*parts.desk {
             Some(classroom) => {
                 html! {
-                    <ClassroomDialog desk={classroom.clone()} teacher={&parts.teacher} classes={&parts.classes} hand_out={&parts.hand_out}
+                    <ClassroomDialog desk={classroom.clone()} classes={&parts.classes} hand_out={&parts.hand_out}
                         scorm={&parts.scorm} roster={&parts.roster} feedback={&parts.feedback} {lang} />
                 }
             }

@@ -39,12 +39,8 @@ impl Session {
             ShareMessage::Fail(error) => self.opening = Some(Opening::Failed(error)),
             ShareMessage::CloseOpening => self.close_opening(),
             ShareMessage::Embed(pick) => self.choose_for_embed(pick),
-            ShareMessage::EmbedForm(msg) => self.on_embed_form(msg),
-            ShareMessage::ToggleEmbedTab(tab) => {
-                self.omitted_embed_tabs = self.omitted_embed_tabs.toggled(tab);
-            }
-            // Nothing to do here: a separate session renders the animation (`app::view::animation`).
-            ShareMessage::Shoot { .. } => {}
+            // `Backend` answers these with frames that a separate session renders.
+            ShareMessage::Shoot { .. } | ShareMessage::SaveStill => {}
             ShareMessage::Save => self.save(),
             ShareMessage::Export => self.export(),
             ShareMessage::Transcript => self.effects.push(Effect::Transcript),

@@ -10,7 +10,7 @@ use crate::app::controls::pins::Pins;
 use crate::app::effects::{BrowserState, Effect, Effects, HistoryUpdate};
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
-use crate::app::labs::sharing::embed_options::EmbedForm;
+use crate::app::labs::sharing::embed_draft::EmbedDraft;
 use crate::app::labs::storage::open_lab::Open;
 use crate::app::labs::storage::{Storage, last_moment};
 use crate::app::labs::store::LabStore;
@@ -105,8 +105,7 @@ impl Session {
             pending_article: None,
             frame: Default::default(),
             embedding: None,
-            omitted_embed_tabs: Default::default(),
-            embed_form: Default::default(),
+            embed_draft: Default::default(),
             figure: None,
             shelf: lab_store,
             bin: Trash::default(),
@@ -147,7 +146,7 @@ impl Session {
         super::bar::restore(&mut session, kept);
         session.keys_panel = KeysPanel::restore(kept);
         session.pins = Pins::restore(kept);
-        session.embed_form = EmbedForm::restore(kept);
+        session.embed_draft = EmbedDraft::restore(kept);
         session.challenges = Challenges::restore(kept);
         session.steps = Steps::restore(kept);
         session.playback.seen = SeenChapters::restore(kept);

@@ -5,7 +5,7 @@ use crate::compose::{Caller, Files};
 use crate::i18n::{Lang, text};
 use crate::model::Profile;
 use crate::protocol::msg::{Message, ProjectMessage};
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 
 /// The display name of a version, such as `Redis 8.8`.
 pub(crate) fn label(profile: Profile) -> String {
@@ -13,11 +13,13 @@ pub(crate) fn label(profile: Profile) -> String {
 }
 
 /// A choice for each supported version, with `selected` marked.
-pub(crate) fn choices(selected: Option<Profile>) -> Vec<Choice> {
-    let choice = |&profile: &Profile| Choice {
-        label: label(profile),
-        msg: Some(Message::Project(ProjectMessage::Server(profile.name().into()))),
-        on: Some(profile) == selected,
+pub(crate) fn choices(selected: Option<Profile>) -> Vec<Button> {
+    let choice = |&profile: &Profile| Button {
+        is_on: Some(profile) == selected,
+        ..Button::new(
+            label(profile),
+            Message::Project(ProjectMessage::Server(profile.name().into())),
+        )
     };
     Profile::ALL.iter().map(choice).collect()
 }

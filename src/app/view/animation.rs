@@ -15,7 +15,8 @@ use crate::app::{Session, view};
 use crate::protocol::article::Article;
 use crate::protocol::msg::{BrowserMessage, Message, PlaybackMessage};
 use crate::protocol::page::{Page, Theme};
-use crate::protocol::view::figure::{ReelDetails, STILL_SIZES, Scene, Still};
+use crate::protocol::view::figure::STILL_SIZES;
+use crate::protocol::view::reel::Still;
 use crate::teach::part_view::parse_pins;
 
 /// The time between frames, in wall-clock microseconds. The session would treat a longer frame as a stalled page.
@@ -25,29 +26,19 @@ const LAST_FRAME_MS: u64 = 3_000;
 /// The maximum number of frames in an animation.
 const MAX_FRAMES: usize = 300;
 
-/// Plays a recording, given as a link or the text of a file. Returns the frames and what else they show.
-pub(crate) fn with_data(
-    recording: &str,
-    look: PictureOptions,
-) -> Result<(PictureFrames, ReelDetails), String> {
+/// Plays a recording, given as a link or the text of a file. Returns its frames.
+pub(crate) fn of_recording(recording: &str, look: PictureOptions) -> Result<PictureFrames, String> {
     capture(open(recording, look)?, look)
 }
 
-fn capture(
-    mut session: Session,
-    look: PictureOptions,
-) -> Result<(PictureFrames, ReelDetails), String> {
+fn capture(mut session: Session, look: PictureOptions) -> Result<PictureFrames, String> {
     let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
-    let (shots, scenes) = shots.into_iter().unzip();
-    Ok((PictureFrames { look, shots }, ReelDetails { scenes, still: None }))
+    Ok(PictureFrames { look, shots, still: None })
 }
 
-/// Like `with_data`, for the session's current moment, in the language and theme chosen for the embed. A single moment
+/// Like `of_recording`, for the session's current moment, in the language and theme chosen for the embed. A single moment
 /// shows the present view and its pinned keys.
-pub(crate) fn session_with_data(
-    session: &Session,
-    moves: bool,
-) -> Option<(PictureFrames, ReelDetails)> {
+pub(crate) fn of_session(session: &Session, moves: bool) -> Option<PictureFrames> {
     let page = session.embedding.as_ref()?.article.apply_to_page(session.page.clone());
     let look = PictureOptions { lang: page.lang, theme: page.theme, moves };
     let mut copy = open(&session.recording()?.to_json(), look).ok()?;
@@ -61,17 +52,17 @@ pub(crate) fn session_with_data(
 
 /// The still of a figure that has not been pressed. That of a replay shows its last moment.
 #[inline(never)]
-pub(crate) fn still(session: &mut Session, file: String) -> Option<(PictureFrames, ReelDetails)> {
+pub(crate) fn still(session: &mut Session, file: String) -> Option<PictureFrames> {
     skip_to_end(session)?;
     session.navigation.requests.finish_drawing();
     session.page.still = true;
-    let (shots, scenes) = STILL_SIZES
+    let shots = STILL_SIZES
         .into_iter()
         .map(|size| {
             session.update(BrowserMessage::Resized { window: size, stage: size, track: size.0 });
             shot(session)
         })
-        .unzip();
+        .collect();
     let theme = session.article.as_ref()?.theme;
     let look = PictureOptions {
         lang: session.page.lang,
@@ -80,7 +71,7 @@ pub(crate) fn still(session: &mut Session, file: String) -> Option<(PictureFrame
     };
     let description = view::of(session).figure?.description;
     let still = Some(Still { file, description, has_both_themes: theme.is_none() });
-    Some((PictureFrames { look, shots }, ReelDetails { scenes, still }))
+    Some(PictureFrames { look, shots, still })
 }
 
 /// Opens the recording at its last moment in embed mode, which saves nothing and shows no greeting.
@@ -106,18 +97,16 @@ pub(crate) fn open(recording: &str, look: PictureOptions) -> Result<Session, Str
 }
 
 /// The frames of the last failure, paced by the playback director.
-fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, Scene)>, String> {
+fn failure(session: &mut Session) -> Result<Vec<PictureFrame>, String> {
     let story =
         last_story(session).ok_or("nothing failed in this run, so there is nothing that moves")?;
     session.update(PlaybackMessage::Chapter(story, 0));
     // Start with a frame of the cluster before the failure.
     session.update(PlaybackMessage::Nudge(-1_000));
     let title = view::of(session).top.state;
-    let (before, data) = shot(session);
-    let mut frames = vec![(
-        PictureFrame { title, says: String::new(), lasts: LAST_FRAME_MS / 2, ..before },
-        data,
-    )];
+    let before =
+        PictureFrame { title, says: String::new(), lasts: LAST_FRAME_MS / 2, ..shot(session) };
+    let mut frames = vec![before];
     session.update(PlaybackMessage::Chapter(story, 0));
     if !session.playback.playing {
         session.update(PlaybackMessage::TogglePlay);
@@ -129,7 +118,7 @@ fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, Scene)>, String> 
         }
         session.update(Message::Frame { elapsed: STEP });
     }
-    if let Some((last, _)) = frames.last_mut() {
+    if let Some(last) = frames.last_mut() {
         last.lasts = LAST_FRAME_MS;
     }
     Ok(frames)
@@ -146,7 +135,7 @@ fn last_story(session: &Session) -> Option<usize> {
     (is_failure || run.operations().get(index).is_some()).then_some(index)
 }
 
-fn shot(session: &Session) -> (PictureFrame, Scene) {
+fn shot(session: &Session) -> PictureFrame {
     let mut view = view::of(session);
     if let Some(ring) = &mut view.data.ring {
         // A picture has no handles, and a hop that is on its way is drawn as if it had arrived.
@@ -159,6 +148,6 @@ fn shot(session: &Session) -> (PictureFrame, Scene) {
         (None, Some(card)) => (card.title, card.reason),
         (None, None) => (view.top.state, view.caption.text),
     };
-    let scene = Scene { data: view.data, diagram: view.diagram };
-    (PictureFrame { stage: view.stage, packets, title, says, lasts: STEP / 1000 }, scene)
+    let (stage, data, diagram) = (view.stage, view.data, view.diagram);
+    PictureFrame { stage, data, diagram, packets, title, says, lasts: STEP / 1000 }
 }

@@ -12,13 +12,10 @@ use crate::app::session::block_command::is_redis;
 use crate::app::simulation::console::shell::command::is_for_a_shell;
 use crate::i18n::{Lang, text, word};
 use crate::protocol::article::{Article, Control};
-use crate::protocol::msg::figure::EmbedFormMessage;
 use crate::protocol::msg::{Message, ShareMessage};
 use crate::protocol::page::{Dialog, Theme, Topic};
 use crate::protocol::view::bar::ControlTab;
 use crate::protocol::view::button::Button;
-use crate::protocol::view::figure::EmbedFormView;
-use crate::protocol::view::partition::Choice;
 use crate::protocol::view::stage::Stage;
 use crate::teach::LessonLine;
 
@@ -40,7 +37,13 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     let lessons = session.class.library().iter().filter(|_| !free);
     let one_file = links::is_file(&session.page) || address.ends_with("slotlab.html");
     let only_here = links::is_local_address(address).then_some("embed-only-here");
+    let buttons = (embedded.kind == EmbedKind::Figure).then(|| chosen.buttons.clone());
     Some(EmbedView {
+        forms: forms(session, chosen),
+        buttons_error: buttons.as_ref().and_then(|it| buttons_error(it, lang)),
+        buttons,
+        is_widget: embedded.kind == EmbedKind::HashWidget,
+        tabs: tabs(session, chosen),
         preview: (fits && !one_file).then(|| embedded.preview()),
         height: embedded.height,
         rows: rows(session, chosen, &embedded),
@@ -64,14 +67,14 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
 }
 
 /// A switch for each tab, while the embed has the bar. The last tab cannot be left out.
-pub(crate) fn tabs(session: &Session) -> Vec<Button> {
-    let chosen = session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed));
-    let shown = chosen.map(|it| embed_snippets::tabs(session, &it.article)).unwrap_or_default();
+fn tabs(session: &Session, chosen: &Embedding) -> Vec<Button> {
+    let shown = embed_snippets::tabs(session, chosen);
     let switch = |tab: ControlTab| {
         let (lang, is_last) = (session.page.lang, shown == [tab]);
         Button {
             label: word(lang, tab.label()),
-            message: (!is_last).then_some(Message::Share(ShareMessage::ToggleEmbedTab(tab))),
+            message: (!is_last)
+                .then_some(Message::Share(ShareMessage::Embed(EmbedMsg::ToggleTab(tab)))),
             is_on: shown.contains(&tab),
             reason: if is_last { word(lang, "embed-last-tab") } else { String::new() },
             ..Button::default()
@@ -80,32 +83,20 @@ pub(crate) fn tabs(session: &Session) -> Vec<Button> {
     ControlTab::ALL.into_iter().filter(|_| !shown.is_empty()).map(switch).collect()
 }
 
-/// The choice between a figure and the playground, and the field for a figure's buttons.
-pub(crate) fn form(session: &Session) -> EmbedFormView {
-    let chosen = session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed));
-    let Some(compact) = chosen.and_then(|it| embed_snippets::compact_kind(session, &it.article))
-    else {
-        return EmbedFormView::default();
+/// The choice between the playground and its smaller alternative, if there is one.
+fn forms(session: &Session, chosen: &Embedding) -> Vec<Button> {
+    let Some(compact) = embed_snippets::compact_kind(session, &chosen.article) else {
+        return Vec::new();
     };
-    let (lang, is_compact) = (session.page.lang, !session.embed_form.is_playground);
-    let button = |id: &str, own: bool| Button {
-        is_on: own == is_compact,
-        ..Button::new(
-            word(lang, id),
-            Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Compact(own))),
+    let form = |id: &str, is_compact: bool| {
+        choice(
+            word(session.page.lang, id),
+            EmbedMsg::Compact(is_compact),
+            is_compact != chosen.is_playground,
         )
     };
-    let is_figure = compact == EmbedKind::Figure;
-    let buttons = (is_figure && is_compact).then(|| session.embed_form.buttons.clone());
-    EmbedFormView {
-        forms: vec![
-            button(if is_figure { "embed-figure" } else { "embed-widget" }, true),
-            button("embed-playground", false),
-        ],
-        error: buttons.as_ref().and_then(|it| buttons_error(it, lang)),
-        buttons,
-        is_widget: is_compact && !is_figure,
-    }
+    let id = if compact == EmbedKind::Figure { "embed-figure" } else { "embed-widget" };
+    vec![form(id, true), form("embed-playground", false)]
 }
 
 /// The mistake in a figure's buttons, which may be a line that begins with an unknown word.
@@ -122,15 +113,15 @@ fn buttons_error(option: &str, lang: Lang) -> Option<String> {
     })
 }
 
-fn choice(label: String, pick: EmbedMsg, on: bool) -> Choice {
-    Choice { label, msg: Some(Message::Share(ShareMessage::Embed(pick))), on }
+fn choice(label: String, pick: EmbedMsg, on: bool) -> Button {
+    Button { is_on: on, ..Button::new(label, Message::Share(ShareMessage::Embed(pick))) }
 }
 
 fn rows(
     session: &Session,
     chosen: &Embedding,
     embedded: &Embedded<'_>,
-) -> Vec<(String, Vec<Choice>)> {
+) -> Vec<(String, Vec<Button>)> {
     let say = |id: &str| word(session.page.lang, id);
     let Article { at, lesson, lang, theme, .. } = &chosen.article;
     let class = &session.class;
@@ -176,7 +167,7 @@ fn rows(
     rows
 }
 
-fn shows(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Choice> {
+fn shows(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Button> {
     let control = |control| {
         let id = match control {
             Control::Bar => "embed-bar",
@@ -186,7 +177,7 @@ fn shows(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Choice> {
         };
         choice(word(lang, id), EmbedMsg::Control(control), !wanted.without.contains(&control))
     };
-    let mut all: Vec<Choice> = Control::ALL.map(control).into();
+    let mut all: Vec<Button> = Control::ALL.map(control).into();
     if wanted.lesson.is_empty() && topic == Topic::Failover {
         all.push(choice(word(lang, "embed-story"), EmbedMsg::Story, !wanted.ring_alone));
         all.extend(

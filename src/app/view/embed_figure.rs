@@ -18,7 +18,6 @@ use crate::model::fault::FaultKind;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Slot, Time};
 use crate::protocol::page::StageKind;
-use crate::protocol::view::figure::ReelDetails;
 use crate::script::ScriptRequest;
 use crate::sim::{Action, Place};
 use crate::teach::{LessonLine, loose_line};
@@ -31,11 +30,11 @@ type Options = Vec<(&'static str, String)>;
 
 /// What the figure shows. `link` is that of the present moment.
 pub(super) fn content<'a>(
-    session: &'a Session,
-    chosen: &Embedding,
+    session: &Session,
+    chosen: &'a Embedding,
     link: &str,
 ) -> &'a FigureContent {
-    session.embed_form.content.get_or_init(|| find_content(session, chosen, link))
+    chosen.content.get_or_init(|| find_content(session, chosen, link))
 }
 
 #[inline(never)]
@@ -73,7 +72,7 @@ fn reader(
     link: &str,
 ) -> Option<Session> {
     let mut options = content.options.clone();
-    options.push(("buttons", session.embed_form.buttons.clone()));
+    options.push(("buttons", chosen.buttons.clone()));
     options.extend(chosen.article.lang.map(|it| ("lang", it.tag().into())));
     options.extend(chosen.article.theme.map(|it| ("theme", it.name().into())));
     session.for_figure(&options, content.needs_link.then_some(link))
@@ -82,7 +81,7 @@ fn reader(
 /// The still's file name. Figures with different pictures get different names.
 pub(super) fn file_name(session: &Session, chosen: &Embedding, link: &str) -> String {
     let content = content(session, chosen, link);
-    let buttons = parse_buttons(&session.embed_form.buttons, session.page.lang);
+    let buttons = parse_buttons(&chosen.buttons, session.page.lang);
     let mut text: String = content.options.iter().map(|(_, value)| value.as_str()).collect();
     text += if content.needs_link { link } else { "" };
     text += if buttons.is_ok_and(|it| sends_commands(&it)) { "client" } else { "" };
@@ -93,7 +92,7 @@ pub(super) fn file_name(session: &Session, chosen: &Embedding, link: &str) -> St
 }
 
 /// The frames of the still of the dialog's figure.
-pub(crate) fn still(session: &Session) -> Option<(PictureFrames, ReelDetails)> {
+pub(crate) fn still(session: &Session) -> Option<PictureFrames> {
     let (chosen, link) = (session.embedding.as_ref()?, &session.share.as_ref()?.link);
     let mut reader = reader(session, chosen, content(session, chosen, link), link)?;
     animation::still(&mut reader, file_name(session, chosen, link))

@@ -51,14 +51,12 @@ const PLATFORMS: [(&str, &str, EmbedMethod); 8] = [
 ];
 
 /// The tabs of the embed. It has none without the controls, and a lesson chooses its own.
-pub(crate) fn tabs(session: &Session, article: &Article) -> Vec<ControlTab> {
+pub(crate) fn tabs(session: &Session, chosen: &Embedding) -> Vec<ControlTab> {
+    let article = &chosen.article;
     let has_bar = article.lesson.is_empty()
         && !article.without.contains(&Control::Tools)
-        && kind(session, article) == EmbedKind::Playground;
-    ControlTab::ALL
-        .into_iter()
-        .filter(|it| has_bar && !session.omitted_embed_tabs.has(*it))
-        .collect()
+        && kind(session, chosen) == EmbedKind::Playground;
+    ControlTab::ALL.into_iter().filter(|it| has_bar && !chosen.omitted_tabs.has(*it)).collect()
 }
 
 /// What the dialog writes.
@@ -79,8 +77,8 @@ pub(crate) fn compact_kind(session: &Session, article: &Article) -> Option<Embed
     }
 }
 
-pub(crate) fn kind(session: &Session, article: &Article) -> EmbedKind {
-    let compact = compact_kind(session, article).filter(|_| !session.embed_form.is_playground);
+pub(crate) fn kind(session: &Session, chosen: &Embedding) -> EmbedKind {
+    let compact = compact_kind(session, &chosen.article).filter(|_| !chosen.is_playground);
     compact.unwrap_or(EmbedKind::Playground)
 }
 
@@ -108,7 +106,7 @@ impl<'a> Embedded<'a> {
         link: &'a str,
         stage: &Stage,
     ) -> Embedded<'a> {
-        let (article, kind) = (&chosen.article, kind(session, &chosen.article));
+        let (article, kind) = (&chosen.article, kind(session, chosen));
         let (mut options, mut run, mut still) = (Vec::new(), "", None);
         let height = match kind {
             EmbedKind::Playground => return Embedded::playground(session, chosen, link, stage),
@@ -122,10 +120,8 @@ impl<'a> Embedded<'a> {
                 240
             }
             EmbedKind::Figure => {
-                let (content, buttons) = (
-                    embed_figure::content(session, chosen, link),
-                    session.embed_form.buttons.trim(),
-                );
+                let (content, buttons) =
+                    (embed_figure::content(session, chosen, link), chosen.buttons.trim());
                 options.push(("figure", String::new()));
                 options.extend(content.options.iter().cloned());
                 let texts = [("task", Some(article.task.trim())), ("buttons", Some(buttons))];
@@ -191,7 +187,7 @@ impl<'a> Embedded<'a> {
             ("lesson", Some(&article.lesson)),
             ("at", ready.is_none().then_some(&article.at)),
         ];
-        let tabs: Vec<&str> = tabs(session, article).into_iter().map(ControlTab::name).collect();
+        let tabs: Vec<&str> = tabs(session, chosen).into_iter().map(ControlTab::name).collect();
         let tabs = (tabs.len() < ControlTab::ALL.len()).then(|| tabs.join(","));
         let look: [(_, Option<&str>); 7] = [
             ("controls", (!article.without.is_empty()).then_some(controls)),

@@ -17,9 +17,9 @@ use crate::i18n::{Arg, Lang, text, word};
 use crate::model::message::MessageKind;
 use crate::primitives::{Millis, Time};
 use crate::protocol::msg::Message;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::packets::{Flight, Glyph, Packets};
-use crate::protocol::view::partition::Choice;
 use crate::protocol::view::stage::Stage;
 use crate::protocol::view::timeline::TimelineView;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
@@ -126,11 +126,7 @@ fn add_packet_menu(lang: Lang, flight: &mut Flight, (width, height): (f64, f64))
     /// The menu's width and height, in pixels.
     const MENU: (f64, f64) = (232.0, 230.0);
     let id = PacketId(flight.id);
-    let act = |label, action| Choice {
-        label: word(lang, label),
-        msg: Some(Message::Act(action)),
-        on: false,
-    };
+    let act = |label, action| Button::new(word(lang, label), Message::Act(action));
     flight.acts = vec![
         act("packet-drop", Action::DropPacket(id)),
         act("packet-delay", Action::DelayPacket(id, Millis(1000))),

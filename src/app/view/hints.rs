@@ -23,8 +23,8 @@ use crate::primitives::Slot;
 use crate::primitives::{Millis, Time};
 use crate::protocol::msg::partition::{PartitionEffect, Scope};
 use crate::protocol::msg::{ConsoleMessage, Message, OperationMessage};
+use crate::protocol::view::button::Button;
 use crate::protocol::view::hints::Hints;
-use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
 use crate::sim::Place;
 use crate::sim::What;
@@ -212,11 +212,12 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
         "hint-side-behind",
         &[("who", named(nodes.iter().map(|ix| run.name_of(*ix))).into())],
     );
-    let side = |label: String, side: bool| Choice {
+    let side = |label: String, side: bool| Button {
         label,
-        msg: (side != is_behind)
+        message: (side != is_behind)
             .then_some(Message::Operation(OperationMessage::ClientBehind(side))),
-        on: side == is_behind,
+        is_on: side == is_behind,
+        ..Button::default()
     };
     hints.sides = vec![side(word(lang, "hint-side-rest"), false), side(with, true)];
     if session.drawing.is_none() && client_side::node_beside(run, session.foreground()).is_some() {
@@ -230,7 +231,7 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
 }
 
 /// The button that writes a key to this master, while it still accepts writes.
-fn write_button(lang: Lang, run: &Run, master: ContainerIx) -> Option<Choice> {
+fn write_button(lang: Lang, run: &Run, master: ContainerIx) -> Option<Button> {
     let cluster = run.world().node(master)?.cluster();
     let slots =
         Some(cluster.me().slots()).filter(|slots| cluster.state_ok() && !slots.is_empty())?;
@@ -238,5 +239,5 @@ fn write_button(lang: Lang, run: &Run, master: ContainerIx) -> Option<Choice> {
         std::iter::once("score".to_owned()).chain((1..10_000).map(|nth| format!("key:{nth}")));
     let command = format!("set {} 99", keys.find(|key| slots.contains(Slot::of(key.as_bytes())))?);
     let label = text(lang, "hint-write", &[("command", command.as_str().into())]);
-    Some(Choice { label, msg: Some(Message::Console(ConsoleMessage::Say(command))), on: false })
+    Some(Button::new(label, Message::Console(ConsoleMessage::Say(command))))
 }

@@ -122,8 +122,6 @@ pub fn of(session: &Session) -> View {
         partition: partition_card::draw(session, &members, &stage),
         partition_commands: partition_card::commands(session),
         embed: embed_dialog::draw(session, &stage),
-        embed_tabs: embed_dialog::tabs(session),
-        embed_form: embed_dialog::form(session),
         figure: None,
         stage,
         taken,
@@ -142,7 +140,6 @@ pub fn of(session: &Session) -> View {
             .map(|run| application::view::panel::draw(session, run)),
         offers: run.map(|_| application::view::panel::offers(session)).unwrap_or_default(),
         replay: run.and(comparison).and_then(|it| replay::view::draw(session, it)),
-        teacher: None,
         grade_changes: crate::app::classroom::view::grade_changes::draw(session),
         scorm: crate::app::classroom::view::scorm::draw(session),
         presentation: crate::app::lessons::view::slides::draw(session),
@@ -168,7 +165,7 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     if let (Some((_, back)), Some(msg)) =
         (&mut view.hints.watching, diagnosis::view::leave_copy(session))
     {
-        (back.label, back.msg) = (word(lang, "down-back"), Some(msg));
+        (back.label, back.message) = (word(lang, "down-back"), Some(msg));
     }
     view.console.height = playground::console_height(session);
     top_bar::count_keys(&mut view.top, &view.data, &session.page);
@@ -192,7 +189,6 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     view.figure = session.figure.as_ref().map(|it| figure::draw(session, it, members, view));
     view.hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
     if view.desk.is_some() {
-        view.teacher = Some(teacher_dialog::tabs(session));
         view.roster = gradebook::roster::draw(&session.page, &session.desk.grader);
     }
     if let Some(run) = &session.run {

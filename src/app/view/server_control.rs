@@ -5,15 +5,16 @@ use crate::app::simulation::server_version::choices;
 use crate::app::tools::builder::steps::CreateSteps;
 use crate::i18n::word;
 use crate::protocol::page::Topic;
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 
-pub(crate) fn draw(session: &Session) -> Vec<Choice> {
+pub(crate) fn draw(session: &Session) -> Vec<Button> {
     let is_building = session.navigation.topic == Topic::Build;
     if is_building && !session.builder.steps().is_some_and(CreateSteps::is_of_lab) {
         return choices(Some(session.builder.layout().server));
     }
     let running = session.run.as_ref().map(|run| run.world().spec().profiles()).unwrap_or_default();
-    let other = |id| Choice { label: word(session.page.lang, id), msg: None, on: true };
+    let other =
+        |id| Button { label: word(session.page.lang, id), is_on: true, ..Button::default() };
     let mut all = match running[..] {
         [] if session.bench.reading().spec.is_none() => return vec![other("server-by-tag")],
         [] => return Vec::new(),
@@ -21,7 +22,7 @@ pub(crate) fn draw(session: &Session) -> Vec<Choice> {
         _ => [vec![other("server-mixed")], choices(None)].concat(),
     };
     if is_building || !session.can_switch_server() {
-        all.retain(|choice| choice.on);
+        all.retain(|choice| choice.is_on);
     }
     all
 }

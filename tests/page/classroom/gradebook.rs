@@ -115,11 +115,11 @@ impl Teacher {
         self.settle();
     }
     fn open_prompts(&self) -> Vec<String> {
-        let prompts = slotlab::app::view::of(&self.1).teacher.expect("it is open").prompts;
+        let prompts = slotlab::app::view::of(&self.1).desk.expect("it is open").prompts;
         prompts.into_iter().filter(|it| !it.is_settled).map(|it| it.text).collect()
     }
     fn answer_prompt(&mut self, about: &str, choice: &str) {
-        let prompts = slotlab::app::view::of(&self.1).teacher.expect("it is open").prompts;
+        let prompts = slotlab::app::view::of(&self.1).desk.expect("it is open").prompts;
         let choices = prompts.into_iter().find(|it| it.text.contains(about)).expect(about).choices;
         let button = choices.into_iter().find(|it| it.label.contains(choice)).expect(choice);
         self.deliver(button.message.expect("it is enabled"));

@@ -124,7 +124,10 @@ fn the_solution_of_a_built_in_lesson_is_withheld_too() {
             ada.send(Message::Class(step));
         }
         let main = view::of(&ada.1).class.and_then(|it| it.main).expect("a button");
-        assert_eq!(main.msg != Message::Class(ClassMsg::Hint), withholds);
+        assert_eq!(
+            main.message.expect("it is enabled") != Message::Class(ClassMsg::Hint),
+            withholds
+        );
     }
 }
 

@@ -238,8 +238,14 @@ fn the_main_button_takes_a_presentation_through_the_answers() {
     let mut teacher = learner(ClassMsg::Present);
     for _hint_solution_and_two_answers in 0..4 {
         assert_eq!(stage(&teacher.session), PartPhase::Work);
-        teacher
-            .send(view::of(&teacher.session).class.and_then(|it| it.main).expect("a button").msg);
+        teacher.send(
+            view::of(&teacher.session)
+                .class
+                .and_then(|it| it.main)
+                .expect("a button")
+                .message
+                .expect("it is enabled"),
+        );
     }
     assert_eq!(stage(&teacher.session), PartPhase::Solved);
 }

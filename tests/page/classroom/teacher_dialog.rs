@@ -12,7 +12,7 @@ const EXPORT: &str = include_str!("../../cases/moodle/grade-export.csv");
 const HAND_IN: &str = include_str!("../../stored/741d0831/handin-crossslot-long.txt");
 
 fn open_tab(window: &Tab) -> Option<TeacherTab> {
-    slotlab::app::view::of(&window.session).teacher.map(|it| it.tab)
+    slotlab::app::view::of(&window.session).desk.map(|it| it.tab)
 }
 
 fn select(window: &mut Tab, tab: TeacherTab) {

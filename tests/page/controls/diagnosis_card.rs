@@ -193,7 +193,7 @@ fn a_watched_copy_leaves_the_run_as_it_was_even_after_a_reload() {
         if reloads {
             tab = tab.reopened();
         } else {
-            tab.send(back.msg.expect("it is enabled"));
+            tab.send(back.message.expect("it is enabled"));
             assert_eq!(remedies(&tab).selected, Some(id));
         }
         assert_eq!((&tab.session.recording(), &tab.view().undo.undo), (&before, &undo));

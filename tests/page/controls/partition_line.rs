@@ -68,11 +68,11 @@ fn marking_a_node_names_it_and_enables_cut() {
     let (mut session, servers) = tutorial();
     session.update(Message::Partition(PartitionMsg::Key));
     let empty = note(&session);
-    assert_eq!((empty.who.as_str(), &empty.acts[0].msg), ("Selected: none yet", &None));
+    assert_eq!((empty.who.as_str(), &empty.acts[0].message), ("Selected: none yet", &None));
     session.update(SelectionMessage::Pick(servers[1]));
     let one = note(&session);
     assert_eq!(one.who, "Selected: 7002");
-    assert_eq!(one.acts[0].msg, Some(Message::Partition(PartitionMsg::Cut)));
+    assert_eq!(one.acts[0].message, Some(Message::Partition(PartitionMsg::Cut)));
     assert_eq!((one.title, one.text), (empty.title, empty.text), "what stands above stays");
     let stage = view::of(&session).stage;
     let pressed = stage.discs.iter().filter(|disc| disc.pressed).map(|disc| disc.name.as_str());

@@ -9,7 +9,7 @@ use slotlab::app::view;
 use slotlab::compose::{self, Files, labs};
 use slotlab::model::files::Upload;
 use slotlab::protocol::msg::author::AuthorMsg;
-use slotlab::protocol::msg::figure::EmbedFormMessage;
+use slotlab::protocol::msg::embedding::EmbedMsg;
 use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage, ShareMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::article::SnippetPreparation;
@@ -138,9 +138,7 @@ fn a_password_typed_into_a_built_in_lab_is_replaced_in_a_figure_and_an_exercise(
         tab.say(&planted.fill(line));
     }
     tab.send(PageMessage::Dialog(Some(Dialog::Embed)));
-    tab.send(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Buttons(
-        planted.fill("In: auth @PW@"),
-    ))));
+    tab.send(ShareMessage::Embed(EmbedMsg::Buttons(planted.fill("In: auth @PW@"))));
     tab.send(Message::Author(AuthorMsg::Open));
     tab.send(Message::Author(AuthorMsg::Task(planted.fill("Log in with @PW@."))));
     let outputs = outputs(&mut tab);

@@ -99,7 +99,7 @@ impl Tab {
     fn press_offer(&mut self, label: &str) {
         let button = self.course().offer.expect("the card").button;
         assert_eq!(button.label, label);
-        self.send(button.msg);
+        self.send(button.message.expect("it is enabled"));
     }
     /// Runs frames until a design's test has finished. That takes no simulated time.
     fn finish_test(&mut self) {

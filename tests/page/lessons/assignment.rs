@@ -161,7 +161,7 @@ fn exercises_are_done_in_any_order_and_handed_in_together() {
     assert_eq!(ada.panel().assignment.expect("it is assigned").position, "Exercise 3 of 3");
     let next = ada.panel().main.expect("it is solved");
     assert_eq!(next.label, "Next exercise: Three keys");
-    ada.send(next.msg);
+    ada.send(next.message.expect("it is enabled"));
     ada.say("set a 1");
     let states = ["1 of 3 tasks solved [Continue]", "not started [Begin]", "solved [Review]"];
     assert_eq!(ada.states(), states);
@@ -170,14 +170,14 @@ fn exercises_are_done_in_any_order_and_handed_in_together() {
     assert_eq!(solved(&early.code), [vec![true, false, false], vec![true]]);
 
     ada.solve_crossslot();
-    ada.send(ada.panel().assignment.expect("it is assigned").next.msg);
+    ada.send(ada.panel().assignment.expect("it is assigned").next.message.expect("it is enabled"));
     for line in ["set b 1", "set c 1"] {
         ada.class(ClassMsg::Next);
         ada.say(line);
     }
     let last = ada.panel().main.expect("it is solved");
     assert_eq!(last.label, "Hand in");
-    ada.send(last.msg);
+    ada.send(last.message.expect("it is enabled"));
     let hand = view::of(&ada.session).hand_in.expect("it is shown");
     assert_eq!((&*hand.title, &*hand.summary), ("Ada: Week 1", "All exercises are solved."));
     assert_eq!(solved(&hand.link), [vec![true; 3], vec![true], vec![true]]);
@@ -215,7 +215,10 @@ fn a_reload_a_closed_tab_and_the_bare_page_lose_nothing() {
 
     let mut ada = ada.reload();
     let next = ada.panel().assignment.expect("it is still assigned").next;
-    assert_eq!(next.msg, Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(2))));
+    assert_eq!(
+        next.message.expect("it is enabled"),
+        Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(2)))
+    );
     assert_eq!(ada.states(), states);
     for (link, name) in [(Some(week_one().to_link()), "Ada"), (None, "ada")] {
         ada = ada.reopen(link);
@@ -425,7 +428,7 @@ fn skipping_the_last_exercise_leads_to_the_hand_in() {
     ada.say("set other 1");
     let leave = ada.panel().main.expect("it has no hints");
     assert_eq!(leave.label, "Hand in");
-    ada.send(leave.msg);
+    ada.send(leave.message.expect("it is enabled"));
     assert_eq!(view::of(&ada.session).hand_in.expect("it is shown").title, "Ada: Week 1");
 }
 

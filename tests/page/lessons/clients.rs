@@ -122,7 +122,7 @@ fn six_steps_lead_from_the_first_screen_to_the_cause_and_the_fix() {
     browser.send(&mut session, Message::Class(ClassMsg::Lock));
     watch(&mut browser, &mut session, "the failure");
     assert!(format!("{:?}", screen(&session).after).contains("never reloads the map"));
-    let next = screen(&session).main.expect("a main button").msg;
+    let next = screen(&session).main.expect("a main button").message.expect("it is enabled");
     browser.send(&mut session, next);
     browser.send(&mut session, Message::Class(ClassMsg::Lock));
     watch(&mut browser, &mut session, "the fix");

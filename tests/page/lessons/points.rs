@@ -85,7 +85,7 @@ impl Tab {
         view::of(&self.session).desk.expect("the dialog").gradebook.rows[0].total
     }
     fn teacher_prompts(&self) -> Vec<Prompt> {
-        view::of(&self.session).teacher.expect("the dialog").prompts
+        view::of(&self.session).desk.expect("the dialog").prompts
     }
     fn decide(&mut self, choice: usize) {
         let message = self.teacher_prompts()[0].choices[choice].message.clone();

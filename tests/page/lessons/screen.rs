@@ -30,7 +30,7 @@ pub(super) fn progress(session: &Session) -> Vec<String> {
 /// Presses the main button, and returns its label.
 fn press_main(browser: &mut Browser, session: &mut Session) -> String {
     let main = screen(session).main.expect("there is always a main button");
-    browser.send(session, main.msg);
+    browser.send(session, main.message.expect("it is enabled"));
     main.label
 }
 

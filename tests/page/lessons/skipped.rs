@@ -57,7 +57,7 @@ fn a_student_goes_from_the_hand_in_to_each_unsolved_task_and_straight_back() {
         assert_eq!((session.page.dialog, stage(&session)), (None, PartPhase::Work));
         does(&mut browser, &mut session, &[line]);
         let on = view::of(&session).class.and_then(|class| class.main).expect("it is solved");
-        browser.send(&mut session, on.msg);
+        browser.send(&mut session, on.message.expect("it is enabled"));
     }
     assert_eq!(ways_back(&session), [None, None, None]);
     let exercise = slotlab::teach::parse_exercise(THREE_KEYS).expect("it is one");
@@ -82,7 +82,7 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     }
     let back = view::of(&session).class.and_then(|class| class.main).expect("it is at its end");
     assert_eq!(back.label, "Back to the exercise");
-    browser.send(&mut session, back.msg);
+    browser.send(&mut session, back.message.expect("it is enabled"));
     let ahead = view::of(&session).class.expect("it is open").parts.remove(2);
     assert!(ahead.is_behind && ahead.to.is_some(), "what was finished keeps its tick");
     let line = "$ redis-cli --cluster call 127.0.0.1:7001 config set cluster-migration-barrier 1";

@@ -22,7 +22,6 @@ use slotlab::i18n::Lang;
 use slotlab::node::commands;
 use slotlab::primitives::Millis;
 use slotlab::protocol::article::{Article, Control};
-use slotlab::protocol::msg::figure::EmbedFormMessage;
 use slotlab::protocol::msg::{
     BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage,
 };
@@ -48,9 +47,10 @@ fn article(pairs: &[(&str, &str)], always: &[(&str, &str)]) -> Session {
     Session::start(&kept, article.apply_to_page(page))
 }
 
-/// Makes the embed dialog write the whole playground instead of a figure.
+/// Opens the embed dialog, and makes it write the whole playground instead of a figure.
 fn choose_playground(session: &mut Session) {
-    session.update(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Compact(false))));
+    session.update(PageMessage::Dialog(Some(Dialog::Embed)));
+    session.update(ShareMessage::Embed(EmbedMsg::Compact(false)));
 }
 
 fn pass(session: &mut Session, millis: u64) {
@@ -458,7 +458,6 @@ fn a_part_of_a_lesson_never_begins_in_the_past() {
 #[test]
 fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
     let mut session = article(&[("script", "wait 9 s; kill 7001; wait 20 s")], &[]);
-    session.update(PageMessage::Dialog(Some(Dialog::Embed)));
     choose_playground(&mut session);
     session.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
     let mut sketch = |pick| {

@@ -13,7 +13,7 @@ use slotlab::protocol::msg::{
 };
 use slotlab::protocol::page::{ConsoleTab, Topic};
 use slotlab::protocol::view::application::ApplicationView;
-use slotlab::protocol::view::partition::Choice;
+use slotlab::protocol::view::button::Button;
 use slotlab::sim::{Action, Place};
 
 const STUCK: &str = "The cluster has recovered.\nYour application has not.";
@@ -30,11 +30,11 @@ impl Tab {
     }
     /// Chooses the entry with this label, and lets the page finish what that starts.
     #[track_caller]
-    pub(crate) fn choose_entry(&mut self, choices: &[Choice], label: &str) {
+    pub(crate) fn choose_entry(&mut self, choices: &[Button], label: &str) {
         let Some(choice) = choices.iter().find(|it| it.label == label) else {
             panic!("{label:?} is not in {choices:?}");
         };
-        self.send(choice.msg.clone().expect("it is enabled"));
+        self.send(choice.message.clone().expect("it is enabled"));
         self.finish_replay();
     }
     pub(crate) fn finish_replay(&mut self) {
@@ -72,7 +72,7 @@ fn keep_writing_offers_the_libraries_and_a_choice_can_be_undone() {
 fn the_client_survives_a_restart_a_partition_a_link_and_a_reload() {
     let mut tab = Tab::writing("lettuce:6.8&client-option=RedisURI.timeout=3s");
     let client = ["lettuce:6.8 RedisURI.timeout=3s"];
-    assert!(tab.panel().options[0].choices.iter().any(|it| it.on && it.label == "3 s"));
+    assert!(tab.panel().options[0].choices.iter().any(|it| it.is_on && it.label == "3 s"));
     tab.send(OperationMessage::Application(false));
     assert!(tab.running_clients().is_empty());
     tab.send(OperationMessage::Application(true));

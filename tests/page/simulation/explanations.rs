@@ -62,7 +62,7 @@ fn every_error_has_a_text_and_a_lesson_in_both_languages() {
             let explanation = tab.view().explanation.expect(error);
             let text = explanation.title.clone() + &prose(&explanation);
             assert!(!text.contains("explain-"), "{text}");
-            let lesson = explanation.links.last().and_then(|link| link.msg.clone());
+            let lesson = explanation.links.last().and_then(|link| link.message.clone());
             assert!(matches!(lesson, Some(Message::Class(_))), "{error}: {lesson:?}");
         }
     }
@@ -98,7 +98,7 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
         .collect();
     assert_eq!(surrounded, ["7001"], "the outline is around the client's side");
     let write = tab.view().hints.write.expect("a write is offered");
-    tab.send(write.msg.expect("it works"));
+    tab.send(write.message.expect("it works"));
     tab.play(1);
     assert_eq!(tab.view().hints.lost_writes, None, "the partition may still heal in time");
     tab.play(12);

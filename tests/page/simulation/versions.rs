@@ -21,7 +21,7 @@ fn running(tab: &Tab) -> Vec<Profile> {
 }
 
 fn shown(tab: &Tab) -> String {
-    tab.view().navigation.servers.into_iter().find(|choice| choice.on).expect("a version").label
+    tab.view().navigation.servers.into_iter().find(|choice| choice.is_on).expect("a version").label
 }
 
 fn on(profile: Profile) -> Tab {

@@ -19,7 +19,7 @@ use slotlab::protocol::msg::{
     Message, Navigation, PageMessage, ProjectMessage, SelectionMessage, ShareMessage,
 };
 use slotlab::protocol::page::{Dialog, NarrationPace, Topic};
-use slotlab::protocol::view::partition::Choice;
+use slotlab::protocol::view::button::Button;
 use slotlab::protocol::view::what_if::{CaseRow, Field, TextArea, WhatIfView};
 use slotlab::script::fingerprint;
 use slotlab::teach::LessonLine;
@@ -44,12 +44,12 @@ fn send(tab: &mut Tab, msg: WhatIfMsg) {
     tab.browser.settle(&mut tab.session);
 }
 
-fn press(tab: &mut Tab, buttons: &[Choice], label: &str) {
+fn press(tab: &mut Tab, buttons: &[Button], label: &str) {
     let button = buttons
         .iter()
         .find(|it| it.label == label)
         .unwrap_or_else(|| panic!("no {label} in {buttons:?}"));
-    tab.send(button.msg.clone().expect("it is enabled"));
+    tab.send(button.message.clone().expect("it is enabled"));
     tab.browser.settle(&mut tab.session);
 }
 
@@ -97,7 +97,7 @@ fn choose(tab: &mut Tab, label: &str) {
         Field::Select(_, all) | Field::Checks(_, all) | Field::Hint(_, all) => all,
         _ => Vec::new(),
     };
-    let all: Vec<Choice> = column(tab).fields.into_iter().flat_map(choices).collect();
+    let all: Vec<Button> = column(tab).fields.into_iter().flat_map(choices).collect();
     press(tab, &all, label);
 }
 
@@ -285,7 +285,7 @@ fn a_search_waits_for_its_button_and_ends_in_a_story_with_a_link() {
         let view = finish(&mut tab);
         assert_eq!(view.story.len(), 3, "a client, a partition and the loss: {:?}", view.story);
         assert!(
-            matches!(&view.buttons[1].msg, Some(Message::Share(ShareMessage::Copy(link))) if link.contains("#run="))
+            matches!(&view.buttons[1].message, Some(Message::Share(ShareMessage::Copy(link))) if link.contains("#run="))
         );
         send(&mut tab, WhatIfMsg::WatchHit);
         assert!(tab.view().hints.watching.is_some());

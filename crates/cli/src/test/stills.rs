@@ -54,10 +54,9 @@ fn draw(
         attributes.insert("lang".into(), header[1].into());
     }
     let mut cluster = Cluster::start(&attributes, site)?;
-    let (reel, details) =
-        session_access::still(&mut cluster.session).ok_or("nothing runs in this element")?;
-    let description = details.still.as_ref().map(|it| it.description.clone()).unwrap_or_default();
-    Ok(Drawing { svg: still::print(&reel, &details).svg(), description })
+    let reel = session_access::still(&mut cluster.session).ok_or("nothing runs in this element")?;
+    let description = reel.still.as_ref().map(|it| it.description.clone()).unwrap_or_default();
+    Ok(Drawing { svg: still::print(&reel).svg(), description })
 }
 
 fn content(svg: &str) -> Vec<String> {

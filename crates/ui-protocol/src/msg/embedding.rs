@@ -3,6 +3,7 @@
 use crate::article::Control;
 use crate::i18n::Lang;
 use crate::page::Theme;
+use crate::view::bar::ControlTab;
 use serde::{Deserialize, Serialize};
 
 /// When an embedded lab loads its programs.
@@ -41,4 +42,10 @@ pub enum EmbedMsg {
     Lang(Option<Lang>),
     /// Set the theme; `None` uses the reader's.
     Theme(Option<Theme>),
+    /// Leave a tab out, or put it back.
+    ToggleTab(ControlTab),
+    /// Choose the figure or the hashing widget (true), or else the playground.
+    Compact(bool),
+    /// Set the figure's option `buttons`.
+    Buttons(String),
 }

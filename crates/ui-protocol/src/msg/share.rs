@@ -1,9 +1,7 @@
 //! Share messages.
 
 use super::embedding::EmbedMsg;
-use super::figure::EmbedFormMessage;
 use crate::model::recording_error::RecordingError;
-use crate::view::bar::ControlTab;
 use serde::{Deserialize, Serialize};
 
 /// Sharing a run, and opening a shared one.
@@ -30,8 +28,6 @@ pub enum ShareMessage {
     Export,
     /// Copy a readable transcript of the run to the clipboard.
     Transcript,
-    /// Leaves a tab out of the embed that is being prepared, or puts it back.
-    ToggleEmbedTab(ControlTab),
-    /// A control of the embed dialog that concerns figures.
-    EmbedForm(EmbedFormMessage),
+    /// Render a figure's still.
+    SaveStill,
 }

@@ -1,6 +1,6 @@
 //! The application panel, and the controls that lead to it.
 
-use crate::view::partition::Choice;
+use crate::view::button::Button;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
@@ -13,9 +13,9 @@ pub struct ApplicationView {
     /// The reason for that state.
     pub explanation: Rich,
     /// The libraries that this run can use.
-    pub libraries: Vec<Choice>,
+    pub libraries: Vec<Button>,
     /// Stops the application, or starts it again.
-    pub keep_writing: Option<Choice>,
+    pub keep_writing: Option<Button>,
     /// Whether the options' lists change the replay instead of this run.
     pub has_replay_column: bool,
     /// The library's options.
@@ -29,7 +29,7 @@ pub struct ApplicationView {
     /// How the library behaves, and what the model was compared with.
     pub model: Vec<Rich>,
     /// The next steps.
-    pub actions: Vec<Choice>,
+    pub actions: Vec<Button>,
 }
 
 /// One option of a library.
@@ -43,7 +43,7 @@ pub struct OptionRow {
     /// Its value in this run.
     pub current: String,
     /// The values to choose from.
-    pub choices: Vec<Choice>,
+    pub choices: Vec<Button>,
     /// Whether the chosen value differs from this run's.
     pub is_changed: bool,
 }
@@ -55,7 +55,7 @@ pub struct SnippetView {
     /// A heading that says which settings the code has.
     pub title: String,
     /// The available formats.
-    pub formats: Vec<Choice>,
+    pub formats: Vec<Button>,
     /// The code.
     pub code: String,
     /// Whether such code was run against real servers.
@@ -67,9 +67,9 @@ pub struct SnippetView {
 #[non_exhaustive]
 pub struct ApplicationOffers {
     /// The libraries, while an application writes and the panel is closed.
-    pub libraries: Vec<Choice>,
+    pub libraries: Vec<Button>,
     /// The next step of a project without a cluster, below its editor.
-    pub in_files: Vec<Choice>,
+    pub in_files: Vec<Button>,
     /// After a switch of the server version: replays the previous run's incident on it.
-    pub on_new_version: Option<Choice>,
+    pub on_new_version: Option<Button>,
 }

@@ -1,7 +1,7 @@
 //! The text column of the topic "Build a cluster".
 
 use crate::msg::builder::LayoutField;
-use crate::view::partition::Choice;
+use crate::view::button::Button;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +23,7 @@ pub struct LayoutForm {
     /// The number fields.
     pub fields: Vec<NumberField>,
     /// The server versions.
-    pub servers: Vec<super::partition::Choice>,
+    pub servers: Vec<super::button::Button>,
     /// Why the last input was not taken; empty if it was.
     pub error: String,
     /// Checks of which failures the layout survives: whether each passes, its heading and its reason.
@@ -61,7 +61,7 @@ pub struct CreateStepView {
     /// Whether the steps advance automatically.
     pub is_playing: bool,
     /// Buttons for things to try in this step.
-    pub buttons: Vec<Choice>,
+    pub buttons: Vec<Button>,
     /// The output of this step, or all output.
     pub lines: Vec<OutputLine>,
     /// Whether all output is shown.

@@ -3,7 +3,7 @@
 use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 
-/// A button of a panel or a menu.
+/// A button, a link or a choice, wherever the page shows it.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Button {
     pub label: String,
@@ -11,6 +11,8 @@ pub struct Button {
     pub message: Option<Message>,
     /// Whether it is the chosen one of a group, or a switch that is on.
     pub is_on: bool,
+    /// Whether it breaks something, and is drawn as a warning.
+    pub is_destructive: bool,
     /// Why it is disabled; otherwise empty.
     pub reason: String,
     /// What it does, or why it cannot, for a list that has room for it.

@@ -1,5 +1,6 @@
 //! The view data of one part of a lesson: its text, its question or task, and the outcome.
 
+use super::button::Button;
 use crate::msg::Message;
 use crate::primitives::Time;
 use crate::view::rich::Rich;
@@ -60,17 +61,6 @@ pub struct PartMark {
     pub is_skipped: bool,
     /// The message that goes to its beginning, if the learner has reached it.
     pub to: Option<Message>,
-}
-
-/// A button.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Button {
-    /// The button's label.
-    pub label: String,
-    /// The message to send.
-    pub msg: Message,
-    /// Whether it is enabled.
-    pub works: bool,
 }
 
 /// The task of a lesson part, in its current phase.

@@ -5,11 +5,22 @@ use crate::msg::Message;
 use crate::view::gradebook::GradebookView;
 use crate::view::grades::{GradeRow, PredictionBars};
 use crate::view::qr::QrCodeView;
+use crate::view::teacher::{ExerciseGroup, Prompt, TeacherTab};
 use serde::{Deserialize, Serialize};
 
 /// The teacher's dialog.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ClassroomView {
+    /// The open tab.
+    pub tab: TeacherTab,
+    /// Empty while hand-ins are being graded, and on the other tabs.
+    pub prompts: Vec<Prompt>,
+    /// How the open assignment is scored, if it gives points.
+    pub scoring: Option<String>,
+    /// The exercises that an assignment can include: the teacher's own, then those of each chapter of the Learn page.
+    pub groups: Vec<ExerciseGroup>,
+    /// Whether each grade file comes with a backup, because the browser may delete the gradebook.
+    pub saves_backup: bool,
     /// The built-in exercises and any that the teacher added: name, title, and whether it is chosen.
     pub exercises: Vec<(String, String, bool)>,
     /// The title of the chosen exercise.

@@ -1,6 +1,6 @@
 //! The course: its card in the playground, and its part of a lesson's header.
 
-use super::class::Button;
+use super::button::Button;
 use serde::{Deserialize, Serialize};
 
 /// The view data of the course.

@@ -1,7 +1,7 @@
 //! The view and the messages of the design editor, which lessons and the builder share.
 
+use crate::view::button::Button;
 use crate::view::curve::Point;
-use crate::view::partition::Choice;
 use serde::{Deserialize, Serialize};
 
 /// An item that can be dragged in the design editor.
@@ -56,7 +56,7 @@ pub struct DesignView {
     /// How to edit.
     pub hint: String,
     /// Discards all edits.
-    pub reset: Option<Choice>,
+    pub reset: Option<Button>,
     pub settings: Vec<SettingField>,
     pub test: Option<TestView>,
     pub playback: Option<PlaybackView>,

@@ -1,8 +1,8 @@
 //! A picture for the stage other than the ring, as shapes in pixels, and its text equivalent.
 
 use crate::msg::Message;
+use crate::view::button::Button;
 use crate::view::curve::Point;
-use crate::view::partition::Choice;
 use serde::{Deserialize, Serialize};
 
 /// The slots in one row of the view Slots.
@@ -31,9 +31,9 @@ pub struct Diagram {
     /// A sentence below it: a hint, or what is selected.
     pub status: String,
     /// Drop-down lists below it, each with its label.
-    pub menus: Vec<(String, Vec<Choice>)>,
+    pub menus: Vec<(String, Vec<Button>)>,
     /// Buttons below it.
-    pub buttons: Vec<Choice>,
+    pub buttons: Vec<Button>,
 }
 
 /// Something that is drawn, with its classes in the styles.
@@ -55,9 +55,9 @@ pub enum Shape {
 #[non_exhaustive]
 pub struct StepStrip {
     /// The button that plays them; it is on while they play.
-    pub play: Option<Choice>,
+    pub play: Option<Button>,
     /// A button for each step.
-    pub steps: Vec<Choice>,
+    pub steps: Vec<Button>,
     /// Whether a screen reader announces the caption. It does not while that changes many times a second.
     pub is_announced: bool,
 }
@@ -73,13 +73,13 @@ pub struct SearchList {
     /// The text in that field.
     pub query: String,
     /// Buttons beside the field.
-    pub filters: Vec<Choice>,
+    pub filters: Vec<Button>,
     /// Each row's cells, and what pressing it does.
     pub rows: Vec<([String; 3], Option<Message>)>,
     /// Which rows these are, and of how many.
     pub summary: String,
     /// Buttons that lead to other pages.
-    pub pages: Vec<Choice>,
+    pub pages: Vec<Button>,
 }
 
 /// A group of shapes that is a button.

@@ -1,7 +1,7 @@
 //! The view data of the dialog that configures a lab for embedding in an article.
 
 use crate::view::article::Snippet;
-use crate::view::partition::Choice;
+use crate::view::button::Button;
 use serde::{Deserialize, Serialize};
 
 /// The dialog.
@@ -11,10 +11,20 @@ pub struct EmbedView {
     pub preview: Option<String>,
     /// The frame's height, in pixels.
     pub height: u32,
+    /// The choice between the figure and the playground. It is empty where there is no figure.
+    pub forms: Vec<Button>,
+    /// The text of the field for the buttons, while a figure is chosen.
+    pub buttons: Option<String>,
+    /// What is wrong with that text.
+    pub buttons_error: Option<String>,
+    /// Whether the hashing widget is chosen, which has no task.
+    pub is_widget: bool,
+    /// A switch for each tab, while the embed has the bar.
+    pub tabs: Vec<Button>,
     /// Groups of exclusive options, each with its label. The first one chooses how the embed starts.
-    pub rows: Vec<(String, Vec<Choice>)>,
+    pub rows: Vec<(String, Vec<Button>)>,
     /// Switches for the parts that can be shown or hidden.
-    pub shows: Vec<Choice>,
+    pub shows: Vec<Button>,
     /// If a lesson is embedded, the lessons to choose from: name, title, and whether it is chosen.
     pub lessons: Vec<(String, String, bool)>,
     /// The instructions for the reader; `None` for a lesson, which has its own.

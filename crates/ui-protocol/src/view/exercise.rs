@@ -1,7 +1,7 @@
 //! The view data of a student's dialogs for starting an exercise that was handed out, and for handing it in.
 
 use crate::msg::Message;
-use crate::view::class::Button;
+use crate::view::button::Button;
 use serde::{Deserialize, Serialize};
 
 /// The dialog shown before an exercise begins.

@@ -1,6 +1,6 @@
 //! The view data of the explanation that the "Why?" button beside an output line opens.
 
-use crate::view::partition::Choice;
+use crate::view::button::Button;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
@@ -16,5 +16,5 @@ pub struct Explanation {
     /// The fields of a `CLUSTER NODES` line: name, value and meaning.
     pub fields: Vec<(String, String, Rich)>,
     /// Where to see more: the lesson, and the view that shows it.
-    pub links: Vec<Choice>,
+    pub links: Vec<Button>,
 }

@@ -1,6 +1,6 @@
 //! The class's wrong answers, a student's feedback, and the task of a run that is being watched.
 
-use super::class::Button;
+use super::button::Button;
 use super::rich::Rich;
 use serde::{Deserialize, Serialize};
 

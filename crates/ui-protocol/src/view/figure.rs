@@ -1,8 +1,5 @@
 //! The view data of a figure: one picture, one caption and the author's buttons.
 
-use super::button::Button;
-use super::data::DataView;
-use super::diagram::Diagram;
 use serde::{Deserialize, Serialize};
 
 /// The ids of the elements of the author's buttons. A figure has at most this many buttons.
@@ -54,44 +51,4 @@ pub struct Player {
     pub length: u32,
     /// The names of the phases. Their positions divide the scrubber evenly, between its two ends.
     pub phases: Vec<String>,
-}
-
-/// What the frames of an exported picture show besides their released fields.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct ReelDetails {
-    /// One for each frame.
-    pub scenes: Vec<Scene>,
-    /// Set if the frames are the drawings of a figure's still, in the order of [`STILL_SIZES`].
-    pub still: Option<Still>,
-}
-
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Scene {
-    /// The keys on the ring.
-    pub data: DataView,
-    /// The view that takes the ring's place.
-    pub diagram: Option<Diagram>,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Still {
-    /// The name under which the dialog saves it.
-    pub file: String,
-    /// Its alternative text.
-    pub description: String,
-    /// Whether it follows the colour scheme of its page. Otherwise it has the theme of its frames.
-    pub has_both_themes: bool,
-}
-
-/// The part of the embed dialog that belongs to figures.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct EmbedFormView {
-    /// The choice between the figure and the playground. It is empty where there is no figure.
-    pub forms: Vec<Button>,
-    /// The text of the field for the buttons, while a figure is chosen.
-    pub buttons: Option<String>,
-    /// What is wrong with that text.
-    pub error: Option<String>,
-    /// Whether the hashing widget is chosen, which has no task.
-    pub is_widget: bool,
 }

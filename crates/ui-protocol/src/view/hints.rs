@@ -1,6 +1,6 @@
 //! The view data of the notes above the narration, which are shown regardless of the chapter.
 
-use crate::view::partition::Choice;
+use crate::view::button::Button;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
@@ -12,9 +12,9 @@ pub struct Hints {
     /// Other notes.
     pub notes: Vec<Rich>,
     /// The two sides that the client can be on; empty without a partition.
-    pub sides: Vec<Choice>,
+    pub sides: Vec<Button>,
     /// Writes a key on the master that is cut off.
-    pub write: Option<Choice>,
+    pub write: Option<Button>,
     /// While a run of the topic "What if" is watched: its title, and the button that leads back.
-    pub watching: Option<(String, Choice)>,
+    pub watching: Option<(String, Button)>,
 }

@@ -1,6 +1,7 @@
 //! The view data that the lesson screen needs besides a [`ClassView`](super::class::ClassView).
 
-use super::class::{Button, MomentLink};
+use super::button::Button;
+use super::class::MomentLink;
 use super::rich::Rich;
 use serde::{Deserialize, Serialize};
 

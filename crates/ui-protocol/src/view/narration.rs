@@ -1,16 +1,6 @@
 //! The view data of the narration for the current chapter of a failure.
 
-use crate::msg::Message;
 use serde::{Deserialize, Serialize};
-
-/// A button that brings a master back.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct RecoveryButton {
-    /// `Start 7001 again`
-    pub label: String,
-    /// The message to send.
-    pub msg: Message,
-}
 
 /// A master and its reply to the candidate.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -76,7 +76,7 @@ pub struct NavigationView {
     /// The tab in front.
     pub front: SideTab,
     /// The server versions, with the one that runs selected. Only that one if it cannot be changed.
-    pub servers: Vec<super::partition::Choice>,
+    pub servers: Vec<super::button::Button>,
 }
 
 impl NavigationView {

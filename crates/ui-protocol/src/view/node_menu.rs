@@ -6,7 +6,7 @@ use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct NodeMenuView {
+pub struct NodeMenu {
     pub node: ContainerIx,
     pub title: String,
     /// Its role or its number of slots, and its state.

@@ -2,9 +2,9 @@
 
 use crate::model::action::Place;
 use crate::primitives::token::{self, Token};
+use crate::view::button::Button;
 use crate::view::curve::Point;
 use crate::view::labels::Label;
-use crate::view::partition::Choice;
 use serde::{Deserialize, Serialize};
 use std::mem::take;
 
@@ -181,7 +181,7 @@ pub struct Flight {
     /// An explanation of its kind.
     pub means: String,
     /// The actions on it; empty while it moves.
-    pub acts: Vec<Choice>,
+    pub acts: Vec<Button>,
     /// The upper left corner of the menu with those actions, in pixels of the stage.
     pub menu_at: (f64, f64),
 }

@@ -1,6 +1,6 @@
-//! The view data of the note that explains a network partition and offers its options, and the generic `Choice` button.
+//! The view data of the note that explains a network partition and offers its options, and the generic `Button` button.
 
-use crate::msg::Message;
+use super::button::Button;
 use serde::{Deserialize, Serialize};
 
 /// The note about a partition line that exists or is being drawn.
@@ -23,24 +23,13 @@ pub struct PartitionNote {
     /// The heading above the choice of effects.
     pub does: String,
     /// Groups of exclusive options: the effect, the direction and, for two nodes, the scope.
-    pub choices: Vec<Vec<Choice>>,
+    pub choices: Vec<Vec<Button>>,
     /// An explanation of the chosen direction.
     pub way_says: String,
     /// The actions, the main one first.
-    pub acts: Vec<Choice>,
+    pub acts: Vec<Button>,
     /// The replies that a client behind the line and the learner's own client get.
     pub clients: Vec<ClientReply>,
-}
-
-/// A button, or one option of a group.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Choice {
-    /// Its label.
-    pub label: String,
-    /// The message to send; `None` if it is disabled.
-    pub msg: Option<Message>,
-    /// Whether it is chosen.
-    pub on: bool,
 }
 
 /// The reply that one client gets during a partition.

@@ -2,6 +2,8 @@
 
 use crate::i18n::Lang;
 use crate::page::Theme;
+use crate::view::data::DataView;
+use crate::view::diagram::Diagram;
 use crate::view::packets::Packets;
 use crate::view::stage::Stage;
 use serde::{Deserialize, Serialize};
@@ -24,6 +26,19 @@ pub struct PictureFrames {
     pub look: PictureOptions,
     /// The frames; at least one.
     pub shots: Vec<PictureFrame>,
+    /// Set if the frames are the drawings of a figure's still, in the order of `figure::STILL_SIZES`.
+    pub still: Option<Still>,
+}
+
+/// How a figure's still is saved.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Still {
+    /// The name under which the dialog saves it.
+    pub file: String,
+    /// Its alternative text.
+    pub description: String,
+    /// Whether it follows the colour scheme of its page. Otherwise it has the theme of its frames.
+    pub has_both_themes: bool,
 }
 
 /// One frame of an exported picture.
@@ -31,6 +46,10 @@ pub struct PictureFrames {
 pub struct PictureFrame {
     /// The ring.
     pub stage: Stage,
+    /// The keys on the ring.
+    pub data: DataView,
+    /// The view that takes the ring's place.
+    pub diagram: Option<Diagram>,
     /// The packets on it.
     pub packets: Packets,
     /// The headline below the ring.

@@ -1,6 +1,6 @@
 //! Two runs of one incident on a shared time axis. Positions are fractions of that axis.
 
-use crate::view::partition::Choice;
+use crate::view::button::Button;
 use serde::{Deserialize, Serialize};
 
 /// The comparison, which takes the place of the timeline.
@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 #[non_exhaustive]
 pub struct ReplayView {
     /// The kinds of change that a replay can try.
-    pub kinds: Vec<Choice>,
+    pub kinds: Vec<Button>,
     /// The values of the chosen change, unless the application panel has them.
-    pub values: Vec<Choice>,
+    pub values: Vec<Button>,
     /// The fault at the start of the axis.
     pub fault: String,
     /// The original and the replay.
@@ -24,7 +24,7 @@ pub struct ReplayView {
     /// Notes on what could not be replayed or changed.
     pub notes: Vec<String>,
     /// The buttons for continuing.
-    pub actions: Vec<Choice>,
+    pub actions: Vec<Button>,
 }
 
 /// One of the two runs.

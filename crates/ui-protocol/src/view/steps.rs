@@ -1,6 +1,6 @@
 //! The view data of the guided first steps in a lab.
 
-use crate::msg::Message;
+use super::button::Button;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
@@ -31,7 +31,7 @@ pub struct Step {
     /// More about it, while it is the current one.
     pub says: String,
     /// The button that carries out the step for the learner.
-    pub button: Option<StepButton>,
+    pub button: Option<Button>,
 }
 
 /// The status of a step.
@@ -43,17 +43,4 @@ pub enum StepStatus {
     Current,
     /** The step has not been reached. */
     Later,
-}
-
-/// A button that does a step.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct StepButton {
-    /// `Run`, `Kill 7001`.
-    pub label: String,
-    /// The command that it types, if it types one.
-    pub code: String,
-    /// The message to send.
-    pub msg: Message,
-    /// Whether it breaks something.
-    pub danger: bool,
 }

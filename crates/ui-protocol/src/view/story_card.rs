@@ -2,7 +2,7 @@
 
 use crate::i18n::StoryPiece;
 use crate::primitives::Time;
-use crate::view::narration::RecoveryButton;
+use crate::view::button::Button;
 use serde::{Deserialize, Serialize};
 
 /// The card.
@@ -23,7 +23,7 @@ pub struct StoryCard {
     /// Why no replica took over, if none did.
     pub stuck: String,
     /// A button that brings back the failed node.
-    pub help: Option<RecoveryButton>,
+    pub help: Option<Button>,
     /// All of it as text, to be copied.
     pub plain: String,
     /// A key that was in the affected slots, for checking whether it still exists.

@@ -1,24 +1,10 @@
-//! What the teacher's dialog shows besides the released `ClassroomView`.
+//! The questions and lists of the teacher's dialog.
 
 pub use crate::msg::teacher_tab::TeacherTab;
 
 use super::button::Button;
 use crate::msg::Message;
 use serde::{Deserialize, Serialize};
-
-/// The open dialog.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct TeacherView {
-    pub tab: TeacherTab,
-    /// Empty while hand-ins are being graded, and on the other tabs.
-    pub prompts: Vec<Prompt>,
-    /// How the open assignment is scored, if it gives points.
-    pub scoring: Option<String>,
-    /// The exercises that an assignment can include: the teacher's own, then those of each chapter of the Learn page.
-    pub groups: Vec<ExerciseGroup>,
-    /// Whether each grade file comes with a backup, because the browser may delete the gradebook.
-    pub saves_backup: bool,
-}
 
 /// The question whether to save a change that lowers grades.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! The text column of the topic "What if".
 
 use crate::msg::Message;
+use crate::view::button::Button;
 use crate::view::diagram::{Diagram, Table};
-use crate::view::partition::Choice;
 use serde::{Deserialize, Serialize};
 
 /// The open analysis. Fields that do not apply to it are empty.
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 #[non_exhaustive]
 pub struct WhatIfView {
     /// Report, Compare, Search and Rehearse.
-    pub tools: Vec<Choice>,
+    pub tools: Vec<Button>,
     /// The question, or its answer once that is complete.
     pub title: String,
     /// An introduction that says what is simulated.
@@ -18,7 +18,7 @@ pub struct WhatIfView {
     /// The options above the results.
     pub fields: Vec<Field>,
     /// The button that starts or cancels it.
-    pub run: Vec<Choice>,
+    pub run: Vec<Button>,
     /// An error, or that it runs, was cancelled or is out of date.
     pub status: String,
     /// Whether the status needs attention.
@@ -40,7 +40,7 @@ pub struct WhatIfView {
     /// Sentences below the results.
     pub notes: Vec<String>,
     /// The buttons for actions on the results.
-    pub buttons: Vec<Choice>,
+    pub buttons: Vec<Button>,
     /// The settings that the results rest on, in one line.
     pub settings: String,
     /// The other assumptions.
@@ -81,13 +81,13 @@ pub enum Field {
         placeholder: String,
     },
     /// A drop-down list with its label.
-    Select(String, Vec<Choice>),
+    Select(String, Vec<Button>),
     /// Check boxes, and the label of their group.
-    Checks(String, Vec<Choice>),
+    Checks(String, Vec<Button>),
     /// Several lines of text.
     TextArea(TextArea),
     /// A sentence about the field before it, with buttons.
-    Hint(String, Vec<Choice>),
+    Hint(String, Vec<Button>),
 }
 
 /// A field for several lines of code or configuration.
@@ -168,5 +168,5 @@ pub struct FixCard {
     /// What was verified, and what remains.
     pub result: Vec<String>,
     /// Apply, Watch and Undo, as far as they apply.
-    pub buttons: Vec<Choice>,
+    pub buttons: Vec<Button>,
 }

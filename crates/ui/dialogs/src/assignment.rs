@@ -1,5 +1,6 @@
 //! The dialog that lists the exercises of an assignment, each with its state and a button that opens it.
 
+use slotlab_ui_kit::input::on_press;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
@@ -76,10 +77,10 @@ pub(crate) fn exercises(
             <li class={row.is_solved.then_some("holds")}>
                 <span class="n" aria-hidden="true">if row.is_solved { <IconView icon={Icon::Check} /> } else { { nth + 1 } }</span>
                 <span>{ &row.title }<small id={state_id.clone()}>{ &row.state }</small></span>
-                if let Some(open) = row.open.clone() {
+                if let Some(open) = &row.open {
                     <button class={classes!("btn", node.is_some().then_some("pri"))} ref={node.clone().unwrap_or_default()}
                         aria-label={format!("{}: {}", open.label, row.title)} aria-describedby={state_id}
-                        onclick={dispatch.reform(move |_: MouseEvent| open.msg.clone())}>{ open.label.clone() }</button>
+                        onclick={on_press(dispatch, open)}>{ open.label.clone() }</button>
                 }
             </li>
         }

@@ -20,7 +20,7 @@ use slotlab_protocol::view::classroom::{ClassroomView, HandOutView};
 use slotlab_protocol::view::feedback::FeedbackView;
 use slotlab_protocol::view::roster::RosterView;
 use slotlab_protocol::view::scorm_package::ScormView;
-use slotlab_protocol::view::teacher::{TeacherTab, TeacherView};
+use slotlab_protocol::view::teacher::TeacherTab;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dialog::DialogFrame;
@@ -43,8 +43,6 @@ const TABS: [(TeacherTab, &str, &str); 3] = [
 pub struct ClassroomDialogProps {
     /// The dialog's view data.
     pub desk: ClassroomView,
-    /// The open tab, and the questions about hand-ins.
-    pub teacher: Shared<Option<TeacherView>>,
     /// The content of the Teach tab.
     pub classes: Shared<Option<ClassesView>>,
     /// The options of the open assignment.
@@ -59,31 +57,30 @@ pub struct ClassroomDialogProps {
     pub lang: Lang,
 }
 
-/// The dialog. Its open tab takes the focus. Outside Slotlab's page it has no tabs, and shows Hand out above Grade.
+/// The dialog. Its open tab takes the focus.
 #[component]
 pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
-    let ClassroomDialogProps { desk: classroom, teacher, classes, lang, .. } = props;
+    let ClassroomDialogProps { desk: classroom, classes, lang, .. } = props;
     let dispatch = use_dispatch();
-    let tab = teacher.as_ref().map(|it| it.tab);
+    let tab = classroom.tab;
     let (first, panel) = (use_node_ref(), use_node_ref());
-    use_focus(if tab.is_some() { &first } else { &panel });
+    use_focus(&first);
     use_refocus_on_change(&panel, true, tab);
     let copied = use_copy_status();
-    let shows = |which: TeacherTab| tab.is_none_or(|it| it == which);
-    let label = TABS.iter().find(|it| Some(it.0) == tab).map(|it| it.1);
-    let manual = (tab == Some(TeacherTab::Grade)).then_some(ManualPage::Grades);
+    let label = TABS.iter().find(|it| it.0 == tab).map(|it| it.1);
+    let manual = (tab == TeacherTab::Grade).then_some(ManualPage::Grades);
     html! {
         <DialogFrame name="desk" title={word(*lang, "desk-open")} {manual} lang={*lang}>
-            if let Some(tab) = tab { { tabs(tab, &first, *lang, &dispatch) } }
-            <div id="teacher-panel" ref={panel} role={tab.map(|_| "tabpanel")} aria-labelledby={label} tabindex="-1">
+            { tabs(tab, &first, *lang, &dispatch) }
+            <div id="teacher-panel" ref={panel} role="tabpanel" aria-labelledby={label} tabindex="-1">
                 <p role="status" class="desk-notice">{ classroom.exercise_notice.as_deref().unwrap_or_default() }</p>
                 if let Some(says) = &classroom.taken {
                     { gradebook::restore("desk-restore", says, send(&dispatch, ClassroomMsg::Restore), *lang) }
                 }
-                if tab == Some(TeacherTab::Teach) { <teach::TeachTab view={classes} lang={*lang} /> }
-                if shows(TeacherTab::HandOut) { { hand_out::section(props, &copied, &dispatch) } }
-                if shows(TeacherTab::Grade) { { grade::section(props, &dispatch) } }
-                if tab != Some(TeacherTab::Grade) { <Downloads lang={*lang} /> }
+                if tab == TeacherTab::Teach { <teach::TeachTab view={classes} lang={*lang} /> }
+                if tab == TeacherTab::HandOut { { hand_out::section(props, &copied, &dispatch) } }
+                if tab == TeacherTab::Grade { { grade::section(props, &dispatch) } }
+                if tab != TeacherTab::Grade { <Downloads lang={*lang} /> }
             </div>
         </DialogFrame>
     }

@@ -1,5 +1,6 @@
 //! Helpers that turn browser events into messages.
 
+use slotlab_protocol::view::button::Button;
 use slotlab_protocol::msg::Message;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, EventTarget, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
@@ -18,6 +19,12 @@ fn of(target: &EventTarget) -> String {
         return field.value();
     }
     target.dyn_ref::<HtmlSelectElement>().map(HtmlSelectElement::value).unwrap_or_default()
+}
+
+/// The click handler of a button. A disabled one sends nothing.
+pub fn on_press(dispatch: &Callback<Message>, button: &Button) -> Callback<web_sys::MouseEvent> {
+    let message = button.message.clone();
+    filter_messages(dispatch, move |_| message.clone())
 }
 
 /// A callback that sends a message only for the events for which `message` returns one.

@@ -8,7 +8,7 @@ use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::partition::PartitionMsg;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::curve::Point;
-use slotlab_protocol::view::partition::{Choice, PartitionNote};
+use slotlab_protocol::view::partition::{PartitionNote};
 use slotlab_protocol::view::stage::Stage;
 use slotlab_protocol::view::stroke::behind;
 use std::fmt::Write;
@@ -109,7 +109,7 @@ pub struct PartitionNoteProps {
 #[component]
 pub fn PartitionNoteView(PartitionNoteProps { note, commands }: &PartitionNoteProps) -> Html {
     let dispatch = use_dispatch();
-    let acts = note.acts.iter().enumerate().map(|(nth, act)| match (nth, act.msg.clone()) {
+    let acts = note.acts.iter().enumerate().map(|(nth, act)| match (nth, act.message.clone()) {
         (0, Some(msg)) if 1 < note.acts.len() => {
             let button =
                 Button { commands: commands.to_vec(), ..Button::new(act.label.clone(), msg) };
@@ -169,7 +169,7 @@ fn choices(note: &PartitionNote, dispatch: &Callback<Message>) -> Html {
     }
 }
 
-fn segments(choices: &[Choice], label: &str, dispatch: &Callback<Message>) -> Html {
+fn segments(choices: &[Button], label: &str, dispatch: &Callback<Message>) -> Html {
     html! {
         <div class="seg" role="group" aria-label={label.to_owned()}>
             { for choices.iter().map(|one| choice(one, "", true, dispatch)) }
@@ -178,12 +178,12 @@ fn segments(choices: &[Choice], label: &str, dispatch: &Callback<Message>) -> Ht
 }
 
 fn choice(
-    choice: &Choice,
+    choice: &Button,
     class: &'static str,
     one_of: bool,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let (dispatch, msg) = (dispatch.clone(), choice.msg.clone());
+    let (dispatch, msg) = (dispatch.clone(), choice.message.clone());
     let off = msg.is_none();
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some(msg) = msg.clone() {
@@ -191,7 +191,7 @@ fn choice(
         }
     });
     html! {
-        <button {class} aria-pressed={one_of.then(|| choice.on.to_string())}
+        <button {class} aria-pressed={one_of.then(|| choice.is_on.to_string())}
             aria-disabled={off.then_some("true")} aria-describedby={off.then_some("partition-who")} {onclick}>{ &choice.label }</button>
     }
 }

@@ -1,10 +1,11 @@
 //! A student's task with its checks and first mistake, in the feedback dialog and beside the run.
 
+use crate::input::on_press;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::class::Button;
+use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::feedback::TaskFeedback;
 use slotlab_protocol::view::rich::Rich;
 use yew::prelude::*;
@@ -38,8 +39,8 @@ pub fn task_card(task: &TaskFeedback, lang: Lang, dispatch: &Callback<Message>) 
 
 /// Buttons in a row that wraps.
 pub fn button_row(buttons: &[Button], dispatch: &Callback<Message>) -> Html {
-    let button = |Button { label, msg, .. }: Button| {
-        html! { <button class="btn" onclick={dispatch.reform(move |_| msg.clone())}>{ label }</button> }
+    let button = |it: &Button| {
+        html! { <button class="btn" onclick={on_press(dispatch, it)}>{ &it.label }</button> }
     };
-    html! { <p class="feedback-buttons">{ for buttons.iter().cloned().map(button) }</p> }
+    html! { <p class="feedback-buttons">{ for buttons.iter().map(button) }</p> }
 }

@@ -3,14 +3,14 @@
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PageMessage};
 use slotlab_protocol::page::Theme;
-use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::Icon;
 use yew::prelude::*;
 
 /// Shows the running server version, as a selector if there are several.
-pub fn server(choices: &[Choice], lang: Lang) -> Html {
+pub fn server(choices: &[Button], lang: Lang) -> Html {
     let label = word(lang, "server-version");
     match choices {
         [] => html! {},

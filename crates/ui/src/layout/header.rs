@@ -1,5 +1,6 @@
 //! Builds the contents of the header and the More menu for the open lab, lesson or presentation.
 
+use slotlab_ui_kit::input::filter_messages;
 use super::{ScreenProps, has_board, presentation};
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
@@ -74,10 +75,10 @@ fn open_copy(parts: &Parts, dispatch: &Callback<Message>) -> Html {
 #[inline(never)]
 fn position(parts: &Parts, class: &ClassView, dispatch: &Callback<Message>) -> Html {
     let challenge = parts.lesson_controls.iter().find_map(|it| it.challenge.as_ref());
-    let lessons = Message::Page(PageMessage::Dialog(Some(Dialog::Lessons)));
+    let lessons = Some(Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))));
     let (prefix, title, list, detail) = match (&parts.course.header, &class.assignment, challenge) {
-        (Some(it), ..) => (&*it.prefix, &it.button.label, it.button.msg.clone(), &*it.detail),
-        (_, Some(nav), _) => (&*nav.position, &class.lesson, nav.list.msg.clone(), &*class.place),
+        (Some(it), ..) => (&*it.prefix, &it.button.label, it.button.message.clone(), &*it.detail),
+        (_, Some(nav), _) => (&*nav.position, &class.lesson, nav.list.message.clone(), &*class.place),
         (_, _, Some(it)) => (&*it.position, &it.mechanism, lessons, ""),
         _ => ("", &class.lesson, lessons, &*class.place),
     };
@@ -88,7 +89,7 @@ fn position(parts: &Parts, class: &ClassView, dispatch: &Callback<Message>) -> H
             if is_only_lesson(&parts.outline) || !parts.screen.has_exits && class.assignment.is_none() {
                 <p class="lesson-name">{ name }</p>
             } else {
-                <button class="btn bare lesson-name" title={word(parts.outline.lang, hint)} aria-haspopup="dialog" onclick={dispatch.reform(move |_| list.clone())}>
+                <button class="btn bare lesson-name" title={word(parts.outline.lang, hint)} aria-haspopup="dialog" onclick={filter_messages(dispatch, move |_| list.clone())}>
                     { name }<IconView icon={Icon::Down} />
                 </button>
             }
@@ -138,8 +139,8 @@ fn step_entries(parts: &Parts, class: &ClassView, dispatch: &Callback<Message>) 
                 { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Message::Navigate(Navigation::AsText(!is_table))) }
                 if parts.screen.has_exits { { row(Icon::Window, "lesson-open-playground", LessonMsg::OpenInPlayground.into()) } }
                 if let Some(nav) = &class.assignment {
-                    if nav.next.msg != hand_in { { more_entry(Icon::Next, &nav.next.label, nav.next.msg.clone(), dispatch) } }
-                    { row(Icon::Left, "assignment-back", nav.list.msg.clone()) }
+                    if let Some(next) = nav.next.message.clone().filter(|it| *it != hand_in) { { more_entry(Icon::Next, &nav.next.label, next, dispatch) } }
+                    if let Some(list) = nav.list.message.clone() { { row(Icon::Left, "assignment-back", list) } }
                 } else if parts.screen.has_exits && !is_only_lesson(&parts.outline) {
                     { row(Icon::Left, "lesson-back", Message::Class(ClassMsg::Leave)) }
                 }

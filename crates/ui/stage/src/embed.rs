@@ -1,17 +1,15 @@
 //! The Embed dialog, which puts a run into an article: a live preview, options, the code to paste, and picture export.
 
+use slotlab_ui_kit::input::on_press;
 use crate::picture_export::{Export, ExportProgress, use_picture_export};
 use crate::snippet_picker::SnippetPicker;
 use crate::still::PictureFormat;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::embedding::EmbedMsg;
-use slotlab_protocol::msg::figure::EmbedFormMessage;
 use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::embed::EmbedView;
-use slotlab_protocol::view::figure::{EmbedFormView, ReelDetails};
-use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::reel::PictureFrames;
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dialog::DialogFrame;
@@ -26,14 +24,8 @@ use yew::prelude::*;
 pub struct EmbedDialogProps {
     /// The options, the code snippets and the preview's URL.
     pub embed: EmbedView,
-    /// The form of the embed: its kind, and the buttons of a figure.
-    pub form: Shared<EmbedFormView>,
-    /// The switches for the tabs that the embed offers.
-    pub tabs: Shared<Vec<Button>>,
     /// The frames that the engine captured for a picture export.
     pub reel: Shared<Option<PictureFrames>>,
-    /// The Redis keys and the diagram of each frame.
-    pub reel_data: Shared<ReelDetails>,
     /// The language.
     pub lang: Lang,
 }
@@ -41,14 +33,14 @@ pub struct EmbedDialogProps {
 /// The dialog. The preview is last in the tab order, because it has many tab stops of its own.
 #[component]
 pub fn EmbedDialog(props: &EmbedDialogProps) -> Html {
-    let EmbedDialogProps { embed, form, tabs, reel, reel_data, lang } = props;
+    let EmbedDialogProps { embed, reel, lang } = props;
     let say = |id: &str| word(*lang, id);
     let close = use_node_ref();
     use_focus(&close);
-    let (export, progress) = use_picture_export(reel, reel_data);
+    let (export, progress) = use_picture_export(reel);
     let on_picture = export.reform(|(format, moves)| Export::Picture(format, moves));
     // The picture that belongs to a figure's snippet is its still.
-    let is_figure = form.buttons.is_some();
+    let is_figure = embed.buttons.is_some();
     let on_snippet_picture = export.reform(move |(format, moves): (_, bool)| {
         if is_figure && !moves { Export::Still } else { Export::Picture(format, moves) }
     });
@@ -58,7 +50,7 @@ pub fn EmbedDialog(props: &EmbedDialogProps) -> Html {
             <p class="sec">{ say("embed-says") }</p>
             <div class="halves">
                 <div>
-                    <Choices embed={embed.clone()} {form} {tabs} lang={*lang} />
+                    <Choices embed={embed.clone()} lang={*lang} />
                     <SnippetPicker ways={embed.ways.clone()} lang={*lang} on_picture={on_snippet_picture} />
                     if let Some(warning) = &embed.warning { <p class="sec">{ warning }</p> }
                 </div>
@@ -93,22 +85,19 @@ fn use_debounced(address: Option<String>) -> Option<String> {
 #[derive(Properties, PartialEq)]
 struct ChoicesProps {
     embed: EmbedView,
-    form: Shared<EmbedFormView>,
-    tabs: Shared<Vec<Button>>,
     lang: Lang,
 }
 
 /// The embed options. A component whose field shows the engine's text must have no state of its own: a render caused by
 /// anything but the engine's reply would discard the letters that the engine has not echoed yet.
 #[component]
-fn Choices(ChoicesProps { embed, form, tabs, lang }: &ChoicesProps) -> Html {
+fn Choices(ChoicesProps { embed, lang }: &ChoicesProps) -> Html {
     let dispatch = use_dispatch();
     let lang = *lang;
-    let press = |choice: &Choice| {
-        let msg = choice.msg.clone();
-        filter_messages(&dispatch, move |_: MouseEvent| msg.clone())
+    let press = |choice: &Button| {
+        on_press(&dispatch, choice)
     };
-    let row = |(name, all): &(String, Vec<Choice>)| {
+    let row = |(name, all): &(String, Vec<Button>)| {
         html! {
             <>
                 <b>{ name }</b>
@@ -121,11 +110,11 @@ fn Choices(ChoicesProps { embed, form, tabs, lang }: &ChoicesProps) -> Html {
         }
     };
     let task_label =
-        if form.is_widget || form.buttons.is_some() { "embed-caption" } else { "embed-task" };
+        if embed.is_widget || embed.buttons.is_some() { "embed-caption" } else { "embed-task" };
     html! {
         <div class="picks">
-            if !form.forms.is_empty() { { toggles(word(lang, "embed-form"), &form.forms) } }
-            { for embed.rows.iter().take(usize::from(!form.is_widget)).map(row) }
+            if !embed.forms.is_empty() { { toggles(word(lang, "embed-form"), &embed.forms) } }
+            { for embed.rows.iter().take(usize::from(!embed.is_widget)).map(row) }
             if let Some(task) = embed.task.clone() {
                 <label for="embed-task">{ word(lang, task_label) }</label>
                 <input class="field" id="embed-task" value={task} maxlength="400" autocomplete="off"
@@ -139,7 +128,7 @@ fn Choices(ChoicesProps { embed, form, tabs, lang }: &ChoicesProps) -> Html {
                     }) }
                 </select>
             }
-            { buttons_field(form, lang, &dispatch) }
+            { buttons_field(embed, lang, &dispatch) }
             if !embed.shows.is_empty() {
                 <b>{ word(lang, "embed-shows") }</b>
                 <div class="shows" role="group" aria-label={word(lang, "embed-shows")}>
@@ -148,7 +137,7 @@ fn Choices(ChoicesProps { embed, form, tabs, lang }: &ChoicesProps) -> Html {
                     }) }
                 </div>
             }
-            if !tabs.is_empty() { { toggles(word(lang, "embed-tabs"), tabs) } }
+            if !embed.tabs.is_empty() { { toggles(word(lang, "embed-tabs"), &embed.tabs) } }
             { for embed.rows.iter().skip(1).map(row) }
         </div>
     }
@@ -165,18 +154,18 @@ fn toggles(name: String, buttons: &[Button]) -> Html {
     }
 }
 
-fn buttons_field(form: &EmbedFormView, lang: Lang, dispatch: &Callback<Message>) -> Html {
+fn buttons_field(embed: &EmbedView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let oninput = dispatch.reform(|it: InputEvent| {
-        Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Buttons(value(&it))))
+        Message::Share(ShareMessage::Embed(EmbedMsg::Buttons(value(&it))))
     });
     html! {
-        if let Some(text) = form.buttons.clone() {
+        if let Some(text) = embed.buttons.clone() {
             <label for="embed-buttons">{ word(lang, "embed-buttons") }</label>
             <div class="embed-buttons">
                 <input class="field" id="embed-buttons" value={text} autocomplete="off" autocapitalize="off" spellcheck="false"
-                    aria-describedby="embed-buttons-note" aria-invalid={form.error.is_some().to_string()} {oninput} />
-                <p id="embed-buttons-note" class={form.error.as_ref().map_or("sec", |_| "wrn")}>
-                    { form.error.clone().unwrap_or_else(|| word(lang, "embed-buttons-like")) }
+                    aria-describedby="embed-buttons-note" aria-invalid={embed.buttons_error.is_some().to_string()} {oninput} />
+                <p id="embed-buttons-note" class={embed.buttons_error.as_ref().map_or("sec", |_| "wrn")}>
+                    { embed.buttons_error.clone().unwrap_or_else(|| word(lang, "embed-buttons-like")) }
                 </p>
             </div>
         }

@@ -3,7 +3,7 @@
 
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, SelectionMessage};
-use slotlab_protocol::view::node_menu::{MenuItem, NodeMenuView};
+use slotlab_protocol::view::node_menu::{MenuItem, NodeMenu};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState, ShowCommands};
@@ -19,7 +19,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct OpenMenuProps {
     /// The menu's title, items and position.
-    pub menu: NodeMenuView,
+    pub menu: NodeMenu,
     /// The language.
     pub lang: Lang,
 }
@@ -120,7 +120,7 @@ fn take_focus(frame: &NodeRef) {
 
 fn keys(
     frame: &NodeRef,
-    menu: &NodeMenuView,
+    menu: &NodeMenu,
     dispatch: &Callback<Message>,
     act: &Callback<Message>,
 ) -> Callback<KeyboardEvent> {

@@ -6,10 +6,8 @@
 use crate::still::{self, PictureFormat, RenderedFrames, ShotView};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
-use slotlab_protocol::msg::figure::EmbedFormMessage;
 use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::article::PICTURE;
-use slotlab_protocol::view::figure::ReelDetails;
 use slotlab_protocol::view::reel::PictureFrames;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
@@ -42,17 +40,16 @@ pub(super) enum Export {
 #[hook]
 pub(super) fn use_picture_export(
     reel: &Shared<Option<PictureFrames>>,
-    details: &Shared<ReelDetails>,
 ) -> (Callback<Export>, ExportProgress) {
     let state = use_state_eq(|| ExportProgress::Idle);
     let wanted = use_mut_ref(|| None::<PictureFormat>);
     {
-        let (wanted, state, details) = (wanted.clone(), state.setter(), details.clone());
+        let (wanted, state) = (wanted.clone(), state.setter());
         use_effect_with(reel.clone(), move |reel| {
             let (Some(format), reel) = (wanted.take(), reel.clone()) else { return };
             spawn_local(async move {
                 let tell = |done| state.set(ExportProgress::Busy(done));
-                let saved = save((*reel).as_ref(), &details, format, tell).await;
+                let saved = save((*reel).as_ref(), format, tell).await;
                 state.set(saved.map_or(ExportProgress::Failed, ExportProgress::Saved));
             });
         });
@@ -65,7 +62,7 @@ pub(super) fn use_picture_export(
             }
             Export::Still => (
                 PictureFormat::Svg,
-                Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::SaveStill)),
+                Message::Share(ShareMessage::SaveStill),
             ),
         };
         if !matches!(*state, ExportProgress::Busy(_)) {
@@ -80,17 +77,16 @@ pub(super) fn use_picture_export(
 /// Renders and downloads the picture, passing the progress in percent to `tell`. Returns the file's name.
 async fn save(
     reel: Option<&PictureFrames>,
-    details: &ReelDetails,
     format: PictureFormat,
     tell: impl Fn(usize),
 ) -> Option<String> {
     let reel = reel?;
     // The share of the progress that rendering takes: most of a GIF's time goes into rasterising.
     let drawing = if format == PictureFormat::Gif { 20 } else { 100 };
-    let mut print = RenderedFrames::new(reel.look, details);
+    let mut print = RenderedFrames::new(reel);
     let unseen = web_sys::window()?.document()?.create_element("div").ok()?;
     for (nth, shot) in reel.shots.iter().enumerate() {
-        let props = still::props(reel, shot, details.scenes.get(nth));
+        let props = still::props(reel, shot);
         let drawn = yew::Renderer::<ShotView>::with_root_and_props(unseen.clone(), props).render();
         yield_to_browser().await;
         print.add(shot, &unseen.inner_html());
@@ -109,7 +105,7 @@ async fn save(
             (gif.finish(), "gif", "image/gif")
         }
     };
-    let still = details.still.as_ref().map(|it| it.file.clone());
+    let still = reel.still.as_ref().map(|it| it.file.clone());
     let name = still.unwrap_or_else(|| format!("{PICTURE}.{extension}"));
     transfer::save_picture(&name, &bytes, is);
     Some(name)

@@ -4,7 +4,7 @@ use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::application::ApplicationMsg;
 use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
-use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 /// The library picker beside the narration, while the panel is closed.
 #[inline(never)]
-pub fn picker(libraries: &[Choice], lang: Lang, dispatch: &Callback<Message>) -> Html {
+pub fn picker(libraries: &[Button], lang: Lang, dispatch: &Callback<Message>) -> Html {
     let onclick = dispatch.reform(|_| Message::Application(ApplicationMsg::Show(true)));
     html! {
         <div class="library compact">

@@ -4,7 +4,7 @@ use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
-use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
@@ -76,13 +76,9 @@ pub fn StepBar(StepBarProps { builder, lang }: &StepBarProps) -> Html {
     };
     let (previous, next) =
         (step.step.checked_sub(1), Some(step.step + 1).filter(|it| *it < step.names.len()));
-    let choice = |(index, name): (usize, &String)| Choice {
-        label: format!("{} {name}", index + 1),
-        msg: Some(steps(CreateStepsMsg::Go(index))),
-        on: index == step.step,
-    };
-    let choices: Vec<Choice> = step.names.iter().enumerate().map(choice).collect();
-    let item = |(index, it): (usize, &Choice)| {
+    let choice = |(index, name): (usize, &String)| Button { is_on: index == step.step, ..Button::new(format!("{} {name}", index + 1), steps(CreateStepsMsg::Go(index))) };
+    let choices: Vec<Button> = step.names.iter().enumerate().map(choice).collect();
+    let item = |(index, it): (usize, &Button)| {
         html! { <li><button class="btn" aria-current={it.on.then_some("step")} onclick={go(Some(index))}>{ &it.label }</button></li> }
     };
     let plays = !step.is_playing;

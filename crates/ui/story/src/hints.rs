@@ -4,19 +4,19 @@
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_protocol::page::NarrationPace;
-use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::choice::{button, segment};
 use yew::prelude::*;
 
 /// Names the "What if" run that is being watched, with a button to go back. Not inlined: the first screen does not need
 /// it.
 #[inline(never)]
-pub(crate) fn watching((title, back): &(String, Choice), dispatch: &Callback<Message>) -> Html {
+pub(crate) fn watching((title, back): &(String, Button), dispatch: &Callback<Message>) -> Html {
     html! { <div class="watching"><p>{ title }</p>{ button(back, dispatch) }</div> }
 }
 
 /// The switch for the client's side of a partition, if there is one.
-pub fn side_switch(choices: &[Choice], lang: Lang, dispatch: &Callback<Message>) -> Html {
+pub fn side_switch(choices: &[Button], lang: Lang, dispatch: &Callback<Message>) -> Html {
     html! {
         if !choices.is_empty() {
             <div class="client-side" role="group" aria-labelledby="client-side">

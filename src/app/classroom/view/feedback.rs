@@ -16,7 +16,7 @@ use crate::primitives::Time;
 use crate::protocol::msg::feedback::FeedbackMsg;
 use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::Dialog;
-use crate::protocol::view::class::Button;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::feedback::{
     ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView, TaskFeedback,
 };
@@ -38,7 +38,7 @@ pub(crate) fn draw(session: &Session) -> FeedbackView {
 }
 
 fn button(lang: Lang, id: &str, msg: impl Into<Message>) -> Button {
-    Button { label: word(lang, id), msg: msg.into(), works: true }
+    Button::new(word(lang, id), msg)
 }
 
 #[inline(never)]

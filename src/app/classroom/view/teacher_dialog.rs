@@ -19,14 +19,17 @@ use crate::protocol::msg::Message;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::author::AuthorView;
 use crate::protocol::view::classroom::HandOutView;
-use crate::protocol::view::teacher::{ExerciseGroup, TeacherTab, TeacherView};
+use crate::protocol::view::teacher::{ExerciseGroup, Prompt, TeacherTab};
 use crate::teach::{Handout, Lesson, OWN, drill, editions, parse_exercise};
 
 /// The teacher's dialog, while it is open.
 pub fn draw(session: &Session) -> Option<ClassroomView> {
-    if session.page.dialog != Some(Dialog::Desk) {
-        return None;
-    }
+    (session.page.dialog == Some(Dialog::Desk)).then(|| open_dialog(session))
+}
+
+#[inline(never)]
+#[expect(clippy::too_many_lines, reason = "one line for each field")]
+fn open_dialog(session: &Session) -> ClassroomView {
     let (lang, classroom) = (session.page.lang, &session.desk);
     let chosen = classroom.chosen.as_ref();
     let handout = handout_link(classroom);
@@ -43,7 +46,16 @@ pub fn draw(session: &Session) -> Option<ClassroomView> {
         rows.reverse();
     }
     let editor = classroom.state.editor.as_ref().map(|(_, text)| text);
-    Some(ClassroomView {
+    let tab = classroom.state.tab.unwrap_or(TeacherTab::Teach);
+    let assignment =
+        classroom.state.assignment.and_then(|it| classroom.grader.book.assignments.get(it));
+    let assigned = assignment.map(|it| assigned(classroom, it)).unwrap_or_default();
+    ClassroomView {
+        tab,
+        prompts: if tab == TeacherTab::Grade { prompts(session) } else { Vec::new() },
+        scoring: assignment.filter(|it| it.has_points).map(|_| word(lang, "teacher-points")),
+        groups: if tab == TeacherTab::HandOut { groups(session, &assigned) } else { Vec::new() },
+        saves_backup: !session.storage.is_persistent && classroom.has_hand_ins(),
         exercises: exercises(classroom, chosen.as_slice(), false),
         title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
         handout: handout.unwrap_or_default(),
@@ -55,10 +67,7 @@ pub fn draw(session: &Session) -> Option<ClassroomView> {
             text(lang, "desk-taken", &args)
         }),
         code: address.and_then(qr::of),
-        link_note: address.and_then(|link| {
-            let notes = [qr::why_missing(lang, link), length_warning(lang, link)];
-            notes.into_iter().flatten().reduce(|one, other| format!("{one} {other}"))
-        }),
+        link_note: address.and_then(|link| link_note(lang, link)),
         link,
         says: status(session),
         progress: classroom.grader.progress(),
@@ -82,28 +91,26 @@ pub fn draw(session: &Session) -> Option<ClassroomView> {
             ExerciseNotice::SavedAsNew => word(lang, "editor-saved-as-new"),
         }),
         gradebook: gradebook::draw(session),
-    })
+    }
 }
 
-/// The tabs of the open dialog.
-#[inline(never)]
-pub(crate) fn tabs(session: &Session) -> TeacherView {
-    let grader = &session.desk.grader;
-    let tab = session.desk.state.tab.unwrap_or(TeacherTab::Teach);
-    let (lang, mut prompts) = (session.page.lang, Vec::new());
-    if tab == TeacherTab::Grade && grader.progress().is_none() {
-        let table = grader.table();
-        prompts = gradebook::prompts(lang, grader, &table);
-        prompts.extend(outside_work::prompts(lang, grader, &table));
-        // A question comes before a note that needs no answer.
-        prompts.arrange_by(|it| it.choices.is_empty() || it.choices.iter().any(|it| it.is_on));
+fn link_note(lang: Lang, link: &str) -> Option<String> {
+    let notes = [qr::why_missing(lang, link), length_warning(lang, link)];
+    notes.into_iter().flatten().reduce(|one, other| format!("{one} {other}"))
+}
+
+/// What the teacher should decide or know, once all hand-ins are graded.
+fn prompts(session: &Session) -> Vec<Prompt> {
+    let (lang, grader) = (session.page.lang, &session.desk.grader);
+    if grader.progress().is_some() {
+        return Vec::new();
     }
-    let assignment = session.desk.state.assignment.and_then(|it| grader.book.assignments.get(it));
-    let scoring = assignment.filter(|it| it.has_points).map(|_| word(lang, "teacher-points"));
-    let assigned = assignment.map(|it| assigned(&session.desk, it)).unwrap_or_default();
-    let groups = if tab == TeacherTab::HandOut { groups(session, &assigned) } else { Vec::new() };
-    let saves_backup = !session.storage.is_persistent && session.desk.has_hand_ins();
-    TeacherView { tab, prompts, scoring, groups, saves_backup }
+    let table = grader.table();
+    let mut prompts = gradebook::prompts(lang, grader, &table);
+    prompts.extend(outside_work::prompts(lang, grader, &table));
+    // A question comes before a note that needs no answer.
+    prompts.arrange_by(|it| it.choices.is_empty() || it.choices.iter().any(|it| it.is_on));
+    prompts
 }
 
 /// The exercises to hand out, grouped by chapter. An exercise that the Learn page does not list appears in the last

@@ -6,7 +6,7 @@ use crate::i18n::{Arg, Lang, text};
 use crate::model::message::Flags;
 use crate::protocol::view::curve::Point;
 use crate::protocol::view::disc::Disc;
-use crate::protocol::view::node_menu::NodeMenuView;
+use crate::protocol::view::node_menu::NodeMenu;
 
 /// The width of a card with descriptions, in pixels, as in the style sheet.
 const WIDTH: f64 = 288.0;
@@ -22,7 +22,7 @@ pub(crate) fn heading<'a>(
     session: &Session,
     members: &'a Members<'a>,
     discs: &[Disc],
-) -> Option<(&'a Member<'a>, NodeMenuView)> {
+) -> Option<(&'a Member<'a>, NodeMenu)> {
     let run = session.run.as_ref()?;
     let ix = session.menu.as_ref()?.node;
     let (member, disc) = (members.get(ix)?, discs.iter().find(|disc| disc.ix == ix));
@@ -30,7 +30,7 @@ pub(crate) fn heading<'a>(
     let corner = Point { x: session.page.stage.0 + MARGIN, y: 0.0 };
     let (at, radius) = disc.map_or((corner, 0.0), |disc| (disc.at, disc.radius));
     let is_off = run.world().service().is_off(Some(ix));
-    let menu = NodeMenuView {
+    let menu = NodeMenu {
         node: ix,
         title: member.name.clone(),
         summary: describe_node(session.page.lang, members, member, is_off),

@@ -1,7 +1,8 @@
 //! Builds the partition card beside the ring. It shows which nodes are cut off, what they can still do, and how to heal
 //! the partition. While a partition is being drawn, it shows instructions instead.
 
-pub use slotlab_protocol::view::partition::{Choice, PartitionNote};
+use slotlab_protocol::view::button::Button;
+pub use slotlab_protocol::view::partition::PartitionNote;
 
 use super::partition_effects::PartitionExplainer;
 use crate::app::Session;
@@ -56,9 +57,11 @@ fn choices(
     (harm, way, scope): (Option<PartitionEffect>, CutDirection, Scope),
     pair: Option<(String, String)>,
     drawing: bool,
-) -> Vec<Vec<Choice>> {
-    let choice =
-        |label, step: PartitionMsg, on| Choice { label, msg: Some(Message::Partition(step)), on };
+) -> Vec<Vec<Button>> {
+    let choice = |label, step: PartitionMsg, on| Button {
+        is_on: on,
+        ..Button::new(label, Message::Partition(step))
+    };
     let named = |id, step, on| choice(word(lang, id), step, on);
     let harms = [
         (PartitionEffect::Stop, "harm-stop"),
@@ -82,7 +85,7 @@ fn choices(
     if drawing || pair.is_some() {
         let scopes = [(Scope::Others, "scope-others"), (Scope::Pair, "scope-pair")];
         let mut scopes = scopes.map(|(own, id)| named(id, PartitionMsg::Scope(own), own == scope));
-        scopes[1].msg = scopes[1].msg.take().filter(|_| pair.is_some());
+        scopes[1].message = scopes[1].message.take().filter(|_| pair.is_some());
         all.push(scopes.to_vec());
     }
     all
@@ -112,10 +115,10 @@ fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> Partitio
     let shards = stage.discs.iter().any(|disc| disc.count.is_some());
     let marked: Vec<ContainerIx> = draft.marked.iter().copied().collect();
     let pair = session.run.as_ref().and_then(|run| pair(run, &marked));
-    let act = |id, done: PartitionMsg, may: bool| Choice {
+    let act = |id, done: PartitionMsg, may: bool| Button {
         label: word(lang, id),
-        msg: step(done).filter(|_| may),
-        on: false,
+        message: step(done).filter(|_| may),
+        ..Button::default()
     };
     PartitionNote {
         drawing: true,
@@ -147,7 +150,7 @@ fn existing_partition_card(
     cut: &Cut,
 ) -> PartitionNote {
     let lang = session.page.lang;
-    let act = |id, done| Choice { label: word(lang, id), msg: step(done), on: false };
+    let act = |id, done| Button { label: word(lang, id), message: step(done), ..Button::default() };
     let pair = pair(run, &cut.behind);
     let explainer = PartitionExplainer { lang, run, members, cut, cuts: BlockedLinks::of(run) };
     let (title, text) = explainer.explain();

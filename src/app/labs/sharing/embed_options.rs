@@ -7,13 +7,14 @@ pub use slotlab_protocol::msg::embedding::{EmbedMsg, LoadWhen};
 use super::article_script::REPLAY;
 use crate::i18n::Lang;
 use crate::protocol::article::Article;
+use crate::protocol::view::bar::Tabs;
 use std::cell::OnceCell;
 
 /// The height of an embed that is as high as its content.
 pub(crate) const AUTO_HEIGHT: u32 = 0;
 
 /// The state of the embed dialog.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Debug)]
 pub struct Embedding {
     /// The options that are passed to the embedded frame.
     pub article: Article,
@@ -24,19 +25,44 @@ pub struct Embedding {
     /// The preview sketch of a lesson's or replay's first moment. It is computed on demand, because that needs a
     /// simulation.
     pub first_sketch: OnceCell<String>,
+    /// The tabs that are left out.
+    pub(crate) omitted_tabs: Tabs,
+    /// Whether the author has chosen the whole playground instead of a figure or the hashing widget.
+    pub(crate) is_playground: bool,
+    /// The figure's option `buttons`.
+    pub(crate) buttons: String,
+    /// Computed on demand, because that needs a simulation.
+    pub(crate) content: OnceCell<FigureContent>,
 }
 
 impl Embedding {
     /// `steps` enables the introductory steps. They are unwanted if they would lead away from what the author did.
     pub(crate) fn new(lang: Lang, steps: bool) -> Embedding {
         let article = Article { lang: Some(lang), steps, ..Article::default() };
-        Embedding { article, launch: None, height: AUTO_HEIGHT, first_sketch: OnceCell::new() }
+        Embedding {
+            article,
+            launch: None,
+            height: AUTO_HEIGHT,
+            first_sketch: OnceCell::new(),
+            omitted_tabs: Tabs::default(),
+            is_playground: false,
+            buttons: String::new(),
+            content: OnceCell::new(),
+        }
     }
 
     pub(crate) fn pick(&mut self, msg: EmbedMsg) {
         if matches!(msg, EmbedMsg::Beginning | EmbedMsg::Lesson(_)) {
             self.first_sketch.take();
         }
+        if matches!(msg, EmbedMsg::Moment | EmbedMsg::Beginning | EmbedMsg::Lang(_)) {
+            self.content.take();
+        }
+        // Only the playground has these parts.
+        self.is_playground |= matches!(
+            msg,
+            EmbedMsg::Control(_) | EmbedMsg::Story | EmbedMsg::Steps | EmbedMsg::Launch(_)
+        );
         let article = &mut self.article;
         match msg {
             EmbedMsg::Moment => (article.at, article.lesson) = (String::new(), String::new()),
@@ -59,21 +85,11 @@ impl Embedding {
             EmbedMsg::Height(height) => self.height = height,
             EmbedMsg::Lang(lang) => article.lang = lang,
             EmbedMsg::Theme(theme) => article.theme = theme,
+            EmbedMsg::ToggleTab(tab) => self.omitted_tabs = self.omitted_tabs.toggled(tab),
+            EmbedMsg::Compact(is_on) => self.is_playground = !is_on,
+            EmbedMsg::Buttons(text) => self.buttons = text,
         }
     }
-}
-
-/// The choices of the embed dialog that the released [`Embedding`] has no field for.
-#[derive(Debug, Default)]
-pub(crate) struct EmbedForm {
-    /// Whether the author has chosen the whole playground instead of a figure or the hashing widget.
-    pub(crate) is_playground: bool,
-    /// The figure's option `buttons`.
-    pub(crate) buttons: String,
-    /// Computed on demand, because that needs a simulation.
-    pub(crate) content: OnceCell<FigureContent>,
-    /// The draft of an earlier visit, until it is resumed or replaced.
-    pub(super) stored: Option<String>,
 }
 
 /// What a figure of the present view shows.

@@ -1,7 +1,7 @@
 //! Sharing: run links, recordings, embedding in an article, and pictures.
 
 pub(crate) mod article_script;
-mod embed_draft;
+pub(crate) mod embed_draft;
 pub mod embed_options;
 pub(crate) mod figure;
 pub mod guest;

@@ -12,7 +12,8 @@ use crate::protocol::msg::class::AssignmentMsg;
 use crate::teach::Submission;
 use crate::teach::assignment::{AssignmentError, MAX_EXERCISES, MAX_POINTS_EXERCISES};
 use crate::teach::points::points_text;
-use slotlab_protocol::view::class::{AssignmentNav, Button};
+use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::class::AssignmentNav;
 use slotlab_protocol::view::exercise::{ExerciseList, ExerciseOffer, ExerciseRow, HandInView};
 
 /// The dialog of an assignment; None if it is about a single exercise.
@@ -87,7 +88,7 @@ fn title(lang: Lang, assignment: &OpenAssignment) -> String {
 }
 
 fn button(label: String, msg: AssignmentMsg) -> Button {
-    Button { label, msg: Message::Class(ClassMsg::Assignment(msg)), works: true }
+    Button::new(label, Message::Class(ClassMsg::Assignment(msg)))
 }
 
 fn rows(session: &Session, assignment: &OpenAssignment) -> Vec<ExerciseRow> {

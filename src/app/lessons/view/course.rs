@@ -9,7 +9,7 @@ use crate::protocol::msg::class::AssignmentMsg;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::Dialog;
-use crate::protocol::view::class::Button;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::course::{CourseLink, CourseView};
 use crate::teach::course::CourseStep;
 
@@ -46,7 +46,7 @@ pub(crate) fn progress(class: &Lessons) -> Vec<(usize, usize)> {
 }
 
 pub(crate) fn button(label: String, msg: Message) -> Button {
-    Button { label, msg, works: true }
+    Button::new(label, msg)
 }
 
 pub(crate) fn numbered(lang: Lang, id: &str, index: usize, of: usize) -> String {

@@ -7,7 +7,7 @@ use crate::app::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::i18n::{text, word};
 use crate::protocol::msg::Message;
 use crate::protocol::msg::course::CourseMsg;
-use crate::protocol::view::class::Button;
+use crate::protocol::view::button::Button;
 use crate::teach::editions;
 
 /// In the course: the step's number in its chapter, from 1, and how many steps that has.
@@ -35,7 +35,7 @@ pub(crate) fn next(session: &Session) -> Option<Button> {
         None if session.open_attempt().is_some() => word(lang, "hand-in"),
         None => word(lang, "course-finish"),
     };
-    Some(Button { label, msg: Message::Class(ClassMsg::Next), works: true })
+    Some(Button::new(label, Message::Class(ClassMsg::Next)))
 }
 
 fn next_lesson(session: &Session) -> Option<Button> {
@@ -47,7 +47,7 @@ fn next_lesson(session: &Session) -> Option<Button> {
     let title = session.class.lesson_after(&lesson.id)?.title.as_str();
     let id = if lesson.challenge.is_some() { "challenges-next" } else { "course-next-lesson" };
     let label = text(session.page.lang, id, &[("title", title.into())]);
-    Some(Button { label, msg: CourseMsg::NextLesson.into(), works: true })
+    Some(Button::new(label, CourseMsg::NextLesson))
 }
 
 /// The message that opens the previous step.

@@ -95,7 +95,7 @@ fn wrong_answers_count_each_student_once_and_lead_to_their_part() {
     let csv = teacher.download(FeedbackMsg::SaveWrongAnswers.into()).replace('"', "");
     assert!(csv.contains("1,3,From a key to its slot,Part 2: A name with braces,Which text is hashed for the key {}:cart?,Only cart,Ada"), "{csv}");
     let row = teacher.feedback().class.expect("hand-ins").wrong_answers.remove(1);
-    teacher.send(row.present.expect("a button").msg);
+    teacher.send(row.present.expect("a button").message.expect("it is enabled"));
     assert!(teacher.1.class.presented().is_some());
     assert_eq!(
         teacher.1.class.open_lesson().map(|(it, at)| (&*it.id, at.part)),
@@ -167,7 +167,7 @@ fn the_link_stops_the_run_at_the_first_mistake_and_survives_a_reload() {
     let task = &exercise.tasks[0];
     assert!(task.mistake.as_ref().is_some_and(|it| it.contains("mset a 1 b 2: CROSSSLOT")));
     assert_eq!(task.checks.iter().map(|it| it.1).collect::<Vec<_>>(), [false, false, true]);
-    ada.act(task.buttons[0].msg.clone());
+    ada.act(task.buttons[0].message.clone().expect("it is enabled"));
     for _ in 0..2 {
         let console = format!("{:?}", view::of(&ada.1).console);
         assert!(console.contains("CROSSSLOT") && !console.contains("set after"), "{console}");

@@ -27,7 +27,7 @@ fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
         assert!(visited.len() < 2 * steps().len(), "{visited:?}");
         work(tab);
         let panel = view::of(&tab.session).class.expect("a step");
-        let mut buttons = panel.main.into_iter().chain(panel.side).map(|it| it.msg);
+        let mut buttons = panel.main.into_iter().chain(panel.side).filter_map(|it| it.message);
         let leads_on =
             |it: &Message| matches!(it, Message::Class(ClassMsg::Next | ClassMsg::Assignment(_)));
         tab.send(buttons.find(leads_on).unwrap_or_else(|| panic!("no way on: {visited:?}")));

@@ -80,7 +80,14 @@ fn every_step_has_a_rule_and_keeps_its_result() {
         assert!(!result.contains('?'), "{step}: {result}");
         tab.class(ClassMsg::Next);
         if tab.session.page.dialog.is_none() {
-            tab.send(view::of(&tab.session).class.and_then(|it| it.back).expect("Previous").msg);
+            tab.send(
+                view::of(&tab.session)
+                    .class
+                    .and_then(|it| it.back)
+                    .expect("Previous")
+                    .message
+                    .expect("it is enabled"),
+            );
             assert_eq!(tab.result(), result, "{step}: after Previous");
         }
         tab.send(BrowserMessage::Leave);

@@ -64,7 +64,14 @@ fn the_first_editions_assignment_is_worked_through_to_its_hand_in() {
     for _ in 0..29 {
         assert_eq!(tab.session.page.dialog, None);
         tab.answer();
-        tab.send(view::of(&tab.session).class.and_then(|it| it.main).expect("a button").msg);
+        tab.send(
+            view::of(&tab.session)
+                .class
+                .and_then(|it| it.main)
+                .expect("a button")
+                .message
+                .expect("it is enabled"),
+        );
     }
     let hand_in = view::of(&tab.session).hand_in.expect("the last step leads to it");
     assert!(hand_in.exercises.iter().all(|it| it.is_solved), "{:?}", hand_in.exercises);

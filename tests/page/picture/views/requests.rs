@@ -33,7 +33,7 @@ fn hops(tab: &Tab) -> Vec<String> {
 }
 
 fn selected(tab: &Tab) -> Option<usize> {
-    tab.diagram().steps()?.steps.iter().position(|it| it.on)
+    tab.diagram().steps()?.steps.iter().position(|it| it.is_on)
 }
 
 fn list(tab: &Tab) -> SearchList {

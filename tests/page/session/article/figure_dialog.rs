@@ -4,8 +4,7 @@ use super::{pass, screens};
 use crate::tab::Tab;
 use slotlab::app::{Session, view};
 use slotlab::protocol::msg::embedding::EmbedMsg;
-use slotlab::protocol::msg::figure::EmbedFormMessage;
-use slotlab::protocol::msg::{Message, OperationMessage, PageMessage, ShareMessage};
+use slotlab::protocol::msg::{OperationMessage, PageMessage, ShareMessage};
 use slotlab::protocol::page::Dialog;
 
 /// The element and the frame's address.
@@ -66,10 +65,8 @@ fn buttons_stay_text_and_a_mistake_in_them_is_named() {
         ("A: GET a; $ ls; redis-cli ping; heal", false),
         (r#""><b>: set a "1""#, false),
     ] {
-        author.update(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Buttons(
-            buttons.into(),
-        ))));
-        assert_eq!(view::of(&author).embed_form.error.is_some(), has_error);
+        author.update(ShareMessage::Embed(EmbedMsg::Buttons(buttons.into())));
+        assert_eq!(view::of(&author).embed.expect("the dialog").buttons_error.is_some(), has_error);
     }
     assert!(snippets(&mut author)[0].contains(r#"buttons="&quot;>&lt;b>: set a &quot;1&quot;""#));
 }
@@ -83,7 +80,7 @@ fn the_hashing_topic_offers_the_widget_first() {
         "{element}"
     );
     assert!(address.contains("/hash/?figure=&key=cart%3A42&masters=3"), "{address}");
-    author.update(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Compact(false))));
+    author.update(ShareMessage::Embed(EmbedMsg::Compact(false)));
     assert!(snippets(&mut author)[0].contains(r#"topic="hash""#));
 }
 
@@ -93,9 +90,7 @@ fn the_caption_the_buttons_and_the_height_return_with_their_lab() {
     tab.say("set a 1");
     snippets(&mut tab.session);
     tab.send(ShareMessage::Embed(EmbedMsg::Task("키를 읽어 보세요.".into())));
-    tab.send(Message::Share(ShareMessage::EmbedForm(EmbedFormMessage::Buttons(
-        "Read: get a".into(),
-    ))));
+    tab.send(ShareMessage::Embed(EmbedMsg::Buttons("Read: get a".into())));
     tab.send(ShareMessage::Embed(EmbedMsg::Height(360)));
     let mut tab = tab.reopened();
     let [element, _] = snippets(&mut tab.session);

@@ -327,7 +327,7 @@ fn a_replay_takes_about_as_long_as_the_exported_animation_and_can_be_scrubbed() 
     let (played, end) = (finish(&mut session), state(&session));
     assert!(caption(&session).contains("7005"), "{}", caption(&session));
     let look = slotlab::protocol::view::reel::PictureOptions { moves: true, ..Default::default() };
-    let (reel, _) = session_access::reel(&session.recording().expect("a run").to_json(), look)
+    let reel = session_access::reel(&session.recording().expect("a run").to_json(), look)
         .expect("it opens");
     let exported: u64 = reel.shots.iter().map(|it| it.lasts).sum();
     assert!((exported * 2 / 3..exported * 4 / 3).contains(&played), "{played} and {exported} ms");

@@ -58,7 +58,6 @@ pub(crate) fn open(address: &str) -> Session {
 /// The address of the frame, and the element.
 fn snippets(author: &mut Session) -> (String, String) {
     super::choose_playground(author);
-    author.update(PageMessage::Dialog(Some(Dialog::Embed)));
     let embed = view::of(author).embed.expect("it is open");
     author.update(PageMessage::Dialog(None));
     (embed.preview.expect("it fits"), embed.ways[0].code.clone())
@@ -68,12 +67,17 @@ fn snippets(author: &mut Session) -> (String, String) {
 fn the_embed_dialog_limits_the_tabs_and_keeps_the_last() {
     let mut author = open("?view=ring");
     super::choose_playground(&mut author);
-    author.update(PageMessage::Dialog(Some(Dialog::Embed)));
     for index in [0, 1] {
-        let message = slotlab::app::view::of(&author).embed_tabs[index].message.clone();
+        let message =
+            slotlab::app::view::of(&author).embed.expect("the dialog").tabs[index].message.clone();
         author.update(message.expect("it can be left out"));
     }
-    let last = slotlab::app::view::of(&author).embed_tabs.pop().expect("there are three");
+    let last = slotlab::app::view::of(&author)
+        .embed
+        .expect("the dialog")
+        .tabs
+        .pop()
+        .expect("there are three");
     assert!(last.is_on && last.message.is_none() && !last.reason.is_empty(), "{last:?}");
     let (address, element) = snippets(&mut author);
     assert!(

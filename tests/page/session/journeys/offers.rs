@@ -46,7 +46,7 @@ fn buttons(value: &Value) -> Vec<Offer> {
 }
 
 fn button(value: &Value) -> Option<Offer> {
-    let label = value["label"].as_str().filter(|_| value["works"] != false)?.to_owned();
-    let basic = || from_value::<Message>(value["msg"].clone()).ok().map(Message::from);
-    Some(Offer { label, message: from_value(value["message"].clone()).ok().or_else(basic)? })
+    let label = value["label"].as_str()?.to_owned();
+    let message = [&value["message"], &value["msg"]].into_iter().find(|it| !it.is_null())?;
+    Some(Offer { label, message: from_value(message.clone()).ok()? })
 }

@@ -47,7 +47,7 @@ pub(super) fn check_side(tab: &Tab, view: &View, findings: &mut Findings) {
     };
     let (place, _) = drawn_client(session).expect("it runs");
     let is_behind = matches!(place, Place::Container(ix) if cut.behind.contains(&ix));
-    findings.require(behind.on == is_behind, "side", (&behind.label, behind.on), place);
+    findings.require(behind.is_on == is_behind, "side", (&behind.label, behind.is_on), place);
 }
 
 fn commands(view: &View) -> Vec<String> {
@@ -128,7 +128,7 @@ pub(super) fn check_added(tab: &Tab, before: &World, findings: &mut Findings) {
 /// What must be the same for everyone who looks at one moment.
 fn appearance(tab: &Tab) -> String {
     let view = tab.view();
-    let sides: Vec<_> = view.hints.sides.iter().map(|it| it.on).collect();
+    let sides: Vec<_> = view.hints.sides.iter().map(|it| it.is_on).collect();
     let pins: Vec<_> = view.pins.into_iter().flat_map(|it| it.keys).map(|it| it.name).collect();
     format!(
         "{} | {} | {:?} | {sides:?} | {pins:?}",

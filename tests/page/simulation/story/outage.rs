@@ -87,7 +87,7 @@ fn what_if_leads_to_the_diagnosis_when_waiting_does_not_help() {
     let view = tab.view().what_if.expect("it is open");
     assert_has(&view.status, "takes a majority");
     let [button] = &view.buttons[..] else { panic!("{:?}", view.buttons) };
-    tab.send(button.msg.clone().expect("it is enabled"));
+    tab.send(button.message.clone().expect("it is enabled"));
     assert!(tab.view().diagnosis.is_some_and(|it| it.card.is_some()));
 }
 

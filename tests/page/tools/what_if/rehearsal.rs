@@ -33,7 +33,7 @@ fn a_rehearsal_waits_for_run_and_each_row_can_be_watched() {
         assert_eq!((&column(&tab).title, column(&tab).is_warning), (&view.title, false));
     }
     assert!(
-        matches!(&view.buttons[0].msg, Some(Message::Share(ShareMessage::Copy(text))) if text.starts_with(&view.title))
+        matches!(&view.buttons[0].message, Some(Message::Share(ShareMessage::Copy(text))) if text.starts_with(&view.title))
     );
     press(&mut tab, &view.buttons, "Download CSV");
     assert_has(&tab.browser.files["slotlab-rehearsal.csv"], "undisturbed");

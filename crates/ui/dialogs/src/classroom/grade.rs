@@ -16,8 +16,8 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 pub(super) fn section(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Html {
-    let ClassroomDialogProps { desk: classroom, teacher, roster, feedback, .. } = props;
-    let (lang, prompts) = (props.lang, teacher.iter().flat_map(|it| &it.prompts));
+    let ClassroomDialogProps { desk: classroom, roster, feedback, .. } = props;
+    let (lang, prompts) = (props.lang, classroom.prompts.iter());
     let (book, say) = (&classroom.gradebook, |id: &str| word(lang, id));
     let (settled, open): (Vec<_>, Vec<_>) = prompts.cloned().partition(|it| it.is_settled);
     let has_hand_ins = !book.columns.is_empty();
@@ -42,7 +42,7 @@ pub(super) fn section(props: &ClassroomDialogProps, dispatch: &Callback<Message>
                 } else if has_hand_ins {
                     <p class="grade-save">{ say("teacher-needs-roster") }</p>
                 }
-                if teacher.iter().any(|it| it.saves_backup) { { backup_note(lang, dispatch) } }
+                if classroom.saves_backup { { backup_note(lang, dispatch) } }
             </div>
             { gradebook::section(book, lang, dispatch) }
             if !settled.is_empty() {

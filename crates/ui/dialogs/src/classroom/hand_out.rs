@@ -10,7 +10,7 @@ use slotlab_protocol::msg::{Message, ShareMessage};
 use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView, HandOutView};
 use slotlab_protocol::view::presentation::{PresentationMessage, Subject};
 use slotlab_protocol::view::qr::QrCodeView;
-use slotlab_protocol::view::teacher::{ExerciseGroup, TeacherView};
+use slotlab_protocol::view::teacher::ExerciseGroup;
 use slotlab_ui_kit::copy_status::CopyStatus;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
@@ -26,13 +26,13 @@ pub(super) fn section(
     copied: &CopyStatus,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let ClassroomDialogProps { desk: classroom, teacher, hand_out, .. } = props;
+    let ClassroomDialogProps { desk: classroom, hand_out, .. } = props;
     let lang = props.lang;
     let say = |id: &str| word(lang, id);
     html! {
         <div class="desk-top">
             <section>
-                if let Some(form) = &classroom.assignment { <AssignmentFields form={form.clone()} {teacher} {hand_out} {lang} /> }
+                if let Some(form) = &classroom.assignment { <AssignmentFields form={form.clone()} scoring={classroom.scoring.clone()} groups={classroom.groups.clone()} {hand_out} {lang} /> }
             </section>
             <section class="ways">
                 if let Some(address) = &classroom.link {
@@ -132,17 +132,17 @@ fn editor(text: &str, error: Option<&str>, lang: Lang, dispatch: &Callback<Messa
 #[derive(Properties, PartialEq)]
 struct AssignmentFieldsProps {
     form: AssignmentForm,
-    teacher: Shared<Option<TeacherView>>,
+    scoring: Option<String>,
+    groups: Vec<ExerciseGroup>,
     hand_out: Shared<HandOutView>,
     lang: Lang,
 }
 
 #[component]
 fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
-    let AssignmentFieldsProps { form, teacher, hand_out, lang } = props;
+    let AssignmentFieldsProps { form, scoring, hand_out, lang, .. } = props;
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
-    let scoring = teacher.iter().find_map(|it| it.scoring.clone());
     let withholds = hand_out.withholds_solutions;
     let effect = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
     let change = |msg: HandOutMsg| Message::Desk(ClassroomMsg::HandOut(msg));
@@ -172,7 +172,7 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
                     <button class="btn bare" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Delete))}>{ say("hand-out-delete") }</button>
                 </p>
             }
-            <Exercises form={form.clone()} {teacher} {hand_out} lang={*lang} />
+            <Exercises form={form.clone()} scoring={classroom.scoring.clone()} groups={classroom.groups.clone()} {hand_out} lang={*lang} />
             if form.is_full && !form.is_fixed { <p class="sec" id="hand-out-full">{ say("hand-out-full") }</p> }
             <p role="status" class="sec">{ &form.summary }</p>
             <label class="desk-option">
@@ -189,7 +189,7 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
 /// A checkbox for each exercise, folded by chapter.
 #[component]
 fn Exercises(props: &AssignmentFieldsProps) -> Html {
-    let AssignmentFieldsProps { form, teacher, hand_out, lang } = props;
+    let AssignmentFieldsProps { form, groups, hand_out, lang, .. } = props;
     let dispatch = use_dispatch();
     let exercise = |(key, title, is_in): &(String, String, bool)| {
         let toggle = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Toggle(key.clone())));
@@ -204,7 +204,6 @@ fn Exercises(props: &AssignmentFieldsProps) -> Html {
             </label>
         }
     };
-    let groups = teacher.as_ref().map_or(&[][..], |it| &it.groups);
     let ticked = |group: &ExerciseGroup| group.exercises.iter().filter(|it| it.2).count();
     // Initially open the groups that have a ticked exercise, or else the first. Ticking later opens or closes nothing.
     let initial = use_memo((form.index, groups.len()), |_| {

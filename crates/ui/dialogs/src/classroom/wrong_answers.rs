@@ -1,5 +1,6 @@
 //! The class's most common wrong answers, and the downloads of those and of the feedback links.
 
+use slotlab_ui_kit::input::on_press;
 use crate::feedback::FeedbackProps;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Message;
@@ -57,9 +58,9 @@ fn row(row: &WrongAnswerRow, lang: Lang, dispatch: &Callback<Message>) -> Html {
                 <p>{ &row.question }</p>
                 <p class="first-mistake">{ &row.answer }</p>
             </div>
-            if let Some(button) = row.present.clone() {
+            if let Some(button) = &row.present {
                 <button class="btn" aria-label={format!("{}: {}", button.label, row.part)}
-                    onclick={dispatch.reform(move |_| button.msg.clone())}>{ &button.label }</button>
+                    onclick={on_press(dispatch, button)}>{ &button.label }</button>
             }
         </li>
     }

@@ -1,9 +1,11 @@
 //! Renders a presentation slide that does not show the cluster: text, a QR code and a timer.
 
+use slotlab_ui_kit::input::on_press;
 use gloo_timers::callback::Interval;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::class::{Button, ClassView};
+use slotlab_protocol::view::class::{ClassView};
+use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::presentation::{
     Countdown, PresentationMessage, SlideLink, TextSlide, TimerAction, TimerView,
 };
@@ -22,10 +24,7 @@ pub(super) fn view(
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let press = |button: &Button| {
-        let message = button.msg.clone();
-        dispatch.reform(move |_: MouseEvent| message.clone())
-    };
+    let press = |button: &Button| on_press(dispatch, button);
     html! {
         <main class="slide" aria-labelledby="lesson-title">
             <div class="slide-text" tabindex="0" role="group" aria-labelledby="lesson-title">

@@ -1,10 +1,11 @@
 //! A searchable list over a diagram: requests, the keys of a node, or the items of a value.
 
+use slotlab_ui_kit::input::on_press;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::requests::RequestsMsg;
 use slotlab_protocol::msg::{Message, Navigation};
 use slotlab_protocol::view::diagram::SearchList;
-use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::browser::focus_on;
 use slotlab_ui_kit::choice::segment;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -72,9 +73,8 @@ fn row(
     html! { <button class="search-row" tabindex={if is_first { "0" } else { "-1" }} {onclick}>{ cells }</button> }
 }
 
-fn page(choice: &Choice, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let reason = choice.msg.is_none().then(|| word(lang, "disabled-no-page"));
-    let msg = choice.msg.clone();
-    let onclick = filter_messages(dispatch, move |_: MouseEvent| msg.clone());
-    html! { <button class="btn" aria-disabled={choice.msg.is_none().to_string()} aria-description={reason} {onclick}>{ &choice.label }</button> }
+fn page(choice: &Button, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let reason = choice.message.is_none().then(|| word(lang, "disabled-no-page"));
+    let onclick = on_press(dispatch, choice);
+    html! { <button class="btn" aria-disabled={choice.message.is_none().to_string()} aria-description={reason} {onclick}>{ &choice.label }</button> }
 }

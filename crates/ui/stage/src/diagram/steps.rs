@@ -1,10 +1,11 @@
 //! A diagram with numbered steps: the caption above the picture, and a button for each step below it.
 
+use slotlab_ui_kit::input::on_press;
 use super::list::ListPanel;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::view::diagram::{Diagram, StepStrip};
-use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::choice;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
@@ -19,11 +20,10 @@ pub(super) fn view(
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let press = |choice: &Choice| {
-        let msg = choice.msg.clone();
-        filter_messages(dispatch, move |_: MouseEvent| msg.clone())
+    let press = |choice: &Button| {
+        on_press(dispatch, choice)
     };
-    let step = |(index, step): (usize, &Choice)| {
+    let step = |(index, step): (usize, &Button)| {
         html! {
             <button key={index} class="btn hop" aria-pressed={step.on.to_string()} title={step.label.clone()} onclick={press(step)}>
                 <b>{ index + 1 }</b><span>{ &step.label }</span>

@@ -18,9 +18,8 @@ use slotlab_protocol::i18n::Lang;
 use slotlab_protocol::page::Theme;
 use slotlab_protocol::view::data::DataView;
 use slotlab_protocol::view::diagram::Diagram;
-use slotlab_protocol::view::figure::{ReelDetails, Scene, Still};
 use slotlab_protocol::view::packets::Packets;
-use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
+use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, STAGE, Still};
 use slotlab_protocol::view::stage::Stage;
 use slotlab_ui_kit::shared::Shared;
 use std::collections::BTreeSet;
@@ -52,15 +51,14 @@ pub struct RenderedFrames {
     still: Option<(Still, Lang)>,
 }
 
-/// Renders the captured frames. `details` holds the Redis keys and the diagram of each frame.
+/// Renders the captured frames.
 #[cfg(feature = "still")]
-pub fn print(reel: &PictureFrames, details: &ReelDetails) -> RenderedFrames {
-    let mut print = RenderedFrames::new(reel.look, details);
-    for (index, shot) in reel.shots.iter().enumerate() {
+pub fn print(reel: &PictureFrames) -> RenderedFrames {
+    let mut print = RenderedFrames::new(reel);
+    for shot in &reel.shots {
         let renderer = yew::LocalServerRenderer::<ShotView>::with_props(props(
             reel,
             shot,
-            details.scenes.get(index),
         ));
         print.add(shot, &futures::executor::block_on(renderer.hydratable(false).render()));
     }
@@ -86,23 +84,23 @@ pub(crate) fn ShotView(ShotProps { stage, packets, data, diagram, lang }: &ShotP
     }
 }
 
-pub(crate) fn props(reel: &PictureFrames, shot: &PictureFrame, scene: Option<&Scene>) -> ShotProps {
+pub(crate) fn props(reel: &PictureFrames, shot: &PictureFrame) -> ShotProps {
     ShotProps {
         stage: Shared::new(shot.stage.clone()),
         packets: Shared::new(shot.packets.clone()),
-        data: Shared::new(scene.map(|it| it.data.clone()).unwrap_or_default()),
-        diagram: scene.and_then(|it| it.diagram.clone()),
+        data: Shared::new(shot.data.clone()),
+        diagram: shot.diagram.clone(),
         lang: reel.look.lang,
     }
 }
 
 impl RenderedFrames {
-    pub(crate) fn new(look: PictureOptions, details: &ReelDetails) -> RenderedFrames {
+    pub(crate) fn new(reel: &PictureFrames) -> RenderedFrames {
         RenderedFrames {
             frames: Vec::new(),
-            theme: look.theme,
-            has_diagram: details.scenes.iter().any(|it| it.diagram.is_some()),
-            still: details.still.clone().map(|it| (it, look.lang)),
+            theme: reel.look.theme,
+            has_diagram: reel.shots.iter().any(|it| it.diagram.is_some()),
+            still: reel.still.clone().map(|it| (it, reel.look.lang)),
         }
     }
 

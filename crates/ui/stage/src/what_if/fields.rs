@@ -2,7 +2,7 @@
 
 use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::what_if::WhatIfMsg;
-use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::what_if::{Field, TextArea};
 use slotlab_ui_kit::choice::{ChoiceSelect, button};
 use slotlab_ui_kit::input::{filter_messages, value};
@@ -72,8 +72,8 @@ fn text_area(area: &TextArea, dispatch: &Callback<Message>) -> Html {
     }
 }
 
-fn check(choice: &Choice, dispatch: &Callback<Message>) -> Html {
-    let msg = choice.msg.clone();
+fn check(choice: &Button, dispatch: &Callback<Message>) -> Html {
+    let msg = choice.message.clone();
     let onchange = filter_messages(dispatch, move |_: Event| msg.clone());
     html! { <label><input type="checkbox" checked={choice.on} {onchange} />{ &choice.label }</label> }
 }

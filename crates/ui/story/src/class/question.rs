@@ -2,7 +2,7 @@
 
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::class::Button;
+use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::lesson::AnsweredQuestion;
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::icon::{Icon, IconView};
@@ -20,7 +20,7 @@ pub(super) fn open(
 ) -> Html {
     let count = choices.len();
     let choice = |(index, (text, is_selected)): (usize, &(Rich, bool))| {
-        let submit = main.filter(|_| *is_selected).map(|main| main.msg.clone());
+        let submit = main.filter(|_| *is_selected).and_then(|main| main.message.clone());
         let onkeydown = filter_messages(dispatch, move |event: KeyboardEvent| {
             let msg = match event.key().as_str() {
                 "Enter" => submit.clone().unwrap_or_else(|| select(index)),

@@ -8,7 +8,7 @@ use crate::app::classroom::labels::assignment_titles;
 use crate::app::classroom::labels::names;
 use crate::i18n::{Lang, text, word};
 use crate::protocol::msg::feedback::FeedbackMsg;
-use crate::protocol::view::class::Button;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::feedback::ClassFeedback;
 
 /// The page and the terminal list this many wrong answers. The CSV has all.
@@ -25,10 +25,9 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
         assignment == Some(*index) || !columns_of(grader, &table, Some(*index)).is_empty()
     });
     let row = |common: &CommonMistake<'_>| {
-        let msg =
-            FeedbackMsg::Present(exercise_key(common.exercise).to_owned(), common.part).into();
+        let msg = FeedbackMsg::Present(exercise_key(common.exercise).to_owned(), common.part);
         let mut row = wrong_answer_row(lang, &table, common);
-        row.present = Some(Button { label: word(lang, "feedback-present"), msg, works: true });
+        row.present = Some(Button::new(word(lang, "feedback-present"), msg));
         row
     };
     build!(ClassFeedback {

@@ -17,7 +17,7 @@ use crate::protocol::view::bar::{ControlTab, Section};
 use crate::protocol::view::button::Button;
 use crate::protocol::view::disc::Disc;
 use crate::protocol::view::failures_panel::FaultKind;
-use crate::protocol::view::node_menu::{MenuItem, NodeMenuView};
+use crate::protocol::view::node_menu::{MenuItem, NodeMenu};
 use crate::teach::part_view::Control;
 
 const MAX_VERBS: usize = 6;
@@ -28,7 +28,7 @@ const USUAL_FAULTS: [FaultKind; 3] = [FaultKind::Kill, FaultKind::Freeze, FaultK
 /// Items, each with the section that allows it.
 type Items = Vec<(Section, MenuItem)>;
 
-pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<NodeMenuView> {
+pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<NodeMenu> {
     let (lang, run) = (session.page.lang, session.run.as_ref()?);
     let (member, mut view) = node_menu::heading(session, members, discs)?;
     let node =

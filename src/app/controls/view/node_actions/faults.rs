@@ -1,7 +1,7 @@
 //! Builds the button for each `FaultKind` on a node. Unlike the shortcuts P, R and I, which toggle, these buttons never
 //! end a fault.
 
-use super::{NodeActionBuilder, Row, new_address};
+use super::{NodeActionBuilder, new_address};
 use crate::app::controls::network_commands;
 use crate::app::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
 use crate::app::simulation::run::view::server_state::ProcessState;
@@ -45,7 +45,7 @@ impl NodeActionBuilder<'_> {
         let why_not = self.run.world().rules().any(|it| *it == rule).then_some("failures-already");
         let command = network_commands::of(self.lang, self.run, &rule, true).replace('\n', "; ");
         let msg = Message::Failures(FailuresMessage::AddRule(rule));
-        Ok(self.action(Row { label: kind.names().label, says, command, why_not, msg }))
+        Ok(self.unless(why_not, self.action(kind.names().label, says, command, msg)))
     }
 
     fn try_fault(&self, kind: FaultKind) -> Result<Button, &'static str> {

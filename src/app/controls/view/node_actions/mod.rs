@@ -72,16 +72,6 @@ pub(crate) struct NodeActionBuilder<'a> {
     container: &'a str,
 }
 
-/// The parts of a button. `label`, `says` (the effect) and `why_not` (the reason that it is unavailable) are message
-/// IDs.
-pub(crate) struct Row<'a, M = Message> {
-    pub(crate) label: &'a str,
-    pub(crate) says: &'a str,
-    pub(crate) command: String,
-    pub(crate) why_not: Option<&'a str>,
-    pub(crate) msg: M,
-}
-
 impl<'a> NodeActionBuilder<'a> {
     pub(crate) fn new(
         lang: Lang,
@@ -128,36 +118,57 @@ impl<'a> NodeActionBuilder<'a> {
         all.iter().map(|&ix| self.run.name_of(ix)).collect::<Vec<_>>().join(", ")
     }
 
-    pub(crate) fn action(&self, row: Row<'_, impl Into<Message>>) -> Button {
-        self.action_with(row, &[])
+    /// An enabled button. `label` and `description` are message ids.
+    pub(crate) fn action(
+        &self,
+        label: &str,
+        description: &str,
+        command: String,
+        message: Message,
+    ) -> Button {
+        self.action_with(label, description, command, message, &[])
     }
-    fn action_with(&self, row: Row<'_, impl Into<Message>>, others: &[ContainerIx]) -> Button {
+    /// Like `action`, for texts that also name other nodes.
+    fn action_with(
+        &self,
+        label: &str,
+        description: &str,
+        command: String,
+        message: Message,
+        others: &[ContainerIx],
+    ) -> Button {
         let args = [
             ("who", Arg::from(self.member.name.as_str())),
             ("others", self.names(others).into()),
             ("count", others.len().into()),
         ];
-        let button = Button {
-            commands: vec![row.command],
-            description: text(self.lang, row.says, &args),
-            ..Button::new(text(self.lang, row.label, &args), row.msg)
-        };
-        match row.why_not {
-            Some(reason) => button.disabled(text(self.lang, reason, &args)),
+        Button {
+            commands: vec![command],
+            description: text(self.lang, description, &args),
+            ..Button::new(text(self.lang, label, &args), message)
+        }
+    }
+    /// Disables the button if there is a reason, which is a message id.
+    fn unless(&self, reason: Option<&str>, button: Button) -> Button {
+        match reason {
+            Some(id) => {
+                button.disabled(text(self.lang, id, &[("who", self.member.name.as_str().into())]))
+            }
             None => button,
         }
     }
 
     fn kill(&self) -> Button {
         let command = self.kill_command();
-        let row = Row {
-            label: "deed-kill",
-            says: "deed-kill-says",
-            command,
-            why_not: self.is_off(),
-            msg: Message::Act(Action::KillProcess(self.ix())),
-        };
-        self.action(row)
+        self.unless(
+            self.is_off(),
+            self.action(
+                "deed-kill",
+                "deed-kill-says",
+                command,
+                Message::Act(Action::KillProcess(self.ix())),
+            ),
+        )
     }
 
     pub(crate) fn pause(&self) -> Button {
@@ -169,7 +180,7 @@ impl<'a> NodeActionBuilder<'a> {
         };
         let silent = (!paused && !self.member.answers()).then_some("act-why-not-running");
         let command = self.signal(signal);
-        self.action(Row { label, says, command, why_not: silent, msg: Message::Act(action) })
+        self.unless(silent, self.action(label, says, command, Message::Act(action)))
     }
 
     pub(crate) fn restart(&self) -> Button {
@@ -185,10 +196,10 @@ impl<'a> NodeActionBuilder<'a> {
             let command =
                 format!("docker start {} {}", self.run.container_name(owner), self.container);
             let msg = Message::Console(ConsoleMessage::Say(command.clone()));
-            return self.action(Row { label, says, command, why_not: None, msg });
+            return self.action(label, says, command, msg);
         }
         let command = self.start_command();
-        self.action(Row { label, says, command, why_not: None, msg: Message::Act(action) })
+        self.action(label, says, command, Message::Act(action))
     }
 
     pub(crate) fn isolate(&self) -> Button {
@@ -198,13 +209,7 @@ impl<'a> NodeActionBuilder<'a> {
             ("act-isolate", "deed-isolate-says")
         };
         let command = self.isolate_command();
-        self.action(Row {
-            label,
-            says,
-            command,
-            why_not: None,
-            msg: Message::Operation(OperationMessage::Isolate(self.ix())),
-        })
+        self.action(label, says, command, Message::Operation(OperationMessage::Isolate(self.ix())))
     }
 
     /// The button that crashes the process. Its description follows the container's restart policy.
@@ -217,15 +222,17 @@ impl<'a> NodeActionBuilder<'a> {
             Restart::UnlessStopped => "deed-crash-unless-stopped",
             Restart::OnFailure(_) => "deed-crash-on-failure",
         };
-        let row = Row {
-            label: "deed-crash",
-            says,
-            command: self.signal("9"),
-            why_not: self.is_off(),
-            msg: Message::Act(Action::Crash(self.ix())),
-        };
         let others = self.network_dependents(self.ix());
-        let mut button = self.action_with(row, &others);
+        let mut button = self.unless(
+            self.is_off(),
+            self.action_with(
+                "deed-crash",
+                says,
+                self.signal("9"),
+                Message::Act(Action::Crash(self.ix())),
+                &others,
+            ),
+        );
         if button.message.is_some() && !others.is_empty() {
             let args = [("others", self.names(&others).into())];
             button.description +=
@@ -236,30 +243,34 @@ impl<'a> NodeActionBuilder<'a> {
 
     fn stop(&self, container: ContainerIx) -> Button {
         let others = self.network_dependents(container);
-        let row = Row {
-            label: "deed-stop",
-            says: if others.is_empty() { "deed-stop-says" } else { "deed-stop-others" },
-            command: format!("docker stop {}", self.run.container_name(container)),
-            why_not: self.is_off(),
-            msg: Message::Act(Action::Stop(container)),
-        };
-        self.action_with(row, &others)
+        self.unless(
+            self.is_off(),
+            self.action_with(
+                "deed-stop",
+                if others.is_empty() { "deed-stop-says" } else { "deed-stop-others" },
+                format!("docker stop {}", self.run.container_name(container)),
+                Message::Act(Action::Stop(container)),
+                &others,
+            ),
+        )
     }
 
     fn kill_container(&self, container: ContainerIx) -> Button {
         let others = self.network_dependents(container);
-        let row = Row {
-            label: "deed-kill-container",
-            says: if others.is_empty() {
-                "deed-kill-container-says"
-            } else {
-                "deed-kill-container-others"
-            },
-            command: format!("docker kill {}", self.run.container_name(container)),
-            why_not: self.is_off(),
-            msg: Message::Act(Action::Kill(container)),
-        };
-        self.action_with(row, &others)
+        self.unless(
+            self.is_off(),
+            self.action_with(
+                "deed-kill-container",
+                if others.is_empty() {
+                    "deed-kill-container-says"
+                } else {
+                    "deed-kill-container-others"
+                },
+                format!("docker kill {}", self.run.container_name(container)),
+                Message::Act(Action::Kill(container)),
+                &others,
+            ),
+        )
     }
 
     fn power(&self) -> Button {
@@ -271,25 +282,25 @@ impl<'a> NodeActionBuilder<'a> {
             .into_iter()
             .filter(|ix| self.is_other_server(*ix))
             .collect();
-        let row = Row {
-            label: "deed-power",
-            says: if others.is_empty() { "deed-power-says" } else { "deed-power-others" },
-            command: format!("poweroff -f {}", self.comment("commands-on-host")),
-            why_not: self.is_off(),
-            msg: Message::Act(Action::LosePower(machine)),
-        };
-        self.action_with(row, &others)
+        self.unless(
+            self.is_off(),
+            self.action_with(
+                "deed-power",
+                if others.is_empty() { "deed-power-says" } else { "deed-power-others" },
+                format!("poweroff -f {}", self.comment("commands-on-host")),
+                Message::Act(Action::LosePower(machine)),
+                &others,
+            ),
+        )
     }
 
     fn disk(&self) -> Button {
-        let row = Row {
-            label: "deed-disk",
-            says: "deed-disk-says",
-            command: self.comment("commands-wipe-disk"),
-            why_not: None,
-            msg: Message::Operation(OperationMessage::LoseDisk(self.ix())),
-        };
-        self.action(row)
+        self.action(
+            "deed-disk",
+            "deed-disk-says",
+            self.comment("commands-wipe-disk"),
+            Message::Operation(OperationMessage::LoseDisk(self.ix())),
+        )
     }
 
     fn change_clock(&self, by: i64, corrects: bool) -> Button {
@@ -315,7 +326,7 @@ impl<'a> NodeActionBuilder<'a> {
         };
         let msg = Message::Act(Action::Clock { node: self.ix(), change });
         let command = format!("{command} {}", self.comment("commands-own-clock"));
-        self.action(Row { label, says, command, why_not: None, msg })
+        self.action(label, says, command, msg)
     }
 
     /// The manual failover as offered on a master, where users look for it. The command is still sent to one of its
@@ -332,7 +343,7 @@ impl<'a> NodeActionBuilder<'a> {
             "act-hand-over-says",
             Message::Console(ConsoleMessage::Say(command.clone())),
         );
-        Some(self.action_with(Row { label, says, command, why_not: None, msg }, &[heir]))
+        Some(self.action_with(label, says, command, msg, &[heir]))
     }
 
     /// The other running servers that use this container's network namespace, and so lose their network with it.

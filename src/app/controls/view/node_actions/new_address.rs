@@ -1,6 +1,6 @@
 //! The menu's items that restart one node, or all running nodes, at a new address.
 
-use super::{NodeActionBuilder, Row};
+use super::NodeActionBuilder;
 use crate::i18n::text;
 use crate::model::fault::FaultKind;
 use crate::model::spec::ContainerIx;
@@ -33,14 +33,15 @@ fn button(
 ) -> Button {
     let (world, label) = (at.run.world(), kind.names().label);
     let keeps_disk = kind != FaultKind::NewAddressWithoutDisk;
-    let row = Row {
-        label,
-        says,
-        command: format!("SLOTLAB NEW-ADDRESS {args}"),
-        why_not: nodes.is_empty().then_some("act-why-not-running"),
-        msg: Message::Act(Action::new_address(nodes, keeps_disk)),
-    };
-    let button = at.action(row);
+    let button = at.unless(
+        nodes.is_empty().then_some("act-why-not-running"),
+        at.action(
+            label,
+            says,
+            format!("SLOTLAB NEW-ADDRESS {args}"),
+            Message::Act(Action::new_address(nodes, keeps_disk)),
+        ),
+    );
     match nodes.iter().find_map(|&ix| Some((ix, world.address_obstacle(ix)?))) {
         Some((ix, why)) => {
             button.disabled(text(at.lang, why.message(), &[("who", at.run.name_of(ix).into())]))

@@ -1,6 +1,6 @@
 //! The three kinds of manual failover that a replica offers.
 
-use super::{NodeActionBuilder, Row};
+use super::NodeActionBuilder;
 use crate::app::controls::cluster_commands::cli;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::i18n::word;
@@ -26,7 +26,7 @@ impl NodeActionBuilder<'_> {
         let items = kinds.map(|(label, says, option, why_not)| {
             let command = format!("{} cluster failover{option}", cli(world, self.ix()));
             let msg = Message::Console(ConsoleMessage::Say(command.clone()));
-            MenuItem::from(self.action(Row { label, says, command, why_not, msg }))
+            MenuItem::from(self.unless(why_not, self.action(label, says, command, msg)))
         });
         Some(MenuItem::Submenu(word(self.lang, "promote"), items.into()))
     }

@@ -1,6 +1,6 @@
 //! The buttons that give a replica another master, so that nobody has to type a node id.
 
-use super::{NodeActionBuilder, Row};
+use super::NodeActionBuilder;
 use crate::app::controls::cluster_commands::replicate;
 use crate::app::simulation::run::view::server_state::Member;
 use crate::protocol::msg::{ConsoleMessage, Message};
@@ -25,7 +25,7 @@ pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> Vec<Button> {
             "act-replicate-says",
             Message::Console(ConsoleMessage::Say(command.clone())),
         );
-        Some(at.action_with(Row { label, says, command, why_not: None, msg }, &[master.ix]))
+        Some(at.action_with(label, says, command, msg, &[master.ix]))
     };
     masters.iter().filter(|_| masters.len() <= MAX_MASTERS).filter_map(button).collect()
 }

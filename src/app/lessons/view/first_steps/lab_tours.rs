@@ -1,7 +1,7 @@
 //! Builds the view of a built-in lab's tour: an explanation of the current state, the next step, and the button that
 //! performs it.
 
-use super::{Step, StepButton, StepStatus, StepsView, nth};
+use super::{Button, Step, StepStatus, StepsView, nth};
 use crate::app::Session;
 use crate::app::labs::editor::FileChange;
 use crate::app::lessons::lab_tours;
@@ -162,21 +162,21 @@ impl TourText<'_> {
         ]
     }
 
-    fn button(&self, goal: Goal) -> Option<StepButton> {
+    fn button(&self, goal: Goal) -> Option<Button> {
         match goal {
             Goal::LoseMachine | Goal::LoseMajority => {
                 let machine = self.machine();
                 let names: Vec<String> = machine.iter().map(|&ix| self.run.name_of(ix)).collect();
                 let label = text(self.lang, "goal-cut-power", &[("who", names.join(", ").into())]);
                 let msg = Message::Act(Action::LosePower(machine));
-                Some(StepButton { label, code: String::new(), msg, danger: true })
+                Some(Button { is_destructive: true, ..Button::new(label, msg) })
             }
             Goal::LoseMaster => {
                 let master = self.master()?;
                 let args = [("master", self.run.name_of(master).into())];
                 let label = text(self.lang, "step-kill-button", &args);
                 let msg = Message::Act(Action::KillProcess(master));
-                Some(StepButton { label, code: String::new(), msg, danger: true })
+                Some(Button { is_destructive: true, ..Button::new(label, msg) })
             }
             Goal::AskNode => Some(self.command_button("cluster nodes".into())),
             Goal::OpenBus => Some(self.message_button(
@@ -190,7 +190,7 @@ impl TourText<'_> {
             Goal::Plan => {
                 let line = suggest::create(self.run)?;
                 let code = "redis-cli --cluster create …".to_owned();
-                Some(StepButton { code, ..self.command_button(line) })
+                Some(Button { commands: vec![code], ..self.command_button(line) })
             }
             Goal::Agree if self.is_creating_cluster() => None,
             // If the user declined the plan, offer to run the command again.
@@ -203,23 +203,20 @@ impl TourText<'_> {
                 let door = address(self.run.world(), self.master()?);
                 let setting = "cluster-require-full-coverage no";
                 let line = format!("redis-cli --cluster call {door} config set {setting}");
-                Some(StepButton {
-                    code: format!("config set {setting}"),
+                Some(Button {
+                    commands: vec![format!("config set {setting}")],
                     ..self.command_button(line)
                 })
             }
             Goal::TakeOver | Goal::AllRefuse => None,
         }
     }
-    fn message_button(&self, id: &str, msg: Message) -> StepButton {
-        StepButton { label: word(self.lang, id), code: String::new(), msg, danger: false }
+    fn message_button(&self, id: &str, msg: Message) -> Button {
+        Button::new(word(self.lang, id), msg)
     }
-    fn command_button(&self, code: String) -> StepButton {
-        StepButton {
-            msg: Message::Console(ConsoleMessage::Say(code.clone())),
-            code,
-            ..self.message_button("step-run", Message::Console(ConsoleMessage::Prompt))
-        }
+    fn command_button(&self, line: String) -> Button {
+        let message = Message::Console(ConsoleMessage::Say(line.clone()));
+        Button { commands: vec![line], ..self.message_button("step-run", message) }
     }
 
     /// Whether cluster creation is under way, judged by some node already having slots.

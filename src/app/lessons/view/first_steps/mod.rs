@@ -2,7 +2,8 @@
 
 mod lab_tours;
 
-pub use slotlab_protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
+use slotlab_protocol::view::button::Button;
+pub use slotlab_protocol::view::steps::{Step, StepStatus, StepsView};
 
 use crate::app::Session;
 use crate::app::controls::keys::{DEFAULT_PATTERN, actions};
@@ -101,7 +102,7 @@ fn has_rejecting_master(run: &Run) -> bool {
     run.world().service().spans.iter().any(|span| rejects(span.answer))
 }
 
-fn button(lang: Lang, run: &Run, step: TourStep) -> Option<StepButton> {
+fn button(lang: Lang, run: &Run, step: TourStep) -> Option<Button> {
     let (label, msg) = match step {
         TourStep::AddKeys => {
             let keys = KeySet::parse(DEFAULT_PATTERN).ok()?;
@@ -117,5 +118,5 @@ fn button(lang: Lang, run: &Run, step: TourStep) -> Option<StepButton> {
         }
         TourStep::Watch(_) | TourStep::Done { .. } => return None,
     };
-    Some(StepButton { label, code: String::new(), msg, danger: matches!(step, TourStep::Kill(_)) })
+    Some(Button { is_destructive: matches!(step, TourStep::Kill(_)), ..Button::new(label, msg) })
 }

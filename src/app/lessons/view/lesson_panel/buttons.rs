@@ -10,7 +10,7 @@ use crate::teach::{Exercise, Piece, Task};
 
 impl PanelBuilder<'_> {
     pub(super) fn button(&self, id: &str, msg: Message) -> Button {
-        Button { label: self.say(id), msg, works: true }
+        Button::new(self.say(id), msg)
     }
     fn step_button(&self, id: &str, step: ClassMsg) -> Button {
         self.button(id, Message::Class(step))
@@ -35,11 +35,10 @@ impl PanelBuilder<'_> {
             return next;
         }
         match self.lesson.parts.get(self.at.part + 1) {
-            Some(part) => Button {
-                label: text(self.lang, "lesson-next", &[("title", part.title.as_str().into())]),
-                msg: Message::Class(ClassMsg::Next),
-                works: true,
-            },
+            Some(part) => Button::new(
+                text(self.lang, "lesson-next", &[("title", part.title.as_str().into())]),
+                Message::Class(ClassMsg::Next),
+            ),
             None if self.session.open_attempt().is_some() => self.hand_in(true),
             None => self.step_button("lesson-over", ClassMsg::Next),
         }
@@ -121,7 +120,7 @@ impl PanelBuilder<'_> {
         }
         let main = match self.session.class.screen.selected_answer {
             Some(answer) => self.step_button("lesson-check-answer", ClassMsg::Why(answer)),
-            None => Button { works: false, ..self.step_button("lesson-choose", ClassMsg::ToWhy) },
+            None => Button { label: self.say("lesson-choose"), ..Button::default() },
         };
         (main, Vec::new())
     }

@@ -12,7 +12,8 @@ mod prose;
 mod questions;
 pub(crate) mod screen;
 
-pub use slotlab_protocol::view::class::{Button, CheckView, ClassView, Hint, PartMark, TaskView};
+use slotlab_protocol::view::button::Button;
+pub use slotlab_protocol::view::class::{CheckView, ClassView, Hint, PartMark, TaskView};
 
 pub use moments::MomentLink;
 pub use presentation::CountedChoice;

@@ -51,11 +51,8 @@ impl PanelBuilder<'_> {
         view.side = Vec::from_iter(
             press.as_ref().map(|_| self.button("present-skip", Message::Class(ClassMsg::Next))),
         );
-        view.main = (is_step || index + 1 < presentation.deck.slides.len()).then(|| Button {
-            label: press.unwrap_or(next),
-            msg: LessonMsg::PresentNext.into(),
-            works: true,
-        });
+        view.main = (is_step || index + 1 < presentation.deck.slides.len())
+            .then(|| Button::new(press.unwrap_or(next), LessonMsg::PresentNext));
         view.back = (0 < index || is_step && state.previous_cursor().is_some())
             .then(|| self.button("present-back", LessonMsg::PresentBack.into()));
         view.after = self.explanation().unwrap_or_default();

@@ -12,8 +12,8 @@ use crate::i18n::{Lang, text, word};
 use crate::primitives::order::Arrange;
 use crate::protocol::msg::builder::HostMsg;
 use crate::protocol::msg::{Message, SelectionMessage};
+use crate::protocol::view::button::Button;
 use crate::protocol::view::diagram::Diagram;
-use crate::protocol::view::partition::Choice;
 
 /// Draws the view. If `assumed` is given, those hosts are shown instead of the lab's own and cannot be edited.
 pub(super) fn draw(
@@ -52,11 +52,7 @@ pub(super) fn draw(
         let is_on = hosts[host].servers.iter().any(|ix| cluster.run.world().is_up(*ix));
         let id = if is_on { "hosts-power-off" } else { "hosts-power-on" };
         let label = text(lang, id, &[("host", hosts[host].name.as_str().into())]);
-        diagram.buttons.push(Choice {
-            label,
-            msg: Some(Message::Host(HostMsg::Power(host, !is_on))),
-            on: false,
-        });
+        diagram.buttons.push(Button::new(label, Message::Host(HostMsg::Power(host, !is_on))));
         diagram.status.clone_from(&grid.nodes[node].mark.spoken);
         if is_editable {
             let mut menu = host_menu(lang, &grid, node);
@@ -92,12 +88,12 @@ fn mark_failed(cluster: &LiveCluster<'_>, grid: &mut Grid, preview: &Preview) {
     }
 }
 
-fn choice(label: String, msg: HostMsg, on: bool) -> Choice {
-    Choice { label, msg: Some(Message::Host(msg)), on }
+fn choice(label: String, msg: HostMsg, on: bool) -> Button {
+    Button { is_on: on, ..Button::new(label, Message::Host(msg)) }
 }
 
 /// Builds a menu for selecting a node, for views in which nodes cannot be clicked.
-pub(crate) fn node_menu(lang: Lang, grid: &Grid) -> (String, Vec<Choice>) {
+pub(crate) fn node_menu(lang: Lang, grid: &Grid) -> (String, Vec<Button>) {
     let entry = |mark: &NodeMark| {
         // A list is also browsed with the arrow keys, which must not open each node's card.
         let msg = if let Message::Selection(SelectionMessage::Pick(ix)) = mark.msg {
@@ -105,20 +101,20 @@ pub(crate) fn node_menu(lang: Lang, grid: &Grid) -> (String, Vec<Choice>) {
         } else {
             mark.msg.clone()
         };
-        Choice { label: mark.name.clone(), msg: Some(msg), on: mark.is_selected }
+        Button { is_on: mark.is_selected, ..Button::new(mark.name.clone(), msg) }
     };
     (word(lang, "column-node"), grid.nodes.iter().map(|node| entry(&node.mark)).collect())
 }
 
 /// Builds the menu that moves a node to another host.
-pub(crate) fn host_menu(lang: Lang, grid: &Grid, node: usize) -> (String, Vec<Choice>) {
+pub(crate) fn host_menu(lang: Lang, grid: &Grid, node: usize) -> (String, Vec<Button>) {
     let entry = |(index, host): (usize, &GridHost)| {
         choice(host.name.clone(), HostMsg::Move(node, index), index == grid.nodes[node].host)
     };
     (word(lang, "hosts-move"), grid.hosts.iter().enumerate().map(entry).collect())
 }
 
-fn zone_menu(lang: Lang, hosts: &[Host], host: usize) -> (String, Vec<Choice>) {
+fn zone_menu(lang: Lang, hosts: &[Host], host: usize) -> (String, Vec<Button>) {
     let mut zones: Vec<String> = hosts.iter().map(|host| host.zone.clone()).collect();
     let unused = (0..).map(zone_name).find(|name| !zones.contains(name));
     zones.extend(unused.into_iter().chain([String::new()]));

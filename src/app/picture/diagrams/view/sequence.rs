@@ -16,8 +16,8 @@ use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
 use crate::primitives::order::Arrange;
 use crate::protocol::msg::{Message, Navigation, PlaybackMessage};
+use crate::protocol::view::button::Button;
 use crate::protocol::view::diagram::{Diagram, Shape, Target};
-use crate::protocol::view::partition::Choice;
 use crate::sim::{EntryId, PacketKind, Place};
 
 const HEADER: f64 = 40.0;
@@ -112,10 +112,11 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diag
         None if is_cut => text(frame.lang, "sequence-hint-cut", &[("count", rows.len().into())]),
         None => word(frame.lang, "sequence-hint"),
     };
-    let seek = |row: &Row<'_>| Choice {
-        label: word(frame.lang, "sequence-seek"),
-        msg: Some(Message::Playback(PlaybackMessage::Seek(row[0].at))),
-        on: false,
+    let seek = |row: &Row<'_>| {
+        Button::new(
+            word(frame.lang, "sequence-seek"),
+            Message::Playback(PlaybackMessage::Seek(row[0].at)),
+        )
     };
     Diagram {
         title: word(frame.lang, "sequence-title"),

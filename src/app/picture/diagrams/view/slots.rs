@@ -6,8 +6,8 @@ use crate::i18n::text;
 use crate::primitives::Slot;
 use crate::protocol::msg::Message;
 use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::diagram::Diagram;
-use crate::protocol::view::partition::Choice;
 
 /// The maximum number of keys of the selected slot that get a button.
 const MAX_NAMED_KEYS: usize = 2;
@@ -24,7 +24,7 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, listed: Option<&[u
     let keys = owner.into_iter().flat_map(|node| node.keyspace().slot_keys(selected));
     let button = |key: &str| {
         let label = key.chars().take(24).collect();
-        Choice { label, msg: Some(Message::Hash(HashMsg::Show(key.into()))), on: false }
+        Button::new(label, Message::Hash(HashMsg::Show(key.into())))
     };
     let buttons = keys.take(MAX_NAMED_KEYS).filter_map(|key| str::from_utf8(key).ok()).map(button);
     Diagram { buttons: buttons.collect(), ..diagram }

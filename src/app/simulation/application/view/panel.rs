@@ -18,7 +18,7 @@ use crate::protocol::view::application::{
     ApplicationOffers, ApplicationView, OptionRow, SnippetView,
 };
 use crate::protocol::view::bar::ControlTab;
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::rich::Rich;
 use crate::protocol::view::writes::WriteFlag;
 use crate::sim::Action;
@@ -31,8 +31,8 @@ use std::collections::BTreeMap;
 const MAX_ERRORS: usize = 4;
 const SNIPPET_SEEDS: usize = 3;
 
-fn choice(label: String, msg: impl Into<Message>, on: bool) -> Choice {
-    Choice { label, msg: Some(msg.into()), on }
+fn choice(label: String, msg: impl Into<Message>, on: bool) -> Button {
+    Button { is_on: on, ..Button::new(label, msg) }
 }
 
 pub(crate) fn offers(session: &Session) -> ApplicationOffers {
@@ -54,7 +54,7 @@ pub(crate) fn offers(session: &Session) -> ApplicationOffers {
     offers
 }
 
-pub(crate) fn replay_button(session: &Session) -> Option<Choice> {
+pub(crate) fn replay_button(session: &Session) -> Option<Button> {
     let run = session.run.as_ref().filter(|_| session.replays.comparison.is_none())?;
     let library = session.client().filter(|it| it.preset().measured_version.is_some());
     let stricter = || strictest(library.clone()?).filter(|it| Some(it) != library.as_ref());
@@ -64,9 +64,9 @@ pub(crate) fn replay_button(session: &Session) -> Option<Choice> {
 }
 
 #[inline(never)]
-fn libraries(session: &Session) -> Vec<Choice> {
+fn libraries(session: &Session) -> Vec<Button> {
     let (lang, current) = (session.page.lang, session.client().map(|config| config.preset()));
-    let prompt = Choice { label: word(lang, "application-pick"), msg: None, on: true };
+    let prompt = Button { label: word(lang, "application-pick"), is_on: true, ..Button::default() };
     let all = Preset::ALL.iter().map(|preset| {
         let msg = ApplicationMsg::Start(preset.name().into());
         choice(wording::library(lang, preset), msg, Some(preset) == current)
@@ -89,10 +89,12 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
         title,
         explanation,
         libraries: libraries(session),
-        keep_writing: Some(Choice {
-            label: word(lang, "lab-writes"),
-            msg: Some(Message::Operation(OperationMessage::Application(!session.is_writing()))),
-            on: session.is_writing(),
+        keep_writing: Some(Button {
+            is_on: session.is_writing(),
+            ..Button::new(
+                word(lang, "lab-writes"),
+                Message::Operation(OperationMessage::Application(!session.is_writing()))
+            )
         }),
         has_replay_column: incident.is_some(),
         errors: errors(lang, run, &calls),
@@ -190,7 +192,7 @@ fn snippet_view(session: &Session, run: &Run, config: &ClientConfig) -> Option<S
     }))
 }
 
-fn actions(session: &Session, run: &Run, incident: Option<Incident>) -> Vec<Choice> {
+fn actions(session: &Session, run: &Run, incident: Option<Incident>) -> Vec<Button> {
     let lang = session.page.lang;
     if session.replays.comparison.is_some() {
         return vec![choice(word(lang, "replay-watch"), ReplayMsg::Watch, true)];

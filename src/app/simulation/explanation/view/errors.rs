@@ -16,8 +16,8 @@ use crate::primitives::{Argv, Slot, Time, quote};
 use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::msg::{Message, Navigation};
 use crate::protocol::page::StageKind;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::explanation::Explanation;
-use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
 use crate::sim::entry::Cause;
 use crate::sim::service::SlotAnswer;
@@ -91,7 +91,7 @@ pub(super) fn draw(
             ],
         )
     }));
-    let link = |label: String, msg: Message| Choice { label, msg: Some(msg), on: false };
+    let link = |label: String, msg: Message| Button::new(label, msg);
     let hash = keys
         .first()
         .map(|key| link(word(lang, "explain-hash"), Message::Hash(HashMsg::Show(key.clone()))));

@@ -10,8 +10,8 @@ use crate::i18n::text;
 use crate::protocol::msg::Message;
 use crate::protocol::msg::class::ClassMsg;
 use crate::protocol::msg::why::{Question, error_of, node_line};
+use crate::protocol::view::button::Button;
 use crate::protocol::view::explanation::Explanation;
-use crate::protocol::view::partition::Choice;
 
 pub(crate) fn draw(session: &Session) -> Option<Explanation> {
     answer(session, session.run.as_ref()?, session.question.as_ref()?)
@@ -47,9 +47,9 @@ fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanati
 
 /// A button that opens a lesson. `None` until the lessons are loaded, and while a lesson is open, since it would end
 /// that lesson.
-pub(crate) fn lesson_link(session: &Session, id: &str) -> Option<Choice> {
+pub(crate) fn lesson_link(session: &Session, id: &str) -> Option<Button> {
     let lesson = session.class.named(id).filter(|_| session.screen().follows_run)?;
     let label =
         text(session.page.lang, "explain-lesson", &[("title", lesson.title.as_str().into())]);
-    Some(Choice { label, msg: Some(Message::Class(ClassMsg::Enter(id.into()))), on: false })
+    Some(Button::new(label, Message::Class(ClassMsg::Enter(id.into()))))
 }

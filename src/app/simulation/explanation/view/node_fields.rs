@@ -8,8 +8,8 @@ use crate::model::topology::{NodeLine, SlotDirection};
 use crate::primitives::Time;
 use crate::protocol::msg::{Message, Navigation};
 use crate::protocol::page::StageKind;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::explanation::Explanation;
-use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
 
 const FLAGS: [(Flags, &str); 8] = [
@@ -45,11 +45,7 @@ pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanat
         ("slot".into(), open.to_string(), Rich::of(&says))
     }));
     let label = text(lang, "explain-view", &[("view", word(lang, "view-beliefs").into())]);
-    let beliefs = Choice {
-        label,
-        msg: Some(Message::Navigate(Navigation::View(StageKind::Beliefs))),
-        on: false,
-    };
+    let beliefs = Button::new(label, Message::Navigate(Navigation::View(StageKind::Beliefs)));
     Explanation {
         title: text(lang, "field-title", &args),
         line: node.to_string(),

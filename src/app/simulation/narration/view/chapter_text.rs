@@ -12,7 +12,8 @@ use crate::i18n::text;
 use crate::model::spec::ContainerIx;
 use crate::protocol::msg::Message;
 use crate::protocol::view::bar::ControlTab;
-use crate::protocol::view::narration::{RecoveryButton, Vote, Voter};
+use crate::protocol::view::button::Button;
+use crate::protocol::view::narration::{Vote, Voter};
 use crate::protocol::view::rich::Rich;
 use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;
@@ -20,7 +21,7 @@ use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
 
 /// The button that helps with a failure: a tested remedy or, without the Failures tab, the one that brings back a
 /// replaced master.
-pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<RecoveryButton> {
+pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Button> {
     if session.has_tab(ControlTab::Failures)
         || run.diagnosis().waiting != Waiting::Yes
         || !matches!(story.outcome, StoryOutcome::TookOver { .. })
@@ -34,7 +35,7 @@ pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Recove
         _ => return None,
     };
     let who = [("who", run.name_of(story.of).into())];
-    Some(RecoveryButton { label: text(session.page.lang, id, &who), msg: Message::Act(action) })
+    Some(Button::new(text(session.page.lang, id, &who), Message::Act(action)))
 }
 
 /// How far a story has come at the cursor.

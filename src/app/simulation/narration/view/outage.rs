@@ -7,7 +7,7 @@ use crate::hosts::Host;
 use crate::i18n::{Lang, text};
 use crate::primitives::Millis;
 use crate::protocol::msg::Message;
-use crate::protocol::view::narration::RecoveryButton;
+use crate::protocol::view::button::Button;
 use crate::story::present::{events, has_failure, still_down};
 use crate::story::tell::Teller;
 use crate::story::{Fault, Story};
@@ -68,10 +68,10 @@ pub(crate) fn summary(teller: &Teller<'_>, run: &Run, story: &Story) -> String {
 
 /// The button for the best remedy that worked on copies without data loss. It must be a single action, since a [`Message`]
 /// carries only one.
-pub(crate) fn remedy(session: &Session, run: &Run) -> Option<RecoveryButton> {
+pub(crate) fn remedy(session: &Session, run: &Run) -> Option<Button> {
     session.remedies()?.list().iter().filter(|it| it.works()).find_map(|remedy| {
         let [(Millis(0), action)] = remedy.actions() else { return None };
         let label = remedy.title(session.page.lang, &|ix| run.name_of(ix));
-        Some(RecoveryButton { label, msg: Message::Act(action.clone()) })
+        Some(Button::new(label, Message::Act(action.clone())))
     })
 }

@@ -12,7 +12,7 @@ use crate::client::{ClientConfig, Library, Preset};
 use crate::i18n::{Lang, text, word};
 use crate::model::{Config, Profile};
 use crate::primitives::Millis;
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 use crate::story::Fault;
 
 const NODE_TIMEOUTS_S: [u64; 7] = [1, 2, 5, 10, 15, 30, 60];
@@ -62,7 +62,7 @@ impl Choices<'_> {
         Preset::ALL.iter().filter(|preset| !self.is_own(preset))
     }
 
-    pub(super) fn kinds(&self) -> Vec<Choice> {
+    pub(super) fn kinds(&self) -> Vec<Button> {
         let library = self.other_libraries().find(|it| it.library != Library::Slotlab);
         let firsts = [
             self.client().map(Change::Client),
@@ -72,15 +72,14 @@ impl Choices<'_> {
             server_config(self.original).map(|it| Change::FullCoverage(!it.require_full_coverage)),
             (self.incident.fault == Fault::CutOff).then_some(Change::OtherSide),
         ];
-        let choice = |first: &Change| Choice {
-            label: word(self.lang, self.kind(first)),
-            msg: Some(first.msg()),
-            on: self.kind(first) == self.kind(self.change),
+        let choice = |first: &Change| Button {
+            is_on: self.kind(first) == self.kind(self.change),
+            ..Button::new(word(self.lang, self.kind(first)), first.msg())
         };
         firsts.iter().flatten().map(choice).collect()
     }
 
-    pub(super) fn values(&self) -> Vec<Choice> {
+    pub(super) fn values(&self) -> Vec<Button> {
         let mut all: Vec<Change> = match self.change {
             Change::Client(config) if !self.is_own(config.preset()) => {
                 self.other_libraries().map(ClientConfig::new).map(Change::Client).collect()
@@ -94,10 +93,9 @@ impl Choices<'_> {
         if !all.contains(self.change) {
             all.push(self.change.clone());
         }
-        let choice = |it: &Change| Choice {
-            label: self.name(it),
-            msg: Some(it.msg()),
-            on: it == self.change,
+        let choice = |it: &Change| Button {
+            is_on: it == self.change,
+            ..Button::new(self.name(it), it.msg())
         };
         all.iter().map(choice).collect()
     }

@@ -14,7 +14,7 @@ use crate::app::simulation::run::incident::{ApplicationImpact, Downtime, cluster
 use crate::i18n::{Lang, moment, text, word};
 use crate::primitives::Time;
 use crate::protocol::msg::application::ReplayMsg;
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use crate::protocol::view::writes::WriteFlag;
 use crate::sim::Action;
@@ -42,8 +42,7 @@ pub(crate) fn draw(session: &Session, comparison: &Comparison) -> Option<ReplayV
             rows: rows.unwrap_or_else(|| pending_rows(lang, has_application)),
         })
     };
-    let action =
-        |id, msg: ReplayMsg| Choice { label: word(lang, id), msg: Some(msg.into()), on: false };
+    let action = |id, msg: ReplayMsg| Button::new(word(lang, id), msg);
     let mut actions = vec![action("replay-keep", ReplayMsg::Keep)];
     if session.screen().has_site_links && compare_options(original, incident, change).is_some() {
         actions.push(action("replay-compare", ReplayMsg::Compare));

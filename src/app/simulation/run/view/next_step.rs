@@ -11,7 +11,6 @@ use crate::protocol::msg::lab::FileChange;
 use crate::protocol::msg::{ConsoleMessage, Message, PlaybackMessage, ProjectMessage};
 use crate::protocol::page::{Panel, Topic};
 use crate::protocol::view::button::Button;
-use crate::protocol::view::partition::Choice;
 use crate::sim::ContainerState::{Created, Exited, Loading, Starting};
 
 const MIN_MASTERS: usize = 3;
@@ -37,22 +36,21 @@ pub(crate) fn advice(session: &Session) -> Option<Advice> {
 }
 
 /// The advice's buttons, repeated below the editor because the editor may cover the advice.
-pub(crate) fn in_files(session: &Session) -> Vec<Choice> {
+pub(crate) fn in_files(session: &Session) -> Vec<Button> {
     if !session.page.open.has(Panel::Files) {
         return Vec::new();
     }
     let buttons =
         advice(session).or_else(|| missing_files(session)).into_iter().flat_map(|it| it.buttons);
     let choice = |Button { label, message, commands, .. }| {
-        let msg = message;
-        let is_useful = match &msg {
+        let is_useful = match &message {
             Some(Message::Project(ProjectMessage::Files(FileChange::New(path)))) => {
                 session.bench.files().get(path).is_none()
             }
             Some(Message::Project(ProjectMessage::Boot)) => !commands.is_empty(),
             _ => true,
         };
-        is_useful.then_some(Choice { label, msg, on: false })
+        is_useful.then_some(Button { label, message, ..Button::default() })
     };
     buttons.filter_map(choice).collect()
 }

@@ -9,7 +9,7 @@ use crate::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
 use crate::i18n::{Lang, word};
 use crate::protocol::msg::Message;
 use crate::protocol::msg::what_if::WhatIfMsg;
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::what_if::{Field, TextArea, WhatIfView};
 use crate::what_if::output::search::goal_label;
 use crate::what_if::output::{case_title, scope};
@@ -92,8 +92,11 @@ pub(super) fn text_area(lang: Lang, name: &str, label: &str, value: &str) -> Tex
     area
 }
 
-pub(super) fn choice(label: String, name: &str, value: &str, on: bool) -> Choice {
-    Choice { label, msg: Some(Message::WhatIf(WhatIfMsg::Choose(name.into(), value.into()))), on }
+pub(super) fn choice(label: String, name: &str, value: &str, on: bool) -> Button {
+    Button {
+        is_on: on,
+        ..Button::new(label, Message::WhatIf(WhatIfMsg::Choose(name.into(), value.into())))
+    }
 }
 
 /// The usual values of a client's option, and its present one.
@@ -148,7 +151,7 @@ impl Form<'_> {
         Field::Select(word(self.lang, label), entries.into_iter().map(entry).collect())
     }
 
-    fn switch(&self, name: &str, label: &str) -> Choice {
+    fn switch(&self, name: &str, label: &str) -> Button {
         let is_on = !self.options.get(name).is_empty();
         choice(word(self.lang, label), name, if is_on { "" } else { "yes" }, is_on)
     }

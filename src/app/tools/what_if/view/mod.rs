@@ -18,8 +18,8 @@ use crate::model::spec::ContainerIx;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::msg::{Message, PageMessage, ShareMessage};
 use crate::protocol::page::{Dialog, Topic};
+use crate::protocol::view::button::Button;
 use crate::protocol::view::diagram::{Diagram, Shape, Table, Target};
-use crate::protocol::view::partition::Choice;
 use crate::protocol::view::what_if::{Field, WhatIfView};
 use crate::timeline::link::LONGEST_LINK;
 use crate::what_if::output::plot::{Dot, Plot, RADIUS, circle};
@@ -74,17 +74,17 @@ pub(crate) fn declared_hosts(session: &Session) -> Option<Vec<Host>> {
 }
 
 /// While a run from an analysis is being watched: its title, and the link back to the topic.
-pub(crate) fn watching(session: &Session) -> Option<(String, Choice)> {
+pub(crate) fn watching(session: &Session) -> Option<(String, Button)> {
     let (lang, watching) = (session.page.lang, session.what_if.watching.as_ref()?);
     let title = text(lang, "what-if-watching", &[("title", watching.title.as_str().into())]);
     Some((title, link(lang, "what-if-back", Message::Topic(Topic::WhatIf))))
 }
 
-fn link(lang: Lang, id: &str, msg: Message) -> Choice {
-    Choice { label: word(lang, id), msg: Some(msg), on: false }
+fn link(lang: Lang, id: &str, msg: Message) -> Button {
+    Button::new(word(lang, id), msg)
 }
 
-fn button(lang: Lang, id: &str, msg: WhatIfMsg) -> Choice {
+fn button(lang: Lang, id: &str, msg: WhatIfMsg) -> Button {
     link(lang, id, Message::WhatIf(msg))
 }
 
@@ -106,8 +106,8 @@ fn column(session: &Session) -> WhatIfView {
     let is_current = state.task().is_some_and(|task| {
         task.is_for(&cluster, &state.options) && task.is_for_script(state.script(files), files)
     });
-    let question = |tool: Tool| Choice {
-        on: tool == open,
+    let question = |tool: Tool| Button {
+        is_on: tool == open,
         ..button(
             lang,
             label(tool),
@@ -242,7 +242,7 @@ fn add_search<'a>(view: &mut WhatIfView, session: &Session, search: &'a Search) 
     }
     if let Some(run) = session.what_if.task().and_then(|task| task.link.as_ref()) {
         view.buttons
-            .push(Choice { on: true, ..button(lang, "what-if-watch", WhatIfMsg::WatchHit) });
+            .push(Button { is_on: true, ..button(lang, "what-if-watch", WhatIfMsg::WatchHit) });
         let address = format!("{}{run}", links::prefix(&session.page));
         view.notes.extend(length_warning(lang, &address).filter(|_| run.len() <= LONGEST_LINK));
         let copy = link(lang, "what-if-copy-link", Message::Share(ShareMessage::Copy(address)));

@@ -6,7 +6,7 @@ use crate::i18n::{Lang, text, word};
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::msg::{Message, ShareMessage, UndoMessage};
 use crate::protocol::page::Topic;
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::what_if::{FixCard, WhatIfView};
 use crate::what_if::output::fix::FixText;
 use crate::what_if::output::headline::Headline;
@@ -40,8 +40,8 @@ pub(super) fn add<'a>(
     let is_abandoned = !report.is_done() && !session.what_if.is_running();
     if is_current && !is_exercise && !is_abandoned {
         add_fix(view, lang, report, session.screen().has_site_links);
-        view.run.extend(session.what_if.advised_options().map(|options| Choice {
-            on: true,
+        view.run.extend(session.what_if.advised_options().map(|options| Button {
+            is_on: true,
             ..button(lang, "what-if-use-advice", WhatIfMsg::Choose(CLIENT_OPTION.into(), options))
         }));
     }
@@ -89,7 +89,7 @@ fn add_fix(view: &mut WhatIfView, lang: Lang, report: &Report, has_builder: bool
     };
     let buttons = match &report.fix {
         FixState::Found(..) if report.is_done() => vec![
-            Choice { on: true, ..button(lang, "what-if-apply", WhatIfMsg::ApplyFix) },
+            Button { is_on: true, ..button(lang, "what-if-apply", WhatIfMsg::ApplyFix) },
             button(lang, "what-if-watch-fix", WhatIfMsg::WatchFix),
         ],
         FixState::NotFound(_) if has_builder => {

@@ -11,7 +11,7 @@ use crate::i18n::{text, word};
 use crate::protocol::msg::Message;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::page::Topic;
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::what_if::WhatIfView;
 use crate::what_if::{Analysis, Error, output};
 use std::time::Duration;
@@ -50,7 +50,7 @@ pub(super) fn add(
     };
     view.progress = is_running.then(|| (done, total, text(lang, "what-if-progress", &args)));
     let on = !is_current || task_state != Some(TaskState::Started);
-    let start = |id| Choice { on, ..button(lang, id, WhatIfMsg::Run) };
+    let start = |id| Button { is_on: on, ..button(lang, id, WhatIfMsg::Run) };
     view.run = vec![match tool {
         _ if is_running => button(lang, "what-if-cancel", WhatIfMsg::Cancel),
         Tool::Search => start("what-if-search"),
@@ -88,6 +88,6 @@ fn add_error(view: &mut WhatIfView, session: &Session, error: &TaskError) {
         None if may_pass(run, error) => button(lang, "what-if-wait", WhatIfMsg::Wait),
         None => return,
     };
-    view.run.iter_mut().for_each(|run| run.on = false);
-    view.buttons.push(Choice { on: true, ..next });
+    view.run.iter_mut().for_each(|run| run.is_on = false);
+    view.buttons.push(Button { is_on: true, ..next });
 }

@@ -16,7 +16,6 @@ use crate::model::spec::ContainerIx;
 use crate::protocol::msg::Message;
 use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::view::bar::{ControlTab, Section};
-use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{ActionStyle, Block, CardKind};
 use crate::protocol::view::rich::{self, Rich, RichPiece};
 use crate::sim::ContainerState;
@@ -159,7 +158,7 @@ pub(super) fn outcome(source: &Source<'_>, index: usize) -> Option<Draft> {
     if let Some(help) =
         chapter_text::help(source.session, source.run, &story).filter(|_| offers_help)
     {
-        draft.add(Button::new(help.label, help.msg), ActionStyle::Plain);
+        draft.add(help, ActionStyle::Plain);
     }
     add_replay(source, &mut draft);
     draft.story = Some(index);

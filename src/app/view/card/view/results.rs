@@ -185,7 +185,7 @@ pub(super) fn add_keys_button(source: &Source<'_>) -> Option<Button> {
 
 pub(super) fn add_course_offer(source: &Source<'_>, draft: &mut Draft) {
     if let Some(offer) = &source.view.course.offer {
-        let button = Button::new(offer.button.label.clone(), offer.button.msg.clone());
+        let button = offer.button.clone();
         draft.add(button, ActionStyle::Course);
     }
 }

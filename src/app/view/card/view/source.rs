@@ -10,7 +10,6 @@ use crate::i18n::{Lang, word};
 use crate::protocol::msg::Message;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{ActionStyle, Card, CardAction, CardKind};
-use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::Rich;
 
 pub(super) struct Source<'a> {
@@ -79,10 +78,7 @@ pub(super) fn action(button: Button, style: ActionStyle) -> CardAction {
     CardAction { button, style, code: String::new() }
 }
 
-pub(super) fn button_of(choice: &Choice) -> Button {
-    Button {
-        label: choice.label.clone(),
-        message: choice.msg.clone().map(Into::into),
-        ..Button::default()
-    }
+/// A button of another part of the page. The card shows which one is the main one by its own style.
+pub(super) fn button_of(button: &Button) -> Button {
+    Button { is_on: false, ..button.clone() }
 }

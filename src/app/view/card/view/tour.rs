@@ -13,7 +13,7 @@ use crate::protocol::msg::{Message, PageMessage};
 use crate::protocol::page::Dialog;
 use crate::protocol::view::button::Button;
 use crate::protocol::view::card::{ActionStyle, Block, CardAction, CardKind};
-use crate::protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
+use crate::protocol::view::steps::{Step, StepStatus, StepsView};
 
 /// The tour's card, if it applies. `latest` is the card that would be shown without the tour.
 pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {
@@ -136,7 +136,8 @@ fn step(source: &Source<'_>, tour: &StepsView, current: Option<&Step>) -> Draft 
     draft
 }
 
-fn step_action(StepButton { label, code, msg, danger }: StepButton) -> CardAction {
-    let style = if danger { ActionStyle::Danger } else { ActionStyle::Main };
-    CardAction { button: Button::new(label, msg), style, code }
+fn step_action(mut button: Button) -> CardAction {
+    let style = if button.is_destructive { ActionStyle::Danger } else { ActionStyle::Main };
+    let code = button.commands.pop().unwrap_or_default();
+    CardAction { button, style, code }
 }

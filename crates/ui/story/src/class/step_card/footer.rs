@@ -4,7 +4,8 @@ use super::StepCardProps;
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::msg::{Message, PlaybackMessage};
-use slotlab_protocol::view::class::{Button, TaskView};
+use slotlab_protocol::view::class::{TaskView};
+use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::design_editor::TestButton;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
@@ -20,14 +21,14 @@ pub(super) fn view(props: &StepCardProps, dispatch: &Callback<Message>) -> Html 
     let button = |button: &Button, id: Option<&'static str>, class: &'static str| {
         let short = short_label(props, button, next_skips_task).filter(|_| is_one_row);
         html! {
-            <button {id} {class} aria-label={short.as_ref().map(|_| button.label.clone())} aria-disabled={(!button.works).then_some("true")}
+            <button {id} {class} aria-label={short.as_ref().map(|_| button.label.clone())} aria-disabled={button.message.is_none().then_some("true")}
                 onclick={press(Some(button), dispatch)}><span>{ short.as_ref().unwrap_or(&button.label) }</span></button>
         }
     };
     // The single-row footer has no room for the restart button, which is also in the More menu.
     let is_working = matches!(class.body, TaskView::Work { solved: false, .. });
     let fits = |it: &&Button| {
-        !(is_one_row && is_working && matches!(it.msg, Message::Class(ClassMsg::Part(_))))
+        !(is_one_row && is_working && matches!(it.message, Some(Message::Class(ClassMsg::Part(_)))))
     };
     let time_button = lesson.time_button.as_ref().filter(|_| controls.is_none());
     html! {
@@ -55,7 +56,7 @@ fn short_label(
     next_skips_task: bool,
 ) -> Option<String> {
     let TaskView::Work { hints, solved: false, .. } = &class.body else { return None };
-    match button.msg {
+    match button.message.as_ref()? {
         Message::Class(ClassMsg::Hint) => {
             hints.iter().find(|it| it.is_next).map(|it| it.title.clone())
         }
@@ -65,6 +66,6 @@ fn short_label(
 }
 
 fn press(button: Option<&Button>, dispatch: &Callback<Message>) -> Callback<MouseEvent> {
-    let msg = button.filter(|it| it.works).map(|it| it.msg.clone());
+    let msg = button.and_then(|it| it.message.clone());
     filter_messages(dispatch, move |_: MouseEvent| msg.clone())
 }

@@ -16,9 +16,9 @@ use crate::i18n::{text, word};
 use crate::primitives::Slot;
 use crate::protocol::msg::Message;
 use crate::protocol::msg::builder::BuildMsg;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::curve::angle_of;
 use crate::protocol::view::diagram::{Diagram, Shape};
-use crate::protocol::view::partition::Choice;
 
 pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout, design: &Design) -> Diagram {
     let lang = planned.frame.lang;
@@ -51,11 +51,9 @@ pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout, design: &Desi
         planned.selected.filter(|_| grid.is_editable).map(|node| host_menu(lang, &grid, node)),
     );
     if layout.is_edited() {
-        diagram.buttons.push(Choice {
-            label: word(lang, "build-reset"),
-            msg: Some(Message::Build(BuildMsg::ResetMoves)),
-            on: false,
-        });
+        diagram
+            .buttons
+            .push(Button::new(word(lang, "build-reset"), Message::Build(BuildMsg::ResetMoves)));
     }
     diagram
 }

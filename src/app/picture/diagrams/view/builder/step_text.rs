@@ -12,7 +12,7 @@ use crate::primitives::Slot;
 use crate::protocol::msg::Message;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::view::builder::{CreateStepView, OutputLine};
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 use crate::protocol::view::rich;
 
 /// The maximum number of nodes that a sentence names.
@@ -193,12 +193,8 @@ fn affinity(
     (if change.is_some() { "create-affinity" } else { "create-affinity-same" }, paragraphs)
 }
 
-fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Choice> {
-    let button = |id: &str, msg: BuildMsg| Choice {
-        label: word(lang, id),
-        msg: Some(Message::Build(msg)),
-        on: false,
-    };
+fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Button> {
+    let button = |id: &str, msg: BuildMsg| Button::new(word(lang, id), Message::Build(msg));
     let plan = &steps.transcript.plan;
     let mut buttons = Vec::new();
     if steps.step == Step::Affinity && plan.draft().iter().any(Option::is_some) {
@@ -220,7 +216,7 @@ fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Choice> {
         );
     }
     if steps.step == Step::Check && steps.source == Source::Layout {
-        buttons.push(Choice { on: true, ..button("build-create", BuildMsg::Create) });
+        buttons.push(Button { is_on: true, ..button("build-create", BuildMsg::Create) });
     }
     buttons
 }

@@ -9,8 +9,8 @@ use crate::app::simulation::requests::text;
 use crate::primitives::Slot;
 use crate::protocol::msg::Message;
 use crate::protocol::msg::requests::{RequestFilter, RequestsMsg};
+use crate::protocol::view::button::Button;
 use crate::protocol::view::diagram::SearchList;
-use crate::protocol::view::partition::Choice;
 
 const FILTERS: [(RequestFilter, &str); 3] = [
     (RequestFilter::All, "requests-filter-all"),
@@ -22,8 +22,8 @@ pub(super) fn draw(scene: &Scene, list: &List) -> SearchList {
     let mut view = SearchList::default();
     let (id, node, key) = match &list.subject {
         Subject::Requests(chosen) => {
-            let choice = |(filter, id)| Choice {
-                on: filter == *chosen,
+            let choice = |(filter, id)| Button {
+                is_on: filter == *chosen,
                 ..scene.choice(id, RequestsMsg::ListRequests(filter))
             };
             view.filters = FILTERS.map(choice).into();
@@ -44,7 +44,7 @@ pub(super) fn draw(scene: &Scene, list: &List) -> SearchList {
     if 0 < list.last_page() {
         let page = |(id, page): (&str, usize)| {
             let msg = (page != list.page).then(|| RequestsMsg::Page(page).into());
-            Choice { label: scene.word(id), msg, on: false }
+            Button { label: scene.word(id), message: msg, ..Button::default() }
         };
         let (previous, next) = (list.page.saturating_sub(1), list.last_page().min(list.page + 1));
         view.pages = [

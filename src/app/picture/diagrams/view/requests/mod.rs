@@ -24,8 +24,8 @@ use crate::app::simulation::requests::Requests;
 use crate::app::simulation::requests::hops::Hop;
 use crate::app::simulation::requests::index::is_typed;
 use crate::protocol::msg::requests::{RequestFilter, RequestsMsg};
+use crate::protocol::view::button::Button;
 use crate::protocol::view::diagram::{Diagram, Shape, StepStrip};
-use crate::protocol::view::partition::Choice;
 use crate::teach::part_view::Control;
 use drawing::Drawing;
 use scene::Scene;
@@ -57,10 +57,9 @@ pub(super) fn draw(cluster: &LiveCluster, state: &Requests) -> Diagram {
 fn strip(scene: &Scene) -> StepStrip {
     let position = scene.state.position();
     let is_playing = position.is_some_and(|(_, is_playing)| is_playing);
-    let step = |(index, hop): (usize, &Hop)| Choice {
-        label: captions::name(scene, hop),
-        msg: Some(RequestsMsg::Hop(index).into()),
-        on: index + 1 == scene.shown_hops().len(),
+    let step = |(index, hop): (usize, &Hop)| Button {
+        is_on: index + 1 == scene.shown_hops().len(),
+        ..Button::new(captions::name(scene, hop), RequestsMsg::Hop(index))
     };
     let label = match position {
         Some((_, true)) => "requests-pause",
@@ -71,7 +70,7 @@ fn strip(scene: &Scene) -> StepStrip {
     strip.steps = scene.hops.iter().enumerate().map(step).collect();
     strip.play = scene
         .operation
-        .map(|_| Choice { on: is_playing, ..scene.choice(label, RequestsMsg::TogglePlay) });
+        .map(|_| Button { is_on: is_playing, ..scene.choice(label, RequestsMsg::TogglePlay) });
     strip.is_announced =
         position.is_some() || !scene.state.clock.is_running || scene.operation.is_none_or(is_typed);
     // In a lesson the prompt takes the place of the hops.
@@ -81,7 +80,7 @@ fn strip(scene: &Scene) -> StepStrip {
     strip
 }
 
-fn buttons(scene: &Scene) -> Vec<Choice> {
+fn buttons(scene: &Scene) -> Vec<Button> {
     let has_application = scene.state.index.calls(scene.world.history()).next().is_some();
     let mut buttons = Vec::new();
     if scene.state.position().is_some() {

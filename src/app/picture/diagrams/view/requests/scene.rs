@@ -13,7 +13,7 @@ use crate::node::Node;
 use crate::node::keyspace::Keyspace;
 use crate::primitives::{Slot, Time};
 use crate::protocol::msg::requests::RequestsMsg;
-use crate::protocol::view::partition::Choice;
+use crate::protocol::view::button::Button;
 use crate::sim::history::Operation;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Place, Service, World};
@@ -192,7 +192,7 @@ impl<'a> Scene<'a> {
         self.text(id, &[("time", self.time(at).into())])
     }
 
-    pub(super) fn choice(&self, id: &str, msg: RequestsMsg) -> Choice {
-        Choice { label: self.word(id), msg: Some(msg.into()), on: false }
+    pub(super) fn choice(&self, id: &str, msg: RequestsMsg) -> Button {
+        Button::new(self.word(id), msg)
     }
 }
