@@ -167,7 +167,7 @@ fn gather(lang: Lang, name: &str, compose: &str, others: &[Download]) -> Result<
 
 /// Paths that leave the project's folder are never downloaded.
 fn missing_files(workbench: &Workbench) -> impl Iterator<Item = String> {
-    let diagnostics = workbench.project().diagnostics.iter();
+    let diagnostics = workbench.reading().diagnostics.iter();
     diagnostics.filter_map(incoming_files::missing_path).filter_map(|path| clean(&path))
 }
 
@@ -177,7 +177,7 @@ fn project(lang: Lang, name: &str, files: Files) -> Result<EmbedSource, LoadErro
     if workbench.reading().spec.as_ref().is_some_and(|spec| spec.servers().next().is_some()) {
         return Ok(EmbedSource::Project { name: name.to_owned(), files });
     }
-    let mut diagnostics = workbench.project().diagnostics.iter();
+    let mut diagnostics = workbench.reading().diagnostics.iter();
     let Some(error) = diagnostics.find(|diagnostic| diagnostic.severity() == Severity::Error)
     else {
         return Err(failed(lang, name, word(lang, "source-no-servers")));

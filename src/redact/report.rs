@@ -6,8 +6,7 @@ use super::conf_text::{
 };
 use super::names::is_yaml;
 use super::{Secrets, redact};
-use crate::compose::Code;
-use crate::compose::diagnostic::Diagnostic;
+use crate::compose::{Diagnostic, DiagnosticCode};
 use crate::model::{Config, Spec};
 use crate::primitives::{Seed, Time};
 use crate::sim::Action;
@@ -121,8 +120,9 @@ pub fn mask_diagnostics(diagnostics: &mut [Diagnostic], spec: Option<&Spec>) {
     let empty = || Spec::loopback(Time(0), &Config::default(), &[]);
     let mut secrets = Secrets::of(&spec.cloned().unwrap_or_else(empty), Vec::new());
     for Diagnostic { at, code, args } in diagnostics {
-        let quotes_env_file =
-            code.is_any(&[Code::EnvLineBroken, Code::InterpolationBroken]) && !is_yaml(&at.file);
+        let quotes_env_file = code
+            .is_any(&[DiagnosticCode::EnvLineBroken, DiagnosticCode::InterpolationBroken])
+            && !is_yaml(&at.file);
         for (name, value) in args {
             rejected_passwords(value).iter().for_each(|it| secrets.add(it));
             *value = match *name {

@@ -1,8 +1,7 @@
 //! Tests reading Docker Compose projects: every folder in `testdata/compose` and every built-in lab. `REWRITE=1`
 //! records the current results.
 
-use slotlab::compose::diagnostic::LoadedProject;
-use slotlab::compose::{self, Code, Files, Reading, Remark, labs};
+use slotlab::compose::{self, Diagnostic, DiagnosticCode, Files, Reading, labs};
 use slotlab::i18n::Lang;
 use slotlab::model::spec::{Container, Program};
 use slotlab::primitives::{Millis, Seed};
@@ -40,7 +39,7 @@ fn summary(files: &Files) -> String {
             }
         }
     }
-    for diagnostic in &reading.remarks {
+    for diagnostic in &reading.diagnostics {
         let args: Vec<String> = diagnostic.args.iter().map(|(k, v)| format!("{k}={v:?}")).collect();
         let at = &diagnostic.at;
         let _ = writeln!(
@@ -159,8 +158,8 @@ fn a_paste_of_ten_megabytes_is_refused_with_a_diagnostic() {
 
 #[test]
 fn every_diagnostic_occurs_in_a_recorded_project() {
-    // Several documents in a file are merged, so this released code has no use.
-    const UNUSED: compose::Code = compose::Code::SeveralDocuments;
+    // The order of `ALL` puts the limits and the more precise causes last. They have tests of their own.
+    let general = DiagnosticCode::ALL.iter().take_while(|it| **it != DiagnosticCode::LimitExceeded);
     let mut recorded = String::new();
     for entry in fs::read_dir(FOLDER).expect("the folder").flatten() {
         let path = entry.path();
@@ -168,13 +167,9 @@ fn every_diagnostic_occurs_in_a_recorded_project() {
         recorded += &fs::read_to_string(text).expect("recorded with REWRITE=1");
     }
     let words: BTreeSet<&str> = recorded.split_whitespace().collect();
-    let missing: Vec<&str> = compose::Code::ALL
-        .iter()
-        .filter(|code| **code != UNUSED)
-        .map(|code| code.name())
-        .filter(|n| !words.contains(n))
-        .collect();
-    assert_eq!(missing, [""; 0], "no recorded project shows these remarks");
+    let missing: Vec<&str> =
+        general.map(|code| code.name()).filter(|n| !words.contains(n)).collect();
+    assert_eq!(missing, [""; 0], "no recorded project shows these diagnostics");
 }
 
 #[test]
@@ -195,7 +190,10 @@ fn a_thousand_servers_may_share_a_long_file() {
     let reading = compose::read(&files);
     assert_eq!(reading.spec.map(|spec| spec.containers.len()), Some(1000));
     assert!(
-        reading.remarks.iter().any(|diagnostic| diagnostic.code == compose::Code::FileTooLarge)
+        reading
+            .diagnostics
+            .iter()
+            .any(|diagnostic| diagnostic.code == compose::DiagnosticCode::FileTooLarge)
     );
 }
 
@@ -212,8 +210,12 @@ fn files_that_bring_each_other_in_without_end_are_read_to_a_limit() {
         files.insert(&format!("a{n}.yml"), format!("include: [a{next}.yml, a{next}.yml]\n"));
     }
     let reading = compose::read(&files);
-    let has = |code| reading.remarks.iter().any(|diagnostic| diagnostic.code == code);
-    assert!(has(compose::Code::YamlBomb) && reading.spec.is_none(), "{:?}", reading.remarks);
+    let has = |code| reading.diagnostics.iter().any(|diagnostic| diagnostic.code == code);
+    assert!(
+        has(compose::DiagnosticCode::YamlBomb) && reading.spec.is_none(),
+        "{:?}",
+        reading.diagnostics
+    );
 }
 
 #[test]
@@ -230,7 +232,15 @@ fn mutilated_files_are_read_without_a_panic() {
             files.insert_bytes(path, &bytes);
         }
         let reading = compose::read(&files);
-        assert!(reading.remarks.len() <= 200, "round {round}");
+        assert!(
+            reading
+                .diagnostics
+                .iter()
+                .filter(|it| it.code != DiagnosticCode::LimitExceeded)
+                .count()
+                <= 200,
+            "round {round}"
+        );
     }
 }
 
@@ -306,37 +316,43 @@ impl Booted {
         self.world.nodes().any(|(_, node)| node.cluster().state_ok())
     }
     /// Whether the run confirms what the diagnostic predicts. `None` if it predicts nothing that a run could show.
-    fn confirms(&self, diagnostic: &Remark) -> Option<bool> {
+    fn confirms(&self, diagnostic: &Diagnostic) -> Option<bool> {
         let arg =
             |name| diagnostic.args.iter().find(|(known, _)| *known == name).map(|(_, text)| text);
         Some(match diagnostic.code {
-            Code::CreateUnknownNode => {
+            DiagnosticCode::CreateUnknownNode => {
                 let first = arg("first").expect("the first of them");
                 self.printed.contains(&format!("Could not connect to Redis at {first}"))
             }
-            Code::BusPortClosed => {
+            DiagnosticCode::BusPortClosed => {
                 self.printed.contains("Waiting for the cluster to join") && !self.has_cluster()
             }
             // redis-cli connects to every node before it checks their number.
-            Code::CreateTooFewMasters if self.printed.contains("Could not connect") => return None,
-            Code::CreateTooFewMasters => {
+            DiagnosticCode::CreateTooFewMasters if self.printed.contains("Could not connect") => {
+                return None;
+            }
+            DiagnosticCode::CreateTooFewMasters => {
                 self.printed.contains("ERROR: Invalid configuration for cluster creation")
             }
-            Code::CreateUnconfirmed | Code::CreateMissing => !self.has_cluster(),
-            Code::CreateLeavesOut => {
+            DiagnosticCode::CreateUnconfirmed | DiagnosticCode::CreateMissing => {
+                !self.has_cluster()
+            }
+            DiagnosticCode::CreateLeavesOut => {
                 let ix = self.world.find(arg("container").expect("its name")).expect("it exists");
                 self.world.node(ix).is_none_or(|node| node.cluster().peers().count() == 1)
             }
-            Code::PortTwice
-            | Code::ConfigNotMounted
-            | Code::ConfigFatal
-            | Code::ReplicaofInCluster
-            | Code::PortTooHigh
-            | Code::NodesConfShared => {
+            DiagnosticCode::PortTwice
+            | DiagnosticCode::ConfigNotMounted
+            | DiagnosticCode::ConfigFatal
+            | DiagnosticCode::ReplicaofInCluster
+            | DiagnosticCode::PortTooHigh
+            | DiagnosticCode::NodesConfShared => {
                 self.lived(|life| matches!(life, Life::Exited(code) if *code != 0))
             }
-            Code::HostPortTwice => self.lived(|life| matches!(life, Life::PortAllocated { .. })),
-            Code::AddressTwice => self.lived(|life| matches!(life, Life::AddressInUse)),
+            DiagnosticCode::HostPortTwice => {
+                self.lived(|life| matches!(life, Life::PortAllocated { .. }))
+            }
+            DiagnosticCode::AddressTwice => self.lived(|life| matches!(life, Life::AddressInUse)),
             _ => return None,
         })
     }
@@ -358,7 +374,7 @@ fn diagnostics_predict_the_simulated_result() {
     for (name, files) in all_projects() {
         let reading = compose::read(&files);
         let Some(booted) = boot(&reading) else { continue };
-        for diagnostic in &reading.remarks {
+        for diagnostic in &reading.diagnostics {
             match booted.confirms(diagnostic) {
                 Some(false) => {
                     wrong.push(format!("{name}: {} {:?}", diagnostic.code.name(), diagnostic.args))
@@ -375,7 +391,7 @@ fn diagnostics_predict_the_simulated_result() {
 #[test]
 fn a_forgotten_bus_port_is_one_diagnostic() {
     let lab = labs::find("bus-port-forgotten").expect("a ready lab");
-    let diagnostics = compose::read(&lab.files()).remarks;
+    let diagnostics = compose::read(&lab.files()).diagnostics;
     let names: Vec<&str> = diagnostics.iter().map(|diagnostic| diagnostic.code.name()).collect();
     assert_eq!(names, ["bus-port-closed"]);
 
@@ -387,7 +403,7 @@ fn a_forgotten_bus_port_is_one_diagnostic() {
     };
     let fixed: String = compose.lines().map(open).collect();
     let reading = compose::read(&lab.files().with("docker-compose.yml", fixed));
-    assert!(reading.remarks.is_empty(), "{:?}", reading.remarks);
+    assert!(reading.diagnostics.is_empty(), "{:?}", reading.diagnostics);
     assert!(boot(&reading).is_some_and(|booted| booted.has_cluster()));
 }
 
@@ -410,24 +426,15 @@ fn a_ready_lab_differs_between_languages_in_its_comments_alone() {
 }
 
 #[test]
-fn a_diagnostic_with_its_own_code_keeps_its_released_form() {
+fn a_precise_cause_has_a_code_of_its_own() {
     let pinned = "x-slotlab-create-output: out.txt\nservices:\n  a:\n    image: redis:7.0.15\n";
     let files = |yaml: &str| Files::new().with("compose.yml", yaml);
-    for (files, name, released, argument) in [
-        (files("apiVersion: v1\nkind: Pod\n"), "kubernetes-manifest", "no-services", "kubernetes"),
-        (files(pinned), "create-output-missing", "source-missing", "out.txt"),
-        (
-            files(pinned).with("out.txt", "M:"),
-            "create-output-incomplete",
-            "wrong-type",
-            "create-output",
-        ),
+    for (files, code) in [
+        (files("apiVersion: v1\nkind: Pod\n"), DiagnosticCode::KubernetesManifest),
+        (files(pinned), DiagnosticCode::CreateOutputMissing),
+        (files(pinned).with("out.txt", "M:"), DiagnosticCode::CreateOutputIncomplete),
     ] {
-        let (project, reading) = (LoadedProject::read(&files), compose::read(&files));
-        let diagnostic = project.diagnostics.iter().find(|it| it.code.name() == name).expect(name);
-        let found = reading.remarks.iter().find(|it| it.code.name() == released).expect(released);
-        assert_eq!(found.args.last().map(|(_, value)| value.as_str()), Some(argument));
-        assert_eq!(found.localize(Lang::En), diagnostic.localize(Lang::En));
+        assert!(compose::read(&files).diagnostics.iter().any(|it| it.code == code), "{code:?}");
     }
 }
 
@@ -435,8 +442,8 @@ fn a_diagnostic_with_its_own_code_keeps_its_released_form() {
 fn too_many_diagnostics_name_the_limit_and_hide_no_first_error() {
     let unset: String = (0..250).map(|n| format!("x-{n}: $UNSET_{n}\n")).collect();
     let files = Files::new().with("compose.yml", format!("{unset}services: {{}}\n"));
-    let project = LoadedProject::read(&files);
+    let project = compose::read(&files);
     let count = |name| project.diagnostics.iter().filter(|it| it.code.name() == name).count();
     assert_eq!((count("limit-exceeded"), count("no-services")), (1, 1));
-    assert_eq!(project.remarks.len(), 200);
+    assert_eq!(project.diagnostics.len(), 201);
 }

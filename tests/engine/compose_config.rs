@@ -7,7 +7,7 @@ mod generate;
 
 use generate::{Project, project};
 use serde_json::{Map, Value, json};
-use slotlab::compose::{self, Caller, Code, Remark, Severity};
+use slotlab::compose::{self, Caller, Diagnostic, DiagnosticCode, Severity};
 use slotlab::model::spec::{Container, Restart, Spec};
 use std::process::Command;
 use std::{env, fs};
@@ -126,12 +126,18 @@ fn ask_slotlab(project: &Project) -> Value {
     let caller =
         Caller { variables: project.variables.clone().into_iter().collect(), ..Caller::default() };
     let reading = compose::read_for(&caller, &project.files);
-    // Slotlab keeps reading after an error, to report all at once. `CommandCut` is an error here, but Compose accepts
-    // such a command.
-    let refuses = |diagnostic: &Remark| {
-        diagnostic.severity() == Severity::Error && diagnostic.code != Code::CommandCut
+    // Slotlab keeps reading after an error, to report all at once. Compose accepts a project whose problems show
+    // only once its containers run.
+    let at_run_time = [
+        DiagnosticCode::CommandCut,
+        DiagnosticCode::ContainerExits,
+        DiagnosticCode::StartFails,
+        DiagnosticCode::BindForeign,
+    ];
+    let refuses = |diagnostic: &Diagnostic| {
+        diagnostic.severity() == Severity::Error && !diagnostic.code.is_any(&at_run_time)
     };
-    let Some(spec) = reading.spec.filter(|_| !reading.remarks.iter().any(refuses)) else {
+    let Some(spec) = reading.spec.filter(|_| !reading.diagnostics.iter().any(refuses)) else {
         return REFUSED.into();
     };
     let started = spec.containers.iter().filter(|container| !container.down);

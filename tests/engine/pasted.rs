@@ -92,7 +92,7 @@ fn run(text: &str) -> (World, Vec<PasteNote>) {
 fn start(files: &Files) -> World {
     let reading = compose::read(files);
     let grave: Vec<String> = reading
-        .remarks
+        .diagnostics
         .iter()
         .filter(|diagnostic| diagnostic.severity() == compose::Severity::Error)
         .map(|diagnostic| diagnostic.localize(Lang::En).says)

@@ -22,7 +22,7 @@ pub(crate) fn files(text: &str) -> Files {
 
 pub(crate) fn spec(files: &Files) -> Spec {
     let reading = compose::read(files);
-    let errors = reading.remarks.iter().filter(|it| it.severity() == compose::Severity::Error);
+    let errors = reading.diagnostics.iter().filter(|it| it.severity() == compose::Severity::Error);
     assert_eq!(errors.map(|it| it.localize(Lang::En).says).collect::<Vec<_>>(), [""; 0]);
     reading.spec.expect("a spec")
 }

@@ -16,7 +16,7 @@ fn after_a_minute(text: &str, seed: u64) -> World {
     let project = lab::project(&paste::read(text), Lang::En);
     let files = project.files.unwrap_or_else(|| panic!("no cluster in:\n{text}"));
     let reading = compose::read(&files);
-    let errors = reading.remarks.iter().filter(|it| it.severity() == compose::Severity::Error);
+    let errors = reading.diagnostics.iter().filter(|it| it.severity() == compose::Severity::Error);
     assert_eq!(errors.map(|it| it.localize(Lang::En).says).collect::<Vec<_>>(), [""; 0], "{text}");
     let mut world = World::new(&reading.spec.expect("it runs"), Seed(seed));
     world.run_until(world.now() + Millis(60_000), &mut ());

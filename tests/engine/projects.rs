@@ -132,7 +132,7 @@ fn play(folder: &Path) -> Result<(), String> {
     let (script, reading) = open(folder);
     let said = |word: &str| said(&script, word);
     let diagnostics: Vec<String> = reading
-        .remarks
+        .diagnostics
         .iter()
         .map(|diagnostic| diagnostic.localize(Lang::En))
         .map(|told| format!("{} {}", told.says, told.more.join(" ")))

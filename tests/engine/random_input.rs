@@ -182,7 +182,7 @@ fn project(rng: &mut Rng, real: &[Files]) -> Files {
 /// Reads a project as the page does, and starts it if `boots` is true.
 fn open(files: &Files, boots: bool) {
     let reading = compose::read(files);
-    for diagnostic in &reading.remarks {
+    for diagnostic in &reading.diagnostics {
         _ = [Lang::En, Lang::Ko].map(|lang| diagnostic.localize(lang));
     }
     let Some(spec) = reading.spec else { return };

@@ -2,7 +2,7 @@
 
 use slotlab::app::lessons::view::glossary;
 use slotlab::app::lessons::view::glossary::TERMS;
-use slotlab::compose::diagnostic::DiagnosticCode;
+use slotlab::compose::DiagnosticCode;
 use slotlab::i18n::{self, Lang, ids};
 use slotlab::model::Fact;
 use slotlab::primitives::NodeId;
@@ -91,7 +91,7 @@ fn every_fact_and_every_reason_has_a_sentence_and_none_is_left_over() {
 #[test]
 fn every_diagnostic_has_a_sentence_and_none_is_left_over() {
     let wanted: BTreeSet<String> =
-        DiagnosticCode::all().map(|code| format!("remark-{}", code.name())).collect();
+        DiagnosticCode::ALL.iter().map(|code| format!("remark-{}", code.name())).collect();
     let known = ids(Lang::En).into_iter().filter(|id| id.starts_with("remark-"));
     assert_eq!(wanted, known.collect());
 }

@@ -15,9 +15,8 @@ use crate::source::{ClusterSource, LabArgs};
 use crate::state;
 use crate::terminal;
 use slotlab::cli::pins;
-use slotlab::compose::diagnostic::{Diagnostic, LoadedProject};
 use slotlab::compose::server_choice::{self, ServerChoice};
-use slotlab::compose::{self, Files, Severity};
+use slotlab::compose::{self, Diagnostic, Files, Severity};
 use slotlab::i18n::Lang;
 use slotlab::model::Profile;
 use slotlab::model::spec::{ContainerIx, Program};
@@ -182,7 +181,7 @@ pub(crate) fn read_lab(
         notes.add(Severity::Warning, warning);
     }
     let setup = Setup::read_for_project(setup, &mut files, &caller, lang)?;
-    let LoadedProject { reading, mut diagnostics } = LoadedProject::read_for(&caller, &files, None);
+    let mut reading = compose::read_for(&caller, &files);
     if setup.is_some() && files.compose_file().is_none() {
         // The script starts the servers.
         let empty = Spec::loopback(reading.lab.starts(), &Config::default(), &[]);
@@ -193,6 +192,7 @@ pub(crate) fn read_lab(
             setup,
         });
     }
+    let mut diagnostics = std::mem::take(&mut reading.diagnostics);
     mask_diagnostics(&mut diagnostics, reading.spec.as_ref());
     if setup.is_none() && diagnostics.iter().any(Diagnostic::is_about_missing_file) {
         suggest_setup(&files);

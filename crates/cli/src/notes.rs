@@ -2,8 +2,7 @@
 //! printed its result.
 
 use crate::terminal;
-use slotlab::compose::Severity;
-use slotlab::compose::diagnostic::Diagnostic;
+use slotlab::compose::{Diagnostic, Severity};
 use slotlab::i18n::Lang;
 use std::sync::{Arc, Mutex, PoisonError};
 

@@ -192,13 +192,16 @@ fn remedies_for_many_open_slots_are_tried_only_on_request() {
 }
 
 #[test]
-fn a_split_command_keeps_its_released_remarks() {
-    use slotlab::compose::{self, Code, Files};
+fn a_split_command_hides_its_consequences() {
+    use slotlab::compose::{self, DiagnosticCode, Files};
     let text = read("../compose/indented-create/compose.yaml");
-    let remarks = compose::read(&Files::new().with("compose.yaml", text)).remarks;
-    let has = |code| remarks.iter().any(|it| it.code == code);
-    assert!(has(Code::CommandNotUnderstood) && has(Code::CreateTooFewMasters), "{remarks:?}");
-    assert!(!has(Code::WrongType));
+    let diagnostics = compose::read(&Files::new().with("compose.yaml", text)).diagnostics;
+    let has = |code| diagnostics.iter().any(|it| it.code == code);
+    assert!(
+        has(DiagnosticCode::CommandSplit) && !has(DiagnosticCode::CreateTooFewMasters),
+        "{diagnostics:?}"
+    );
+    assert!(!has(DiagnosticCode::WrongType));
 }
 
 #[test]

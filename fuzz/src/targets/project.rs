@@ -23,7 +23,7 @@ pub(super) fn compose(input: &[u8]) {
         files.insert(name, text);
     }
     let reading = compose::read(&files);
-    reading.remarks.iter().for_each(|diagnostic| _ = diagnostic.localize(Lang::En));
+    reading.diagnostics.iter().for_each(|diagnostic| _ = diagnostic.localize(Lang::En));
     reading.spec.iter().for_each(start);
 }
 

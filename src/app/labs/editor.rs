@@ -6,7 +6,6 @@ pub use slotlab_protocol::msg::lab::FileChange;
 
 pub(crate) use crate::app::simulation::run::seed::SEED;
 
-use crate::compose::diagnostic::LoadedProject;
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
 use crate::i18n::Lang;
@@ -22,7 +21,7 @@ pub struct Workbench {
     open: String,
     /// The line to jump to, starting at 1, or 0 for none.
     line: u32,
-    reading: LoadedProject,
+    reading: Reading,
     /// A counter that is incremented whenever the Lab sidebar must be redrawn.
     revision: u64,
 }
@@ -41,13 +40,12 @@ impl WorkbenchSnapshot {
 }
 
 /// Parses the files. A lab without files gets no diagnostics, since its servers are started from the console.
-fn read(files: &Files) -> LoadedProject {
-    let project = LoadedProject::read(files);
-    if !is_blank(files) {
-        return project;
+fn read(files: &Files) -> Reading {
+    let mut reading = compose::read(files);
+    if is_blank(files) {
+        reading.diagnostics.clear();
     }
-    let reading = Reading { remarks: Vec::new(), ..project.reading };
-    LoadedProject { reading, diagnostics: Vec::new() }
+    reading
 }
 
 fn is_blank(files: &Files) -> bool {
@@ -92,12 +90,8 @@ impl Workbench {
     pub fn line(&self) -> u32 {
         self.line
     }
-    /// The result of parsing the files: the cluster's specification and the remarks on it.
+    /// The result of parsing the files: the cluster's specification and the diagnostics.
     pub fn reading(&self) -> &Reading {
-        &self.reading
-    }
-    /// The parsed project, including all diagnostics.
-    pub(crate) fn project(&self) -> &LoadedProject {
         &self.reading
     }
     /// The names of the servers that use the open file as their configuration, and the names of those that do not.
@@ -125,7 +119,7 @@ impl Workbench {
     pub(crate) fn translate(&mut self, lang: Lang) {
         let translated = labs::translated(&self.files, lang);
         if let Some(files) = translated.filter(|files| *files != self.files) {
-            self.reading = LoadedProject::read(&files);
+            self.reading = compose::read(&files);
             self.files = files;
             self.revision += 1;
         }

@@ -4,25 +4,19 @@
 //! lacks a file of that name. Files that arrived before their Compose file are added once it arrives.
 
 use crate::app::labs::editor::Workbench;
-use crate::compose::diagnostic::{Diagnostic, LoadedProject};
 use crate::compose::lab::LAB_FILE;
-use crate::compose::{Code, Files, Remark};
-
-/// The path of the missing file that a diagnostic reports, if it reports one.
-pub fn missing(diagnostic: &Remark) -> Option<String> {
-    missing_path(&Diagnostic::from_released(diagnostic))
-}
+use crate::compose::{self, Diagnostic, DiagnosticCode, Files, Reading};
 
 /// The path of the file whose absence a diagnostic reports.
 pub(crate) fn missing_path(diagnostic: &Diagnostic) -> Option<String> {
-    if diagnostic.code == Code::NoComposeFile {
+    if diagnostic.code == DiagnosticCode::NoComposeFile {
         return Some("docker-compose.yml".into());
     }
     diagnostic.missing_file().map(|file| file.trim_start_matches("./").to_owned())
 }
 
 /// The paths of the files that a project refers to but lacks.
-fn missing_paths(project: &LoadedProject) -> Vec<String> {
+fn missing_paths(project: &Reading) -> Vec<String> {
     project.diagnostics.iter().filter_map(missing_path).collect()
 }
 
@@ -46,7 +40,7 @@ fn in_place(files: &Files, missed: &[String]) -> Files {
 /// Adds those of the previously dropped `loose` files that the project lacks.
 pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
     if !loose.is_empty() {
-        let missed = missing_paths(&LoadedProject::read(&files));
+        let missed = missing_paths(&compose::read(&files));
         for (path, text) in in_place(loose, &missed).iter() {
             if missed.iter().any(|missed| missed == path) {
                 files.insert(path, text);
@@ -58,7 +52,7 @@ pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
 
 /// Moves incoming files to the paths at which the project lacks them or has an older version.
 pub(crate) fn placed(files: &Files, bench: &Workbench) -> Files {
-    let files = in_place(files, &missing_paths(bench.project()));
+    let files = in_place(files, &missing_paths(bench.reading()));
     let own: Vec<String> = bench.files().iter().map(|(path, _)| path.to_owned()).collect();
     in_place(&files, &own)
 }
@@ -71,7 +65,7 @@ pub(crate) fn with_project_name(files: Files, folder: Option<&str>) -> Files {
     let Some(folder) = folder.filter(is_plain).filter(|_| files.get(LAB_FILE).is_none()) else {
         return files;
     };
-    let reading = LoadedProject::read(&files);
+    let reading = compose::read(&files);
     let (default, network) =
         (format!("{}-", reading.lab.project), format!("{}_", folder.to_lowercase()));
     let names_containers = reading

@@ -2,30 +2,31 @@
 //! generates them from another server's file.
 
 use super::editor::Workbench;
-use super::incoming_files::missing;
-use crate::compose::diagnostic::{Diagnostic, LoadedProject};
-use crate::compose::{Code, Files, Reading};
+use super::incoming_files::missing_path;
+use crate::compose::{Diagnostic, DiagnosticCode, Files, Reading};
 use crate::model::Spec;
 use crate::model::spec::{Container, Program};
 
 /// Diagnostics that result from servers starting with their defaults. They are hidden until the missing files exist.
-const CONSEQUENCES: [Code; 7] = [
-    Code::PortTwice,
-    Code::PortUnused,
-    Code::ClusterDisabled,
-    Code::ProtectedMode,
-    Code::DataFolderShared,
-    Code::CreateUnknownNode,
-    Code::CreateLeavesOut,
+const CONSEQUENCES: [DiagnosticCode; 7] = [
+    DiagnosticCode::PortTwice,
+    DiagnosticCode::PortUnused,
+    DiagnosticCode::ClusterDisabled,
+    DiagnosticCode::ProtectedMode,
+    DiagnosticCode::DataFolderShared,
+    DiagnosticCode::CreateUnknownNode,
+    DiagnosticCode::CreateLeavesOut,
 ];
 const BUS_OFFSET: u32 = 10_000;
 
 /// The missing files, in the order of the Compose file.
 fn paths(reading: &Reading) -> Vec<String> {
     let mut paths = Vec::new();
-    let diagnostics =
-        reading.remarks.iter().filter(|diagnostic| diagnostic.code == Code::ConfigMissing);
-    for path in diagnostics.filter_map(missing) {
+    let diagnostics = reading
+        .diagnostics
+        .iter()
+        .filter(|diagnostic| diagnostic.code == DiagnosticCode::ConfigMissing);
+    for path in diagnostics.filter_map(missing_path) {
         if !paths.contains(&path) {
             paths.push(path);
         }
@@ -35,8 +36,10 @@ fn paths(reading: &Reading) -> Vec<String> {
 
 /// The diagnostics to show. The first missing file comes first and replaces the other missing files and their
 /// consequences.
-pub(crate) fn diagnoses(project: &LoadedProject) -> Vec<Diagnostic> {
-    let Some(first) = project.diagnostics.iter().find(|it| it.code == Code::ConfigMissing) else {
+pub(crate) fn diagnoses(project: &Reading) -> Vec<Diagnostic> {
+    let Some(first) =
+        project.diagnostics.iter().find(|it| it.code == DiagnosticCode::ConfigMissing)
+    else {
         return project.diagnostics.clone();
     };
     let is_other = |it: &&Diagnostic| it.code != first.code && !it.code.is_any(&CONSEQUENCES);

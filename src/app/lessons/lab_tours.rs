@@ -7,7 +7,7 @@ use super::first_steps::written;
 use crate::app::labs::editor::Workbench;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
-use crate::compose::Code;
+use crate::compose::DiagnosticCode;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Slot, Time};
 use crate::sim::service::{Service, SlotAnswer};
@@ -91,9 +91,9 @@ impl Goal {
             Goal::AskNode => typed(run).any(is_topology_query),
             Goal::OpenBus => {
                 let reading = bench.reading();
-                let closed = [Code::BusPortClosed, Code::BusPortNotPublished];
+                let closed = [DiagnosticCode::BusPortClosed, DiagnosticCode::BusPortNotPublished];
                 reading.spec.is_some()
-                    && !reading.remarks.iter().any(|own| closed.contains(&own.code))
+                    && !reading.diagnostics.iter().any(|own| closed.contains(&own.code))
             }
             Goal::Join | Goal::Agree => run
                 .timeline()

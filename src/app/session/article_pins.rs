@@ -13,7 +13,7 @@ pub(crate) fn restart(session: &mut Session, pins: &Pins) -> Result<(), String> 
         return old.act(pins.action()).map(|_| ()).map_err(|refusal| refusal.to_string());
     }
     let project = (&Caller::default(), session.bench.files());
-    let moved = pins.addresses.read(old.built(), project, None).and_then(|it| it.reading.spec);
+    let moved = pins.addresses.read(old.built(), project, None).and_then(|it| it.spec);
     let spec = moved.as_ref().unwrap_or(old.built());
     let repeated = Run::pinned(spec, pins, old).map_err(|refusal| refusal.to_string())?;
     let (waits, was_playing) = (session.waits, session.playback.playing);

@@ -318,7 +318,7 @@ impl Session {
         if let Some(name) = name {
             self.rename_lab(self.shelf.open().lab, name);
         }
-        let mut diagnostics = self.bench.project().diagnostics.iter();
+        let mut diagnostics = self.bench.reading().diagnostics.iter();
         let fails = diagnostics.any(|diagnostic| diagnostic.code.severity() == Severity::Error);
         if fails && self.page.has_room_beside() {
             self.page.show(Panel::Files, true);

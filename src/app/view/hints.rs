@@ -12,7 +12,7 @@ use crate::app::simulation::run::log_index::until;
 use crate::app::simulation::run::view::atomic_migrations;
 use crate::app::simulation::server_version;
 use crate::app::tools::what_if;
-use crate::compose::Code;
+use crate::compose::DiagnosticCode;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::i18n::{Lang, text, word};
 use crate::model::profile::AtomicMigration;
@@ -141,10 +141,10 @@ fn other_version(lang: Lang, run: &Run) -> Option<Rich> {
 fn nearest_version(session: &Session, run: &Run) -> Option<Rich> {
     let diagnostic = session
         .bench
-        .project()
+        .reading()
         .diagnostics
         .iter()
-        .find(|diagnostic| diagnostic.code == Code::ImageOther)?;
+        .find(|diagnostic| diagnostic.code == DiagnosticCode::ImageOther)?;
     let is_new = run.user_actions() == 0
         && server_choice::read(session.bench.files()) == Some(ServerChoice::Image);
     is_new.then(|| Rich::of(&diagnostic.localize(session.page.lang).says))

@@ -12,7 +12,7 @@ pub(crate) fn draw(session: &Session) -> Outline {
         session.shelf.get(session.shelf.open().lab).is_some_and(|lab| lab.ready.is_empty());
     // Slotlab generates the files of a pasted cluster, so they get no warning.
     let is_own = is_own && session.bench.reading().spec.as_ref().is_none_or(Spec::is_fresh);
-    let mut diagnostics = session.bench.project().diagnostics.iter();
+    let mut diagnostics = session.bench.reading().diagnostics.iter();
     Outline {
         warns: is_own && diagnostics.any(|diagnostic| diagnostic.severity() != Severity::Hint),
         lang: page.lang,

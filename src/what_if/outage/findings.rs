@@ -1,8 +1,7 @@
 //! Combines everything that is wrong before any failure is tried into one list, with causes before their consequences.
 
 use super::Outage;
-use crate::compose::Severity;
-use crate::compose::diagnostic::Diagnostic;
+use crate::compose::{Diagnostic, Severity};
 use crate::diagnosis::Waiting;
 use crate::i18n::{Lang, text};
 use crate::what_if::Error;

@@ -1,7 +1,6 @@
 //! Finds out why a server of a project does not run or its cluster is not created, where only the simulation shows that and not the project's files.
 
-use crate::compose::FilePlace;
-use crate::compose::diagnostic::{Diagnostic, DiagnosticCode};
+use crate::compose::{Diagnostic, DiagnosticCode, FilePlace};
 use crate::model::Spec;
 use crate::model::spec::{Container, ContainerIx, Program};
 use crate::node::log::Level;

@@ -1,6 +1,5 @@
 //! Ranges of slots fit the shell's limits, and whatever exceeds a limit says which.
 
-use slotlab::compose::diagnostic::LoadedProject;
 use slotlab::compose::{self, Files};
 use slotlab::model::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
@@ -45,7 +44,7 @@ fn a_container_assigns_all_slots() {
       redis-cli -h a cluster addslots {2100..16383}'
 ";
     let reading = compose::read(&Files::new().with("compose.yaml", project));
-    assert!(reading.remarks.iter().all(|it| it.code != compose::Code::ScriptSpent));
+    assert!(reading.diagnostics.iter().all(|it| it.code != compose::DiagnosticCode::ScriptSpent));
     assert!(start_cluster(&reading.spec.expect("a spec"), None).is_settled());
 }
 
@@ -104,7 +103,8 @@ fn a_project_names_the_limit_that_it_exceeds() {
         let files = Files::new()
             .with("compose.yaml", format!("services:\n{services}"))
             .with("large", "a".repeat(1_000_000));
-        let LoadedProject { reading, diagnostics } = LoadedProject::read(&files);
+        let reading = compose::read(&files);
+        let diagnostics = &reading.diagnostics;
         assert!(
             diagnostics.iter().any(|it| it.arg("unit") == Some(unit)),
             "{unit}: {diagnostics:?}"

@@ -25,7 +25,7 @@ fn project(compose: &str, output: &str) -> Files {
 }
 
 fn errors(files: &Files, lang: Lang) -> Vec<String> {
-    let diagnostics = compose::read(files).remarks.into_iter();
+    let diagnostics = compose::read(files).diagnostics.into_iter();
     diagnostics
         .filter(|it| it.severity() == Severity::Error)
         .map(|it| it.localize(lang).says)

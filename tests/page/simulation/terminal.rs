@@ -194,7 +194,7 @@ fn a_container_that_cannot_start_is_not_said_to_have_started() {
 #[test]
 fn an_empty_lab_misses_no_file_and_what_is_typed_becomes_its_compose_file() {
     let (mut tab, _) = take(Tab::new(), "@lab empty", "");
-    assert_eq!(tab.session.bench.reading().remarks, []);
+    assert_eq!(tab.session.bench.reading().diagnostics, []);
     tab.send(ProjectMessage::Edit {
         file: tab.session.bench.open_file().into(),
         text: "services:".into(),

@@ -272,7 +272,7 @@ fn a_command_of_another_version_and_an_inexact_tag_get_a_note() {
 #[test]
 fn a_syntax_error_in_lab_json_is_not_blamed_on_yaml() {
     let files = project(["redis:8.8"; 2]).with("lab.json", "{\n\"server\": \"valkey\",\n}");
-    let diagnostics = slotlab::compose::read(&files).remarks;
+    let diagnostics = slotlab::compose::read(&files).diagnostics;
     let says: Vec<String> =
         diagnostics.iter().map(|it| it.localize(slotlab::i18n::Lang::En).says).collect();
     assert_has(&says.join("\n"), "Syntax error: trailing comma at line 3");

@@ -74,9 +74,6 @@ remark-create-output-nodes = The output in “{ $key }” lists other nodes than
 remark-create-output-pairs = This project’s create cannot produce the pairs in “{ $key }”.
     .meaning = The value is ignored.
     .mend = Check --cluster-replicas, the order of the nodes and the ids after “replicates”.
-remark-several-documents = A second document begins here.
-    .meaning = Only the first one is read.
-    .mend = Remove the line “---”, or paste one document.
 
 ## Variables
 

@@ -74,9 +74,6 @@ remark-create-output-nodes = “{ $key }”의 출력에 나오는 노드가 이
 remark-create-output-pairs = 이 프로젝트의 create로는 “{ $key }”에 적힌 짝이 나올 수 없습니다.
     .meaning = 이 값은 무시됩니다.
     .mend = --cluster-replicas, 노드 순서, “replicates” 뒤의 ID를 확인하세요.
-remark-several-documents = 여기서 두 번째 문서가 시작됩니다.
-    .meaning = 첫 번째 문서만 읽습니다.
-    .mend = “---” 줄을 지우거나 문서 하나만 붙여 넣으세요.
 
 ## 변수
 

@@ -11,7 +11,7 @@ use slotlab::api::connection::block::BlockReply;
 use slotlab::app::Session;
 use slotlab::app::effects::BrowserState;
 use slotlab::article::header::BlockOptions;
-use slotlab::compose::diagnostic::LoadedProject;
+use slotlab::compose;
 use slotlab::protocol::article::Article;
 use slotlab::protocol::msg::{Message, Navigation};
 use slotlab::protocol::page::{NarrationPace, Page};
@@ -110,7 +110,7 @@ impl Cluster {
     /// The project's error about `x-slotlab-create-output`, if any. Other errors may be an article's subject, but with
     /// this one `--update` would replace its real node ids.
     fn pin_error(&self) -> Option<String> {
-        let project = LoadedProject::read(self.session.bench.files());
+        let project = compose::read(self.session.bench.files());
         let diagnostic = project.diagnostics.iter().find(|it| it.arg("key") == Some(PIN_KEY))?;
         Some(diagnostic.localize(self.session.page.lang).says)
     }

@@ -3,7 +3,9 @@
 //! Shell variables override those in `.env`, and options override variables. This module does not read the process's
 //! environment itself. The web page uses an empty `Caller`.
 
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::FilePlace;
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use super::env::Env;
 use crate::model::files::Files;
 use std::collections::BTreeMap;
@@ -45,7 +47,7 @@ impl Caller {
                 None => {
                     diagnostics.add(
                         &FilePlace::file(path),
-                        Code::EnvFileMissing,
+                        DiagnosticCode::EnvFileMissing,
                         [("file", path.clone())],
                     );
                 }

@@ -1,8 +1,9 @@
 //! Replaces confusing parser errors with their root cause, such as an invisible character or a Markdown fence left over
 //! from copying a web page.
 
-use super::diagnostic::{Diagnostic, DiagnosticCode};
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::{Diagnostic, FilePlace};
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use crate::model::files::{Encoding, Files, split_encoding};
 
 /// The name of an invisible character in diagnostics, or `None` for any other character.
@@ -22,30 +23,29 @@ fn invisible_in(line: &str, at: &FilePlace) -> Option<Diagnostic> {
     let (letter, name) = line.chars().find_map(|letter| Some((letter, invisible(letter)?)))?;
     let args =
         vec![("character", name.to_owned()), ("code", format!("U+{:04X}", u32::from(letter)))];
-    Some(Diagnostic { at: at.clone(), code: Code::InvisibleCharacter.into(), args })
+    Some(Diagnostic { at: at.clone(), code: DiagnosticCode::InvisibleCharacter, args })
 }
 
 /// Replaces errors by their causes.
 pub(super) fn replace_with_root_causes(files: &Files, diagnostics: &mut Diagnostics) {
     report_kubernetes_manifests(files, diagnostics);
     diagnostics.refine(|diagnostic| {
-        let DiagnosticCode::Released(code) = diagnostic.code else { return Some(diagnostic) };
-        let cause = match code {
-            Code::ConfigFatal => {
+        let cause = match diagnostic.code {
+            DiagnosticCode::ConfigFatal => {
                 let line = diagnostic.arg("line").unwrap_or_default();
                 let has_variable = line.contains("${") || line.contains(" $");
                 let code = DiagnosticCode::ConfigVariable;
                 invisible_in(line, &diagnostic.at)
                     .or_else(|| has_variable.then(|| Diagnostic { code, ..diagnostic.clone() }))
             }
-            Code::EnvLineBroken => {
+            DiagnosticCode::EnvLineBroken => {
                 diagnostic.arg("text").and_then(|line| invisible_in(line, &diagnostic.at))
             }
-            Code::YamlBroken
-            | Code::UnknownKey
-            | Code::WrongType
-            | Code::NoServices
-            | Code::DuplicateKey => files
+            DiagnosticCode::YamlBroken
+            | DiagnosticCode::UnknownKey
+            | DiagnosticCode::WrongType
+            | DiagnosticCode::NoServices
+            | DiagnosticCode::DuplicateKey => files
                 .get(&diagnostic.at.file)
                 .and_then(|text| yaml_cause(split_encoding(text).1, &diagnostic)),
             _ => None,
@@ -53,8 +53,9 @@ pub(super) fn replace_with_root_causes(files: &Files, diagnostics: &mut Diagnost
         Some(cause.unwrap_or(diagnostic))
     });
     // If the services could not be parsed, it is unknown whether any of them runs Redis.
-    if diagnostics.has(Code::InvisibleCharacter) {
-        diagnostics.refine(|diagnostic| Some(diagnostic).filter(|it| it.code != Code::NoRedis));
+    if diagnostics.has(DiagnosticCode::InvisibleCharacter) {
+        diagnostics
+            .refine(|diagnostic| Some(diagnostic).filter(|it| it.code != DiagnosticCode::NoRedis));
     }
 }
 
@@ -62,12 +63,13 @@ pub(super) fn replace_with_root_causes(files: &Files, diagnostics: &mut Diagnost
 /// that a line break cut off from its arguments.
 pub(super) fn consequences(diagnostics: &Diagnostics) -> impl Fn(&Diagnostic) -> bool + use<> {
     let split = diagnostics.places(DiagnosticCode::CommandSplit);
-    let exits = !diagnostics.places(DiagnosticCode::ContainerExits).is_empty();
-    let lacks_server = exits || diagnostics.has(Code::ConfigFatal);
+    let exits = diagnostics.has(DiagnosticCode::ContainerExits);
+    let lacks_server = exits || diagnostics.has(DiagnosticCode::ConfigFatal);
     move |it| {
         it.is_about_creation() && split.contains(&it.at)
-            || lacks_server && it.code.is_any(&[Code::PortUnused, Code::CreateUnknownNode])
-            || exits && it.code.is_any(&[Code::NoRedis, Code::CreateMissing])
+            || lacks_server
+                && it.code.is_any(&[DiagnosticCode::PortUnused, DiagnosticCode::CreateUnknownNode])
+            || exits && it.code.is_any(&[DiagnosticCode::NoRedis, DiagnosticCode::CreateMissing])
     }
 }
 
@@ -100,13 +102,13 @@ fn yaml_cause(text: &str, diagnostic: &Diagnostic) -> Option<Diagnostic> {
     let lines = || {
         (1..).zip(text.lines()).filter(|(_, line)| !line.trim_matches([' ', '\t']).starts_with('#'))
     };
-    let at = |number: u32, code: Code| Diagnostic {
+    let at = |number: u32, code: DiagnosticCode| Diagnostic {
         at: diagnostic.at.line(number),
-        code: code.into(),
+        code,
         args: Vec::new(),
     };
     if let Some((number, _)) = lines().find(|(_, line)| line.trim_start().starts_with("```")) {
-        return Some(at(number, Code::YamlFence));
+        return Some(at(number, DiagnosticCode::YamlFence));
     }
     // Only indentation and keys count: a value may hold any character.
     let structure = |line: &str| line.find(": ").map_or(line.len(), |end| end + 2);
@@ -123,7 +125,8 @@ fn yaml_cause(text: &str, diagnostic: &Diagnostic) -> Option<Diagnostic> {
     let margin = rest.iter().map(|line| line.len() - line.trim_start_matches(' ').len()).min()?;
     let has_section =
         rest.iter().filter(|line| !line[margin.min(line.len())..].starts_with(' ')).any(is_section);
-    (!first.starts_with(' ') && 0 < margin && has_section).then(|| at(number, Code::YamlFirstLine))
+    (!first.starts_with(' ') && 0 < margin && has_section)
+        .then(|| at(number, DiagnosticCode::YamlFirstLine))
 }
 
 /// The text of a file that Compose reads. An encoding that it refuses is reported, and read anyway.
@@ -138,6 +141,10 @@ pub(super) fn compose_text<'a>(
         Encoding::CodePage => "code-page",
         _ => return text,
     };
-    diagnostics.add(&FilePlace::file(path), Code::EncodingRefused, [("encoding", name.to_owned())]);
+    diagnostics.add(
+        &FilePlace::file(path),
+        DiagnosticCode::EncodingRefused,
+        [("encoding", name.to_owned())],
+    );
     text
 }

@@ -9,7 +9,9 @@
 mod newer;
 mod users;
 
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::FilePlace;
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use super::image::ServerVersion;
 use crate::model::Config;
 use crate::model::config::{Complaint, directive};
@@ -97,7 +99,7 @@ impl LoadedConfig {
             if MAX_DIRECTIVE_BYTES < self.bytes {
                 let sizes =
                     [("bytes", text.len().to_string()), ("limit", MAX_DIRECTIVE_BYTES.to_string())];
-                diagnostics.add(&at.line(first + number), Code::FileTooLarge, sizes);
+                diagnostics.add(&at.line(first + number), DiagnosticCode::FileTooLarge, sizes);
                 *self = LoadedConfig {
                     included: self.included,
                     ..LoadedConfig::new((self.version, self.config.profile()))
@@ -221,7 +223,7 @@ impl LoadedConfig {
             let more = (MAX_NAMED < names.len()).then_some("…");
             let names =
                 names.into_iter().take(MAX_NAMED).chain(more).collect::<Vec<_>>().join(", ");
-            diagnostics.add_once(at, Code::DirectiveNewer, [("names", names)]);
+            diagnostics.add_once(at, DiagnosticCode::DirectiveNewer, [("names", names)]);
         }
         // TLS has diagnostics of its own, as it concerns ports and clients too.
         let settings = self.config.unsimulated().filter(|name| !name.starts_with("tls-"));
@@ -233,7 +235,7 @@ impl LoadedConfig {
             if reported.insert(name.to_owned()) {
                 diagnostics.add(
                     &at,
-                    Code::DirectiveNotSimulated,
+                    DiagnosticCode::DirectiveNotSimulated,
                     [("line", super::env::shorten(&what))],
                 );
             }
@@ -250,7 +252,7 @@ impl LoadedConfig {
         diagnostics: &mut Diagnostics,
     ) {
         let Some(found) = find(file) else {
-            diagnostics.add(at, Code::ConfigNotMounted, [("path", file.to_owned())]);
+            diagnostics.add(at, DiagnosticCode::ConfigNotMounted, [("path", file.to_owned())]);
             self.fatal = Some(cannot_read(file));
             return;
         };
@@ -264,7 +266,7 @@ impl LoadedConfig {
                 }
                 // A real server would recurse until its stack overflows.
                 let args = [("text", "Segmentation fault".into()), ("line", line.to_owned())];
-                diagnostics.add(at, Code::ConfigFatal, args);
+                diagnostics.add(at, DiagnosticCode::ConfigFatal, args);
                 self.fatal = Some(String::new());
                 return;
             }
@@ -287,7 +289,7 @@ impl LoadedConfig {
         let text = super::env::shorten(complaint);
         diagnostics.add(
             at,
-            Code::ConfigFatal,
+            DiagnosticCode::ConfigFatal,
             [("text", text), ("line", super::env::shorten(line))],
         );
         self.fatal = Some(format!(
@@ -315,7 +317,7 @@ impl LoadedConfig {
         self.aborts = Some(format!("{earlier}>>> '{line}'\n{LAST}"));
         diagnostics.add(
             at,
-            Code::ConfigFatal,
+            DiagnosticCode::ConfigFatal,
             [("text", FIRST.trim_end().into()), ("line", super::env::shorten(line))],
         );
     }
@@ -330,17 +332,21 @@ impl LoadedConfig {
         self.fatal = Some(match complaint {
             Complaint::ReplicaOfInCluster => {
                 let written = self.place("replicaof").or(self.place("slaveof")).unwrap_or(at);
-                diagnostics.add(&written.clone(), Code::ReplicaofInCluster, []);
+                diagnostics.add(&written.clone(), DiagnosticCode::ReplicaofInCluster, []);
                 format!("{}{complaint}\n", self.fatal_heading())
             }
             Complaint::PortTooHigh => {
                 let port = self.config.port.to_string();
-                diagnostics.add(&place("port"), Code::PortTooHigh, [("port", port)]);
+                diagnostics.add(&place("port"), DiagnosticCode::PortTooHigh, [("port", port)]);
                 format!("{complaint}\n")
             }
             complaint => {
                 let text = complaint.to_string();
-                diagnostics.add(at, Code::ConfigFatal, [("text", text), ("line", String::new())]);
+                diagnostics.add(
+                    at,
+                    DiagnosticCode::ConfigFatal,
+                    [("text", text), ("line", String::new())],
+                );
                 format!("{complaint}\n")
             }
         });

@@ -1,7 +1,6 @@
 //! Formats a Compose diagnostic as localized text: its message, consequence and fix.
 
 use super::diagnostic::Diagnostic;
-use super::diagnostics::Remark;
 use crate::i18n::{Arg, Lang, text};
 
 /// The localized text of a diagnostic.
@@ -11,13 +10,6 @@ pub struct DiagnosticText {
     pub says: String,
     /// The consequence for the cluster and the suggested fix, where the code has them.
     pub more: Vec<String>,
-}
-
-impl Remark {
-    /// Formats the message, consequence and fix in this language.
-    pub fn localize(&self, lang: Lang) -> DiagnosticText {
-        Diagnostic::from_released(self).localize(lang)
-    }
 }
 
 impl Diagnostic {

@@ -4,7 +4,9 @@
 //! [`crate::shell`] on in-memory files. Package installations are assumed to succeed, and downloads are not simulated.
 //! Running an unknown program sets the image's `has_unknown_changes`, and is reported once.
 
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::FilePlace;
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use super::env::{Env, shorten};
 use super::host_paths::is_absolute;
 use super::image_contents::{self, ImageContents};
@@ -103,7 +105,7 @@ fn source<'a>(
         let file = if is_elsewhere { path } else { clean(&path).unwrap_or(path) };
         diagnostics.add(
             &build.context.at,
-            Code::SourceMissing,
+            DiagnosticCode::SourceMissing,
             [("key", "build".into()), ("file", file)],
         );
     }
@@ -272,7 +274,7 @@ impl Builder<'_> {
             if all.is_empty() && from.is_none() && !source.contains("://") {
                 let path = format!("{}/{source}", self.context);
                 let args = [("key", "COPY".into()), ("file", clean(&path).unwrap_or(path))];
-                self.diagnostics.add(at, Code::SourceMissing, args);
+                self.diagnostics.add(at, DiagnosticCode::SourceMissing, args);
             }
             for (rest, text) in all {
                 let name = source.rsplit('/').next().unwrap_or(source);
@@ -391,11 +393,15 @@ impl Builder<'_> {
         self.folders.extend(run.session().folders().iter().cloned());
         if !has_ended {
             stage.has_unknown_changes = true;
-            self.diagnostics.add(at, Code::ScriptSpent, [("service", "RUN".into())]);
+            self.diagnostics.add(at, DiagnosticCode::ScriptSpent, [("service", "RUN".into())]);
         }
         if let Some(name) = unknown {
             stage.has_unknown_changes = true;
-            self.diagnostics.add_once(at, Code::BuildUnknown, [("command", shorten(&name))]);
+            self.diagnostics.add_once(
+                at,
+                DiagnosticCode::BuildUnknown,
+                [("command", shorten(&name))],
+            );
         }
     }
 }

@@ -6,7 +6,9 @@
 
 pub(super) mod file;
 
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::FilePlace;
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use std::collections::BTreeMap;
 
 /// Variables by name.
@@ -101,7 +103,11 @@ impl Env {
                     return out + &rest[dollar..];
                 }
                 let Some(len) = closing_brace(inside) else {
-                    diagnostics.add(at, Code::InterpolationBroken, [("text", shorten(rest))]);
+                    diagnostics.add(
+                        at,
+                        DiagnosticCode::InterpolationBroken,
+                        [("text", shorten(rest))],
+                    );
                     return out + &rest[dollar..];
                 };
                 out.push_str(&self.braced(&inside[..len], depth - 1, at, diagnostics));
@@ -131,13 +137,13 @@ impl Env {
             Some(_) => {
                 diagnostics.add(
                     at,
-                    Code::YamlBomb,
+                    DiagnosticCode::YamlBomb,
                     [("limit", MAX_INTERPOLATED_BYTES.to_string())],
                 );
                 String::new()
             }
             None => {
-                diagnostics.add(at, Code::VariableMissing, [("name", name.into())]);
+                diagnostics.add(at, DiagnosticCode::VariableMissing, [("name", name.into())]);
                 String::new()
             }
         }
@@ -166,12 +172,16 @@ impl Env {
             Some('+') if !name.is_empty() => String::new(),
             Some('?') if !name.is_empty() => {
                 let args = [("name", name.into()), ("text", shorten(word))];
-                diagnostics.add(at, Code::VariableRequired, args);
+                diagnostics.add(at, DiagnosticCode::VariableRequired, args);
                 String::new()
             }
             None | Some(_) => {
                 let text = format!("${{{inside}}}");
-                diagnostics.add(at, Code::InterpolationBroken, [("text", shorten(&text))]);
+                diagnostics.add(
+                    at,
+                    DiagnosticCode::InterpolationBroken,
+                    [("text", shorten(&text))],
+                );
                 text
             }
         }

@@ -3,7 +3,9 @@
 //! [`read`] returns the hosts. They define which servers fail together, and do not otherwise affect
 //! a run.
 
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::FilePlace;
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use super::lab::LAB_FILE;
 use crate::model::Spec;
 use crate::model::files::Files;
@@ -68,15 +70,17 @@ pub(super) fn check(files: &Files, spec: &Spec, diagnostics: &mut Diagnostics) {
     match from_json::<HostsField>(text) {
         // Broken JSON has been reported with the other fields.
         Err(error) if !error.is_data() => {}
-        Err(error) => {
-            diagnostics.add(&at(error.line()), Code::YamlBroken, [("text", error.to_string())])
-        }
+        Err(error) => diagnostics.add(
+            &at(error.line()),
+            DiagnosticCode::YamlBroken,
+            [("text", error.to_string())],
+        ),
         Ok(HostsField { hosts }) => {
             let services = hosts.into_iter().flatten().flat_map(|host| host.services);
             for name in services.filter(|name| spec.find(name).is_none()) {
                 let quoted = format!("\"{name}\"");
                 let line = text.lines().position(|line| line.contains(&quoted)).unwrap_or(0);
-                diagnostics.add(&at(line + 1), Code::ServiceMissing, [("name", name)]);
+                diagnostics.add(&at(line + 1), DiagnosticCode::ServiceMissing, [("name", name)]);
             }
         }
     }

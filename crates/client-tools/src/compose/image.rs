@@ -1,6 +1,7 @@
 //! Derives the Redis or Valkey version from an image name, and checks RDB compatibility between versions.
 
-use super::diagnostics::{Code, Diagnostics};
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use super::image_contents::split;
 use super::model::fields::PlacedText;
 use super::server_choice::ServerChoice;
@@ -67,9 +68,9 @@ pub(super) fn check_tag(
         return;
     }
     match version(tag) {
-        None => diagnostics.add_once(&text.at, Code::ImageLatest, arg()),
+        None => diagnostics.add_once(&text.at, DiagnosticCode::ImageLatest, arg()),
         Some(_) if profile.is_named_by(&text.value) => {}
-        Some(_) => diagnostics.add_once(&text.at, Code::ImageOther, arg()),
+        Some(_) => diagnostics.add_once(&text.at, DiagnosticCode::ImageOther, arg()),
     }
 }
 

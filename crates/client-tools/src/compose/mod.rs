@@ -1,7 +1,7 @@
 //! Reads `docker-compose.yml`, `.env` and `redis.conf` into a cluster specification.
 //!
 //! Put the project's text into [`Files`] and call [`read`], which has an example. The resulting
-//! [`Reading`] holds the specification and a [`Remark`] for each problem found. [`labs`] has
+//! [`Reading`] holds the specification and a [`Diagnostic`] for each problem found. [`labs`] has
 //! built-in projects. Nothing here reads the file system or runs Docker.
 
 // Text is parsed into trees (`yaml`), which are merged (`source`), read as a project (`model`) and
@@ -9,12 +9,11 @@
 mod build;
 mod caller;
 mod causes;
-mod compat;
 mod conf;
-#[doc(hidden)]
-pub mod diagnostic;
+mod diagnostic;
+mod diagnostic_code;
 mod diagnostic_text;
-pub mod diagnostics;
+mod diagnostics;
 mod dockerfile;
 mod env;
 #[doc(hidden)]
@@ -40,7 +39,8 @@ mod yaml;
 
 pub use crate::model::files::Files;
 pub use caller::Caller;
-pub use diagnostics::{Code, FilePlace, Remark, Severity};
+pub use diagnostic::{Diagnostic, FilePlace};
+pub use diagnostic_code::{DiagnosticCode, Severity};
 #[doc(hidden)]
 pub use host_paths::{HOME, HOST_FOLDER, ROOT_VARIABLE, stored_path};
 pub use lab::LabFile;
@@ -54,7 +54,6 @@ use crate::model::start::Start;
 use crate::primitives::from_json;
 use crate::primitives::order::Gather;
 use build::BuildInputs;
-use diagnostic::{Diagnostic, LoadedProject};
 use diagnostics::Diagnostics;
 use env::Env;
 use host_paths::HostPaths;
@@ -68,12 +67,12 @@ type Configs = BTreeMap<ContainerIx, String>;
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reading {
     /// The specification to simulate; `None` if nothing can run. It can be present despite errors
-    /// in `remarks`.
+    /// in `diagnostics`.
     pub spec: Option<Spec>,
     /// The project path of each server's configuration file, for the servers that have one.
     pub configs: Configs,
     /// Errors, warnings and hints, sorted by file and line. At most 200 are reported.
-    pub remarks: Vec<Remark>,
+    pub diagnostics: Vec<Diagnostic>,
     /// The settings from `lab.json`, or their defaults.
     pub lab: LabFile,
 }
@@ -83,7 +82,7 @@ const MAX_FILE_BYTES: usize = 1 << 20;
 
 /// Reads a Compose project.
 ///
-/// Invalid input never panics: problems are reported in [`Reading::remarks`]. A file over 1 MiB is
+/// Invalid input never panics: problems are reported in [`Reading::diagnostics`]. A file over 1 MiB is
 /// treated as empty. Servers run Redis 7.0.15 whatever their image tag, unless the project has a
 /// [`ServerChoice`](server_choice::ServerChoice).
 ///
@@ -98,8 +97,8 @@ const MAX_FILE_BYTES: usize = 1 << 20;
 ///     command: redis-server --port 7001 --cluster-enabled yes
 /// ";
 /// let reading = compose::read(&Files::new().with("docker-compose.yml", yaml));
-/// for remark in &reading.remarks {
-///     println!("{}:{}: {}", remark.at.file, remark.at.line, remark.code.name());
+/// for it in &reading.diagnostics {
+///     println!("{}:{}: {}", it.at.file, it.at.line, it.code.name());
 /// }
 ///
 /// let spec = reading.spec.expect("the project has a server");
@@ -112,13 +111,13 @@ pub fn read(files: &Files) -> Reading {
 
 /// Like [`read`], with the environment and options of a `docker compose` invocation.
 pub fn read_for(caller: &Caller, files: &Files) -> Reading {
-    read_with(caller, files, None).reading
+    read_project(caller, files, None)
 }
 
 /// Reads a project that joins the containers of `running`: it keeps their networks and addresses, and needs no server.
 #[doc(hidden)]
 pub fn read_beside(caller: &Caller, files: &Files, running: &Spec) -> Reading {
-    read_with(caller, files, Some(running)).reading
+    read_project(caller, files, Some(running))
 }
 
 /// The command, variables and files that the containers of a service start with.
@@ -152,7 +151,7 @@ pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String
     build::service_images(&project, &around).into_iter().map(|(name, it)| (name, it.name)).gather()
 }
 
-fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedProject {
+fn read_project(caller: &Caller, files: &Files, running: Option<&Spec>) -> Reading {
     let mut found_diagnostics = Diagnostics::default();
     let files = readable(files, &caller.files, &mut found_diagnostics);
     let mut lab = lab(&files, caller, &mut found_diagnostics);
@@ -180,12 +179,8 @@ fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedPr
     let is_consequence = causes::consequences(&found_diagnostics);
     causes::replace_with_root_causes(&files, &mut found_diagnostics);
     let mut diagnostics = found_diagnostics.into_diagnostics();
-    let found_diagnostics = diagnostics.iter().filter_map(Diagnostic::to_released).collect();
-    // `Reading::remarks` keeps the follow-on diagnostics, because they may be its only errors.
     diagnostics.retain(|it| !is_consequence(it));
-    let reading =
-        Reading { spec, configs: configs.unwrap_or_default(), remarks: found_diagnostics, lab };
-    LoadedProject { reading, diagnostics }
+    Reading { spec, configs: configs.unwrap_or_default(), diagnostics, lab }
 }
 
 /// Parses the merged Compose files. Also returns the variables used for interpolation.
@@ -258,8 +253,10 @@ fn readable(files: &Files, named: &[String], diagnostics: &mut Diagnostics) -> F
             ("limit", MAX_FILE_BYTES.to_string()),
         ];
         match line {
-            Some(line) => diagnostics.add(&FilePlace::file(path).line(line), Code::NotText, []),
-            None => diagnostics.add(&FilePlace::file(path), Code::FileTooLarge, sizes),
+            Some(line) => {
+                diagnostics.add(&FilePlace::file(path).line(line), DiagnosticCode::NotText, [])
+            }
+            None => diagnostics.add(&FilePlace::file(path), DiagnosticCode::FileTooLarge, sizes),
         }
     }
     readable
@@ -273,7 +270,7 @@ fn lab(files: &Files, caller: &Caller, diagnostics: &mut Diagnostics) -> LabFile
     };
     from_json(text).unwrap_or_else(|error| {
         let at = FilePlace::file(lab::LAB_FILE).line(error.line() as u32);
-        diagnostics.add(&at, Code::YamlBroken, [("text", error.to_string())]);
+        diagnostics.add(&at, DiagnosticCode::YamlBroken, [("text", error.to_string())]);
         LabFile::default()
     })
 }

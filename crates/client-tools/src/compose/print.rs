@@ -4,7 +4,7 @@
 //! translated.
 
 use crate::compose::Reading;
-use crate::compose::diagnostics::Code;
+use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::host_paths::HOME;
 use crate::model::Spec;
 use crate::primitives::Time;
@@ -93,13 +93,15 @@ pub fn warning(at: Time, offset_minutes: i32, message: &str) -> String {
 /// The warnings that Compose prints for a project: unset variables, then an obsolete `version:`.
 pub fn warnings(reading: &Reading, spec: &Spec) -> Vec<String> {
     let (start, zone) = (spec.start, reading.lab.utc_offset_minutes);
-    let of = |code: Code| reading.remarks.iter().filter(move |diagnostic| diagnostic.code == code);
-    let unset = of(Code::VariableMissing).filter_map(|diagnostic| {
+    let of = |code: DiagnosticCode| {
+        reading.diagnostics.iter().filter(move |diagnostic| diagnostic.code == code)
+    };
+    let unset = of(DiagnosticCode::VariableMissing).filter_map(|diagnostic| {
         let (_, name) = diagnostic.args.iter().find(|(key, _)| *key == "name")?;
         let says = format!("The \"{name}\" variable is not set. Defaulting to a blank string.");
         Some(warning(start, zone, &says))
     });
-    let version = of(Code::VersionObsolete).map(|diagnostic| {
+    let version = of(DiagnosticCode::VersionObsolete).map(|diagnostic| {
         let file = format!("{HOME}/{}/{}", spec.project, diagnostic.at.file);
         version_obsolete(start, zone, &file)
     });

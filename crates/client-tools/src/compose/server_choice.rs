@@ -4,7 +4,9 @@
 //! applies to all servers. Without the field they run Redis 7.0.15 whatever the tag, so that
 //! projects saved without it replay unchanged.
 
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::FilePlace;
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use super::lab::LAB_FILE;
 use super::{Caller, Files};
 use crate::model::profile::UnknownProfile;
@@ -157,12 +159,12 @@ pub(super) fn check(files: &Files, spec: &Spec, diagnostics: &mut Diagnostics) {
     if let Some(value) = value.filter(|_| read(files).is_none()) {
         diagnostics.add(
             &at,
-            Code::ServerUnknown,
+            DiagnosticCode::ServerUnknown,
             [("name", super::env::shorten(&value.to_string()))],
         );
     }
     if let versions @ [_, _, ..] = &spec.profiles()[..] {
         let versions: Vec<String> = versions.iter().map(Profile::to_string).collect();
-        diagnostics.add(&at, Code::VersionsMixed, [("versions", versions.join(", "))]);
+        diagnostics.add(&at, DiagnosticCode::VersionsMixed, [("versions", versions.join(", "))]);
     }
 }

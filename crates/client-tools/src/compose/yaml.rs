@@ -9,7 +9,9 @@
 mod reindent;
 pub(super) mod rewrite;
 
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::FilePlace;
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use reindent::Reindented;
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput, Tag};
 use std::collections::BTreeMap;
@@ -116,8 +118,8 @@ fn report(
     let tab = |line: &str| line[..indentation(line)].contains('\t') && !line.trim().is_empty();
     let tabbed = text.lines().take(at.line as usize).position(tab);
     match tabbed {
-        Some(index) => diagnostics.add(&at.line(index as u32 + 1), Code::YamlTab, []),
-        None => diagnostics.add(&at, Code::YamlBroken, [("text", error.info().into())]),
+        Some(index) => diagnostics.add(&at.line(index as u32 + 1), DiagnosticCode::YamlTab, []),
+        None => diagnostics.add(&at, DiagnosticCode::YamlBroken, [("text", error.info().into())]),
     }
 }
 
@@ -242,7 +244,11 @@ impl Builder<'_> {
         shape: Shape,
     ) -> Result<Option<YamlValue>, Stop> {
         if self.open.len() == MAX_DEPTH {
-            self.diagnostics.add(&at, Code::YamlTooDeep, [("limit", MAX_DEPTH.to_string())]);
+            self.diagnostics.add(
+                &at,
+                DiagnosticCode::YamlTooDeep,
+                [("limit", MAX_DEPTH.to_string())],
+            );
             return Err(Stop::Reported);
         }
         let style = YamlStyle::of(tag).unwrap_or(YamlStyle::Normal);
@@ -266,7 +272,11 @@ impl Builder<'_> {
     /// Resolves an alias. An alias inside its own unfinished anchor would expand for ever, so it is an error.
     fn alias(&mut self, anchor: usize, at: FilePlace) -> Result<Option<YamlValue>, Stop> {
         let Some((value, weight)) = self.anchors.get(&anchor).cloned() else {
-            self.diagnostics.add(&at, Code::YamlBomb, [("limit", MAX_VALUES.to_string())]);
+            self.diagnostics.add(
+                &at,
+                DiagnosticCode::YamlBomb,
+                [("limit", MAX_VALUES.to_string())],
+            );
             return Err(Stop::Reported);
         };
         self.complete(YamlValue { at, ..value }, 0, weight)
@@ -284,7 +294,11 @@ impl Builder<'_> {
         let Some(frame) = self.open.last_mut() else { return Ok(Some(value)) };
         frame.weight += weight;
         if MAX_VALUES < frame.weight {
-            self.diagnostics.add(&value.at, Code::YamlBomb, [("limit", MAX_VALUES.to_string())]);
+            self.diagnostics.add(
+                &value.at,
+                DiagnosticCode::YamlBomb,
+                [("limit", MAX_VALUES.to_string())],
+            );
             return Err(Stop::Reported);
         }
         match &mut frame.shape {
@@ -307,7 +321,7 @@ impl Diagnostics {
             YamlKind::Null => Some("".into()),
             YamlKind::List(_) | YamlKind::Map(_) => {
                 let wanted = [("key", "?".into()), ("wanted", "text".into())];
-                self.add(&value.at, Code::WrongType, wanted);
+                self.add(&value.at, DiagnosticCode::WrongType, wanted);
                 None
             }
         };
@@ -326,7 +340,11 @@ fn insert(
     let Some(text) = key.text else { return };
     if let Some(&first) = index.get(&text).filter(|_| &*text != "<<") {
         let line = entries[first].at.line.to_string();
-        diagnostics.add(&key.at, Code::DuplicateKey, [("key", text.to_string()), ("first", line)]);
+        diagnostics.add(
+            &key.at,
+            DiagnosticCode::DuplicateKey,
+            [("key", text.to_string()), ("first", line)],
+        );
         entries[first].value = value;
         return;
     }

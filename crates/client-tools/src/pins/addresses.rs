@@ -1,8 +1,7 @@
 //! Gives containers the IP addresses that Docker assigned on another machine.
 
 use super::server_name::{ServerName, contains};
-use crate::compose::diagnostic::LoadedProject;
-use crate::compose::{Caller, Files};
+use crate::compose::{self, Caller, Files, Reading};
 use crate::model::Spec;
 use crate::model::spec::{Namespace, Network, NetworkIx};
 use serde::{Deserialize, Serialize};
@@ -46,7 +45,7 @@ impl AddressPins {
         spec: &Spec,
         (caller, files): (&Caller, &Files),
         running: Option<&Spec>,
-    ) -> Option<LoadedProject> {
+    ) -> Option<Reading> {
         let net = spec.servers().find_map(|(ix, _)| {
             spec.namespaces.get(usize::from(spec.container(ix)?.namespace.0))?.drawn.first()
         })?;
@@ -60,7 +59,7 @@ impl AddressPins {
             (network.subnet, network.prefix, network.gateway) = (subnet, prefix, gateway);
         }
         self.assign(&mut wanted, *net, running);
-        (wanted != *spec).then(|| LoadedProject::read_for(caller, files, Some(&wanted)))
+        (wanted != *spec).then(|| compose::read_beside(caller, files, &wanted))
     }
 
     /// Chooses the dynamic addresses of new containers in one network.

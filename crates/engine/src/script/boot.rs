@@ -1,7 +1,7 @@
 //! Directives that start a simulation or set up its files: `servers`, `cluster`, `ready`, `file`, `lab` and `up`.
 
-use crate::compose::diagnostic::{Diagnostic, LoadedProject};
 use crate::compose::labs::{self, LABS};
+use crate::compose::{self, Diagnostic, DiagnosticCode, Reading};
 use crate::model::Profile;
 use crate::model::{Config, Spec};
 use crate::primitives::{Seed, Time};
@@ -53,15 +53,32 @@ pub fn loopback_of(
     Ok(spec)
 }
 
+/// A transcript prints these diagnostics as a more general code, with an argument that tells them apart.
+const PRINTED_AS: [(DiagnosticCode, DiagnosticCode, &str, &str); 7] = {
+    use DiagnosticCode::*;
+    [
+        (ConfigVariable, ConfigFatal, "cause", "variable"),
+        (CommandSplit, CommandNotUnderstood, "cause", "line-break"),
+        (KubernetesManifest, NoServices, "format", "kubernetes"),
+        (CreateOutputMissing, SourceMissing, "key", "x-slotlab-create-output"),
+        (CreateOutputIncomplete, WrongType, "wanted", "create-output"),
+        (CreateOutputNodes, WrongType, "wanted", "create-nodes"),
+        (CreateOutputPairs, WrongType, "wanted", "create-pairs"),
+    ]
+};
+
 fn diagnostic_line(diagnostic: &Diagnostic) -> String {
-    // Transcripts contain the released codes.
-    let (code, args) = match diagnostic.to_released() {
-        Some(released) => (format!("{:?}", released.code), released.args),
-        None => (format!("{:?}", diagnostic.code), diagnostic.args.clone()),
-    };
+    let (mut code, mut args) = (diagnostic.code, diagnostic.args.clone());
+    if code == DiagnosticCode::CreateInvalidAddress {
+        code = DiagnosticCode::CreateUnknownNode;
+        args.extend(diagnostic.arg("address").map(|it| ("first", it.to_owned())));
+    } else if let Some((_, general, name, value)) = PRINTED_AS.into_iter().find(|it| it.0 == code) {
+        code = general;
+        args.extend(diagnostic.arg(name).is_none().then(|| (name, value.to_owned())));
+    }
     let args: Vec<String> = args.iter().map(|(name, value)| format!("{name}={value}")).collect();
     let text = format!(
-        "{}:{} {:?} {code} {}",
+        "{}:{} {:?} {code:?} {}",
         diagnostic.at.file,
         diagnostic.at.line,
         diagnostic.severity(),
@@ -204,12 +221,12 @@ impl Runner {
     pub(super) fn up(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let seed = if words.eat("seed") { words.number()? } else { 1 };
         words.done()?;
-        let LoadedProject { reading, diagnostics } = LoadedProject::read(&self.files);
+        let Reading { spec, diagnostics, .. } = compose::read(&self.files);
         let mut said = String::new();
         for diagnostic in &diagnostics {
             said += &diagnostic_line(diagnostic);
         }
-        let Some(spec) = reading.spec else { return Err(format!("nothing to run\n{said}")) };
+        let Some(spec) = spec else { return Err(format!("nothing to run\n{said}")) };
         self.begin(World::new(&spec, Seed(seed)));
         Ok(if said.is_empty() { "ok\n".into() } else { said })
     }

@@ -3,8 +3,7 @@
 
 use super::World;
 use crate::cli::pins::CreatePins;
-use crate::compose::diagnostic::LoadedProject;
-use crate::compose::{Caller, Files};
+use crate::compose::{self, Caller, Files, Reading};
 use crate::model::spec::{ContainerIx, Server};
 use crate::pins::{ArticleHost, IdEvent, Pins};
 use crate::primitives::NodeId;
@@ -54,9 +53,9 @@ impl World {
     }
 
     /// Reads a Compose project whose containers are added to the existing ones, applying any pinned addresses.
-    pub(in crate::sim) fn read_beside(&self, caller: &Caller, files: &Files) -> LoadedProject {
-        let project = LoadedProject::read_for(caller, files, Some(&self.spec));
-        let pinned = self.pins.as_ref().zip(project.reading.spec.as_ref());
+    pub(in crate::sim) fn read_beside(&self, caller: &Caller, files: &Files) -> Reading {
+        let project = compose::read_beside(caller, files, &self.spec);
+        let pinned = self.pins.as_ref().zip(project.spec.as_ref());
         pinned
             .and_then(|(pins, spec)| pins.addresses.read(spec, (caller, files), Some(&self.spec)))
             .unwrap_or(project)

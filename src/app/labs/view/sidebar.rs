@@ -8,8 +8,7 @@ use crate::app::Session;
 use crate::app::labs::incoming_files::missing_path;
 use crate::app::labs::missing_conf;
 use crate::app::simulation::run::view::next_step;
-use crate::compose::Severity;
-use crate::compose::diagnostic::Diagnostic;
+use crate::compose::{Diagnostic, Severity};
 use crate::i18n::{Arg, Lang, text, word};
 use crate::model::files::split_encoding;
 
@@ -21,7 +20,7 @@ const MAX_HIGHLIGHTED_BYTES: usize = 200_000;
 /// Builds the sidebar.
 pub fn draw(session: &Session) -> FilesPanelView {
     let bench = &session.bench;
-    let diagnostics = &missing_conf::diagnoses(bench.project());
+    let diagnostics = &missing_conf::diagnoses(bench.reading());
     let mut views: Vec<_> =
         diagnostics.iter().map(|it| diagnostic_view(session.page.lang, it)).collect();
     if let paths @ [_, _, ..] = &bench.missing_confs()[..] {

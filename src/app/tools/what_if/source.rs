@@ -1,8 +1,7 @@
 //! The cluster of the open run, as the input of an analysis.
 
 use crate::app::simulation::run::Run;
-use crate::compose::Files;
-use crate::compose::diagnostic::LoadedProject;
+use crate::compose::{self, Files};
 use crate::primitives::Millis;
 use crate::sim::World;
 use crate::what_if::outage::project_error;
@@ -22,7 +21,7 @@ pub(super) fn capture(run: Option<&Run>) -> Result<Cluster, Error> {
 
 /// The first error in the files of the run's project. Slotlab itself has written those of a pasted cluster.
 pub(super) fn file_error(run: &Run, files: &Files) -> Option<Error> {
-    let project = (!run.is_pasted()).then(|| LoadedProject::read(files))?;
+    let project = (!run.is_pasted()).then(|| compose::read(files))?;
     project.spec.as_ref().and_then(|_| project_error(&project.diagnostics))
 }
 

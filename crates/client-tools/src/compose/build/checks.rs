@@ -3,8 +3,9 @@
 
 use super::namespaces::Namespaces;
 use super::{PlannedContainer, server::BuiltServer};
-use crate::compose::diagnostic::DiagnosticCode;
-use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::model::config::EndpointType;
 use crate::model::spec::{Namespace, Restart};
 use crate::primitives::Millis;
@@ -61,7 +62,7 @@ fn shared_namespaces(
             servers.iter().any(|s| namespace.owner.is_some_and(|ix| usize::from(ix.0) == s.ix));
         if 1 < inside && (is_server || inside == servers.len()) {
             let args = [("container", owner.name.clone()), ("count", inside.to_string())];
-            diagnostics.add(&owner.service.at, Code::SharedNamespace, args);
+            diagnostics.add(&owner.service.at, DiagnosticCode::SharedNamespace, args);
         }
     }
 }
@@ -80,7 +81,7 @@ fn check_port_conflicts(
             let key = (spaces.of[*ix].0, port, config.bind.clone());
             if let Some(first) = taken.insert(key, &it.name) {
                 let args = [("port", port.to_string()), ("first", first.to_owned())];
-                diagnostics.add(built.place("port"), Code::PortTwice, args);
+                diagnostics.add(built.place("port"), DiagnosticCode::PortTwice, args);
             }
         }
     }
@@ -103,7 +104,7 @@ fn check_host_port_conflicts(
             if let Some(first) = taken.insert(key, &port.at) {
                 let line = first.line.to_string();
                 let args = [("port", key.0.to_string()), ("first", line)];
-                diagnostics.add(&port.at, Code::HostPortTwice, args);
+                diagnostics.add(&port.at, DiagnosticCode::HostPortTwice, args);
             }
         }
     }
@@ -128,7 +129,7 @@ fn ports_unused(
             };
             if !servers.iter().filter(here).any(listens) {
                 let args = [("port", number.to_string()), ("service", it.service.name.clone())];
-                diagnostics.add(&port.at, Code::PortUnused, args);
+                diagnostics.add(&port.at, DiagnosticCode::PortUnused, args);
             }
         }
     }
@@ -150,13 +151,13 @@ fn check_config(
     }
     if !config.cluster_enabled {
         let service = [("service", it.service.name.clone())];
-        return diagnostics.add(&built.at, Code::ClusterDisabled, service);
+        return diagnostics.add(&built.at, DiagnosticCode::ClusterDisabled, service);
     }
     if timeout < LOW_TIMEOUT {
-        diagnostics.add(built.place("cluster-node-timeout"), Code::NodeTimeoutLow, ms());
+        diagnostics.add(built.place("cluster-node-timeout"), DiagnosticCode::NodeTimeoutLow, ms());
     }
     if HIGH_TIMEOUT < timeout {
-        diagnostics.add(built.place("cluster-node-timeout"), Code::NodeTimeoutHigh, ms());
+        diagnostics.add(built.place("cluster-node-timeout"), DiagnosticCode::NodeTimeoutHigh, ms());
     }
     if config.get("replica-priority").is_some_and(|it| it != "100") {
         diagnostics.report(
@@ -166,25 +167,29 @@ fn check_config(
         );
     }
     if !config.appendonly && !matches!(it.service.restart, Restart::No) {
-        diagnostics.add(&it.service.restart_at, Code::EmptyMasterReturns, []);
+        diagnostics.add(&it.service.restart_at, DiagnosticCode::EmptyMasterReturns, []);
     }
     if config.requirepass.is_some() && config.masterauth.is_none() {
-        diagnostics.add(built.place("requirepass"), Code::MasterauthMissing, []);
+        diagnostics.add(built.place("requirepass"), DiagnosticCode::MasterauthMissing, []);
     }
     let others = servers.iter().any(|other| spaces.of[other.ix] != spaces.of[*ix]);
     if others && !config.bind.is_empty() && config.bind.iter().all(IpAddr::is_loopback) {
         let address = [("address", config.bind[0].to_string())];
-        diagnostics.add(built.place("bind"), Code::BindLoopback, address);
+        diagnostics.add(built.place("bind"), DiagnosticCode::BindLoopback, address);
     }
     if let Some(ip) = config.announce_ip.as_ref().filter(|ip| others && is_loopback(ip)) {
         let address = [("address", ip.to_string())];
-        diagnostics.add_once(built.place("cluster-announce-ip"), Code::AnnounceLoopback, address);
+        diagnostics.add_once(
+            built.place("cluster-announce-ip"),
+            DiagnosticCode::AnnounceLoopback,
+            address,
+        );
     }
     let set = built.loaded.place("protected-mode");
     if let Some(at) = set.filter(|_| others && config.users()[0].nopass) {
         let on = config.get("protected-mode").is_some_and(|text| text == "yes");
         if on && config.bind.is_empty() {
-            diagnostics.add(at, Code::ProtectedMode, []);
+            diagnostics.add(at, DiagnosticCode::ProtectedMode, []);
         }
     }
 }
@@ -229,22 +234,26 @@ fn check_published_ports(
     }
     let at = &port_place(server, spaces).unwrap_or_else(|| server.it.service.at.clone());
     // Skip the warning if the check of the create job has already reported this as an error.
-    if port_of(config.bus_port()).is_none() && !diagnostics.has(Code::BusPortClosed) {
+    if port_of(config.bus_port()).is_none() && !diagnostics.has(DiagnosticCode::BusPortClosed) {
         let args = [("port", config.port.to_string()), ("bus", config.bus_port().to_string())];
-        diagnostics.add_once(at, Code::BusPortNotPublished, args);
+        diagnostics.add_once(at, DiagnosticCode::BusPortNotPublished, args);
     }
     if config.preferred_endpoint_type != EndpointType::Ip {
         // Clients are not redirected to an IP address.
         if let Some(name) = config.endpoint_name().filter(|name| namespace.names.contains(name)) {
             let at = server.built.place("cluster-preferred-endpoint-type");
-            diagnostics.add_once(at, Code::AnnounceInnerName, [("name", name.clone())]);
+            diagnostics.add_once(at, DiagnosticCode::AnnounceInnerName, [("name", name.clone())]);
         }
         return;
     }
     let shared = servers.iter().filter(|other| spaces.of[other.ix] == spaces.of[server.ix]).count();
     let known = config.announce_ip.is_some() || 1 < shared;
     if let Some(address) = inner_address(namespace).filter(|_| !known) {
-        diagnostics.add_once(at, Code::AnnounceMissing, [("address", address.to_string())]);
+        diagnostics.add_once(
+            at,
+            DiagnosticCode::AnnounceMissing,
+            [("address", address.to_string())],
+        );
     }
 }
 
@@ -274,24 +283,32 @@ fn check_shared_resources(servers: &[ServerContainer], diagnostics: &mut Diagnos
         // Duplicate container names are reported elsewhere, and only one such container is created.
         if let Some(first) = files.insert(&built.server.disk, name).filter(|first| *first != name) {
             let args = [("file", config.cluster_config_file.clone()), ("first", first.into())];
-            diagnostics.add(built.place("cluster-config-file"), Code::NodesConfShared, args);
+            diagnostics.add(
+                built.place("cluster-config-file"),
+                DiagnosticCode::NodesConfShared,
+                args,
+            );
         } else if let Some((first, file)) =
             folders.insert(&built.folder, (name, &config.cluster_config_file))
             && file != config.cluster_config_file
             && reported.insert(&built.folder)
         {
             let args = [("folder", built.folder.clone()), ("first", first.into())];
-            diagnostics.add(&it.service.at, Code::DataFolderShared, args);
+            diagnostics.add(&it.service.at, DiagnosticCode::DataFolderShared, args);
         }
         let port = if config.announce_port == 0 { config.port } else { config.announce_port };
         let Some(ip) = &config.announce_ip else { continue };
         // The loopback address has already been reported, once for all servers.
-        if is_loopback(ip) && diagnostics.has(Code::AnnounceLoopback) {
+        if is_loopback(ip) && diagnostics.has(DiagnosticCode::AnnounceLoopback) {
             continue;
         }
         if let Some(first) = announced.insert((ip, port), name) {
             let args = [("address", format!("{ip}:{port}")), ("first", first.into())];
-            diagnostics.add_once(built.place("cluster-announce-ip"), Code::AnnounceSame, args);
+            diagnostics.add_once(
+                built.place("cluster-announce-ip"),
+                DiagnosticCode::AnnounceSame,
+                args,
+            );
         }
     }
 }

@@ -6,7 +6,7 @@ use super::PlannedContainer;
 use super::job::{CreateJob, MAX_NODES, address};
 use super::reach::Routes;
 use crate::cli::pins::{is_reachable_by_swaps, pin_pairs};
-use crate::compose::diagnostic::DiagnosticCode;
+use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::model::fields::PlacedText;

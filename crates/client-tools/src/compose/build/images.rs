@@ -1,7 +1,8 @@
 //! Resolves a service's image, pulled or built, and its environment variables.
 
 use super::BuildInputs;
-use crate::compose::diagnostics::{Code, Diagnostics};
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::dockerfile;
 use crate::compose::env::Env;
 use crate::compose::image_contents::{self, ImageContents, split};
@@ -31,7 +32,11 @@ impl ImageStore<'_> {
             return built;
         }
         let Some(image) = &service.image else {
-            diagnostics.add(&service.at, Code::ImageMissing, [("service", service.name.clone())]);
+            diagnostics.add(
+                &service.at,
+                DiagnosticCode::ImageMissing,
+                [("service", service.name.clone())],
+            );
             return ImageContents {
                 has_unknown_changes: true,
                 folder: "/".into(),
@@ -128,11 +133,13 @@ pub(super) fn environment(
             Some((_, text)) => {
                 let sizes =
                     [("bytes", text.len().to_string()), ("limit", MAX_ENV_BYTES.to_string())];
-                diagnostics.add(&path.at, Code::FileTooLarge, sizes);
+                diagnostics.add(&path.at, DiagnosticCode::FileTooLarge, sizes);
             }
-            None if file.required => {
-                diagnostics.add(&path.at, Code::EnvFileMissing, [("file", path.value.clone())])
-            }
+            None if file.required => diagnostics.add(
+                &path.at,
+                DiagnosticCode::EnvFileMissing,
+                [("file", path.value.clone())],
+            ),
             None => {}
         }
     }

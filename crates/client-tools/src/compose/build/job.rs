@@ -5,8 +5,8 @@ use super::dry_run::CliCall;
 use super::launch::{Launch, command_place};
 use super::reach::Routes;
 use super::{PlannedContainer, start_condition};
-use crate::compose::diagnostic::DiagnosticCode;
-use crate::compose::diagnostics::{Code, Diagnostics};
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::model::Project;
 use crate::model::spec::{Restart, Until};
@@ -52,10 +52,10 @@ pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagno
         |it: &PlannedContainer| it.server().is_some_and(|server| server.nodes_conf.is_some());
     let starts_apart = !unclear && !planned.iter().any(known);
     if jobs.is_empty() && MIN_MASTERS <= clustered && starts_apart {
-        diagnostics.add(&project.at, Code::CreateMissing, []);
+        diagnostics.add(&project.at, DiagnosticCode::CreateMissing, []);
     }
     // If a script is broken, the arguments that it passes to redis-cli are not reported as well.
-    let is_broken = diagnostics.has(Code::ScriptLineEnds);
+    let is_broken = diagnostics.has(DiagnosticCode::ScriptLineEnds);
     let joined = joined_later(routes);
     for job in jobs.iter().filter(|_| !is_broken) {
         if let Some(word) = job.invalid_address() {
@@ -179,21 +179,25 @@ impl<'a> CreateJob<'a> {
                 ("replicas", self.replicas.to_string()),
                 ("masters", masters.to_string()),
             ];
-            diagnostics.add(at, Code::CreateTooFewMasters, args);
+            diagnostics.add(at, DiagnosticCode::CreateTooFewMasters, args);
         }
         if !self.confirmed {
-            diagnostics.add(at, Code::CreateUnconfirmed, []);
+            diagnostics.add(at, DiagnosticCode::CreateUnconfirmed, []);
         }
         let by_name = self.nodes.iter().find(|(host, _)| host.parse::<IpAddr>().is_err());
         // If nodes announce hostnames, using hostnames here needs no hint.
         let announced = planned.iter().filter_map(|it| it.server()?.config.announce_ip.as_ref());
         let named = announced.clone().any(|name| name.parse::<IpAddr>().is_err());
         if let Some((name, _)) = by_name.filter(|(name, _)| !named && !name.is_empty()) {
-            diagnostics.add(at, Code::CreateHostname, [("name", (*name).into())]);
+            diagnostics.add(at, DiagnosticCode::CreateHostname, [("name", (*name).into())]);
         }
         if self.container.service.restart == Restart::Always && self.ends {
             let restart = [("restart", "always".into())];
-            diagnostics.add(&self.container.service.restart_at, Code::CreateRestarts, restart);
+            diagnostics.add(
+                &self.container.service.restart_at,
+                DiagnosticCode::CreateRestarts,
+                restart,
+            );
         }
     }
 
@@ -216,7 +220,7 @@ impl<'a> CreateJob<'a> {
                 ("service", self.container.service.name.clone()),
                 ("nodes", self.nodes.len().to_string()),
             ];
-            diagnostics.add(at, Code::CreateBeforeReady, args);
+            diagnostics.add(at, DiagnosticCode::CreateBeforeReady, args);
         }
     }
 
@@ -240,12 +244,12 @@ impl<'a> CreateJob<'a> {
         }
         if let Some(first) = unknown.first().cloned() {
             let args = [("address", shorten(&unknown.join(", "))), ("first", first)];
-            return diagnostics.add(at, Code::CreateUnknownNode, args);
+            return diagnostics.add(at, DiagnosticCode::CreateUnknownNode, args);
         }
         for (it, _) in routes.planned.iter().zip(named).filter(|(_, named)| !named) {
             if it.server().is_some_and(|server| server.config.cluster_enabled) {
                 let container = [("container", it.name.clone())];
-                diagnostics.add(at, Code::CreateLeavesOut, container);
+                diagnostics.add(at, DiagnosticCode::CreateLeavesOut, container);
             }
         }
     }
@@ -270,7 +274,7 @@ impl<'a> CreateJob<'a> {
             let at = it.service.ports.first().map_or(&it.service.at, |port| &port.at);
             let args =
                 [("address", format!("{host}:{bus}")), ("publish", format!("{bus}:{inner}"))];
-            diagnostics.add_once(at, Code::BusPortClosed, args);
+            diagnostics.add_once(at, DiagnosticCode::BusPortClosed, args);
         }
     }
 }

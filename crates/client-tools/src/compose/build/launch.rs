@@ -4,8 +4,9 @@
 //! servers that it starts are built like any other, and if it does more than that, it also runs in the simulation.
 
 use super::dry_run::{CliCall, ContainerFiles, DryRun, StartedServer, dry_run, may_change_state};
-use crate::compose::diagnostic::DiagnosticCode;
-use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::image_contents::ImageContents;
 use crate::compose::model::ComposeService;
@@ -249,7 +250,7 @@ impl StartTemplate {
                 || command_place(service).clone(),
                 |file| FilePlace::file(&file).line(1),
             );
-            diagnostics.add(&at, Code::ScriptLineEnds, []);
+            diagnostics.add(&at, DiagnosticCode::ScriptLineEnds, []);
         }
         let is_broken = !found.crlf_scripts.is_empty();
         let mut discarded = Diagnostics::default();
@@ -301,7 +302,7 @@ impl StartTemplate {
             };
         }
         if found.ends() && found.last.is_none() {
-            diagnostics.add(at, Code::ShellEnds, [("service", service.name.clone())]);
+            diagnostics.add(at, DiagnosticCode::ShellEnds, [("service", service.name.clone())]);
         }
         let mut additional: Vec<Launch> = found.servers.iter().filter(real).map(server).collect();
         let ends = found.ends();
@@ -343,7 +344,8 @@ impl StartTemplate {
             .iter()
             .chain(scripts)
             .any(|text| text.contains("redis-server") || text.contains("valkey-server"));
-        (is_server || code == NOT_FOUND && !diagnostics.has(Code::PathOutside)).then_some(code)
+        (is_server || code == NOT_FOUND && !diagnostics.has(DiagnosticCode::PathOutside))
+            .then_some(code)
     }
 
     /// Reports the problems found in the dry run of a script.
@@ -357,7 +359,7 @@ impl StartTemplate {
         let does_redis =
             found.last.is_some() || !found.servers.is_empty() || !found.calls.is_empty();
         if found.exceeded_limit {
-            diagnostics.add(at, Code::ScriptSpent, [("service", service.name.clone())]);
+            diagnostics.add(at, DiagnosticCode::ScriptSpent, [("service", service.name.clone())]);
         }
         let command = ("command", shorten(&found.unknown.join(", ")));
         let is_argument = |word: &&String| {
@@ -365,7 +367,7 @@ impl StartTemplate {
                 || word.rsplit_once(':').is_some_and(|it| it.1.parse::<u16>().is_ok())
         };
         if let Some(word) = found.unknown.iter().find(is_argument).filter(|_| does_redis)
-            && !diagnostics.has(Code::ScriptLineEnds)
+            && !diagnostics.has(DiagnosticCode::ScriptLineEnds)
         {
             let args = vec![command, ("word", shorten(word))];
             return diagnostics.report(at, DiagnosticCode::CommandSplit, args);
@@ -375,7 +377,7 @@ impl StartTemplate {
             return;
         }
         if does_redis || self.image.has_redis {
-            diagnostics.add(at, Code::CommandNotUnderstood, [command]);
+            diagnostics.add(at, DiagnosticCode::CommandNotUnderstood, [command]);
         } else {
             self.report_unknown_image(service, diagnostics);
         }
@@ -391,7 +393,7 @@ impl StartTemplate {
             return;
         }
         let at = service.image.as_ref().map_or_else(|| command_place(service), |image| &image.at);
-        diagnostics.add(at, Code::UnknownImage, [("image", shorten(&self.image.name))]);
+        diagnostics.add(at, DiagnosticCode::UnknownImage, [("image", shorten(&self.image.name))]);
     }
 
     fn server(&self, served: &StartedServer, start: &Start) -> Launch {

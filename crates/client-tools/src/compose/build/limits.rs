@@ -2,7 +2,8 @@
 
 use super::PlannedContainer;
 use crate::compose::diagnostic::Diagnostic;
-use crate::compose::diagnostics::{Code, Diagnostics};
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::host_paths::is_absolute;
 use crate::model::files::clean;
 use crate::model::spec::Server;
@@ -27,14 +28,14 @@ pub(super) fn report(planned: &mut [PlannedContainer], diagnostics: &mut Diagnos
         // Report only the first, because a project's paths share their root.
         (outside.len() == 1).then(|| Diagnostic {
             at: diagnostic.at,
-            code: Code::PathOutside.into(),
+            code: DiagnosticCode::PathOutside,
             args: vec![("path", path)],
         })
     });
     for it in planned {
         let Some(built) = &it.server else { continue };
         if has_tls(&built.server) {
-            diagnostics.add_once(built.place("tls-port"), Code::Tls, []);
+            diagnostics.add_once(built.place("tls-port"), DiagnosticCode::Tls, []);
         }
         it.unclear |= has_tls(&built.server) || built.lacks_config_file && !outside.is_empty();
     }

@@ -22,7 +22,8 @@ mod start_errors;
 
 use super::Configs;
 
-use super::diagnostics::{Code, Diagnostics};
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use super::env::{Env, shorten};
 use super::image_contents::ImageContents;
 use super::lab::LabFile;
@@ -179,7 +180,11 @@ fn project_name(
     };
     let name = network::project_name(given);
     if name != given {
-        diagnostics.add(&env.place(VARIABLE), Code::ProjectNameInvalid, [("name", shorten(given))]);
+        diagnostics.add(
+            &env.place(VARIABLE),
+            DiagnosticCode::ProjectNameInvalid,
+            [("name", shorten(given))],
+        );
     }
     name
 }
@@ -207,7 +212,7 @@ fn active<'a>(
     for service in project.services.iter().filter(|service| !wanted(service)) {
         let profile = service.profiles.join(", ");
         let args = [("service", service.name.clone()), ("profile", profile)];
-        diagnostics.add(&service.at, Code::ProfileInactive, args);
+        diagnostics.add(&service.at, DiagnosticCode::ProfileInactive, args);
     }
     project.services.iter().filter(wanted).collect()
 }
@@ -225,7 +230,7 @@ fn plan<'a>(
         .filter(|_| (MAX_CONTAINERS as u64) < count)
     {
         let args = [("count", count.to_string()), ("limit", MAX_CONTAINERS.to_string())];
-        diagnostics.add(&last.at, Code::TooManyContainers, args);
+        diagnostics.add(&last.at, DiagnosticCode::TooManyContainers, args);
         return None;
     }
     let mut planned = Vec::new();
@@ -280,7 +285,7 @@ fn launch_all<'a>(
         scripts += 1;
         if MAX_SCRIPTS < scripts {
             let service = [("service", service.name.clone())];
-            diagnostics.add_once(command_place(it.service), Code::ScriptSpent, service);
+            diagnostics.add_once(command_place(it.service), DiagnosticCode::ScriptSpent, service);
             planned[ix].unclear = true;
             continue;
         }
@@ -302,7 +307,7 @@ fn launch_all<'a>(
         let launched = recipe.launch(service, home, diagnostics);
         if launched.sentinel {
             let name = [("service", service.name.clone())];
-            diagnostics.add_once(command_place(service), Code::Sentinel, name);
+            diagnostics.add_once(command_place(service), DiagnosticCode::Sentinel, name);
         }
         let (of, number, name) = (it.service_index, it.number, it.name.clone());
         planned[ix].launch = launched.first;
@@ -350,7 +355,11 @@ fn host_addresses(
         };
         if !networks.list.is_empty() && !networks.contains(ip) && found.insert(ip) {
             let address = [("address", ip.to_string())];
-            diagnostics.add(built.place("cluster-announce-ip"), Code::AnnounceHost, address);
+            diagnostics.add(
+                built.place("cluster-announce-ip"),
+                DiagnosticCode::AnnounceHost,
+                address,
+            );
         }
     }
     found.into_iter().collect()
@@ -366,9 +375,9 @@ fn report_no_servers(
         project.services.iter().flat_map(|own| &own.profiles).map(String::as_str).gather();
     if planned.is_empty() && !profiles.is_empty() {
         let profiles = profiles.into_iter().collect::<Vec<_>>().join(",");
-        diagnostics.add(&project.at, Code::ProfilesInactive, [("profiles", profiles)]);
+        diagnostics.add(&project.at, DiagnosticCode::ProfilesInactive, [("profiles", profiles)]);
     } else if !planned.iter().any(|it| it.unclear || it.recipe.may_be_redis()) {
-        diagnostics.add(&project.at, Code::NoRedis, []);
+        diagnostics.add(&project.at, DiagnosticCode::NoRedis, []);
     }
 }
 
@@ -381,7 +390,7 @@ fn container_name(
     match &service.container_name {
         Some(name) if service.replicas == 1 => name.value.clone(),
         Some(PlacedText { value, at }) => {
-            diagnostics.add(at, Code::ContainerNameScaled, [("name", value.clone())]);
+            diagnostics.add(at, DiagnosticCode::ContainerNameScaled, [("name", value.clone())]);
             format!("{prefix}-{}-{}", service.name, number + 1)
         }
         None => format!("{prefix}-{}-{}", service.name, number + 1),
@@ -396,7 +405,7 @@ fn check_unique_names(planned: &[PlannedContainer], diagnostics: &mut Diagnostic
             let line = other.at.line.to_string();
             diagnostics.add(
                 at,
-                Code::ContainerNameTwice,
+                DiagnosticCode::ContainerNameTwice,
                 [("name", name.clone()), ("first", line)],
             );
         }
@@ -412,7 +421,7 @@ fn check_health_dependencies(services: &[&ComposeService], diagnostics: &mut Dia
             target.is_some_and(|service| service.health.is_none() && service.build.is_none());
         if wait.condition == super::model::Condition::Healthy && unchecked {
             let service = [("service", wait.service.value.clone())];
-            diagnostics.add(&wait.service.at, Code::HealthcheckMissing, service);
+            diagnostics.add(&wait.service.at, DiagnosticCode::HealthcheckMissing, service);
         }
     }
 }

@@ -4,7 +4,8 @@
 use super::PlannedContainer;
 use super::network::Networks;
 use super::order::{StartOrder, shares_network_of};
-use crate::compose::diagnostics::{Code, Diagnostics};
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::model::ComposeService;
 use crate::model::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
 use std::net::Ipv4Addr;
@@ -83,7 +84,7 @@ impl Namespaces {
                 Some(end) => self.of[end],
                 None => {
                     let service = [("service", it.service.name.clone())];
-                    diagnostics.add(&it.service.at, Code::DependencyCycle, service);
+                    diagnostics.add(&it.service.at, DiagnosticCode::DependencyCycle, service);
                     self.add(own(ix, it))
                 }
             };
@@ -201,7 +202,7 @@ fn origin(ix: usize, planned: &[PlannedContainer], diagnostics: &mut Diagnostics
         Some(other) => Origin::Of(other),
         None => {
             let name = mode.value.rsplit(':').next().unwrap_or_default();
-            diagnostics.add(&mode.at, Code::ServiceMissing, [("name", name.into())]);
+            diagnostics.add(&mode.at, DiagnosticCode::ServiceMissing, [("name", name.into())]);
             Origin::None
         }
     }
@@ -212,10 +213,10 @@ fn check_ineffective_ports(it: &PlannedContainer, origin: &Origin, diagnostics: 
     let Some(port) = it.service.ports.first() else { return };
     match origin {
         Origin::Own => {}
-        Origin::Host => diagnostics.add(&port.at, Code::PortsOnHost, []),
+        Origin::Host => diagnostics.add(&port.at, DiagnosticCode::PortsOnHost, []),
         Origin::None | Origin::Of(_) => {
             let service = [("service", it.service.name.clone())];
-            diagnostics.add(&port.at, Code::PortsWithoutNetwork, service);
+            diagnostics.add(&port.at, DiagnosticCode::PortsWithoutNetwork, service);
         }
     }
 }

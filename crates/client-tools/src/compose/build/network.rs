@@ -3,7 +3,9 @@
 //! Docker gives each network of a project the next free /16 from 172.18.0.0 on, its gateway the first
 //! address, and containers the following ones as they start.
 
-use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::model::fields::PlacedText;
 use crate::compose::model::{ComposeService, NetworkDef, Project};
 use crate::model::Spec;
@@ -151,7 +153,7 @@ impl<'a> Networks<'a> {
                 Ok(_) | Err(_) => {
                     let subnet = format!("{}/{}", network.subnet, network.prefix);
                     let args = [("address", address.value.clone()), ("subnet", subnet)];
-                    diagnostics.add(&address.at, Code::AddressOutside, args);
+                    diagnostics.add(&address.at, DiagnosticCode::AddressOutside, args);
                 }
             }
         }
@@ -174,7 +176,7 @@ impl<'a> Networks<'a> {
             let key = attachment.network.value.as_str();
             if !self.by_key.contains_key(key) {
                 let name = [("name", key.into())];
-                diagnostics.add(&attachment.network.at, Code::NetworkMissing, name);
+                diagnostics.add(&attachment.network.at, DiagnosticCode::NetworkMissing, name);
                 continue;
             }
             let fixed = attachment.address.as_ref().and_then(|text| text.value.parse().ok());
@@ -275,7 +277,11 @@ fn report_duplicate_address(
     first: &str,
     diagnostics: &mut Diagnostics,
 ) {
-    diagnostics.add(at, Code::AddressTwice, [("address", ip.to_string()), ("first", first.into())]);
+    diagnostics.add(
+        at,
+        DiagnosticCode::AddressTwice,
+        [("address", ip.to_string()), ("first", first.into())],
+    );
 }
 
 /// Applies `gateway:` if a container has the usual one's address, and widens the network to cover its routed subnets.
@@ -308,7 +314,7 @@ fn subnet(text: &PlacedText, diagnostics: &mut Diagnostics) -> Option<(Ipv4Addr,
         (8..=LONGEST_PREFIX).contains(&bits).then_some((masked, bits))
     });
     if parsed.is_none() {
-        diagnostics.add(&text.at, Code::SubnetInvalid, [("text", text.value.clone())]);
+        diagnostics.add(&text.at, DiagnosticCode::SubnetInvalid, [("text", text.value.clone())]);
     }
     parsed
 }

@@ -1,6 +1,7 @@
 //! Computes the start order of services from `depends_on` and `network_mode: service:`, and reports cycles.
 
-use crate::compose::diagnostics::{Code, Diagnostics};
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::model::{ComposeService, Project};
 use crate::primitives::order::Gather;
 use std::collections::BTreeMap;
@@ -33,7 +34,7 @@ pub(super) fn order(
                 None if is_service(project, &wait.service.value) => {}
                 None => {
                     let name = [("name", wait.service.value.clone())];
-                    diagnostics.add(&wait.service.at, Code::ServiceMissing, name);
+                    diagnostics.add(&wait.service.at, DiagnosticCode::ServiceMissing, name);
                 }
             }
         }
@@ -86,7 +87,7 @@ fn sequence(
                 }
                 Some(before) if marks[before] == Mark::Open => {
                     let name = [("service", services[service].name.clone())];
-                    diagnostics.add(&services[service].at, Code::DependencyCycle, name);
+                    diagnostics.add(&services[service].at, DiagnosticCode::DependencyCycle, name);
                     waits[service].remove(next);
                     resume(&mut path, &mut marks, service, next);
                 }

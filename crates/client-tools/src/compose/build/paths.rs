@@ -1,6 +1,6 @@
 //! Resolves a path inside a container through its mounts, to a project file or to a storage location.
 
-use crate::compose::diagnostics::FilePlace;
+use crate::compose::diagnostic::FilePlace;
 use crate::compose::model::mounts::{Mount, MountSource};
 use crate::compose::model::{ComposeService, ConfigDef};
 use crate::model::files::{Files, clean};

@@ -5,7 +5,9 @@ use super::launch::{Launch, command_place};
 use super::paths::{self, PathContents};
 use super::server_files::ServerFiles;
 use crate::compose::conf::{IncludeResolver, LoadedConfig, cannot_read};
-use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::image::ServerVersion;
 use crate::compose::lab::LabFile;
 use crate::compose::model::ConfigDef;
@@ -103,13 +105,17 @@ impl PlannedContainer<'_> {
                     // Redis opens the directory, reads nothing, and starts with its defaults.
                     PathContents::EmptyFolder { source, at } => {
                         let args = [("path", path.clone()), ("file", source.into())];
-                        diagnostics.add(at, Code::ConfigMissing, args);
+                        diagnostics.add(at, DiagnosticCode::ConfigMissing, args);
                         lacks_config_file = true;
                     }
                     // An unknown program may have written the file.
                     PathContents::Nothing if self.unclear => return,
                     PathContents::Nothing => {
-                        diagnostics.add(command, Code::ConfigNotMounted, [("path", path.clone())]);
+                        diagnostics.add(
+                            command,
+                            DiagnosticCode::ConfigNotMounted,
+                            [("path", path.clone())],
+                        );
                         fatal = Some(cannot_read(&path));
                     }
                 },

@@ -4,7 +4,7 @@
 
 use super::server::BuiltServer;
 use super::{PlannedContainer, paths};
-use crate::compose::diagnostic::DiagnosticCode;
+use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use std::path::Path;
 

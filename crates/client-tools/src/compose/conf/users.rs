@@ -4,7 +4,9 @@
 //! Selectors are not simulated and produce a diagnostic.
 
 use super::{IncludeResolver, LoadedConfig, MAX_DIRECTIVE_BYTES};
-use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::image::ServerVersion;
 use crate::model::config::{AclError, AclUser};
@@ -41,7 +43,11 @@ impl LoadedConfig {
                 return self.refuse(line, &text, at, diagnostics);
             }
         };
-        diagnostics.add(at, Code::ConfigFatal, [("text", text.clone()), ("line", shorten(line))]);
+        diagnostics.add(
+            at,
+            DiagnosticCode::ConfigFatal,
+            [("text", text.clone()), ("line", shorten(line))],
+        );
         self.aborts.get_or_insert(text);
     }
 
@@ -65,7 +71,7 @@ impl LoadedConfig {
             ),
         };
         let args = [("text", text.clone()), ("line", format!("aclfile {path}"))];
-        diagnostics.add(&at, Code::ConfigFatal, args);
+        diagnostics.add(&at, DiagnosticCode::ConfigFatal, args);
         self.aborts = Some(text);
     }
 
@@ -82,7 +88,7 @@ impl LoadedConfig {
         if MAX_DIRECTIVE_BYTES < text.len() {
             let sizes =
                 [("bytes", text.len().to_string()), ("limit", MAX_DIRECTIVE_BYTES.to_string())];
-            return diagnostics.add(file.unwrap_or(directive), Code::FileTooLarge, sizes);
+            return diagnostics.add(file.unwrap_or(directive), DiagnosticCode::FileTooLarge, sizes);
         }
         let mut errors = String::new();
         for (number, line) in (1..).zip(text.split('\n')) {
@@ -95,7 +101,11 @@ impl LoadedConfig {
                 file.map_or(directive.clone(), |file| file.line(file.line.max(1) + number - 1));
             if let Err(text) = self.read_acl_line(path, number, line, &at) {
                 errors += &format!("{text}. ");
-                diagnostics.add(&at, Code::ConfigFatal, [("text", text), ("line", shorten(line))]);
+                diagnostics.add(
+                    &at,
+                    DiagnosticCode::ConfigFatal,
+                    [("text", text), ("line", shorten(line))],
+                );
             }
         }
         if !errors.is_empty() {

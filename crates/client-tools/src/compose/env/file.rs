@@ -2,7 +2,9 @@
 
 use super::{Env, shorten};
 use crate::compose::causes::compose_text;
-use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 
 /// The name and the text of each valid assignment in an env file.
 pub fn assignments(mut text: &str) -> Vec<(String, &str)> {
@@ -95,7 +97,11 @@ impl Env {
             }
         };
         let Some((value, next)) = parsed else {
-            diagnostics.add(at, Code::EnvLineBroken, [("text", shorten(line.trim_end()))]);
+            diagnostics.add(
+                at,
+                DiagnosticCode::EnvLineBroken,
+                [("text", shorten(line.trim_end()))],
+            );
             return next;
         };
         if let Some(value) = value.filter(|_| !name.is_empty()) {

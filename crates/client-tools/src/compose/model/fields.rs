@@ -1,7 +1,9 @@
 //! Reads YAML fields in the forms that the Compose specification allows: scalars, lists, mappings, commands and
 //! durations.
 
-use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::split;
 use crate::compose::yaml::{YamlKind, YamlStyle, YamlValue};
 use crate::primitives::Millis;
@@ -21,7 +23,7 @@ pub(super) fn report_wrong_type(
     diagnostics: &mut Diagnostics,
 ) {
     let args = [("key", key.into()), ("wanted", wanted.into())];
-    diagnostics.add(at, Code::WrongType, args);
+    diagnostics.add(at, DiagnosticCode::WrongType, args);
 }
 
 /// Reads a scalar. A null value gives `None` without a diagnostic.
@@ -138,7 +140,7 @@ pub(super) fn command(
                 return None;
             };
             if let Some(sign) = cut {
-                diagnostics.add(&at, Code::CommandCut, [("sign", sign.to_string())]);
+                diagnostics.add(&at, DiagnosticCode::CommandCut, [("sign", sign.to_string())]);
             }
             words
         }

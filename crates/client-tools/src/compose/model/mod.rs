@@ -7,10 +7,11 @@ pub(super) mod mounts;
 pub(super) mod ports;
 mod service;
 
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::FilePlace;
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use super::env::Env;
 use super::yaml::{YamlEntry, YamlKind, YamlValue};
-use crate::compose::diagnostic::DiagnosticCode;
 use fields::{PlacedText, field, report_wrong_type};
 pub(super) use service::{Build, ComposeService, Condition, DEFAULT_CONTEXT};
 
@@ -71,10 +72,10 @@ pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -
     for entry in entries {
         let key = &*entry.key;
         if !TOP_LEVEL.contains(&key) && !key.starts_with("x-") {
-            diagnostics.add(&entry.at, Code::UnknownKey, [("key", key.into())]);
+            diagnostics.add(&entry.at, DiagnosticCode::UnknownKey, [("key", key.into())]);
         }
         if key == "version" {
-            diagnostics.add(&entry.at, Code::VersionObsolete, []);
+            diagnostics.add(&entry.at, DiagnosticCode::VersionObsolete, []);
         }
     }
     let name = field(root, "name", diagnostics).map(|text| text.value);
@@ -92,7 +93,7 @@ pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -
     let at = entries.iter().find(|entry| &*entry.key == "services").map(|entry| entry.at.clone());
     if services.is_empty() {
         let at = at.clone().unwrap_or_else(|| root.at.clone());
-        diagnostics.add(&at, Code::NoServices, [("format", "compose".into())]);
+        diagnostics.add(&at, DiagnosticCode::NoServices, [("format", "compose".into())]);
     }
     let volumes = root.get("volumes").and_then(YamlValue::map).into_iter().flatten();
     for mount in services.iter().flat_map(|it| &it.mounts) {

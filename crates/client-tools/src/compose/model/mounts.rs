@@ -1,7 +1,8 @@
 //! Parses the mounts of a service: `volumes:`, `configs:`, `secrets:` and `tmpfs:`.
 
 use super::fields::{PlacedText, field, text, texts};
-use crate::compose::diagnostics::{Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::yaml::{YamlKind, YamlValue};
 
 /// One mount.

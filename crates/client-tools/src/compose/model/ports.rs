@@ -2,7 +2,9 @@
 //! syntax.
 
 use super::fields::{PlacedText, field, text};
-use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::yaml::{YamlKind, YamlValue};
 use crate::model::spec::Publish;
@@ -51,7 +53,7 @@ pub(super) fn read(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Publ
             Some(Some(_)) => diagnostics.add_limit(&item.at, "ports", MAX_PORTS),
             Some(None) => {
                 let text = item.text().map(shorten).unwrap_or_default();
-                diagnostics.add(&item.at, Code::PortInvalid, [("text", text)]);
+                diagnostics.add(&item.at, DiagnosticCode::PortInvalid, [("text", text)]);
             }
             None => {}
         }

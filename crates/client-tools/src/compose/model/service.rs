@@ -3,7 +3,9 @@
 use super::fields::{self, CommandWords, PlacedText, field, report_wrong_type, text, texts};
 use super::mounts::{self, Mount};
 use super::ports::{self, PublishedPort};
-use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 use crate::model::spec::Restart;
 use crate::primitives::Millis;
@@ -132,9 +134,9 @@ impl ComposeService {
         };
         for YamlEntry { key, at, .. } in entries {
             if IGNORED.contains(&&**key) {
-                diagnostics.add(at, Code::KeyIgnored, [("key", key.to_string())]);
+                diagnostics.add(at, DiagnosticCode::KeyIgnored, [("key", key.to_string())]);
             } else if KEYS.binary_search(&&**key).is_err() && !key.starts_with("x-") {
-                diagnostics.add(at, Code::UnknownKey, [("key", key.to_string())]);
+                diagnostics.add(at, DiagnosticCode::UnknownKey, [("key", key.to_string())]);
             }
         }
         let mut mounts = list(value, "volumes", diagnostics, mounts::volumes);

@@ -1,7 +1,8 @@
 //! Resolves `extends:`, which makes a service inherit the settings of another.
 
 use super::{Loader, Scope, relocate};
-use crate::compose::diagnostics::{Code, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::yaml::{YamlEntry, YamlValue};
 use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
@@ -89,7 +90,7 @@ impl Loader<'_> {
         let field = |key: &str| extends.get(key).and_then(YamlValue::text);
         let Some(name) = extends.text().or_else(|| field("service")) else {
             let args = [("key", "extends".into()), ("wanted", "text".into())];
-            self.diagnostics.add(&extends.at, Code::WrongType, args);
+            self.diagnostics.add(&extends.at, DiagnosticCode::WrongType, args);
             return None;
         };
         let bases = match field("file") {
@@ -99,7 +100,7 @@ impl Loader<'_> {
         let found = bases.services.get(name).cloned();
         if found.is_none() {
             let args = [("service", name.into()), ("file", bases.file.to_string())];
-            self.diagnostics.add(&extends.at, Code::ExtendsMissing, args);
+            self.diagnostics.add(&extends.at, DiagnosticCode::ExtendsMissing, args);
         }
         Some((found?, bases))
     }

@@ -4,7 +4,7 @@
 //! in [`rule`]. In Compose: compose-go's `override` package.
 
 use super::{Loader, MAX_COPIED_VALUES};
-use crate::compose::diagnostics::Code;
+use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::model;
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlStyle, YamlValue};
 use crate::primitives::order::Gather;
@@ -148,7 +148,7 @@ impl Loader<'_> {
     ) -> YamlValue {
         let key = path.last().copied().unwrap_or("?");
         let args = [("key", key.into()), ("wanted", wanted.into())];
-        self.diagnostics.add(&over.at, Code::WrongType, args);
+        self.diagnostics.add(&over.at, DiagnosticCode::WrongType, args);
         base.clone()
     }
 
@@ -159,7 +159,7 @@ impl Loader<'_> {
         if left.is_none() {
             self.diagnostics.add_once(
                 &at.at,
-                Code::YamlBomb,
+                DiagnosticCode::YamlBomb,
                 [("limit", MAX_COPIED_VALUES.to_string())],
             );
         }

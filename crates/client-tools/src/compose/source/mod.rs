@@ -16,7 +16,9 @@ mod relocate;
 mod tree;
 
 use super::causes::compose_text;
-use super::diagnostics::{Code, Diagnostics, FilePlace};
+use super::diagnostic::FilePlace;
+use super::diagnostic_code::DiagnosticCode;
+use super::diagnostics::Diagnostics;
 use super::env::Env;
 use super::host_paths::HostPaths;
 use super::yaml::{self, YamlValue};
@@ -58,7 +60,11 @@ pub(super) fn load(
     };
     let root = loader.merged(&paths, &mut Scope { env, dir, number: 0 }, &mut Vec::new());
     if root.is_none() && files.get(first).is_some_and(str::is_empty) && !diagnostics.about(first) {
-        diagnostics.add(&FilePlace::file(first), Code::NoServices, [("format", "compose".into())]);
+        diagnostics.add(
+            &FilePlace::file(first),
+            DiagnosticCode::NoServices,
+            [("format", "compose".into())],
+        );
     }
     if !is_named && root.as_ref().is_some_and(|root| root.get("name").is_some()) {
         env.remove(PROJECT_NAME);
@@ -92,7 +98,7 @@ fn main_files(
             if let Some(paths) = in_only_subfolder(files) {
                 return paths;
             }
-            diagnostics.add(&FilePlace::default(), Code::NoComposeFile, []);
+            diagnostics.add(&FilePlace::default(), DiagnosticCode::NoComposeFile, []);
         }
         let both = found.into_iter().chain(found.and_then(|_| files.override_file()));
         return both.map(str::to_owned).collect();
@@ -105,7 +111,7 @@ fn main_files(
         let there = files.get(path).is_some();
         if !there {
             let args = [("key", "COMPOSE_FILE".into()), ("file", path.clone())];
-            diagnostics.add(&env.place("COMPOSE_FILE"), Code::SourceMissing, args);
+            diagnostics.add(&env.place("COMPOSE_FILE"), DiagnosticCode::SourceMissing, args);
         }
         there
     };
@@ -206,7 +212,7 @@ impl Loader<'_> {
         };
         let Some(reads) = self.reads.checked_sub(roots.len().max(1)) else {
             let limit = [("limit", MAX_FILES.to_string())];
-            self.diagnostics.add(&FilePlace::file(path), Code::YamlBomb, limit);
+            self.diagnostics.add(&FilePlace::file(path), DiagnosticCode::YamlBomb, limit);
             self.reads = 0;
             return Vec::new();
         };
@@ -217,11 +223,11 @@ impl Loader<'_> {
     /// Reports a file that is not in the project.
     fn report_missing(&mut self, at: &FilePlace, key: &str, file: &str) {
         let args = [("key", key.into()), ("file", file.into())];
-        self.diagnostics.add(at, Code::SourceMissing, args);
+        self.diagnostics.add(at, DiagnosticCode::SourceMissing, args);
     }
 
     /// Reports an `include` or `extends` cycle.
     fn report_cycle(&mut self, at: &FilePlace, name: &str) {
-        self.diagnostics.add(at, Code::SourceCircle, [("name", name.into())]);
+        self.diagnostics.add(at, DiagnosticCode::SourceCircle, [("name", name.into())]);
     }
 }

@@ -1,7 +1,8 @@
 //! Makes the paths in a compose file relative to the project's folder.
 
 use super::Loader;
-use crate::compose::diagnostics::{Code, FilePlace};
+use crate::compose::diagnostic::FilePlace;
+use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::model::{CREATE_OUTPUT, DEFAULT_CONTEXT, mounts};
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 
@@ -99,7 +100,7 @@ impl Loader<'_> {
         let Some(file) = self.host.guess(path, self.files) else { return path.to_owned() };
         self.diagnostics.add(
             at,
-            Code::PathGuessed,
+            DiagnosticCode::PathGuessed,
             [("path", path.to_owned()), ("file", file.clone())],
         );
         format!("./{file}")

@@ -5,8 +5,7 @@
 //! settings, host labels and no jobs. Whenever Docker reads the files again, only what the script has changed since the
 //! baseline is applied, as in a three-way merge.
 
-use crate::compose::diagnostic::{Diagnostic, LoadedProject};
-use crate::compose::{self, Caller, Files, Reading};
+use crate::compose::{self, Caller, Diagnostic, Files, Reading};
 use crate::model::spec::{Container, Program};
 use crate::model::{Config, Spec};
 use std::collections::BTreeMap;
@@ -91,8 +90,7 @@ impl Baseline {
     /// Reads the files with all their profiles; `None` if they define nothing.
     pub(super) fn read(caller: Caller, files: Files, running: &Spec) -> Option<Baseline> {
         let caller = Caller { profiles: vec!["*".into()], ..caller };
-        let LoadedProject { reading: Reading { spec, .. }, diagnostics } =
-            LoadedProject::read_for(&caller, &files, Some(running));
+        let Reading { spec, diagnostics, .. } = compose::read_beside(&caller, &files, running);
         let defined = spec?;
         Some(Baseline {
             running: restored(running.clone(), &defined),

@@ -6,8 +6,7 @@ use super::baseline::{Baseline, Source};
 use super::unmodelled::Unmodelled;
 use crate::action::{ScriptMode, SimAction};
 use crate::cli::io::{CliAnswer, Output, OutputStream};
-use crate::compose::diagnostic::LoadedProject;
-use crate::compose::{Caller, Files};
+use crate::compose::{Caller, Files, Reading};
 use crate::model::action::{Action, Place};
 use crate::primitives::{Millis, Reply, Time};
 use crate::shell::data_files::data_pattern;
@@ -161,10 +160,10 @@ impl World {
         client: ClientId,
         caller: &Caller,
         files: &Files,
-    ) -> LoadedProject {
+    ) -> Reading {
         let mut project = self.read_beside(caller, files);
         let baseline = self.procedure_of(client).and_then(|it| it.baseline.as_ref());
-        if let Some((baseline, spec)) = baseline.zip(project.reading.spec.as_mut()) {
+        if let Some((baseline, spec)) = baseline.zip(project.spec.as_mut()) {
             baseline.merge_into(spec);
         }
         project

@@ -3,7 +3,7 @@
 use crate::app::Session;
 use crate::app::simulation::console::shell::address;
 use crate::app::simulation::run::Run;
-use crate::compose::{Code, Severity};
+use crate::compose::{DiagnosticCode, Severity};
 use crate::i18n::{Lang, text, word};
 use crate::model::Spec;
 use crate::primitives::Slot;
@@ -71,7 +71,7 @@ fn next(session: &Session) -> Option<Advice> {
             "next-boot",
             Button::new(word(lang, "boot-changed"), Message::Project(ProjectMessage::Boot)),
         ),
-        None if has_compose && bench.project().spec.is_none() => return None,
+        None if has_compose && bench.reading().spec.is_none() => return None,
         None if has_compose => (
             "next-up",
             Button {
@@ -86,7 +86,7 @@ fn next(session: &Session) -> Option<Advice> {
 
 fn file_problem(session: &Session) -> Option<Advice> {
     let (lang, files, reading) =
-        (session.page.lang, session.bench.files(), session.bench.project());
+        (session.page.lang, session.bench.files(), session.bench.reading());
     let configs = reading.configs.values().map(String::as_str);
     let mut needed = files.compose_file().map(|(path, _)| path).into_iter().chain(configs);
     if let Some(path) = needed.find(|path| files.get(path).is_some_and(|it| it.trim().is_empty())) {
@@ -95,8 +95,8 @@ fn file_problem(session: &Session) -> Option<Advice> {
     }
     missing_files(session).or_else(|| {
         let error = reading.diagnostics.iter().find(|it| it.severity() == Severity::Error);
-        let diagnostic =
-            error.or(reading.diagnostics.iter().find(|it| it.code == Code::ClusterDisabled))?;
+        let diagnostic = error
+            .or(reading.diagnostics.iter().find(|it| it.code == DiagnosticCode::ClusterDisabled))?;
         let told = diagnostic.localize(lang);
         let says = format!("{} {}", told.says, told.more.join(" "));
         Some(Advice {

@@ -2,8 +2,7 @@
 //! recreates, and which changes are not simulated.
 
 use super::args::Invocation;
-use crate::compose::diagnostic::{Diagnostic, DiagnosticCode, LoadedProject};
-use crate::compose::{Caller, Code, Files};
+use crate::compose::{Caller, Diagnostic, DiagnosticCode, Files, Reading};
 use crate::model::Profile;
 use crate::model::spec::{ContainerIx, Program};
 use crate::sim::terminal::baseline::Source;
@@ -11,14 +10,14 @@ use crate::sim::terminal::unmodelled::Unmodelled;
 use crate::sim::{ClientId, World};
 
 /// Warnings that a terminal shows, because they say what is not simulated.
-const LIMITS: [Code; 7] = [
-    Code::UnknownImage,
-    Code::CommandNotUnderstood,
-    Code::BuildUnknown,
-    Code::ScriptSpent,
-    Code::PathOutside,
-    Code::Tls,
-    Code::Sentinel,
+const LIMITS: [DiagnosticCode; 7] = [
+    DiagnosticCode::UnknownImage,
+    DiagnosticCode::CommandNotUnderstood,
+    DiagnosticCode::BuildUnknown,
+    DiagnosticCode::ScriptSpent,
+    DiagnosticCode::PathOutside,
+    DiagnosticCode::Tls,
+    DiagnosticCode::Sentinel,
 ];
 
 /// Whether a diagnostic reports a limit of the simulation rather than a mistake in the project.
@@ -31,7 +30,7 @@ impl World {
     pub(super) fn check_new_diagnostics(
         &mut self,
         client: ClientId,
-        reading: &LoadedProject,
+        reading: &Reading,
     ) -> Option<()> {
         self.note_unsupported(client, &self.new_limit(client, reading)?);
         Some(())
@@ -41,11 +40,11 @@ impl World {
     pub(in crate::sim::terminal) fn new_limit(
         &self,
         client: ClientId,
-        reading: &LoadedProject,
+        reading: &Reading,
     ) -> Option<String> {
         let baseline = self.procedure_of(client)?.baseline.as_ref();
         let is_new_limit = |diagnostic: &&Diagnostic| {
-            (is_limit(diagnostic.code) || diagnostic.code == Code::DirectiveNotSimulated)
+            (is_limit(diagnostic.code) || diagnostic.code == DiagnosticCode::DirectiveNotSimulated)
                 && baseline.is_none_or(|it| !it.has_diagnostic(diagnostic))
         };
         let Diagnostic { at, args, .. } = reading.diagnostics.iter().find(is_new_limit)?;
@@ -63,7 +62,7 @@ impl World {
         client: ClientId,
         call: &Invocation,
         (caller, files): (&Caller, Files),
-        reading: &LoadedProject,
+        reading: &Reading,
         chosen: &[ContainerIx],
     ) -> Vec<ContainerIx> {
         self.check_new_diagnostics(client, reading);

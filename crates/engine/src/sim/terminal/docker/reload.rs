@@ -1,8 +1,7 @@
 //! Makes a restarting server pick up the current contents of its mounted configuration file.
 
 use super::Context;
-use crate::compose::Reading;
-use crate::compose::diagnostic::LoadedProject;
+use crate::compose::{self, Reading};
 use crate::model::Spec;
 use crate::model::spec::{ContainerIx, Program, Server};
 use crate::shell::ShellSession;
@@ -104,7 +103,7 @@ impl World {
         targets: &[ContainerIx],
         client: Option<ClientId>,
         (session, data_files): (&ShellSession, &[DataFile]),
-    ) -> Vec<(ContainerIx, Arc<LoadedProject>)> {
+    ) -> Vec<(ContainerIx, Arc<Reading>)> {
         let (mut readings, mut last) = (Vec::new(), None);
         for &ix in targets.iter().filter(|_| self.has_project_files()) {
             let outer = self.spec.container(ix).and_then(|it| it.inside).unwrap_or(ix);
@@ -124,7 +123,7 @@ impl World {
                     };
                     let reading = match client {
                         Some(client) => self.read_for_client(client, caller, &files),
-                        None => LoadedProject::read_for(caller, &files, Some(&self.spec)),
+                        None => compose::read_beside(caller, &files, &self.spec),
                     };
                     last.insert((key, Arc::new(reading)))
                 }

@@ -10,7 +10,7 @@ use super::{Context, container_id};
 use crate::compose::lab::LAB_FILE;
 use crate::compose::print::daemon_error;
 use crate::compose::server_choice::{self, ServerChoice};
-use crate::compose::{self, Code, Files};
+use crate::compose::{self, DiagnosticCode, Files};
 use crate::model::Spec;
 use crate::model::spec::{ContainerIx, Program};
 use crate::primitives::from_json;
@@ -267,10 +267,10 @@ impl World {
         }
         // Omit warnings that involve other servers, since they are not in this file.
         let notes = notes(&loaded, |diagnostic| {
-            !diagnostic.code.name().starts_with("create-") && diagnostic.code != Code::BusPortClosed
+            !diagnostic.code.name().starts_with("create-")
+                && diagnostic.code != DiagnosticCode::BusPortClosed
         });
         let spec = loaded
-            .reading
             .spec
             .filter(|spec| !spec.containers.is_empty())
             .ok_or_else(|| Failure::Error(notes.clone()))?;

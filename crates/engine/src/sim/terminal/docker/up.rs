@@ -5,8 +5,7 @@ use super::changes::is_limit;
 use super::json::{Json, object};
 use super::task::{Deployment, Then};
 use super::{Context, containers, long_id};
-use crate::compose::diagnostic::{Diagnostic, LoadedProject};
-use crate::compose::{self, Caller, Code, Files, Severity};
+use crate::compose::{self, Caller, Diagnostic, DiagnosticCode, Files, Reading, Severity};
 use crate::model::Spec;
 use crate::model::action::Action;
 use crate::model::spec::{ContainerIx, Program, Restart};
@@ -23,7 +22,7 @@ pub(super) fn yaml(value: &Json) -> String {
 }
 
 /// Formats a project's errors and unsimulated features as notes for the terminal.
-pub(super) fn notes(reading: &LoadedProject, shows: impl Fn(&Diagnostic) -> bool) -> String {
+pub(super) fn notes(reading: &Reading, shows: impl Fn(&Diagnostic) -> bool) -> String {
     let line = |diagnostic: &Diagnostic| {
         let file = diagnostic.at.file.trim_start_matches(compose::HOST_FOLDER);
         let place = match diagnostic.at.line {
@@ -70,9 +69,8 @@ impl World {
         if is_plain && self.has_one_project() {
             return containers(&self.spec);
         }
-        let Some(spec) = self
-            .read_project(call, cx, String::new(), true)
-            .and_then(|(_, _, loaded)| loaded.reading.spec)
+        let Some(spec) =
+            self.read_project(call, cx, String::new(), true).and_then(|(_, _, loaded)| loaded.spec)
         else {
             return of_project(&self.spec.project);
         };
@@ -94,7 +92,7 @@ impl World {
         cx: &Context,
         services: String,
         all_profiles: bool,
-    ) -> Option<(Origin, Files, LoadedProject)> {
+    ) -> Option<(Origin, Files, Reading)> {
         let services = services + &self.image_services();
         let options = if services.is_empty() { services } else { format!("services:\n{services}") };
         let files = self.project_files(&cx.session, &cx.data_files, &options);
@@ -159,7 +157,7 @@ impl World {
         }
         let mut files = files.clone();
         files.remove(compose::lab::LAB_FILE);
-        if let Some(spec) = self.read_beside(caller, &files).reading.spec {
+        if let Some(spec) = self.read_beside(caller, &files).spec {
             caller.variables.entry("COMPOSE_PROJECT_NAME".into()).or_insert(spec.project);
         }
     }
@@ -358,9 +356,12 @@ fn scaled(&(service, count): &(&str, &str)) -> String {
 }
 
 /// Refuses a service that the project does not have.
-fn check_services(named: &[&str], reading: &LoadedProject, spec: &Spec) -> Result<(), Failure> {
+fn check_services(named: &[&str], reading: &Reading, spec: &Spec) -> Result<(), Failure> {
     let is_unknown = |name: &&&str| {
-        reading.diagnostics.iter().any(|it| it.code == Code::ImageMissing && it.args[0].1 == **name)
+        reading
+            .diagnostics
+            .iter()
+            .any(|it| it.code == DiagnosticCode::ImageMissing && it.args[0].1 == **name)
     };
     let is_missing =
         |name: &&&str| is_unknown(name) || spec.containers.iter().all(|own| own.service != **name);
