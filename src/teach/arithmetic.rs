@@ -1,13 +1,10 @@
-//! Arithmetic in a lesson's checks, and calls with computed arguments. An operator is represented as a predicate with
-//! two operands.
+//! Arithmetic in a lesson's checks. An operator is represented as a predicate with two operands.
 
-use super::ask::{Expression, NO_VALUE};
+use super::ask::NO_VALUE;
 use super::check_context::text;
 use super::evaluated::Evaluated;
 use super::table::ExpressionType::{Number, Span, Text};
 use super::table::{ExpressionType, Predicate, word};
-use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 
 pub(super) const ABS: &Predicate = &word("abs", &[Number], Number, "", |_, args| match args {
     [Evaluated::Number(it)] => number(it.checked_abs()),
@@ -34,31 +31,6 @@ const OPERATORS: &[Predicate] = &[
 
 pub(super) fn operator(sign: &str, types: [ExpressionType; 2]) -> Option<&'static Predicate> {
     OPERATORS.iter().find(|it| it.name == sign && it.args == types)
-}
-
-/// Builds a call of `predicate`. The released [`Expression::Word`] holds only literals and a static predicate, so
-/// computed arguments are bound to a leaked copy of the predicate. Copies are interned, so parsing the same check again
-/// leaks nothing more.
-pub(super) fn call(predicate: &'static Predicate, operands: Vec<Expression>) -> Expression {
-    static INTERNED: Mutex<BTreeMap<String, &'static Predicate>> = Mutex::new(BTreeMap::new());
-    let literal = |it: &Expression| match it {
-        Expression::Just(value) => Some(value.clone()),
-        _ => None,
-    };
-    if let Some(literals) = operands.iter().map(literal).collect() {
-        return Expression::Word(predicate, literals);
-    }
-    // Operands are interned already, so an address stands for a whole subexpression.
-    let identity = |it: &Expression| match it {
-        Expression::Word(word, literals) => format!("{:p}{literals:?}", *word),
-        other => format!("{other:?}"),
-    };
-    let key = format!("{}{:?}", predicate.name, operands.iter().map(identity).collect::<Vec<_>>());
-    let mut interned = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
-    let bound = *interned.entry(key).or_insert_with(|| {
-        Box::leak(Box::new(Predicate { operands: operands.leak(), ..*predicate }))
-    });
-    Expression::Word(bound, Vec::new())
 }
 
 fn apply(args: &[Evaluated], operation: fn(i64, i64) -> Option<i64>) -> Option<i64> {

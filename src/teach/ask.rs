@@ -27,8 +27,8 @@ pub(super) const NO_VALUE: Evaluated = Evaluated::Text(String::new());
 pub enum Expression {
     /// A literal value.
     Just(Evaluated),
-    /// A call of a function from the table, with its literal arguments.
-    Word(&'static Predicate, Vec<Evaluated>),
+    /// A call of a function or operator, with its arguments.
+    Call(&'static Predicate, Vec<Expression>),
     /// `answered`: a client got this reply, `OK` or an error code.
     Answered(String),
     /// `used`: this action, such as `TAKEOVER`, was used.
@@ -56,9 +56,8 @@ impl Expression {
         let is_unproven = || self.value(seen) != Evaluated::Truth(true);
         match self {
             Expression::Just(_) | Expression::Used(_) => false,
-            Expression::Word(word, _) => {
-                word.reads_history && is_unproven()
-                    || word.operands.iter().any(|it| it.is_unknown(seen))
+            Expression::Call(word, operands) => {
+                word.reads_history && is_unproven() || operands.iter().any(|it| it.is_unknown(seen))
             }
             Expression::Answered(_) => is_unproven(),
             Expression::Not(ask) => ask.is_unknown(seen),
@@ -81,7 +80,7 @@ impl Expression {
         match self {
             Expression::Join(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
             Expression::Compare(a, _, b) if !self.holds(seen) => {
-                let Expression::Word(word, _) = **a else { return None };
+                let Expression::Call(word, _) = **a else { return None };
                 let value = a.value(seen);
                 let too_long = word.past
                     && !a.is_computed()
@@ -97,7 +96,7 @@ impl Expression {
     pub fn value(&self, seen: &CheckContext<'_>) -> Evaluated {
         Evaluated::Truth(match self {
             Expression::Just(value) => return value.clone(),
-            Expression::Word(word, _) => match self.defined_value(seen) {
+            Expression::Call(word, _) => match self.defined_value(seen) {
                 Some(value) => return value,
                 None if word.gives == ExpressionType::Truth => false,
                 None => return NO_VALUE,
@@ -118,10 +117,9 @@ impl Expression {
 
     /// The value, or `None` for an undefined calculation and for a property of a node or slot that does not exist.
     pub(crate) fn defined_value(&self, seen: &CheckContext<'_>) -> Option<Evaluated> {
-        let Expression::Word(word, literals) = self else { return Some(self.value(seen)) };
-        let operands = word.operands.iter().map(|it| it.defined_value(seen));
+        let Expression::Call(word, operands) = self else { return Some(self.value(seen)) };
         let args: Vec<_> =
-            literals.iter().cloned().map(Some).chain(operands).collect::<Option<_>>()?;
+            operands.iter().map(|it| it.defined_value(seen)).collect::<Option<_>>()?;
         let exists = match args.first() {
             // A node that is yet to be added owns no slots and has not failed, but it has no host or master.
             Some(Evaluated::Text(name))
@@ -143,19 +141,20 @@ impl Expression {
     fn lacks_value(&self, seen: &CheckContext<'_>) -> bool {
         self.terms()
             .iter()
-            .any(|it| matches!(it, Expression::Word(..)) && it.defined_value(seen).is_none())
+            .any(|it| matches!(it, Expression::Call(..)) && it.defined_value(seen).is_none())
     }
 
     /// Whether it is a call with computed arguments, which includes arithmetic.
     pub(crate) fn is_computed(&self) -> bool {
-        matches!(self, Expression::Word(word, _) if !word.operands.is_empty())
+        let Expression::Call(_, operands) = self else { return false };
+        operands.iter().any(|it| !matches!(it, Expression::Just(_)))
     }
 
     /// Itself and all its subexpressions.
     pub fn terms(&self) -> Vec<&Expression> {
         let children: Vec<&Expression> = match self {
             Expression::Just(_) | Expression::Answered(_) | Expression::Used(_) => Vec::new(),
-            Expression::Word(word, _) => word.operands.iter().collect(),
+            Expression::Call(_, operands) => operands.iter().collect(),
             Expression::Not(inner) | Expression::Within(inner, _) => vec![inner],
             Expression::Join(a, _, b) | Expression::Compare(a, _, b) => vec![a, b],
         };
@@ -169,13 +168,13 @@ impl Expression {
 
     fn own_name(&self) -> Option<(NameKind, &str)> {
         let (kind, literal) = match self {
-            Expression::Word(word, args) if word.takes_node => match word.operands {
-                [Expression::Just(first), ..] => (NameKind::Node, first),
-                _ => (NameKind::Node, args.first()?),
+            Expression::Call(word, operands) if word.takes_node => match operands.first()? {
+                Expression::Just(first) => (NameKind::Node, first),
+                _ => return None,
             },
             Expression::Compare(a, _, b) => match (&**a, &**b) {
-                (Expression::Word(word, _), Expression::Just(other))
-                | (Expression::Just(other), Expression::Word(word, _)) => {
+                (Expression::Call(word, _), Expression::Just(other))
+                | (Expression::Just(other), Expression::Call(word, _)) => {
                     (word.result_name?, other)
                 }
                 _ => return None,

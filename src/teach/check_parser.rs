@@ -1,6 +1,6 @@
 //! Parses a check and verifies its types, so that evaluating it never fails.
 
-use super::arithmetic::{self, ABS, TO_NUMBER, call};
+use super::arithmetic::{self, ABS, TO_NUMBER};
 use super::ask::Expression;
 use super::data_line::key_set;
 use super::error::LessonError;
@@ -44,9 +44,9 @@ type Read = Result<Typed, LessonError>;
 
 /// Redis stores numbers as strings, so a key's value may stand where a number is wanted.
 fn coerce(found: Typed, wanted: ExpressionType) -> Typed {
-    let is_stored = matches!(found.0, Expression::Word(word, _) if word.name == "value");
+    let is_stored = matches!(found.0, Expression::Call(word, _) if word.name == "value");
     if is_stored && wanted == ExpressionType::Number {
-        (call(TO_NUMBER, vec![found.0]), wanted)
+        (Expression::Call(TO_NUMBER, vec![found.0]), wanted)
     } else {
         found
     }
@@ -155,7 +155,7 @@ impl Parser {
             return Ok((left, kind));
         };
         let values = match &left {
-            Expression::Word(word, _) => word.values,
+            Expression::Call(word, _) => word.values,
             _ => &[],
         };
         let is_call = self.tokens.get(self.at + 1) == Some(&ExpressionToken::Sign("("));
@@ -181,7 +181,7 @@ impl Parser {
         let [left, right] = [left, right].map(|it| coerce(it, ExpressionType::Number));
         let operator = arithmetic::operator(sign, [left.1, right.1])
             .ok_or_else(|| self.error("wrong-operands").with("sign", sign))?;
-        Ok((call(operator, vec![left.0, right.0]), operator.gives))
+        Ok((Expression::Call(operator, vec![left.0, right.0]), operator.gives))
     }
     /// Parses an operand. `values` are the names that may appear here without quotes.
     fn term(&mut self, values: &'static [&'static str]) -> Read {
@@ -264,7 +264,7 @@ impl Parser {
                 key_set(self.line, pattern)?;
             }
         }
-        Ok((call(word, args), word.gives))
+        Ok((Expression::Call(word, args), word.gives))
     }
     /// Parses an argument. `None` if it is missing or has the wrong type.
     fn argument(&mut self, wanted: ExpressionType) -> Result<Option<Expression>, LessonError> {

@@ -473,7 +473,7 @@ impl Part {
     fn hide_answers(&mut self) {
         let mut terms = self.questions.iter().flat_map(|it| it.value.terms());
         let asks = terms
-            .any(|it| matches!(it, super::Expression::Word(word, _) if word.name == "replica_of"));
+            .any(|it| matches!(it, super::Expression::Call(word, _) if word.name == "replica_of"));
         if asks && !self.view.has_own_hidden {
             self.view.hidden.push(Detail::Replication);
         }

@@ -104,7 +104,7 @@ impl TypedQuestion {
     /// The right answer, given the value of the question's expression.
     pub(crate) fn expected(&self, value: Evaluated) -> ExpectedAnswer {
         match (&self.value, value) {
-            (Expression::Word(word, _), Evaluated::Text(text))
+            (Expression::Call(word, _), Evaluated::Text(text))
                 if word.gives_data && !unquoted(&text).is_empty() =>
             {
                 ExpectedAnswer::Exact(text)

@@ -94,7 +94,7 @@ fn parse_measure(line: usize, text: &str) -> Result<(String, Expression), Lesson
         .filter(|it| !it.0.trim().is_empty())
         .ok_or_else(|| LessonError::new(line, "wrong-score"))?;
     match Expression::read_value(value, line)? {
-        value @ Expression::Word(function, _) if function.gives == ExpressionType::Number => {
+        value @ Expression::Call(function, _) if function.gives == ExpressionType::Number => {
             Ok((label.trim().to_owned(), value))
         }
         _ => Err(LessonError::new(line, "wrong-score-type")),

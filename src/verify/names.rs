@@ -44,7 +44,7 @@ pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
 fn ignored_deadline(term: &Expression) -> Option<Problem> {
     let Expression::Within(inner, _) = term else { return None };
     inner.terms().into_iter().find_map(|it| match it {
-        Expression::Word(function, _) if !function.past => {
+        Expression::Call(function, _) if !function.past => {
             Some(Problem::IgnoredDeadline(function.name))
         }
         _ => None,
@@ -52,10 +52,10 @@ fn ignored_deadline(term: &Expression) -> Option<Problem> {
 }
 
 fn unknown_slot(term: &Expression) -> Option<Problem> {
-    let Expression::Word(function, literals) = term else { return None };
-    function.args.iter().zip(literals).find_map(|argument| match argument {
-        (ExpressionType::Place, &Evaluated::Number(slot))
-            if !(0..i64::from(Slot::COUNT)).contains(&slot) =>
+    let Expression::Call(function, operands) = term else { return None };
+    function.args.iter().zip(operands).find_map(|argument| match argument {
+        (ExpressionType::Place, &Expression::Just(Evaluated::Number(slot)))
+            if !term.is_computed() && !(0..i64::from(Slot::COUNT)).contains(&slot) =>
         {
             Some(Problem::UnknownSlot(slot))
         }

@@ -1,7 +1,6 @@
 //! Defines the built-in functions of the check language, in which lessons state conditions on the cluster, and the
 //! types of their arguments and results.
 
-use super::Expression;
 use crate::teach::check_context::CheckContext;
 use crate::teach::evaluated::Evaluated;
 use crate::teach::topology::NameKind;
@@ -59,27 +58,16 @@ pub struct Predicate {
     pub(crate) result_name: Option<NameKind>,
     /// Whether its result is from a key's name or value, where case matters.
     pub(crate) gives_data: bool,
-    /// The argument expressions of a call that has a computed argument. Empty in the table of built-in functions.
-    pub(crate) operands: &'static [Expression],
     pub(in crate::teach) evaluate: fn(&CheckContext<'_>, &[Evaluated]) -> Evaluated,
 }
 
 impl PartialEq for Predicate {
     fn eq(&self, other: &Predicate) -> bool {
-        self.name == other.name && self.operands == other.operands
+        self.name == other.name
     }
 }
 
 impl Predicate {
-    /// The values of its arguments in a call with these `literals`.
-    pub(crate) fn arguments(
-        &self,
-        literals: &[Evaluated],
-        seen: &CheckContext<'_>,
-    ) -> Vec<Evaluated> {
-        literals.iter().cloned().chain(self.operands.iter().map(|it| it.value(seen))).collect()
-    }
-
     /// The signature as shown to lesson authors, such as `master_of("key" or slot)`.
     pub fn usage(&self) -> String {
         let arg = |kind: &ExpressionType| match kind {
@@ -115,7 +103,6 @@ pub(in crate::teach) const fn word(
         takes_patterns: false,
         result_name: None,
         gives_data: false,
-        operands: &[],
         evaluate,
     }
 }

@@ -51,7 +51,7 @@ impl TypedQuestion {
     /// Its choices, or else the few values that its expression can have.
     pub(crate) fn options(&self) -> Vec<&str> {
         match &self.value {
-            Expression::Word(word, _) if self.choices.is_empty() => word.values.to_vec(),
+            Expression::Call(word, _) if self.choices.is_empty() => word.values.to_vec(),
             _ => self.choices.iter().map(String::as_str).collect(),
         }
     }
@@ -172,7 +172,7 @@ fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -
     let is_name = |kind, name: &str| servers.iter().any(|it| it.name_of(kind) == name);
     let items: Vec<&str> = text.split([',', ' ']).filter(|it| !["", "and"].contains(it)).collect();
     let named = match &question.value {
-        Expression::Word(word, _) => {
+        Expression::Call(word, _) => {
             word.result_name.filter(|it| text == NONE || is_name(*it, text))
         }
         Expression::Just(Evaluated::Text(_)) if !items.is_empty() => {

@@ -118,10 +118,6 @@ fn expected_texts(exercise: &Exercise) -> Vec<&str> {
             Expression::Answered(text) | Expression::Just(Evaluated::Text(text)) => {
                 texts.push(text)
             }
-            Expression::Word(_, args) => texts.extend(args.iter().filter_map(|arg| match arg {
-                Evaluated::Text(text) => Some(text.as_str()),
-                _ => None,
-            })),
             _ => {}
         }
     }
@@ -165,7 +161,7 @@ fn printing_or_storing_the_expected_text_reaches_no_goal() {
 #[test]
 fn no_exercise_checks_printed_text() {
     let is_printed =
-        |it: &&Expression| matches!(it, Expression::Word(word, _) if word.name == "printed");
+        |it: &&Expression| matches!(it, Expression::Call(word, _) if word.name == "printed");
     check_each(|_, _, exercise| {
         let checks = exercise.goals.iter().chain(&exercise.rules);
         checks.filter(|(_, it)| it.terms().iter().any(is_printed)).map(|it| it.0.clone()).collect()

@@ -99,11 +99,8 @@ fn errors_say_what_to_write() {
 }
 
 #[test]
-fn reading_a_calculation_again_reuses_its_predicate() {
-    let read = |text| match Expression::read_value(text, 1) {
-        Ok(Expression::Word(predicate, _)) => predicate,
-        other => panic!("{other:?}"),
-    };
-    assert!(std::ptr::eq(read("masters * 2 + 1"), read("masters*2+1")));
+fn equal_calculations_are_equal_expressions() {
+    let read = |text| Expression::read_value(text, 1).expect(text);
+    assert_eq!(read("masters * 2 + 1"), read("masters*2+1"));
     assert_ne!(read("masters * 2 + 1"), read("masters * 3 + 1"));
 }

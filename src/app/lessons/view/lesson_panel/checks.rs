@@ -39,7 +39,7 @@ fn is_ruled_out(check: &Expression, seen: &CheckContext<'_>) -> bool {
         }
         // A count of past operations, such as lost writes, does not return to zero.
         Expression::Compare(count, [Ordering::Equal], limit) => {
-            matches!(**count, Expression::Word(it, _) if it.reads_history && it.past)
+            matches!(**count, Expression::Call(it, _) if it.reads_history && it.past)
                 && matches!(**limit, Expression::Just(Evaluated::Number(0)))
                 && !check.holds(seen)
         }
@@ -57,7 +57,7 @@ fn describe(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
     };
     match check {
         Expression::Just(_) => String::new(),
-        Expression::Word(..) => describe_call(lang, check, seen, None),
+        Expression::Call(..) => describe_call(lang, check, seen, None),
         Expression::Answered(reply) => event("progress-answered", reply),
         Expression::Used(method) => {
             event("progress-used", &text(lang, "progress-method", &[("a", method.as_str().into())]))
@@ -70,18 +70,18 @@ fn describe(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
             describe(lang, if a.holds(seen) == check.holds(seen) { a } else { b }, seen)
         }
         Expression::Compare(a, orders, b) => match &**a {
-            Expression::Word(predicate, _)
+            Expression::Call(predicate, _)
                 if is_calculation(predicate) || predicate.result_name.is_some() =>
             {
                 // The other side of a key's value is often the answer that the student has to find.
                 let reads_key = a
                     .terms()
                     .iter()
-                    .any(|it| matches!(it, Expression::Word(word, _) if word.name == "value"));
+                    .any(|it| matches!(it, Expression::Call(word, _) if word.name == "value"));
                 let other = (!reads_key).then_some(b);
                 joined([a].into_iter().chain(other).map(|it| describe(lang, it, seen)))
             }
-            Expression::Word(..) => {
+            Expression::Call(..) => {
                 describe_call(lang, a, seen, target(&a.value(seen), orders, &b.value(seen)))
             }
             Expression::Just(_) => describe(lang, b, seen),
@@ -102,20 +102,21 @@ fn describe_call(
     seen: &CheckContext<'_>,
     target: Option<i64>,
 ) -> String {
-    let Expression::Word(predicate, literals) = call else { return String::new() };
+    let Expression::Call(predicate, operands) = call else { return String::new() };
     if let Some(names) = seen.fatal_losses(predicate.name) {
         return text(lang, "progress-fatal-losses", &[("a", names.into())]);
     }
-    match (call.defined_value(seen), literals.first()) {
+    match (call.defined_value(seen), operands.first()) {
         (Some(value), _) if !is_calculation(predicate) => {
-            fact(lang, predicate, &predicate.arguments(literals, seen), &value, target)
+            let arguments: Vec<_> = operands.iter().map(|it| it.value(seen)).collect();
+            fact(lang, predicate, &arguments, &value, target)
         }
-        (None, Some(Evaluated::Text(name))) => {
+        (None, Some(Expression::Just(Evaluated::Text(name)))) if !call.is_computed() => {
             let exists = seen.names().iter().any(|(_, it)| it == name);
             let id = if exists { "progress-no-value" } else { "progress-no-node" };
             text(lang, id, &[("a", name.as_str().into())])
         }
-        _ => joined(predicate.operands.iter().map(|it| describe(lang, it, seen))),
+        _ => joined(operands.iter().map(|it| describe(lang, it, seen))),
     }
 }
 
