@@ -7,10 +7,9 @@
 mod modes;
 mod uri;
 
-pub(crate) use modes::Modes;
-
 use crate::cli::io::OutputStream;
 use crate::primitives::Millis;
+use modes::Modes;
 
 /// The text of `redis-cli --help`.
 pub const USAGE: &str = include_str!("usage.txt");
@@ -59,6 +58,8 @@ pub struct Options {
     pub cluster: Option<ClusterCommand>,
     /// The `--cluster-…` options.
     pub cluster_options: ClusterOptions,
+    /// The options for bulk modes, standard input and delimiters.
+    pub(crate) modes: Modes,
 }
 
 /// How replies are written.
@@ -130,6 +131,8 @@ pub struct ClusterOptions {
     pub only_masters: bool,
     /// `--cluster-only-replicas`
     pub only_replicas: bool,
+    /// `--cluster-use-atomic-slot-migration`, which only some versions have.
+    pub use_atomic_slot_migration: bool,
 }
 
 impl Default for Options {
@@ -152,6 +155,7 @@ impl Default for Options {
             command: Vec::new(),
             cluster: None,
             cluster_options: ClusterOptions::default(),
+            modes: Modes::default(),
         }
     }
 }
@@ -181,6 +185,7 @@ impl Default for ClusterOptions {
             master_id: None,
             only_masters: false,
             only_replicas: false,
+            use_atomic_slot_migration: false,
         }
     }
 }
@@ -212,22 +217,17 @@ impl EarlyExit {
 
 /// Whether a `redis-cli` with these arguments reads commands from its input, rather than running a single one.
 pub fn reads_commands(argv: &[String]) -> bool {
-    parse_with_modes(argv).is_ok_and(|(options, modes)| {
-        options.command.is_empty() && options.cluster.is_none() && !modes.is_scan_or_pipe()
+    parse(argv).is_ok_and(|options| {
+        options.command.is_empty() && options.cluster.is_none() && !options.modes.is_scan_or_pipe()
     })
 }
 
 /// Reads the words after the program's name.
 pub fn parse(argv: &[String]) -> Result<Options, EarlyExit> {
-    parse_with_modes(argv).map(|(options, _)| options)
-}
-
-/// As [`parse`], with the options that only a session uses.
-pub(crate) fn parse_with_modes(argv: &[String]) -> Result<(Options, Modes), EarlyExit> {
-    let (mut options, mut modes) = (Options::default(), Modes::default());
+    let mut options = Options::default();
     let mut at = 0;
     while let Some(word) = argv.get(at) {
-        let taken = match modes.take(word, argv.get(at + 1))? {
+        let taken = match options.modes.take(word, argv.get(at + 1))? {
             0 => take_option(&mut options, word, &argv[at + 1..])?,
             count => Taken::Words(count),
         };
@@ -239,8 +239,8 @@ pub(crate) fn parse_with_modes(argv: &[String]) -> Result<(Options, Modes), Earl
             }
         };
     }
-    modes.check(options.cluster.is_some())?;
-    Ok((options, modes))
+    options.modes.check(options.cluster.is_some())?;
+    Ok(options)
 }
 
 /// The result of parsing one option: the number of words consumed, or that the command starts here.

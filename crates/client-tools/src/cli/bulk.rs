@@ -34,7 +34,7 @@ pub(super) fn advance(state: &mut SessionState, tape: &mut Tape) -> Flow<CliPhas
         None if !state.connection.open(tape, &setup.options, OnFailure::Tell)? => {
             return Err(Stop::Exit(1));
         }
-        None if setup.modes.pipe => {
+        None if setup.options.modes.pipe => {
             BulkProgress::Pipe { input: read_stdin(tape)?.into(), replies: 0, errors: 0 }
         }
         None => BulkProgress::Scan { cursor: "0".into() },
@@ -61,7 +61,7 @@ fn fail<T>(tape: &mut Tape, message: impl Into<Bytes>) -> Flow<T> {
 fn scan(state: &SessionState, tape: &mut Tape, cursor: Bytes) -> Flow<BulkProgress> {
     let setup = &state.setup;
     let mut words = vec![b"SCAN".to_vec(), cursor.to_vec()];
-    words.extend(setup.modes.pattern.iter().flat_map(|it| [b"MATCH".to_vec(), it.clone()]));
+    words.extend(setup.options.modes.pattern.iter().flat_map(|it| [b"MATCH".to_vec(), it.clone()]));
     let Some(reply) = tape.call(LINK, Argv::new(words))? else {
         return fail(tape, "\nI/O error\n");
     };
@@ -110,7 +110,7 @@ fn finish_pipe<T>(
         tape.out("Last reply received from server.\n");
     } else {
         // Without a password, for example, the marker never comes back.
-        let timeout = state.setup.modes.pipe_timeout.unwrap_or(DEFAULT_PIPE_TIMEOUT);
+        let timeout = state.setup.options.modes.pipe_timeout.unwrap_or(DEFAULT_PIPE_TIMEOUT);
         tape.ask(if timeout.0 == 0 {
             Request::Listen { link: LINK }
         } else {

@@ -163,7 +163,8 @@ fn print(
     }
     let is_bare = command.has_unquoted_reply();
     tape.out(if setup.format_is_raw() && !is_bare {
-        let (between, end) = (&setup.modes.element_delimiter, &setup.modes.reply_delimiter);
+        let (between, end) =
+            (&setup.options.modes.element_delimiter, &setup.options.modes.reply_delimiter);
         delimited(reply, between.as_deref().unwrap_or("\n"), end.as_deref().unwrap_or("\n"))
     } else {
         format(reply, setup.format, is_bare)

@@ -6,7 +6,7 @@
 //! In Redis: `repl`, `noninteractive`, `issueCommandRepeat`, `cliConnect`. Not simulated: the `COMMAND DOCS` request at
 //! startup, history and preferences.
 
-use super::args::{EarlyExit, Modes, Options, ReplyFormat, atoi};
+use super::args::{EarlyExit, Options, ReplyFormat, atoi};
 use super::bulk;
 use super::connection::{CliConnection, OnFailure};
 use super::io::{CliAnswer, CliEnv, CliStep, Request};
@@ -38,16 +38,12 @@ impl CliSession {
     }
     /// A session with options that are already parsed.
     pub fn with_options(options: Options, env: CliEnv) -> CliSession {
-        CliSession::with_modes(options, Modes::default(), env)
-    }
-    pub(crate) fn with_modes(options: Options, modes: Modes, env: CliEnv) -> CliSession {
         let by_terminal = if env.stdout_tty { ReplyFormat::Standard } else { ReplyFormat::Raw };
         let setup = Setup {
             format: options.format.unwrap_or(by_terminal),
-            interactive: options.command.is_empty() && !modes.is_scan_or_pipe(),
+            interactive: options.command.is_empty() && !options.modes.is_scan_or_pipe(),
             stdin_tty: env.stdin_tty,
             options,
-            modes,
         };
         let state = SessionState {
             connection: CliConnection::new(&setup.options),
@@ -129,7 +125,7 @@ impl SessionState {
         if setup.options.auth.is_some() && setup.options.warn_of_auth && self.bulk.is_none() {
             tape.err(crate::cli::args::PASSWORD_WARNING);
         }
-        if setup.modes.is_scan_or_pipe() {
+        if setup.options.modes.is_scan_or_pipe() {
             return bulk::advance(self, tape);
         }
         let on_failure = if setup.interactive { OnFailure::Tell } else { OnFailure::Quiet };
@@ -142,9 +138,9 @@ impl SessionState {
             tape.out("Invalid quoted string\n");
             return Err(Stop::Exit(1));
         };
-        if setup.modes.stdin_last {
+        if setup.options.modes.stdin_last {
             words.push(bulk::read_stdin(tape)?);
-        } else if let Some(tag) = &setup.modes.stdin_tag {
+        } else if let Some(tag) = &setup.options.modes.stdin_tag {
             let Some(word) = words.iter_mut().find(|word| *word == tag.as_bytes()) else {
                 tape.err("Using -X option but stdin tag not match.\n");
                 return Err(Stop::Exit(1));

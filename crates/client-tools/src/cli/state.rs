@@ -1,6 +1,6 @@
 //! The state that a `redis-cli` session keeps between its phases.
 
-use super::args::{Modes, Options, ReplyFormat};
+use super::args::{Options, ReplyFormat};
 use super::connection::CliConnection;
 use crate::primitives::Time;
 use bytes::Bytes;
@@ -16,7 +16,6 @@ pub struct Setup {
     /// Whether commands come from standard input, a terminal or not.
     pub interactive: bool,
     pub(super) stdin_tty: bool,
-    pub(super) modes: Modes,
 }
 
 /// The next phase of a session.

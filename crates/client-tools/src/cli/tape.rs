@@ -46,8 +46,6 @@ pub struct Tape {
     pending_output: Vec<Output>,
     /// The version of the program.
     profile: Profile,
-    /// `--cluster-use-atomic-slot-migration`, which the options of the first release have no field for.
-    pub(crate) migrates_atomically: bool,
     pub(crate) pins: CreatePins,
 }
 
@@ -74,12 +72,7 @@ impl Tape {
     }
     /// An empty tape of the same program, which starts now.
     pub(crate) fn restarted(&self, now: Time) -> Tape {
-        Tape {
-            profile: self.profile,
-            migrates_atomically: self.migrates_atomically,
-            pins: self.pins.clone(),
-            ..Tape::new(now)
-        }
+        Tape { profile: self.profile, pins: self.pins.clone(), ..Tape::new(now) }
     }
 
     pub(crate) fn profile(&self) -> Profile {

@@ -1,6 +1,6 @@
 //! The entry point of the simulated `redis-cli`, which runs either a session or a `--cluster` command.
 
-use crate::cli::args::parse_with_modes;
+use crate::cli::args::parse;
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
 use crate::cli::pins::CreatePins;
 use crate::cli::session::CliSession;
@@ -21,26 +21,24 @@ pub enum Process {
 impl Process {
     /// `redis-cli` with these arguments (without the program's name).
     pub fn new(argv: &[String], env: CliEnv) -> Process {
-        match parse_with_modes(argv) {
-            Ok((options, _)) if options.cluster.is_some() => {
-                Process::Manager(manager::with_options(options, env))
-            }
-            Ok((options, modes)) => Process::Session(CliSession::with_modes(options, modes, env)),
-            Err(ended) => Process::Session(CliSession::refused(ended)),
-        }
+        Process::of_version(Profile::default(), argv, env)
     }
     /// The command-line tool of a version, `valkey-cli` included.
     pub fn of_version(profile: Profile, argv: &[String], env: CliEnv) -> Process {
         let is_atomic =
             |word: &String| word == super::atomic::OPTION && profile.rules().cli_atomic_migration;
         let others: Vec<String> = argv.iter().filter(|word| !is_atomic(word)).cloned().collect();
-        let mut process = Process::new(&others, env);
+        let mut process = match parse(&others) {
+            Ok(mut options) if options.cluster.is_some() => {
+                options.cluster_options.use_atomic_slot_migration = others.len() != argv.len();
+                Process::Manager(manager::with_options(options, env))
+            }
+            Ok(options) => Process::Session(CliSession::with_options(options, env)),
+            Err(ended) => Process::Session(CliSession::refused(ended)),
+        };
         match &mut process {
             Process::Session(session) => session.set_profile(profile),
-            Process::Manager(run) => {
-                run.tape.set_profile(profile);
-                run.tape.migrates_atomically = others.len() != argv.len();
-            }
+            Process::Manager(run) => run.tape.set_profile(profile),
         }
         process
     }

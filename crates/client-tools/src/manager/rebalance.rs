@@ -112,7 +112,7 @@ fn give(
     }
     if shell.job.options.cluster_options.simulate {
         shell.plain("#".repeat(moves.len()));
-    } else if shell.tape.migrates_atomically {
+    } else if shell.job.options.cluster_options.use_atomic_slot_migration {
         let (ends, slots) = (
             [&cluster.nodes[source], &cluster.nodes[target]],
             moves.iter().map(|what| what.slot).collect(),

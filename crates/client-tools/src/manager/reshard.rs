@@ -45,7 +45,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     if !shell.job.yes && !is_yes(shell, question)? {
         return Ok(1);
     }
-    if shell.tape.migrates_atomically {
+    if shell.job.options.cluster_options.use_atomic_slot_migration {
         for (source, slots) in by_source(&moves) {
             let moved = atomic::move_slots(
                 shell,

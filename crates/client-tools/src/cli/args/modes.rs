@@ -1,4 +1,5 @@
-//! Parses the `redis-cli` options that [`super::Options`] has no field for, and rejects those that are not simulated.
+//! Parses the `redis-cli` options for bulk modes, standard input and delimiters, and rejects options that are not
+//! simulated.
 
 use super::EarlyExit;
 use crate::primitives::Millis;
@@ -15,7 +16,7 @@ const NEWER: &str = "-t -4 -6 --count --cursor --top --keystats --keystats-sampl
     --mptcp --test-hint --test-hint-file --vset-recall --vset-recall-ele --vset-recall-count \
     --vset-recall-ef --cluster-use-atomic-slot-migration";
 
-/// The command-line options that are not in [`super::Options`].
+/// The options that change where a session gets its commands, and how it delimits replies.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Modes {
     /// `--scan`
