@@ -4,15 +4,12 @@
 //! Copies from other tabs are merged, so a solved part stays solved, and the best score and the first prediction count.
 
 use super::StudentAttempt;
-use crate::app::labs::storage::{RecordKind, SavedRecord, data};
+use crate::app::labs::storage::{RecordKind, SavedRecord, data, legacy};
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::protocol::storage::checksum;
 use crate::teach::Lesson;
 use std::cmp::Reverse;
-
-/// The id under which Slotlab 0.1.0 saved its one attempt.
-const LEGACY_ID: &str = "last";
 
 impl SavedRecord for StudentAttempt {
     const KIND: RecordKind = RecordKind::Attempt;
@@ -115,7 +112,7 @@ impl LessonHandler<'_> {
     /// Finds the record IDs of the attempts that Slotlab 0.1.0 saved, for [`LessonState::has_attempt`].
     pub(crate) fn find_legacy_attempts(&mut self) {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
-        let legacy = copies.filter(|copy| copy.id == LEGACY_ID);
+        let legacy = copies.filter(|copy| copy.id == legacy::ATTEMPT_ID);
         let read = legacy.filter_map(|copy| self.storage.read::<StudentAttempt>(&copy.key));
         self.class.legacy_attempts = read.map(|given| given.id()).collect();
     }
@@ -156,7 +153,7 @@ impl LessonHandler<'_> {
     /// `last`, so copies are matched by their content.
     fn attempt_copies(&mut self, id: &str) -> Vec<(String, StudentAttempt)> {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
-        let copies = copies.filter(|copy| copy.id == id || copy.id == LEGACY_ID);
+        let copies = copies.filter(|copy| copy.id == id || copy.id == legacy::ATTEMPT_ID);
         let read = copies.filter_map(|copy| {
             let mut given: StudentAttempt = self.storage.read(&copy.key)?;
             given.unsolve_ungradable();

@@ -3,6 +3,8 @@
 //! An answer is first parsed into a canonical form, and then compared. Parsing depends on the kind of the right answer
 //! but not on its value, so input that is rejected without using a try reveals nothing about that value.
 
+mod legacy;
+
 use super::names::{NameIndex, ServerNames};
 use super::words::{Meaning, Unclear, has, single, split};
 use super::{ExpectedAnswer, NONE, TypedQuestion, free_text, normalized, quantities};
@@ -111,13 +113,6 @@ impl<'a> AnswerKey<'a> {
             AnswerKind::Ranges => Ok(self.joined(quantities::ranges(text)?)),
             AnswerKind::Text => self.read_text(text),
         }
-    }
-
-    /// Parses an answer by the looser rule of older releases, which accept a port after any address. Such an answer
-    /// uses a try, whichever node has the port.
-    fn read_legacy(&self, text: &str) -> Option<String> {
-        let mut names = self.index().names().iter().map(|it| (*it).to_owned());
-        names.find(|it| ExpectedAnswer::Text(it.clone()).accepts(text) == Some(true))
     }
 
     fn read_text(&self, text: &str) -> Result<String, Unclear> {

@@ -1,10 +1,7 @@
 //! Parses one entry of the browser's storage: the kind of record it holds, its version, and the copies it replaces.
 //!
-//! Current keys are `saved.<kind>.<id>.<tab>` and hold `{"version", "date", "replaces", "data"}`. Legacy keys, those
-//! of Slotlab 0.1.0, hold version 1 without that envelope. They are never written, and each is removed once its
-//! replacement is stored.
+//! Keys are `saved.<kind>.<id>.<tab>` and hold `{"version", "date", "replaces", "data"}`.
 
-use crate::compose::Files;
 use crate::primitives::from_json;
 use crate::protocol::storage::checksum;
 use serde::{Deserialize, Serialize};
@@ -110,10 +107,9 @@ pub(super) struct StoredValue {
 }
 
 impl StoredValue {
-    /// None if the key holds no record: a preference such as `lang`.
+    /// None if the key does not begin with [`PREFIX`].
     pub(super) fn new(key: &str, text: String) -> Option<StoredValue> {
-        let Some(rest) = key.strip_prefix(PREFIX) else { return StoredValue::legacy(key, text) };
-        let mut parts = rest.split('.');
+        let mut parts = key.strip_prefix(PREFIX)?.split('.');
         let (name, id) = (parts.next()?, parts.next().unwrap_or_default());
         let kind = RecordKind::ALL.into_iter().find(|kind| kind.name() == name);
         let (header, error) = match (kind, from_json::<RecordHeader>(&text)) {
@@ -137,44 +133,4 @@ impl StoredValue {
             error,
         })
     }
-
-    fn legacy(key: &str, text: String) -> Option<StoredValue> {
-        let (kind, id) = match key.split_once('.').unwrap_or((key, "")) {
-            ("lab" | "gone", id) => (RecordKind::Lab, id),
-            ("files", "") => (RecordKind::Lab, "f"),
-            ("made", digest) => (RecordKind::Exercise, digest),
-            ("lessons", "") => (RecordKind::Progress, "lessons"),
-            ("exercise", "") => (RecordKind::Attempt, "last"),
-            _ => return None,
-        };
-        let version = from_json::<RecordHeader>(&text).map_or(1, |header| header.version);
-        let content = (kind == RecordKind::Lab).then(|| lab_content(&text)).flatten();
-        Some(StoredValue {
-            kind: Some(kind),
-            id: id.to_owned(),
-            header: RecordHeader { version: 1, ..RecordHeader::default() },
-            revision: checksum(content.as_ref().unwrap_or(&text)),
-            is_legacy: true,
-            error: (1 < version).then_some(ReadError::Newer(version)),
-            text,
-        })
-    }
-}
-
-/// What a user changed in a version 1 lab. Slotlab 0.1.0 rewrites its dates at each visit, which is no change.
-fn lab_content(text: &str) -> Option<String> {
-    #[derive(Serialize, Deserialize)]
-    struct Content {
-        name: String,
-        files: Files,
-        #[serde(default)]
-        past: String,
-        runs: Vec<RunContent>,
-    }
-    #[derive(Serialize, Deserialize)]
-    struct RunContent {
-        nth: u32,
-        acts: usize,
-    }
-    serde_json::to_string(&from_json::<Content>(text).ok()?).ok()
 }

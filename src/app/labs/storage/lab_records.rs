@@ -3,7 +3,7 @@
 //! If two tabs changed a lab independently, both copies stay and are listed as two labs.
 
 use super::lab_format::{Lab, SavedRun};
-use super::{RecordCopy, RecordKind, SavedRecord};
+use super::{RecordCopy, RecordKind, SavedRecord, legacy};
 use crate::app::effects::Effect;
 use crate::app::labs::storage::Storage;
 use crate::app::labs::storage::records::Records;
@@ -11,12 +11,10 @@ use crate::app::labs::store::LabStore;
 use crate::app::labs::trash::Trash;
 use crate::app::labs::undo::history::UndoHistory;
 use crate::app::simulation::ids::LabId;
-use crate::compose::{Files, labs};
-use crate::primitives::from_json;
+use crate::compose::labs;
 use crate::protocol::storage::checksum;
 use crate::timeline::link::{LINK_VERSION, MARK, split_version};
 use crate::timeline::{Branches, Recording};
-use serde::de::Error;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -39,17 +37,8 @@ impl SavedRecord for SavedLab {
     const KIND: RecordKind = RecordKind::Lab;
 
     fn read_legacy(key: &str, text: &str) -> serde_json::Result<SavedLab> {
-        if key == "files" {
-            // This key holds one project and no runs; an empty one means the ready lab.
-            let files: Files = from_json(text)?;
-            let files = if files.is_empty() { labs::LABS[0].files() } else { files };
-            return Ok(SavedLab { lab: Lab { files, ..Lab::default() }, deleted: None });
-        }
-        let lab: Lab = from_json(text)?;
-        if lab == Lab::default() {
-            return Err(serde_json::Error::missing_field("files"));
-        }
-        Ok(SavedLab { deleted: key.starts_with("gone.").then_some(lab.date), lab })
+        let (lab, deleted) = legacy::lab(key, text)?;
+        Ok(SavedLab { lab, deleted })
     }
     fn newer_part(&self) -> Option<u32> {
         let newer = |text: &str, newest: u32| {

@@ -8,6 +8,7 @@ mod entry;
 pub(crate) mod lab_format;
 pub(crate) mod lab_records;
 pub(crate) mod last_moment;
+pub(crate) mod legacy;
 pub(crate) mod open_lab;
 pub(crate) mod part_snapshots;
 pub(crate) mod records;
@@ -22,6 +23,15 @@ use entry::{PREFIX, RecordHeader, StoredValue};
 use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// The record under a current or a legacy key. None if the key holds no record: a preference such as `lang`.
+fn stored_value(key: &str, text: String) -> Option<StoredValue> {
+    if key.starts_with(PREFIX) {
+        StoredValue::new(key, text)
+    } else {
+        legacy::stored_value(key, text)
+    }
+}
 
 /// A value that is saved in the browser.
 pub(crate) trait SavedRecord: Serialize + DeserializeOwned + PartialEq {
@@ -93,9 +103,8 @@ pub(crate) struct Storage {
 
 impl Storage {
     pub(crate) fn new(stored: &BTreeMap<String, String>, tab: u64) -> Storage {
-        let entry = |(key, text): (&String, &String)| {
-            Some((key.clone(), StoredValue::new(key, text.clone())?))
-        };
+        let entry =
+            |(key, text): (&String, &String)| Some((key.clone(), stored_value(key, text.clone())?));
         Storage { tab, entries: stored.iter().filter_map(entry).gather(), ..Storage::default() }
     }
 
@@ -233,7 +242,7 @@ impl Storage {
             // This tab may have written its key again since. A copy that replaces it has removed it here already.
             return if self.is_own(key) { None } else { self.entries.remove(key)?.kind };
         };
-        let entry = StoredValue::new(key, text.to_owned())?;
+        let entry = stored_value(key, text.to_owned())?;
         for key in self.ancestors(&entry).map(str::to_owned).collect::<Vec<_>>() {
             self.entries.remove(&key);
             self.unsaved.remove(&key);

@@ -1,14 +1,13 @@
 //! Starts, resumes and saves a presentation, and goes from slide to slide.
 
+mod legacy;
 mod step;
 
 use crate::app::classroom::classes;
 use crate::app::effects::{Effect, HistoryUpdate};
 use crate::app::lessons::presentation::Presentation;
 use crate::app::lessons::presentation::deck::{Deck, SlideKind};
-use crate::app::lessons::presentation::saved::{
-    Ballot, Cursor, KEY, Round, SavedPresentation, Source,
-};
+use crate::app::lessons::presentation::saved::{Cursor, KEY, SavedPresentation, Source};
 use crate::app::lessons::{ClassMsg, LessonVisit, Lessons, PartPhase};
 use crate::app::{Notice, Session};
 use crate::i18n::word;
@@ -121,25 +120,12 @@ pub(crate) fn resume_unfinished(session: &mut Session) {
 pub(crate) fn restore(session: &mut Session, visit: LessonVisit) {
     let restored = match visit.presentation {
         Some(saved) => resume(session, *saved),
-        None => restore_legacy(session, &visit),
+        None => legacy::restore(session, &visit),
     };
     if restored.is_none() {
         session.leave_lesson();
         report(session, "present-unavailable");
     }
-}
-
-/// Restores a presentation from the format of earlier releases, which saved one lesson's part and one round of votes.
-fn restore_legacy(session: &mut Session, visit: &LessonVisit) -> Option<()> {
-    let lesson = session.class.named(&visit.id)?.clone();
-    present_lesson(session, &lesson, visit.presents?)?;
-    let Presentation { deck, saved } = session.class.presentation.as_deref_mut()?;
-    for &((part, choice), hands) in &visit.hands {
-        saved.votes.extend(deck.step_of(0, part).map(|slide| {
-            (Ballot { slide, is_follow_up: false, round: Round::First, choice }, hands)
-        }));
-    }
-    Some(())
 }
 
 /// Rebuilds the slides after the lessons have loaded in another language.

@@ -1,0 +1,19 @@
+//! Reads a presentation that was saved without its slides: as one lesson's part and one round of votes.
+
+use super::present_lesson;
+use crate::app::Session;
+use crate::app::lessons::LessonVisit;
+use crate::app::lessons::presentation::Presentation;
+use crate::app::lessons::presentation::saved::{Ballot, Round};
+
+pub(super) fn restore(session: &mut Session, visit: &LessonVisit) -> Option<()> {
+    let lesson = session.class.named(&visit.id)?.clone();
+    present_lesson(session, &lesson, visit.presents?)?;
+    let Presentation { deck, saved } = session.class.presentation.as_deref_mut()?;
+    for &((part, choice), hands) in &visit.hands {
+        saved.votes.extend(deck.step_of(0, part).map(|slide| {
+            (Ballot { slide, is_follow_up: false, round: Round::First, choice }, hands)
+        }));
+    }
+    Some(())
+}
