@@ -33,7 +33,7 @@ impl ClientLine {
                 Err(why) if args.split_whitespace().any(names_client) => {
                     return Err(invalid(why));
                 }
-                // Released exercises may have any text after the word.
+                // Exercises that were handed out may have any text after the word.
                 Err(_) => return Ok(None),
             },
             "settings" => ClientLine::Settings(config()?),

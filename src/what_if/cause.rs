@@ -1,6 +1,6 @@
 //! Determines why a run ends with the cluster down or with data lost, from the cluster's state and the injected fault.
 //!
-//! A run ends as soon as a cause rules out a recovery. The names of the causes are part of the released output, so they
+//! A run ends as soon as a cause rules out a recovery. The names of the causes are part of the documented output, so they
 //! must not change.
 
 use super::service::{broken_migrations, lacks_replicas};

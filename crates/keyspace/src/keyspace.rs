@@ -283,34 +283,24 @@ impl Keyspace {
         let Some(at) = self.get(key).and_then(|entry| entry.expires) else { return };
         Arc::make_mut(&mut self.deadlines).remove(&(at, Bytes::copy_from_slice(key)));
     }
-}
 
-/// The keyspace methods that the simulator uses to count keys.
-pub trait KeyspaceExt {
     /// The summary of each slot's keys.
-    fn slot_summaries(&self) -> &SlotTable<SlotSummary>;
-    /// Whether the change log has entries.
-    fn has_changes(&self) -> bool;
-    /// The log of created and deleted keys. While it is None, nothing is recorded.
-    fn change_log(&mut self) -> &mut Option<Vec<KeyChange>>;
-    /// Takes the contents of `other` and keeps the change log, to which this adds nothing.
-    fn replace_contents(&mut self, other: Keyspace);
-}
-
-impl KeyspaceExt for Keyspace {
     #[inline]
-    fn slot_summaries(&self) -> &SlotTable<SlotSummary> {
+    pub fn slot_summaries(&self) -> &SlotTable<SlotSummary> {
         &self.summaries
     }
+    /// Whether the change log has entries.
     #[inline]
-    fn has_changes(&self) -> bool {
+    pub fn has_changes(&self) -> bool {
         self.change_log.as_ref().is_some_and(|log| !log.is_empty())
     }
+    /// The log of created and deleted keys. While it is None, nothing is recorded.
     #[inline]
-    fn change_log(&mut self) -> &mut Option<Vec<KeyChange>> {
+    pub fn change_log(&mut self) -> &mut Option<Vec<KeyChange>> {
         &mut self.change_log
     }
-    fn replace_contents(&mut self, other: Keyspace) {
+    /// Takes the contents of `other` and keeps the change log, to which this adds nothing.
+    pub fn replace_contents(&mut self, other: Keyspace) {
         *self = Keyspace { change_log: self.change_log.take(), ..other };
     }
 }

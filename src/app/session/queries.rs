@@ -1,4 +1,4 @@
-//! Read-only queries on a session, for views and for users of the library. Most delegate to one feature.
+//! Read-only queries on a session, for views and tests. Most delegate to one feature.
 
 use crate::app::Session;
 use crate::app::address::Audience;

@@ -336,14 +336,6 @@ impl Policy {
         let is_postponed = restarts_on_send && self.reply_timeout() < read;
         read.is_some() && !is_postponed && self.reloads_after_disconnect()
     }
-    /// Whether `MOVED` updates the slot map.
-    pub fn reloads_on_moved(&self) -> bool {
-        self.patches_on_moved || self.reloads(self.on_moved)
-    }
-    /// The interval at which the slot map is reloaded or expires, if there is one.
-    pub fn reload_interval(&self) -> Option<Millis> {
-        self.triggers.period.or(self.triggers.max_age)
-    }
     /// How long the client waits for a reply; `None` if it waits for ever.
     pub fn reply_timeout(&self) -> Option<Millis> {
         let Timeouts { read, call, covers_sent, .. } = self.timeouts;

@@ -6,15 +6,11 @@
 
 use super::FilePlace;
 use crate::model::spec::Container;
-use crate::model::variables::SERVER_GAPS;
 use crate::model::variables::gaps::server_gap;
 
 pub use super::image::is_compatibility_simulated;
 pub use crate::model::variables::gaps::{GapKind, ServerGap};
 pub use crate::model::variables::is_hidden;
-
-/// The variable that holds a server's gaps, if it has any.
-pub const VARIABLE: &str = SERVER_GAPS;
 
 /// The commands that replication and cluster clients depend on, and so must not be renamed.
 pub const REQUIRED_COMMANDS: &[&str] =

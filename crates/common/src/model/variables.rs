@@ -28,8 +28,7 @@ const ADDRESS: &str = "SLOTLAB_ADDRESS";
 const LISTED: &str = "SLOTLAB_LISTED";
 const SUPERVISED: &str = "SLOTLAB_SUPERVISED";
 const LISTING_GAPS: &str = "SLOTLAB_GAPS";
-/// The name of [`Variables::server_gaps`], which is also a released constant.
-pub const SERVER_GAPS: &str = "SLOTLAB_SERVER_GAPS";
+const SERVER_GAPS: &str = "SLOTLAB_SERVER_GAPS";
 const CREATE_PAIRS: &str = "SLOTLAB_CREATE_PAIRS";
 const CREATE_OFFSET: &str = "SLOTLAB_CREATE_OFFSET_US";
 const KEEP_CR: &str = "SLOTLAB_KEEP_CR";

@@ -5,7 +5,6 @@
 use super::Node;
 use super::io::ConnId;
 use crate::data::key_tracking::KeyChange;
-use crate::data::keyspace::KeyspaceExt;
 use crate::data::row::CommandFlags;
 use crate::primitives::write_id::WriteId;
 use crate::primitives::{Argv, SlotSet};

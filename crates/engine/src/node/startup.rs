@@ -4,7 +4,7 @@
 
 use super::Node;
 use super::clients::Clients;
-use super::cluster::FoundConf;
+use super::cluster::{Cluster, FoundConf, Identity, NodePins};
 use super::commands::{AclLog, Scripts, SlowLog, Users, Waits};
 use super::io::{Effect, Outbox};
 use super::journal::Journal;
@@ -19,8 +19,6 @@ use crate::model::spec::Server;
 use crate::model::variables::listed::{ListedLink, ListedServer};
 use crate::model::{Config, Fact};
 use crate::primitives::{ReplId, Rng, Seed, Time};
-use slotlab_cluster::pinned_boot;
-use slotlab_cluster::pinned_boot::{Identity, NodePins};
 use slotlab_context::events::OutboxExt;
 use std::collections::VecDeque;
 
@@ -44,23 +42,11 @@ impl Node {
     /// `out` contains an [`Effect::Exit`] and the node should be dropped. `server.nodes_conf` and
     /// `server.fatal` are not read here.
     pub fn boot(now: Time, server: &Server, disk: &Disk, seed: Seed, out: &mut Outbox) -> Node {
-        Node::boot_with(now, server, disk, None, seed, out)
+        Node::boot_pinned(now, server, disk, None, None, seed, out)
     }
 
     /// Like [`Node::boot`]. `read` is the already parsed `nodes.conf`, if the caller parsed it once for all nodes with
-    /// the same file.
-    #[doc(hidden)]
-    pub fn boot_with(
-        now: Time,
-        server: &Server,
-        disk: &Disk,
-        read: Option<FoundConf>,
-        seed: Seed,
-        out: &mut Outbox,
-    ) -> Node {
-        Node::boot_pinned(now, server, disk, read, None, seed, out)
-    }
-
+    /// the same file, and `pins` fixes the node's random choices.
     pub(crate) fn boot_pinned(
         now: Time,
         server: &Server,
@@ -77,7 +63,7 @@ impl Node {
         out.log.announce_early(&config);
         let (conf, identity) =
             (disk.nodes_conf.as_deref(), Identity { preset: server.node_id, pins });
-        let cluster = pinned_boot::boot(now, &config, conf, read, identity, &mut rng, out);
+        let cluster = Cluster::boot(now, &config, conf, read, identity, &mut rng, out);
         let exits = |out: &Outbox| out.effects.iter().any(|it| matches!(it, Effect::Exit { .. }));
         let mut lines_before_exit = out.log.lines.len();
         let replication = Replication::boot(now, &mut rng);

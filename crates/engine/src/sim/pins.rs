@@ -7,7 +7,7 @@ use crate::compose::{self, Caller, Files, Reading};
 use crate::model::spec::{ContainerIx, Server};
 use crate::pins::{ArticleHost, IdEvent, Pins};
 use crate::primitives::NodeId;
-use slotlab_cluster::pinned_boot::NodePins;
+use slotlab_cluster::NodePins;
 
 impl World {
     pub(in crate::sim) fn article_host(&self) -> Option<&ArticleHost> {

@@ -35,18 +35,6 @@ impl Cluster {
         config: &Config,
         nodes_conf: Option<&str>,
         read: Option<FoundConf>,
-        preset: Option<NodeId>,
-        rng: &mut Rng,
-        out: &mut Outbox,
-    ) -> Cluster {
-        Cluster::boot_as(now, config, nodes_conf, read, Identity { preset, pins: None }, rng, out)
-    }
-
-    pub(crate) fn boot_as(
-        now: Time,
-        config: &Config,
-        nodes_conf: Option<&str>,
-        read: Option<FoundConf>,
         Identity { preset, pins }: Identity,
         rng: &mut Rng,
         out: &mut Outbox,

@@ -174,7 +174,8 @@ bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb 127.0.0.1:7001@17001 master - 0 0 2 con
         };
         let now = Time::from_unix_s(1_700_000_000);
         let (rng, out) = (&mut Rng::new(Seed(1), 0), &mut Outbox::default());
-        let mut cluster = Cluster::boot(now, &config, Some(NODES_CONF), None, None, rng, out);
+        let identity = crate::Identity { preset: None, pins: None };
+        let mut cluster = Cluster::boot(now, &config, Some(NODES_CONF), None, identity, rng, out);
         let beside: &mut dyn DataSide = &mut Empty;
         let cx = &mut StepContext { now, config: &config, rng, out, beside };
         let other =

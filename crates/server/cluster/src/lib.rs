@@ -44,8 +44,6 @@ mod ownership;
 mod pages;
 mod parse_conf;
 mod peer_ix;
-#[doc(hidden)]
-pub mod pinned_boot;
 mod pins;
 mod prefetch;
 mod promotion;
@@ -70,6 +68,7 @@ pub use counters::Counters;
 pub use data_side::{BusContext, Consequence, DataSide};
 pub use parse_conf::{FoundConf, LoadedConf, read_common};
 pub use peer_ix::PeerIx;
+pub use pins::{Identity, NodePins};
 pub use record::BusLink;
 pub use report::LinkRow;
 pub use roster::{FailureReport, Peer};

@@ -4,12 +4,12 @@
 use super::pasted_lines::{self, Command, Reader};
 use super::shell::availability;
 use super::shell::command::is_for_a_shell;
-use super::shell::container_commands::{LifecycleStep, StepCompletion};
 use super::shell::reply::ShellReply;
 use super::terminal::Foreground;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::primitives::{Millis, Time};
+use crate::sim::terminal::docker::lifecycle::{LifecycleStep, StepCompletion};
 use crate::sim::{Action, Life, What};
 use std::collections::VecDeque;
 

@@ -9,10 +9,10 @@ use crate::world::commands::{CommandReply, error};
 use slotlab::app::simulation::console::shell::command::{
     ConsoleCommand, DockerTool, is_for_a_shell, of_words,
 };
-use slotlab::app::simulation::console::shell::container_commands::plan;
 use slotlab::app::simulation::console::shell::direct::docker_call;
 use slotlab::primitives::Reply;
 use slotlab::primitives::quote::for_shell;
+use slotlab::sim::terminal::docker::lifecycle::plan;
 use slotlab::sim::{Action, ClientId, Place};
 
 /// Arguments that join commands, if a command follows them.

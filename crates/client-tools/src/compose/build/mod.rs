@@ -40,7 +40,7 @@ use images::{ImageStore, MAX_ENV_BYTES, environment};
 use launch::{ContainerContext, Launch, StartTemplate, command_place};
 use namespaces::Namespaces;
 use network::Networks;
-pub(super) use network::project_name as normalized_name;
+pub(super) use network::project_name;
 use order::StartOrder;
 use reach::Routes;
 use std::collections::{BTreeMap, BTreeSet};

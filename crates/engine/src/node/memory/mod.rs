@@ -13,7 +13,6 @@ use crate::data::CommandResult;
 use crate::data::arguments::{int, is};
 use crate::data::db::Expired;
 use crate::data::dump::estimate_memory;
-use crate::data::keyspace::KeyspaceExt;
 use crate::data::{CommandError, KeyPlaces, Keyspace};
 use crate::model::Config;
 use crate::node::Node;

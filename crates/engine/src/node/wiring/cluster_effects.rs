@@ -3,7 +3,6 @@
 //! In Redis: `replicationSetMaster`, `disconnectAllBlockedClients`, `emptyData`, `delKeysInSlot`.
 
 use crate::data::Keyspace;
-use crate::data::keyspace::KeyspaceExt;
 use crate::model::Fact;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::cluster::{Consequence, DataSide};

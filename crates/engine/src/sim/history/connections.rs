@@ -5,7 +5,6 @@
 
 use super::record::AttemptId;
 use super::{ClientKind, Response};
-use crate::data::keyspace::KeyspaceExt;
 use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
 use crate::node::io::ConnId;

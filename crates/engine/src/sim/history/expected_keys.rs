@@ -6,7 +6,6 @@
 
 use crate::data::Keyspace;
 use crate::data::key_tracking::{KeyChange, SlotSummary};
-use crate::data::keyspace::KeyspaceExt;
 use crate::data::slot_table::SlotTable;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;

@@ -14,7 +14,6 @@ pub mod status;
 use super::World;
 use super::history::expected_keys::SlotMove;
 use crate::data::key_tracking::SlotSummary;
-use crate::data::keyspace::KeyspaceExt;
 use crate::data::slot_table::{PAGE_SLOTS, PAGES, SlotTable, page_slots};
 use crate::model::action::Place;
 use crate::model::spec::ContainerIx;

@@ -3,7 +3,6 @@
 use super::datasets::{Dataset, Routes, Storage};
 use super::status::{KeyCounts, KeyDetails, KeyState, KeyStatus};
 use crate::data::key_tracking::SlotSummary;
-use crate::data::keyspace::KeyspaceExt;
 use crate::data::{Keyspace, Value};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;

@@ -21,12 +21,6 @@ pub fn log_fork_cow(log: &mut ServerLog, pid: u32, what: &str) {
     log.write_as(LogWriter::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
 }
 
-/// [`log_rdb_header`] for a dataset that the server's own version wrote.
-#[doc(hidden)]
-pub fn log_own_rdb_header(log: &mut ServerLog, now: Time, made: Time, used_memory: u64) {
-    log_rdb_header(log, RdbFormat::of(log.profile()), now, made, used_memory);
-}
-
 /// Logs the version, age and memory usage from the header of an RDB that is being loaded.
 #[doc(hidden)]
 pub fn log_rdb_header(

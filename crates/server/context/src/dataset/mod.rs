@@ -8,7 +8,7 @@ mod log;
 mod rdb;
 
 pub use history::{Former, History};
-pub use log::{CACHED_MYSELF, log_fork_cow, log_keys_loaded, log_own_rdb_header};
+pub use log::{CACHED_MYSELF, log_fork_cow, log_keys_loaded};
 #[doc(hidden)]
 pub use log::{log_keys_saved, log_rdb_header, log_rdb_refusal};
 pub use rdb::used_memory;

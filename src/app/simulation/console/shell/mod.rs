@@ -19,7 +19,7 @@ pub mod tables;
 
 pub mod usage;
 
-pub use crate::sim::terminal::docker::{lifecycle as container_commands, template};
+use crate::sim::terminal::docker::lifecycle;
 pub use reply::ShellReply;
 
 use super::terminal::{Foreground, command as start};
@@ -142,7 +142,7 @@ pub(crate) fn direct_answer(run: &Run, line: &str, at: Place) -> LineResult {
             LineResult { reply: ShellReply::Program(filters), then: LineEffect::Act(vec![action]) }
         }
         ConsoleCommand::Errand(lifecycle) => {
-            let (plan, actions) = container_commands::plan(run.world(), &lifecycle);
+            let (plan, actions) = lifecycle::plan(run.world(), &lifecycle);
             LineResult { reply: ShellReply::Plan(plan), then: LineEffect::Act(actions) }
         }
         ConsoleCommand::List(list) => {

@@ -6,11 +6,11 @@ use super::compose_tab::columns;
 use super::{ConsoleLine, line};
 use crate::app::simulation::console::queue::done_at;
 use crate::app::simulation::console::shell::command::DockerTool;
-use crate::app::simulation::console::shell::container_commands::{LifecyclePlan, LifecycleStep};
 use crate::app::simulation::run::Run;
 use crate::compose::print::{self, RowProgress, UpRow};
 use crate::primitives::Time;
 use crate::protocol::page::Page;
+use crate::sim::terminal::docker::lifecycle::{LifecyclePlan, LifecycleStep};
 
 /// The output of the Docker command at log index `place`.
 pub(super) fn lines(

@@ -3,7 +3,6 @@
 use super::process::Process;
 use crate::client::machine::CallId;
 use crate::client::machine::pipeline::FailureCause;
-use crate::data::keyspace::KeyspaceExt;
 use crate::key_set::{KeySet, MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::model::action::Place;
 use crate::model::event::LogEvent;
