@@ -1,5 +1,6 @@
 //! The shell's behaviour in an interactive terminal: no program is assumed to succeed, and input comes from the user.
 
+use super::note::{not_simulated, note};
 use super::run::Shell;
 use super::session::is_incomplete;
 use super::tape::ShellFlow;
@@ -29,22 +30,6 @@ const CALLER_PROGRAMS: [&str; 22] = [
     "dnf",
     "pip",
 ];
-
-/// The prefix of every line that the simulator itself prints in a terminal.
-pub const NOTE_PREFIX: &str = "slotlab: ";
-
-/// A line that stands for a localized message: its id and arguments, separated by tabs.
-pub fn note(id: &str, args: &[(&str, &str)]) -> String {
-    let args = args
-        .iter()
-        .map(|(name, value)| format!("\t{name}={}", value.replace(['\t', '\r', '\n'], " ")));
-    format!("{NOTE_PREFIX}{id}{}\n", args.collect::<String>())
-}
-
-/// The line that says that something is not simulated.
-pub fn not_simulated(what: &str) -> String {
-    format!("{NOTE_PREFIX}{}: not simulated\n", what.replace(['\r', '\n'], " "))
-}
 
 impl Shell<'_> {
     /// Runs a program that needs other handling in a terminal; false if it needs none.

@@ -29,7 +29,7 @@ impl Shell<'_> {
             return Ok(None);
         }
         if has('l') && self.interactive {
-            self.write_stderr(&super::interactive::note("shell-note-ls", &[]))?;
+            self.write_stderr(&super::note::note("shell-note-ls", &[]))?;
         }
         paths.extend(paths.is_empty().then_some("."));
         let mut code = 0;

@@ -22,6 +22,7 @@ mod launchers;
 mod limit;
 mod listing;
 mod make;
+mod note;
 mod observation;
 mod options;
 mod parse;
@@ -46,7 +47,7 @@ mod unsupported;
 mod wrappers;
 
 #[doc(hidden)]
-pub use interactive::{NOTE_PREFIX, not_simulated, note};
+pub use note::{NOTE_PREFIX, Note, not_simulated, note};
 pub use parse::outline::outline;
 pub use program_name::program;
 #[doc(hidden)]

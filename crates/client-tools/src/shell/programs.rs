@@ -222,7 +222,7 @@ impl Shell<'_> {
             return self.fail(2, &format!("{name}: Syntax error: word unexpected\n"));
         }
         if self.interactive {
-            return self.fail(2, &super::interactive::note("shell-note-syntax", &[]));
+            return self.fail(2, &super::note::note("shell-note-syntax", &[]));
         }
         self.unknown(&place)
     }

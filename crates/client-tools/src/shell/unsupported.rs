@@ -1,8 +1,8 @@
 //! Records where the shell only approximates a real machine. A typed line goes on there, but a procedure must not.
 
 use super::budget::YES_LINES;
-use super::interactive::{NOTE_PREFIX, note};
 use super::limit::Limit;
+use super::note::{NOTE_PREFIX, note};
 use super::run::Shell;
 use super::tape::Syscall;
 use crate::primitives::glob::matches;

@@ -5,14 +5,14 @@
 
 use crate::app::simulation::console::failure::is_refused;
 use crate::app::simulation::console::shell::ShellReply;
-use crate::app::simulation::console::shell::notes::{Note, localize};
+use crate::app::simulation::console::shell::notes::localize;
 use crate::app::simulation::console::view::plain;
 use crate::app::simulation::run::Run;
 use crate::article::compare::CommandInfo;
 use crate::cli::io::OutputStream;
 use crate::i18n::Lang;
 use crate::primitives::{Reply, Time};
-use crate::shell::NOTE_PREFIX;
+use crate::shell::{NOTE_PREFIX, Note};
 use crate::sim::history::{ClientKind, Operation, Response};
 use crate::sim::terminal::script_errors::script_errors;
 use crate::sim::{Action, ClientId, Entry, What, Who};

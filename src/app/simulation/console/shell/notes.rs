@@ -1,7 +1,7 @@
 //! Localizes the lines that the simulator itself prints into a terminal.
 
 use crate::i18n::{Arg, Lang, text, word};
-use crate::shell::NOTE_PREFIX;
+use crate::shell::Note;
 
 /// Programs that are not simulated, with the id of the message that suggests an alternative.
 const ALTERNATIVES: [(&[&str], &str); 6] = [
@@ -12,28 +12,6 @@ const ALTERNATIVES: [(&[&str], &str); 6] = [
     (&["jq"], "shell-instead-jq"),
     (&["make"], "shell-instead-make"),
 ];
-
-/// A line from the simulator itself. The released `Output` has only bytes, so the shell encodes it after
-/// [`NOTE_PREFIX`].
-pub(crate) enum Note<'a> {
-    /// A command or a feature that is not simulated.
-    NotSimulated(&'a str),
-    /// A message's id and arguments.
-    Message(&'a str, Vec<(&'a str, &'a str)>),
-}
-
-impl Note<'_> {
-    /// Decodes a line of terminal output; `None` if a program printed it.
-    pub(crate) fn decode(line: &str) -> Option<Note<'_>> {
-        let line = line.strip_prefix(NOTE_PREFIX)?.trim_end_matches('\n');
-        if let Some(what) = line.strip_suffix(": not simulated").filter(|it| !it.contains('\t')) {
-            return Some(Note::NotSimulated(what));
-        }
-        let mut parts = line.split('\t');
-        let id = parts.next().filter(|id| id.starts_with("shell-") || id.starts_with("remark-"))?;
-        Some(Note::Message(id, parts.filter_map(|pair| pair.split_once('=')).collect()))
-    }
-}
 
 /// Translates a line that the simulator printed into a terminal; `None` if a program printed it.
 pub fn localize(lang: Lang, line: &str) -> Option<String> {
