@@ -9,10 +9,13 @@ pub mod article;
 #[doc(hidden)]
 pub mod block;
 mod figure;
+mod request;
 mod saved_work;
 
-use super::{ApiAnswer, ApiCommand, ApiEvent, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
-use super::{help, setup, source};
+pub use request::ApiRequest;
+
+use super::source::{LoadError, LoadRequest};
+use super::{ApiAnswer, ApiEvent, ApiOutcome, ClusterStatus, VERSION, help};
 use crate::app::labs::sharing::view::share_dialog;
 use crate::app::lessons::PartPhase;
 use crate::app::lessons::resume::WorkRevision;
@@ -22,17 +25,18 @@ use crate::app::session::figure::{follow_request, release_time};
 use crate::app::simulation::console;
 use crate::app::simulation::run::view::server_state::Members;
 use crate::app::{Session, view};
-use crate::primitives::{Millis, Time, from_json};
-use crate::protocol::msg::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
+use crate::primitives::{Millis, Time};
+use crate::protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, UndoMessage};
+use crate::protocol::page::Theme;
 use crate::protocol::update::EmbedWork;
 use crate::script::ScriptRequest;
 use crate::sim::access::lacks_writes;
 use article::{ArticleRequest, BlockRunner, RunBlockRequest};
-use block::{BlockCommand, RunningCommand};
-use figure::{PressRequest, WorkReply};
+use block::RunningCommand;
+use figure::WorkReply;
+use request::{ApiCommand, RunLine};
 use saved_work::{ResumeRequest, Resumed, SaveEvent};
-use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use std::collections::VecDeque;
 
 /// The maximum length of the request queue.
@@ -41,14 +45,11 @@ const MAX_WAITING: usize = 100;
 const MAX_SEEK_AHEAD: Millis = Millis::from_s(600);
 /// After this many wall-clock microseconds, a running command is answered with its output so far.
 const TIMEOUT_US: u64 = 10_000_000;
-/// The size limit of a request. It is large because a code block's command includes the article's output, and `resume`
-/// has two submissions.
-const MAX_REQUEST_BYTES: usize = 1 << 20;
 
 /// The page's end of the connection to an embedding article.
 #[derive(Debug, Default)]
 pub struct ArticleConnection {
-    waiting: VecDeque<(u64, Order)>,
+    waiting: VecDeque<ApiRequest>,
     /// The command of a code block that is running, with its request's id.
     running: Option<(u64, RunningCommand)>,
     /// The code blocks of the last `article` request.
@@ -75,56 +76,15 @@ pub struct ArticleConnection {
     out: Vec<String>,
 }
 
-/// A parsed request. The kinds other than `Api` are here because [`ApiCommand`] is exhaustive and cannot get new
-/// variants.
-#[derive(Debug)]
-enum Order {
-    Api(ApiCommand),
-    Block(BlockCommand),
-    Article(ArticleRequest),
-    RunBlock(RunBlockRequest),
-    Resume(ResumeRequest),
-    Press(PressRequest),
-    FigureWork,
-}
-
-#[derive(Deserialize)]
-struct RequestHeader {
-    id: u64,
-    #[serde(rename = "do")]
-    action: String,
-}
-
-/// A `run` request whose `line` is the command of a code block instead of a string.
-#[derive(Deserialize)]
-struct BlockRequest {
-    line: BlockCommand,
-}
-
-/// The events that are not variants of [`ApiEvent`], which is exhaustive.
-#[derive(Serialize)]
-#[serde(tag = "event", rename_all = "lowercase")]
-enum HistoryEvent {
-    /// The number of acknowledged writes that are lost at the cursor has changed. If `partial`, it is a lower bound.
-    Lost { count: usize, partial: bool },
-}
-
 impl ArticleConnection {
     /// Receives a JSON request from the article, and runs or queues it.
     pub fn receive(&mut self, text: &str, session: &mut Session) {
-        if let Some(reply) = setup::handle(text, session) {
-            if reply.has_loaded {
-                // The article gets a `ready` event for the lab that it asked for.
-                (self.reported_status, self.steps, self.reported_events, self.resumed) =
-                    (None, 0, Vec::new(), None);
-            }
-            return self.send(&reply);
-        }
-        match read_request(text) {
+        match ApiRequest::read(text) {
             Err((id, error)) => self.answer(id, ApiOutcome::Error { error }),
-            Ok((id, _)) if MAX_WAITING <= self.waiting.len() => {
+            Ok(request) if request.command.bypasses_queue() => return self.start(request, session),
+            Ok(request) if MAX_WAITING <= self.waiting.len() => {
                 let error = format!("{MAX_WAITING} requests wait already");
-                self.answer(id, ApiOutcome::Error { error });
+                self.answer(request.id, ApiOutcome::Error { error });
             }
             Ok(request) => self.waiting.push_back(request),
         }
@@ -174,51 +134,79 @@ impl ArticleConnection {
                 follow_request(session);
                 self.send(&reply);
             }
-            let Some((id, order)) = self.waiting.pop_front() else { return };
-            if matches!(order, Order::Api(ApiCommand::Begin { .. }) | Order::Resume(_))
+            let Some(request) = self.waiting.pop_front() else { return };
+            if matches!(request.command, ApiCommand::Begin { .. } | ApiCommand::Resume(_))
                 && is_loading_lessons(session)
             {
-                return self.waiting.push_front((id, order));
+                return self.waiting.push_front(request);
             }
-            self.start(id, order, session);
+            self.start(request, session);
         }
     }
 
-    fn start(&mut self, id: u64, order: Order, session: &mut Session) {
-        if let Order::Article(_)
-        | Order::Block(_)
-        | Order::Api(ApiCommand::Run { .. } | ApiCommand::Act { .. }) = order
-        {
+    fn start(&mut self, ApiRequest { id, command }: ApiRequest, session: &mut Session) {
+        self.prepare(&command, session);
+        let done = |()| ApiOutcome::Done {};
+        let outcome = match command {
+            ApiCommand::Run { line: RunLine::Text(line) } => {
+                session.update(ConsoleMessage::Say(line));
+                return self.console_request = Some((id, session.playback.wall));
+            }
+            ApiCommand::Run { line: RunLine::Block(command) } => match command.start(session) {
+                Ok(command) => return self.running = Some((id, command)),
+                Err(error) => Err(error),
+            },
+            ApiCommand::Act { what } => act(&what, session),
+            ApiCommand::Seek { to } => seek(to, session).map(done),
+            ApiCommand::Play => Ok(set_playing(true, session)),
+            ApiCommand::Pause => Ok(set_playing(false, session)),
+            ApiCommand::Undo => {
+                session.update(Message::Undo(UndoMessage::UndoAction));
+                Ok(ApiOutcome::Done {})
+            }
+            ApiCommand::State => state(session),
+            ApiCommand::Share => share(session),
+            ApiCommand::Begin { name } => begin(name, session),
+            ApiCommand::Resume(request) => return self.resume(id, request, session),
+            ApiCommand::Article(request) => return self.open_article(id, request, session),
+            ApiCommand::Block(request) => return self.start_block(id, &request, session),
+            ApiCommand::Press(request) => request.apply(session).map(done),
+            ApiCommand::Figure => return self.send(&WorkReply::of(id, session)),
+            ApiCommand::Theme { theme } => set_theme(&theme, session).map(done),
+            ApiCommand::Load(request) => Ok(self.load(request, session)),
+        };
+        self.answer(id, outcome.unwrap_or_else(|error| ApiOutcome::Error { error }));
+    }
+
+    /// Tells the embed and its figure that `command` is about to change the run.
+    fn prepare(&mut self, command: &ApiCommand, session: &mut Session) {
+        if let ApiCommand::Article(_) | ApiCommand::Run { .. } | ApiCommand::Act { .. } = command {
             session.frame.note_command();
         }
-        match order {
-            Order::Block(_) | Order::RunBlock(_) | Order::Api(ApiCommand::Run { .. }) => {
+        match command {
+            ApiCommand::Run { .. } | ApiCommand::Block(_) => {
                 // An earlier request of this frame may have been the first change.
                 session.follow_embed_work();
                 self.work_before_request = session.embed_work();
                 follow_request(session);
             }
-            Order::Api(ApiCommand::Act { .. } | ApiCommand::Undo) => _ = follow_request(session),
-            Order::Api(ApiCommand::Play | ApiCommand::Seek { .. }) => release_time(session),
+            ApiCommand::Act { .. } | ApiCommand::Undo => _ = follow_request(session),
+            ApiCommand::Play | ApiCommand::Seek { .. } => release_time(session),
             _ => {}
         }
-        let outcome = match order {
-            Order::Block(command) => match command.start(session) {
-                Ok(command) => return self.running = Some((id, command)),
-                Err(error) => Err(error),
-            },
-            Order::Article(request) => return self.open_article(id, request, session),
-            Order::RunBlock(request) => return self.start_block(id, &request, session),
-            Order::Resume(request) => return self.resume(id, request, session),
-            Order::FigureWork => return self.send(&WorkReply::of(id, session)),
-            Order::Press(request) => request.apply(session).map(|()| ApiOutcome::Done {}),
-            Order::Api(ApiCommand::Run { line }) => {
-                session.update(ConsoleMessage::Say(line));
-                return self.console_request = Some((id, session.playback.wall));
+    }
+
+    fn load(&mut self, request: LoadRequest, session: &mut Session) -> ApiOutcome {
+        match request.apply(session) {
+            Ok(()) => {
+                // The article gets a `ready` event for the lab that it asked for.
+                (self.reported_status, self.steps, self.reported_events, self.resumed) =
+                    (None, 0, Vec::new(), None);
+                ApiOutcome::Done {}
             }
-            Order::Api(order) => execute_order(order, session),
-        };
-        self.answer(id, outcome.unwrap_or_else(|error| ApiOutcome::Error { error }));
+            Err(LoadError::NeedsFiles(missing)) => ApiOutcome::Missing { missing },
+            Err(LoadError::Failed(error)) => ApiOutcome::Error { error },
+        }
     }
 
     #[inline(never)]
@@ -265,7 +253,7 @@ impl ArticleConnection {
         let history = run.world().history();
         let (count, partial) = (history.lost_writes().count(), lacks_writes(history));
         if std::mem::replace(&mut self.lost, (count, partial)) != (count, partial) {
-            self.send(&HistoryEvent::Lost { count, partial });
+            self.send(&ApiEvent::Lost { count, partial });
         }
         let steps = first_steps::draw(session, &Members::of(run))
             .map(|view| view.steps)
@@ -317,33 +305,6 @@ impl ArticleConnection {
     }
 }
 
-fn read_request(text: &str) -> Result<(u64, Order), (u64, String)> {
-    let released = ApiRequest::read(text).map(|it| (it.id, Order::Api(it.order)));
-    let header = (text.len() <= source::MAX_REQUEST_BYTES).then(|| from_json(text));
-    let Some(Ok(RequestHeader { id, action })) = header else { return released };
-    match action.as_str() {
-        "article" => read_order(id, text, Order::Article),
-        _ if MAX_REQUEST_BYTES < text.len() => released,
-        "block" => read_order(id, text, Order::RunBlock),
-        "press" => read_order(id, text, Order::Press),
-        "figure" => Ok((id, Order::FigureWork)),
-        "resume" => read_order(id, text, Order::Resume),
-        "run" if released.is_err() => {
-            from_json(text).map(|BlockRequest { line }| (id, Order::Block(line))).or(released)
-        }
-        _ => released,
-    }
-}
-
-#[inline(never)]
-fn read_order<T: DeserializeOwned>(
-    id: u64,
-    text: &str,
-    order: fn(T) -> Order,
-) -> Result<(u64, Order), (u64, String)> {
-    from_json(text).map(|it| (id, order(it))).map_err(|error| (id, error.to_string()))
-}
-
 /// The event for the result of the lesson part on the screen, if it has one.
 fn lesson_event(session: &Session) -> Option<ApiEvent> {
     let at = session.class.at.as_ref()?;
@@ -374,35 +335,37 @@ fn is_loading_lessons(session: &Session) -> bool {
         && !class.failed
 }
 
-fn execute_order(order: ApiCommand, session: &mut Session) -> Result<ApiOutcome, String> {
-    let nothing = || "nothing runs".to_owned();
-    match order {
-        ApiCommand::Run { .. } | ApiCommand::Resume { .. } => {}
-        ApiCommand::Act { what } => return act(&what, session),
-        ApiCommand::Seek { to } => {
-            let to = moment(session, to).ok_or_else(nothing)?;
-            session.update(PlaybackMessage::Seek(to));
-        }
-        ApiCommand::Play | ApiCommand::Pause => {
-            if session.playback.playing != (order == ApiCommand::Play) {
-                session.update(PlaybackMessage::TogglePlay);
-            }
-        }
-        ApiCommand::Undo => session.update(Message::Undo(UndoMessage::UndoAction)),
-        ApiCommand::Begin { name } => {
-            ResumeRequest { name, ..ResumeRequest::default() }.apply(session, false)?;
-        }
-        ApiCommand::State => {
-            let state = ClusterStatus::of(session).ok_or_else(nothing)?;
-            return Ok(ApiOutcome::State { state });
-        }
-        ApiCommand::Share => {
-            let recording = session.recording().ok_or_else(nothing)?;
-            let link = format!("{}{}", session.page.address, recording.to_short_link());
-            return Ok(ApiOutcome::Link { link });
-        }
+fn seek(seconds: f64, session: &mut Session) -> Result<(), String> {
+    let to = moment(session, seconds).ok_or("nothing runs")?;
+    session.update(PlaybackMessage::Seek(to));
+    Ok(())
+}
+
+fn set_playing(is_playing: bool, session: &mut Session) -> ApiOutcome {
+    if session.playback.playing != is_playing {
+        session.update(PlaybackMessage::TogglePlay);
     }
+    ApiOutcome::Done {}
+}
+
+fn state(session: &Session) -> Result<ApiOutcome, String> {
+    Ok(ApiOutcome::State { state: ClusterStatus::of(session).ok_or("nothing runs")? })
+}
+
+fn share(session: &Session) -> Result<ApiOutcome, String> {
+    let recording = session.recording().ok_or("nothing runs")?;
+    Ok(ApiOutcome::Link { link: format!("{}{}", session.page.address, recording.to_short_link()) })
+}
+
+fn begin(name: String, session: &mut Session) -> Result<ApiOutcome, String> {
+    ResumeRequest { name, ..ResumeRequest::default() }.apply(session, false)?;
     Ok(ApiOutcome::Done {})
+}
+
+fn set_theme(name: &str, session: &mut Session) -> Result<(), String> {
+    let theme = Theme::named(name).ok_or("the theme must be light or dark")?;
+    session.update(PageMessage::Theme(theme));
+    Ok(())
 }
 
 /// The time `seconds` after the run's zero, clamped between its start and `MAX_SEEK_AHEAD` past the current time.

@@ -8,15 +8,13 @@
 #[doc(hidden)]
 pub mod connection;
 mod help;
-mod setup;
 mod source;
 mod state;
 
 pub use slotlab_protocol::article::VERSION;
-pub use slotlab_protocol::request::{ApiCommand, ApiRequest};
 
 pub(crate) use crate::article::wait::sleep_us;
-pub use connection::ArticleConnection;
+pub use connection::{ApiRequest, ArticleConnection};
 pub use state::{ClusterStatus, NodeStatus};
 
 use serde::Serialize;
@@ -53,6 +51,11 @@ pub enum ApiOutcome {
     Link {
         /// A URL that opens the run at this moment.
         link: String,
+    },
+    /// The reply to a `load` whose project needs more files.
+    Missing {
+        /// The files to add before repeating the request.
+        missing: Vec<String>,
     },
     /// The request failed.
     Error {
@@ -108,6 +111,13 @@ pub enum ApiEvent {
     Error {
         /// The error message that the page shows.
         message: String,
+    },
+    /// The number of acknowledged writes that are lost at the cursor has changed.
+    Lost {
+        /// The new number.
+        count: usize,
+        /// Whether it is only a lower bound.
+        partial: bool,
     },
     /// The reader started an assigned exercise, or solved a part of it.
     Work {

@@ -35,7 +35,7 @@ const COMPOSE_FILE: &str = "docker-compose.yml";
 /// Compose reads this file automatically if it exists.
 const ENV_FILE: &str = ".env";
 
-#[derive(Deserialize)]
+#[derive(Debug, Deserialize)]
 pub(super) struct LoadRequest {
     /// The file in `src`, then the others by their path from its folder.
     files: Vec<Download>,
@@ -45,7 +45,7 @@ pub(super) struct LoadRequest {
     at: String,
 }
 
-#[derive(Deserialize)]
+#[derive(Debug, Deserialize)]
 struct Download {
     path: String,
     /// The content in base64, if `status` is 200.

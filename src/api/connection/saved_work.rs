@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 const MAX_ATTEMPT_CHARS: usize = 100;
 
-/// `ApiCommand::Resume` with extra fields, which that exhaustive type cannot get.
+/// A `resume` request: the student, and the saved work to continue from.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct ResumeRequest {
