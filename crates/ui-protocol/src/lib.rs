@@ -11,7 +11,6 @@ pub mod links;
 pub mod msg;
 mod packed;
 pub mod page;
-pub mod request;
 pub mod scorm;
 pub mod storage;
 mod unload;
