@@ -6,7 +6,7 @@ use crate::primitives::order::Arrange;
 
 /// A collector that removes duplicate diagnostics and limits their number.
 #[derive(Clone, Debug, Default)]
-pub struct Diagnostics(Vec<Diagnostic>);
+pub(super) struct Diagnostics(Vec<Diagnostic>);
 
 impl Diagnostics {
     /// The limit on diagnostics, which keeps the list readable when every line has a mistake.
@@ -26,7 +26,7 @@ impl Diagnostics {
     ];
 
     /// Adds a diagnostic unless it is a duplicate.
-    pub fn add<const N: usize>(
+    pub(super) fn add<const N: usize>(
         &mut self,
         at: &FilePlace,
         code: DiagnosticCode,
@@ -73,7 +73,7 @@ impl Diagnostics {
         }
     }
     /// Reports one of Slotlab's own limits, once per unit, even if the list is full.
-    pub(in crate::compose) fn add_limit(&mut self, at: &FilePlace, unit: &'static str, max: usize) {
+    pub(super) fn add_limit(&mut self, at: &FilePlace, unit: &'static str, max: usize) {
         let code = DiagnosticCode::LimitExceeded;
         if !self.0.iter().any(|it| it.code == code && it.arg("unit") == Some(unit)) {
             let args = vec![("unit", unit.to_owned()), ("max", max.to_string())];
@@ -81,7 +81,7 @@ impl Diagnostics {
         }
     }
     /// Adds a diagnostic unless one with this code exists, so that a problem shared by all services is reported once.
-    pub fn add_once<const N: usize>(
+    pub(super) fn add_once<const N: usize>(
         &mut self,
         at: &FilePlace,
         code: DiagnosticCode,
@@ -105,11 +105,11 @@ impl Diagnostics {
     }
 
     /// Whether there is a diagnostic about this file as a whole.
-    pub fn about(&self, file: &str) -> bool {
+    pub(super) fn about(&self, file: &str) -> bool {
         self.0.iter().any(|diagnostic| diagnostic.at == FilePlace::file(file))
     }
     /// Whether there is a diagnostic with this code.
-    pub fn has(&self, code: DiagnosticCode) -> bool {
+    pub(super) fn has(&self, code: DiagnosticCode) -> bool {
         self.0.iter().any(|diagnostic| diagnostic.code == code)
     }
     /// The diagnostics, sorted by file and line.

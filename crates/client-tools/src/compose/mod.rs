@@ -220,7 +220,7 @@ fn merged(
     lab: &LabFile,
     diagnostics: &mut Diagnostics,
 ) -> Option<(yaml::YamlValue, Env)> {
-    let name = build::project_name(&lab.project);
+    let name = build::normalized_name(&lab.project);
     let host = HostPaths::new(caller, &name);
     let mut env = caller.env(files, diagnostics);
     if env.get("PWD").is_none() {

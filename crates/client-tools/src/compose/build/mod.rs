@@ -40,7 +40,7 @@ use images::{ImageStore, MAX_ENV_BYTES, environment};
 use launch::{ContainerContext, Launch, StartTemplate, command_place};
 use namespaces::Namespaces;
 use network::Networks;
-pub(super) use network::project_name;
+pub(super) use network::normalized_name;
 use order::StartOrder;
 use reach::Routes;
 use std::collections::{BTreeMap, BTreeSet};
@@ -176,9 +176,9 @@ fn project_name(
 ) -> String {
     const VARIABLE: &str = "COMPOSE_PROJECT_NAME";
     let Some(given) = env.get(VARIABLE).filter(|name| !name.is_empty()) else {
-        return network::project_name(project.name.as_deref().unwrap_or(&lab.project));
+        return network::normalized_name(project.name.as_deref().unwrap_or(&lab.project));
     };
-    let name = network::project_name(given);
+    let name = network::normalized_name(given);
     if name != given {
         diagnostics.add(
             &env.place(VARIABLE),

@@ -347,7 +347,7 @@ fn next(ip: Ipv4Addr) -> Ipv4Addr {
 }
 
 /// Normalizes `name` to a project name, as Compose does.
-pub(in crate::compose) fn project_name(name: &str) -> String {
+pub(in crate::compose) fn normalized_name(name: &str) -> String {
     let lower = clean(name).unwrap_or_default().to_lowercase();
     let kept = lower.chars().filter(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
     let name: String = kept.skip_while(|c| !c.is_ascii_alphanumeric()).take(64).collect();
