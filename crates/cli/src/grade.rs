@@ -133,8 +133,9 @@ fn upload(options: &GradeOptions, grader: &Grader) -> Result<String, String> {
     }
     let site = options.feedback.site.as_deref();
     let advice = upload_advice(options.lang, grader, site.is_some());
-    let csv = gradebook::upload_csv(options.lang, grader, site)
-        .map_err(|reason| format!("{reason}\n{advice}").trim_end().to_owned())?;
+    let csv =
+        gradebook::upload_csv(options.lang, grader, site.map(gradebook::FeedbackTarget::Site))
+            .map_err(|reason| format!("{reason}\n{advice}").trim_end().to_owned())?;
     terminal::log_line(&advice);
     Ok(csv)
 }

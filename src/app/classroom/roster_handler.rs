@@ -1,7 +1,7 @@
 //! Handles the roster in the teacher's dialog: choosing its file and columns, and downloading it with scores.
 
 use super::handler::ClassroomHandler;
-use super::roster_upload::{FeedbackTarget, choose, upload_csv_with, worksheet_with_hand_ins};
+use super::roster_upload::{FeedbackTarget, choose, upload_csv, worksheet_with_hand_ins};
 use crate::app::effects::Effect;
 use crate::app::links;
 use crate::model::files::Upload;
@@ -23,8 +23,7 @@ impl ClassroomHandler<'_> {
                 } else {
                     address.map(FeedbackTarget::Site)
                 };
-                if let Ok(text) = upload_csv_with(self.cx.page.lang, &self.classroom.grader, target)
-                {
+                if let Ok(text) = upload_csv(self.cx.page.lang, &self.classroom.grader, target) {
                     self.download_grades("slotlab-upload", text);
                 }
             }

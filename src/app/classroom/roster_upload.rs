@@ -157,27 +157,22 @@ pub fn worksheet_with_hand_ins<'a>(grader: &Grader, sheets: &'a [Upload]) -> Opt
     (grader.roster().is_worksheet() && holds_hand_in(sheet.text.as_ref().ok()?)).then_some(sheet)
 }
 
-/// The roster as CSV, with each student's score, comment and result. With the page's address in `site`, their feedback
-/// link follows the result.
-///
-/// # Errors
-/// A message for the teacher if there is no usable roster, or if a score, the column or the scale is not known.
-pub fn upload_csv(lang: Lang, grader: &Grader, site: Option<&str>) -> Result<String, String> {
-    upload_csv_with(lang, grader, site.map(FeedbackTarget::Site))
-}
-
 /// Where students open their feedback links.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum FeedbackTarget<'a> {
+pub enum FeedbackTarget<'a> {
     /// The page at this address.
     Site(&'a str),
     /// Their own copy of `slotlab.html`, into which they paste the link.
     File,
 }
 
-/// Like [`upload_csv`], with feedback links for either kind of target.
+/// The roster as CSV, with each student's score, comment and result. With a `target`, their feedback
+/// link follows the result.
+///
+/// # Errors
+/// A message for the teacher if there is no usable roster, or if a score, the column or the scale is not known.
 #[inline(never)]
-pub(crate) fn upload_csv_with(
+pub fn upload_csv(
     lang: Lang,
     grader: &Grader,
     target: Option<FeedbackTarget<'_>>,

@@ -51,20 +51,6 @@ impl World {
     ) -> World {
         let share = |n: u16| u32::from(Slot::COUNT) * u32::from(n) / u32::from(masters);
         let ranges: Vec<_> = (0..masters).map(|n| (share(n), share(n + 1) - 1)).collect();
-        World::ready_with(first_port, start, &ranges, replicas, config, seed)
-    }
-
-    /// Like [`World::ready_at`], with one master for each inclusive slot range in `ranges`.
-    #[doc(hidden)]
-    pub fn ready_with(
-        first_port: u16,
-        start: Time,
-        ranges: &[(u32, u32)],
-        replicas: u16,
-        config: &Config,
-        seed: Seed,
-    ) -> World {
-        let masters = ranges.len() as u16;
         let count = masters + replicas;
         let at: Vec<_> = (0..count).map(|n| (Ipv4Addr::LOCALHOST, first_port + n)).collect();
         let mut spec = Spec::loopback(start, config, &at);
@@ -76,7 +62,7 @@ impl World {
                 server.node_id = Some(ids[n]);
             }
         }
-        let line = |n| line(&ids, ranges, first_port, n);
+        let line = |n| line(&ids, &ranges, first_port, n);
         let lines: Vec<NodeLine> = (0..count).map(line).collect();
         let conf =
             |nodes| format!("{}vars currentEpoch {masters} lastVoteEpoch 0\n", Topology { nodes });

@@ -9,7 +9,7 @@ mod submitters;
 
 pub use crate::app::classroom::feedback::export::{feedback_csv, wrong_answers_csv};
 pub(crate) use crate::app::classroom::labels::numbered;
-pub use crate::app::classroom::roster_upload::{missing_exercises, upload_csv};
+pub use crate::app::classroom::roster_upload::{FeedbackTarget, missing_exercises, upload_csv};
 pub use feedback::wrong_answers_text;
 pub use input_report::account;
 pub use roster_messages::{roster_errors, roster_report};
