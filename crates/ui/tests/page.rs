@@ -21,7 +21,6 @@ use slotlab_ui::layout::{Screen, ScreenProps};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::rail::{RailView, RailViewProps};
-use yew::Callback;
 
 /// The first page a learner sees, as the server would send it.
 fn html(hello: Hello) -> String {

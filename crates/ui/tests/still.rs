@@ -10,8 +10,8 @@ use slotlab::sim::Action;
 use slotlab_ui_stage::still;
 
 fn picture(link: &str, look: PictureOptions) -> Result<String, String> {
-    let (frames, details) = slotlab::backend::session_access::reel(link, look)?;
-    Ok(still::print(&frames, &details).svg())
+    let frames = slotlab::backend::session_access::reel(link, look)?;
+    Ok(still::print(&frames).svg())
 }
 
 /// The page's share link to a moment some seconds after 7001 was killed.
@@ -66,8 +66,8 @@ fn a_picture_that_cannot_be_drawn_is_reported() {
 #[test]
 fn a_picture_shows_the_keys_and_their_states() {
     let look = PictureOptions { moves: true, ..PictureOptions::default() };
-    let (reel, data) = slotlab::backend::session_access::reel(&link(true), look).expect("it opens");
-    let drawn = still::print(&reel, &data).svg();
+    let reel = slotlab::backend::session_access::reel(&link(true), look).expect("it opens");
+    let drawn = still::print(&reel).svg();
     for part in ["key-dots served", "key-dots unavailable", ">1 key<", ">score<", ".sh-a.key-mark{"]
     {
         assert!(drawn.contains(part), "no {part}");

@@ -207,7 +207,7 @@ fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
     let (mut backend, mut update) = Backend::new(without_majority(10).session, gauges);
     let mut frames = 0;
     while update.cadence == FrameCadence::Works && frames < 10_000 {
-        update = backend.handle(Request::Message(Message::Frame { elapsed: 1000 }.into()));
+        update = backend.handle(Request::Message(Message::Frame { elapsed: 1000 }));
         frames += 1;
     }
     assert!(1 < frames && update.cadence == FrameCadence::Rests);
@@ -226,7 +226,7 @@ fn remedies_wait_for_the_rest_of_the_program_and_start_without_a_press() {
     assert!(!backend.set_partial(false));
     for _ in 0..10 {
         if update.cadence != FrameCadence::Rests {
-            update = backend.handle(Request::Message(Message::Frame { elapsed: 1000 }.into()));
+            update = backend.handle(Request::Message(Message::Frame { elapsed: 1000 }));
         }
     }
     let sent = update.changes.diagnosis.open().flatten().and_then(|it| it.card?.remedies);

@@ -25,7 +25,7 @@ fn requests(address: &str, then: Option<Message>) -> usize {
     let later = [book, Message::Frame { elapsed: 0 }, Message::Frame { elapsed: 0 }];
     let updates = [Message::Navigate(Navigation::Start(pairs, NarrationPace::Quick))]
         .into_iter()
-        .chain(later.into_iter().chain(then).map(Message::from))
+        .chain(later.into_iter().chain(then))
         .map(|message| backend.handle(Request::Message(message)));
     updates.chain([first]).filter(|it| it.needs_update).count()
 }

@@ -27,7 +27,7 @@ fn tell(engine: &mut Backend, request: &Request) -> Update {
 }
 
 fn message(msg: Message) -> Request {
-    Request::Message(msg.into())
+    Request::Message(msg)
 }
 
 fn kill(node: &str) -> Request {

@@ -8,7 +8,7 @@ use slotlab_protocol::msg::Message;
 use slotlab_protocol::msg::partition::PartitionMsg;
 use slotlab_protocol::view::button::Button;
 use slotlab_protocol::view::curve::Point;
-use slotlab_protocol::view::partition::{PartitionNote};
+use slotlab_protocol::view::partition::PartitionNote;
 use slotlab_protocol::view::stage::Stage;
 use slotlab_protocol::view::stroke::behind;
 use std::fmt::Write;

@@ -1,7 +1,7 @@
 //! A student's task with its checks and first mistake, in the feedback dialog and beside the run.
 
-use crate::input::on_press;
 use crate::icon::{Icon, IconView};
+use crate::input::on_press;
 use crate::term::RichText;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;

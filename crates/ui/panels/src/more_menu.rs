@@ -7,8 +7,8 @@ use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::msg::speed::PlaybackSpeed;
 use slotlab_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
-use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_protocol::view::screen::ScreenOptions;
 use slotlab_protocol::view::transport;
 use slotlab_ui_kit::choice::ChoiceSelect;
@@ -73,7 +73,10 @@ fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
     let MoreMenuProps { options, navigation, tempo, lang, .. } = props;
     let row =
         |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, dispatch);
-    let speed = |it: PlaybackSpeed| Button { is_on: it == *tempo, ..Button::new(transport::speed(*lang, it), Message::Playback(PlaybackMessage::Tempo(it))) };
+    let speed = |it: PlaybackSpeed| Button {
+        is_on: it == *tempo,
+        ..Button::new(transport::speed(*lang, it), Message::Playback(PlaybackMessage::Tempo(it)))
+    };
     html! {
         <div class="more-group panels">
             if navigation.has_views { { view_entries(props, dispatch) } }

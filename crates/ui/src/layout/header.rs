@@ -1,6 +1,5 @@
 //! Builds the contents of the header and the More menu for the open lab, lesson or presentation.
 
-use slotlab_ui_kit::input::filter_messages;
 use super::{ScreenProps, has_board, presentation};
 use slotlab_protocol::i18n::word;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
@@ -12,6 +11,7 @@ use slotlab_protocol::view::class::{ClassView, PartMark};
 use slotlab_protocol::view::outline::Outline;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::header::Header;
 use slotlab_ui_panels::lab_store::LabButton;
@@ -78,7 +78,9 @@ fn position(parts: &Parts, class: &ClassView, dispatch: &Callback<Message>) -> H
     let lessons = Some(Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))));
     let (prefix, title, list, detail) = match (&parts.course.header, &class.assignment, challenge) {
         (Some(it), ..) => (&*it.prefix, &it.button.label, it.button.message.clone(), &*it.detail),
-        (_, Some(nav), _) => (&*nav.position, &class.lesson, nav.list.message.clone(), &*class.place),
+        (_, Some(nav), _) => {
+            (&*nav.position, &class.lesson, nav.list.message.clone(), &*class.place)
+        }
         (_, _, Some(it)) => (&*it.position, &it.mechanism, lessons, ""),
         _ => ("", &class.lesson, lessons, &*class.place),
     };

@@ -1,6 +1,5 @@
 //! The Embed dialog, which puts a run into an article: a live preview, options, the code to paste, and picture export.
 
-use slotlab_ui_kit::input::on_press;
 use crate::picture_export::{Export, ExportProgress, use_picture_export};
 use crate::snippet_picker::SnippetPicker;
 use crate::still::PictureFormat;
@@ -15,7 +14,8 @@ use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
-use slotlab_ui_kit::input::{filter_messages, value};
+use slotlab_ui_kit::input::on_press;
+use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
@@ -94,16 +94,14 @@ struct ChoicesProps {
 fn Choices(ChoicesProps { embed, lang }: &ChoicesProps) -> Html {
     let dispatch = use_dispatch();
     let lang = *lang;
-    let press = |choice: &Button| {
-        on_press(&dispatch, choice)
-    };
+    let press = |choice: &Button| on_press(&dispatch, choice);
     let row = |(name, all): &(String, Vec<Button>)| {
         html! {
             <>
                 <b>{ name }</b>
                 <div class="seg" role="group" aria-label={name.clone()}>
                     { for all.iter().map(|one| html! {
-                        <button aria-pressed={one.on.to_string()} onclick={press(one)}>{ &one.label }</button>
+                        <button aria-pressed={one.is_on.to_string()} onclick={press(one)}>{ &one.label }</button>
                     }) }
                 </div>
             </>
@@ -133,7 +131,7 @@ fn Choices(ChoicesProps { embed, lang }: &ChoicesProps) -> Html {
                 <b>{ word(lang, "embed-shows") }</b>
                 <div class="shows" role="group" aria-label={word(lang, "embed-shows")}>
                     { for embed.shows.iter().map(|one| html! {
-                        <button class="switch" role="switch" aria-checked={one.on.to_string()} onclick={press(one)}><i />{ &one.label }</button>
+                        <button class="switch" role="switch" aria-checked={one.is_on.to_string()} onclick={press(one)}><i />{ &one.label }</button>
                     }) }
                 </div>
             }

@@ -32,7 +32,7 @@ pub(crate) fn PacketMenu(PacketMenuProps { flight, on_close }: &PacketMenuProps)
         }
     });
     let items = flight.acts.iter().map(|act| {
-        let (dispatch, on_close, msg) = (dispatch.clone(), on_close.clone(), act.msg.clone());
+        let (dispatch, on_close, msg) = (dispatch.clone(), on_close.clone(), act.message.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             on_close.emit(());
             msg.iter().for_each(|msg| dispatch.emit(msg.clone()));

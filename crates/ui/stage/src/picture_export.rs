@@ -60,10 +60,7 @@ pub(super) fn use_picture_export(
             Export::Picture(format, moves) => {
                 (format, Message::Share(ShareMessage::Shoot { moves }))
             }
-            Export::Still => (
-                PictureFormat::Svg,
-                Message::Share(ShareMessage::SaveStill),
-            ),
+            Export::Still => (PictureFormat::Svg, Message::Share(ShareMessage::SaveStill)),
         };
         if !matches!(*state, ExportProgress::Busy(_)) {
             wanted.replace(Some(format));

@@ -76,10 +76,13 @@ pub fn StepBar(StepBarProps { builder, lang }: &StepBarProps) -> Html {
     };
     let (previous, next) =
         (step.step.checked_sub(1), Some(step.step + 1).filter(|it| *it < step.names.len()));
-    let choice = |(index, name): (usize, &String)| Button { is_on: index == step.step, ..Button::new(format!("{} {name}", index + 1), steps(CreateStepsMsg::Go(index))) };
+    let choice = |(index, name): (usize, &String)| Button {
+        is_on: index == step.step,
+        ..Button::new(format!("{} {name}", index + 1), steps(CreateStepsMsg::Go(index)))
+    };
     let choices: Vec<Button> = step.names.iter().enumerate().map(choice).collect();
     let item = |(index, it): (usize, &Button)| {
-        html! { <li><button class="btn" aria-current={it.on.then_some("step")} onclick={go(Some(index))}>{ &it.label }</button></li> }
+        html! { <li><button class="btn" aria-current={it.is_on.then_some("step")} onclick={go(Some(index))}>{ &it.label }</button></li> }
     };
     let plays = !step.is_playing;
     let (icon, play) = if plays { (Icon::Play, "go-play") } else { (Icon::Pause, "go-pause") };

@@ -104,9 +104,9 @@ fn each_grade_file_comes_with_a_backup_of_its_gradebook_unless_storage_is_persis
     teacher.paste(&set("Ada", &[true, false]));
     teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster("Ada".into())));
     for save in [
-        Message::Desk(roster_message(RosterMsg::Download)).into(),
-        Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Download("a".into()))).into(),
-        Message::Desk(ClassroomMsg::Save("a".into())).into(),
+        Message::Desk(roster_message(RosterMsg::Download)),
+        Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Download("a".into()))),
+        Message::Desk(ClassroomMsg::Save("a".into())),
         Message::Feedback(FeedbackMsg::SaveLinks),
     ] {
         teacher.send(Message::Storage(StorageMsg::Persistent(true)));

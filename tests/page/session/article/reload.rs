@@ -55,9 +55,9 @@ impl Frame {
 
     /// Does something as the reader, and lets a second pass.
     fn press(&mut self, msg: Message) {
-        self.send(Request::Message(msg.into()));
+        self.send(Request::Message(msg));
         for _ in 0..20 {
-            self.send(Request::Message(Message::Frame { elapsed: 50_000 }.into()));
+            self.send(Request::Message(Message::Frame { elapsed: 50_000 }));
         }
     }
 
@@ -69,7 +69,7 @@ impl Frame {
         while self.replies.iter().all(|reply| reply["id"] != request["id"]) {
             assert!(meanwhile.len() < 1000, "{request} is never answered");
             meanwhile.push(self.work.clone());
-            self.send(Request::Message(Message::Frame { elapsed: 50_000 }.into()));
+            self.send(Request::Message(Message::Frame { elapsed: 50_000 }));
         }
         meanwhile
     }

@@ -61,12 +61,9 @@ impl Control {
             }
             Control::Expire(ms) => {
                 let at = tab.world().now().unix_ms() + ms;
-                vec![
-                    Message::Console(ConsoleMessage::Say(format!(
-                        "set {EXPIRING_PREFIX}{at} 1 pxat {at}"
-                    )))
-                    .into(),
-                ]
+                vec![Message::Console(ConsoleMessage::Say(format!(
+                    "set {EXPIRING_PREFIX}{at} 1 pxat {at}"
+                )))]
             }
             Control::Traffic(mode, from_replicas) => {
                 keys(&[KeysMessage::Traffic(mode), KeysMessage::ReplicaReads(from_replicas)])
@@ -76,7 +73,7 @@ impl Control {
             Control::Rebalance => nodes(&[NodesMessage::Rebalance]),
             Control::StopMoving => nodes(&[NodesMessage::Stop]),
             Control::Drain(node) => {
-                vec![Message::Operation(OperationMessage::Drain(server(tab, node))).into()]
+                vec![Message::Operation(OperationMessage::Drain(server(tab, node)))]
             }
             Control::OpenSlot(target) => nodes(&[
                 NodesMessage::OpenForm(server(tab, 1)),
@@ -104,13 +101,11 @@ pub(super) fn server(tab: &Tab, node: Node) -> ContainerIx {
 
 fn fault(tab: &Tab, kind: FaultKind, node: ContainerIx) -> Message {
     match kind {
-        FaultKind::Kill => Message::Act(Action::KillProcess(node)).into(),
-        FaultKind::Freeze => Message::Act(Action::Pause(node)).into(),
+        FaultKind::Kill => Message::Act(Action::KillProcess(node)),
+        FaultKind::Freeze => Message::Act(Action::Pause(node)),
         FaultKind::CutOff => Message::Failures(FailuresMessage::CutOff(node)),
-        FaultKind::LoseHost => {
-            Message::Act(Action::LosePower(tab.world().servers_beside(node))).into()
-        }
-        FaultKind::WipeDisk => Message::Operation(OperationMessage::LoseDisk(node)).into(),
+        FaultKind::LoseHost => Message::Act(Action::LosePower(tab.world().servers_beside(node))),
+        FaultKind::WipeDisk => Message::Operation(OperationMessage::LoseDisk(node)),
         other => panic!("no journey has {other:?}"),
     }
 }

@@ -132,6 +132,7 @@ fn editor(text: &str, error: Option<&str>, lang: Lang, dispatch: &Callback<Messa
 #[derive(Properties, PartialEq)]
 struct AssignmentFieldsProps {
     form: AssignmentForm,
+    #[prop_or_default]
     scoring: Option<String>,
     groups: Vec<ExerciseGroup>,
     hand_out: Shared<HandOutView>,
@@ -140,7 +141,7 @@ struct AssignmentFieldsProps {
 
 #[component]
 fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
-    let AssignmentFieldsProps { form, scoring, hand_out, lang, .. } = props;
+    let AssignmentFieldsProps { form, scoring, groups, hand_out, lang } = props;
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let withholds = hand_out.withholds_solutions;
@@ -172,7 +173,7 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
                     <button class="btn bare" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Delete))}>{ say("hand-out-delete") }</button>
                 </p>
             }
-            <Exercises form={form.clone()} scoring={classroom.scoring.clone()} groups={classroom.groups.clone()} {hand_out} lang={*lang} />
+            <Exercises form={form.clone()} groups={groups.clone()} {hand_out} lang={*lang} />
             if form.is_full && !form.is_fixed { <p class="sec" id="hand-out-full">{ say("hand-out-full") }</p> }
             <p role="status" class="sec">{ &form.summary }</p>
             <label class="desk-option">

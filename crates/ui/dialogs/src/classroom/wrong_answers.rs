@@ -1,6 +1,5 @@
 //! The class's most common wrong answers, and the downloads of those and of the feedback links.
 
-use slotlab_ui_kit::input::on_press;
 use crate::feedback::FeedbackProps;
 use slotlab_protocol::i18n::{Lang, text, word};
 use slotlab_protocol::msg::Message;
@@ -8,6 +7,7 @@ use slotlab_protocol::msg::feedback::FeedbackMsg;
 use slotlab_protocol::view::feedback::WrongAnswerRow;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
+use slotlab_ui_kit::input::on_press;
 use yew::prelude::*;
 
 #[component]

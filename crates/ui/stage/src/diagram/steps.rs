@@ -1,15 +1,14 @@
 //! A diagram with numbered steps: the caption above the picture, and a button for each step below it.
 
-use slotlab_ui_kit::input::on_press;
 use super::list::ListPanel;
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::diagram::{Diagram, StepStrip};
 use slotlab_protocol::view::button::Button;
+use slotlab_protocol::view::diagram::{Diagram, StepStrip};
 use slotlab_ui_kit::choice;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::input::filter_messages;
+use slotlab_ui_kit::input::on_press;
 use yew::prelude::*;
 
 #[inline(never)]
@@ -20,12 +19,10 @@ pub(super) fn view(
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let press = |choice: &Button| {
-        on_press(dispatch, choice)
-    };
+    let press = |choice: &Button| on_press(dispatch, choice);
     let step = |(index, step): (usize, &Button)| {
         html! {
-            <button key={index} class="btn hop" aria-pressed={step.on.to_string()} title={step.label.clone()} onclick={press(step)}>
+            <button key={index} class="btn hop" aria-pressed={step.is_on.to_string()} title={step.label.clone()} onclick={press(step)}>
                 <b>{ index + 1 }</b><span>{ &step.label }</span>
             </button>
         }
@@ -41,7 +38,7 @@ pub(super) fn view(
             <div class="hop-strip">
                 if let Some(play) = &strip.play {
                     <button class="btn hop-play" aria-label={play.label.clone()} onclick={press(play)}>
-                        <IconView icon={if play.on { Icon::Pause } else { Icon::Play }} /><span>{ &play.label }</span>
+                        <IconView icon={if play.is_on { Icon::Pause } else { Icon::Play }} /><span>{ &play.label }</span>
                     </button>
                 }
                 <div class="hops" role="group" aria-label={word(lang, "requests-hops")} {onkeydown}>

@@ -56,10 +56,7 @@ pub struct RenderedFrames {
 pub fn print(reel: &PictureFrames) -> RenderedFrames {
     let mut print = RenderedFrames::new(reel);
     for shot in &reel.shots {
-        let renderer = yew::LocalServerRenderer::<ShotView>::with_props(props(
-            reel,
-            shot,
-        ));
+        let renderer = yew::LocalServerRenderer::<ShotView>::with_props(props(reel, shot));
         print.add(shot, &futures::executor::block_on(renderer.hydratable(false).render()));
     }
     print

@@ -10,7 +10,7 @@ pub(super) fn view(full: &WhatIfView, lang: Lang) -> WhatIfView {
     let mut view = full.clone();
     view.fields.clear();
     view.offers_hosts = false;
-    view.buttons.retain(|button| button.on);
+    view.buttons.retain(|button| button.is_on);
     if !view.story.is_empty() {
         // A search's notes describe its link, whose button is hidden here.
         view.notes.clear();

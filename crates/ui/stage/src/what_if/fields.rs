@@ -75,5 +75,5 @@ fn text_area(area: &TextArea, dispatch: &Callback<Message>) -> Html {
 fn check(choice: &Button, dispatch: &Callback<Message>) -> Html {
     let msg = choice.message.clone();
     let onchange = filter_messages(dispatch, move |_: Event| msg.clone());
-    html! { <label><input type="checkbox" checked={choice.on} {onchange} />{ &choice.label }</label> }
+    html! { <label><input type="checkbox" checked={choice.is_on} {onchange} />{ &choice.label }</label> }
 }

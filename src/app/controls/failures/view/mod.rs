@@ -59,7 +59,7 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
         // A step that offers only partitions must not undo the faults of its own setup.
         let heal = Message::Partition(PartitionMsg::Heal);
         view.restore_all.label = word(lang, "line-heal");
-        view.restore_all.message = Cut::latest(run.world().rules()).map(|_| heal.into());
+        view.restore_all.message = Cut::latest(run.world().rules()).map(|_| heal);
     } else if !faults.is_empty() {
         view.restore_all = list.button(view.restore_all.label, &faults);
     }

@@ -69,7 +69,7 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
             item(
                 "lab-writes",
                 is_writing,
-                Message::Operation(OperationMessage::Application(!is_writing)).into(),
+                Message::Operation(OperationMessage::Application(!is_writing)),
             )
         }),
         wait: (sections.has(Section::Wait) && pinned.is_some())

@@ -42,7 +42,7 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
         add_master: verbs.add("nodes-master", Role::Master),
         add_replica: verbs.add("nodes-replica", Role::Replica(None)),
         rebalance: verbs.rebalance(),
-        new_cluster: button(verbs.word("nodes-new"), Ok(Message::Topic(Topic::Build).into()), None),
+        new_cluster: button(verbs.word("nodes-new"), Ok(Message::Topic(Topic::Build)), None),
         move_slots: verbs
             .move_slots(session.run.as_ref().and_then(|it| cluster::entry(it.world()))),
         note: note(&verbs),

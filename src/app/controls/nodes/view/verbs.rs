@@ -152,8 +152,7 @@ impl LayoutButtons<'_> {
             Action::Stop(_) => format!("docker stop {}", run.container_name(node)),
             _ => format!("SLOTLAB KILL {}", run.world().name(node)),
         });
-        let message =
-            commands.is_some().then(|| Message::Operation(OperationMessage::Drain(node)).into());
+        let message = commands.is_some().then(|| Message::Operation(OperationMessage::Drain(node)));
         let message = self.check(self.lasting_blocker(Request::Remove(node)), message, reason);
         button(self.word(label), message, commands.into_iter().flatten().chain(stop))
     }

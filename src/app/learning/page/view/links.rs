@@ -24,7 +24,7 @@ pub(super) fn course(session: &Session) -> LearnLink {
 
 pub(super) fn practice(lang: Lang, topic: Topic) -> LearnLink {
     let label = text(lang, "drill-exercise", &[("topic", word(lang, topic.id()).into())]);
-    link(&label, LinkState::New, String::new(), Message::Drill(DrillMsg::Begin(Some(topic))).into())
+    link(&label, LinkState::New, String::new(), Message::Drill(DrillMsg::Begin(Some(topic))))
 }
 
 /// The entry for a course step. An unfinished step shows its title instead of its rule, which would give the answer
@@ -70,7 +70,7 @@ pub(super) fn lesson(session: &Session, lesson: &Lesson) -> LearnLink {
         ("part", known.map_or(0, |it| it.part + 1).into()),
         ("of", lesson.parts.len().into()),
     ];
-    let open = Message::Class(ClassMsg::Enter(lesson.id.clone())).into();
+    let open = Message::Class(ClassMsg::Enter(lesson.id.clone()));
     link(&lesson.title, state, text(session.page.lang, id, &args), open)
 }
 
