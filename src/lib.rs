@@ -73,8 +73,7 @@ pub use slotlab_engine::primitives::{Reply, Slot};
 // names.
 #[doc(hidden)]
 pub use slotlab_engine::{
-    action, cli, diagnosis, export, i18n, key_set, manager, paste, pins, shell, story, timeline,
-    workload,
+    cli, diagnosis, export, i18n, key_set, manager, paste, pins, shell, story, timeline, workload,
 };
 pub use slotlab_engine::{client, compose, model, node, primitives, script, sim};
 

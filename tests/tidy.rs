@@ -28,7 +28,6 @@ const LAYERS: &[&[&str]] = &[
     &["compose"],
     &["paste"],
     &["pins"],
-    &["action"],
     &["recording"],
     &["sim"],
     &["diagnosis"],

@@ -3,6 +3,7 @@
 use super::{best, settled};
 use bytes::Bytes;
 use slotlab::model::ContainerIx;
+use slotlab::model::application::ApplicationSpec;
 use slotlab::primitives::Millis;
 use slotlab::sim::{Action, Application, Place};
 
@@ -17,7 +18,7 @@ fn per_write(seconds: f64) -> String {
 pub(super) fn application() -> String {
     let mut world = settled(3, 3, 2000);
     let application = Application { every: Millis(1), ..Application::default() };
-    let start = Action::StartApplication { at: Place::Host, door: MASTER, application };
+    let start = ApplicationSpec::built_in(&application, vec![MASTER]).start(Place::Host);
     world.apply(&start, &mut ()).expect("it starts");
     per_write(best(3, || {
         let mut world = world.clone();

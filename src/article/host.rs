@@ -5,7 +5,7 @@ use super::Command;
 use super::block::Block;
 use crate::app::simulation::console::shell::address::LOCAL_HOSTS;
 use crate::app::simulation::console::shell::direct::docker_call;
-use crate::pins::ArticleHost;
+use crate::model::pins::ArticleHost;
 use std::collections::BTreeSet;
 use std::net::{Ipv4Addr, SocketAddrV4};
 

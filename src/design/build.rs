@@ -1,16 +1,17 @@
 //! Builds a learner's design as a cluster in a simulated world. It uses only actions, so a recording can replay it.
 
 use super::{Design, DesignError, Role, Setting, application_wait, container};
-use crate::action::mount_files;
-use crate::client::{ApplicationSpec, ClientConfig};
+use crate::client::ClientConfig;
 use crate::i18n::Lang;
 use crate::key_set::KeySet;
+use crate::model::application::ApplicationSpec;
+use crate::model::key_workload::Access;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Millis;
 use crate::sim::client::application::keys::add_progress;
 use crate::sim::{Action, Place, World};
 use crate::workload::keys::adding::AddProgress;
-use crate::workload::keys::spec::{Access, AddKeys};
+use crate::workload::keys::spec;
 
 /// The interval between progress checks. A master starts streaming to a new replica once that has acknowledged, which
 /// happens within this time.
@@ -68,7 +69,7 @@ impl Design {
         let (folder, files) = (world.project_folder(), self.files(Lang::En));
         let copies =
             files.iter().map(|(name, text)| (format!("{folder}/{name}"), Some(text.into())));
-        let mut actions = mount_files(copies.collect());
+        let mut actions = Action::mount_files(copies.collect());
         actions.push(Action::script_job(Place::Host, "docker compose up -d"));
         actions
     }
@@ -101,7 +102,7 @@ impl Design {
     fn clients(&self, world: &World, keys: Option<&KeySet>) -> Vec<Action> {
         let seeds: Vec<ContainerIx> = world.service().owners();
         let access = Access { seeds: seeds.clone(), credentials: Vec::new(), is_cluster: true };
-        let mut actions = Vec::from_iter(keys.map(|it| AddKeys::action(Place::Host, it, access)));
+        let mut actions = Vec::from_iter(keys.map(|it| spec::add_keys(Place::Host, it, access)));
         if self.get(Setting::Wait) != application_wait(world) {
             let mut application = ApplicationSpec::new(ClientConfig::default(), seeds);
             (application.wait, application.count) = (self.get(Setting::Wait), Some(0));

@@ -1,11 +1,11 @@
 //! Visits every text in a recording that came from the user.
 
 use super::requests::Requests;
-use crate::action::SimAction;
 use crate::compose::{Files, HOME};
 use crate::model::Spec;
 use crate::model::spec::{Program, Server};
 use crate::primitives::order::Gather;
+use crate::sim::Action;
 use crate::timeline::Recording;
 use std::collections::BTreeMap;
 
@@ -29,26 +29,19 @@ pub(super) enum Item<'a> {
     Server(&'a mut Server),
 }
 
-/// A recording with its actions decoded.
+/// A recording, and the requests in its external clients' bytes.
 pub(super) struct Content {
     recording: Recording,
-    actions: Vec<SimAction>,
     requests: Requests,
 }
 
 impl Content {
     pub(super) fn new(recording: Recording) -> Content {
-        let actions: Vec<_> = recording.actions.iter().map(|it| SimAction::decode(&it.1)).collect();
-        Content { requests: Requests::read(&actions), actions, recording }
+        Content { requests: Requests::read(&recording.actions), recording }
     }
 
     pub(super) fn into_recording(mut self) -> Recording {
-        self.requests.write(&mut self.actions);
-        for ((_, stored), action) in self.recording.actions.iter_mut().zip(self.actions) {
-            if SimAction::decode(stored) != action {
-                *stored = action.encode();
-            }
-        }
+        self.requests.write(&mut self.recording.actions);
         self.recording
     }
 
@@ -79,8 +72,8 @@ impl Content {
     pub(super) fn projects(&self) -> Vec<Files> {
         let (root, mut copy) = (self.root(), Files::new());
         let mut all: Vec<_> = self.recording.setting.iter().map(|it| it.files.clone()).collect();
-        for action in &self.actions {
-            let SimAction::CopyFiles { files, .. } = action else { continue };
+        for (_, action) in &self.recording.actions {
+            let Action::CopyFiles { files, .. } = action else { continue };
             for (path, text) in files {
                 text.iter().for_each(|it| copy.insert(path.trim_start_matches(&root), it));
             }
@@ -97,7 +90,7 @@ impl Content {
             visit(Item::Files(&mut files));
             setting.files = Files::from(files);
         }
-        self.actions.iter_mut().for_each(|action| visit_action(action, visit));
+        self.recording.actions.iter_mut().for_each(|(_, action)| visit_action(action, visit));
         self.requests.commands().for_each(|words| visit(Item::Command(words)));
     }
 }
@@ -122,59 +115,59 @@ pub(super) fn visit_spec(spec: &mut Spec, visit: &mut dyn FnMut(Item<'_>)) {
     }
 }
 
-fn visit_action(action: &mut SimAction, visit: &mut dyn FnMut(Item<'_>)) {
+fn visit_action(action: &mut Action, visit: &mut dyn FnMut(Item<'_>)) {
     let mut login = |words: &mut Vec<String>| {
         words.last_mut().into_iter().for_each(|it| visit(Item::Password(it)));
     };
     match action {
-        SimAction::StartApplication { spec, .. } => login(&mut spec.credentials),
-        SimAction::StartWriter { writer, .. } => login(&mut writer.credentials),
-        SimAction::AddKeys { spec, .. } => login(&mut spec.access.credentials),
-        SimAction::SetTraffic { spec, .. } => login(&mut spec.access.credentials),
-        SimAction::OpenClient { argv, .. } => visit(Item::Argv(argv)),
-        SimAction::RunJob { argv, stdin, .. } => {
+        Action::StartApplication { spec, .. } => login(&mut spec.credentials),
+        Action::StartWriter { writer, .. } => login(&mut writer.credentials),
+        Action::AddKeys { spec, .. } => login(&mut spec.access.credentials),
+        Action::SetTraffic { spec, .. } => login(&mut spec.access.credentials),
+        Action::OpenClient { argv, .. } => visit(Item::Argv(argv)),
+        Action::RunJob { argv, stdin, .. } => {
             visit(Item::Argv(argv));
             stdin.iter_mut().for_each(|it| visit(Item::Input(it)));
         }
-        SimAction::Script { line, .. } | SimAction::Shell { line, .. } => visit(Item::Line(line)),
-        SimAction::Type { line, .. } => visit(Item::Input(line)),
-        SimAction::Command { argv, .. } => visit(Item::Command(argv)),
-        SimAction::CopyFiles { files, .. } => visit_copied(files, visit),
-        SimAction::Pin(pins) => {
+        Action::Script { line, .. } | Action::Shell { line, .. } => visit(Item::Line(line)),
+        Action::Type { line, .. } => visit(Item::Input(line)),
+        Action::Command { argv, .. } => visit(Item::Command(argv)),
+        Action::CopyFiles { files, .. } => visit_copied(files, visit),
+        Action::Pin(pins) => {
             let orders = &mut std::sync::Arc::make_mut(pins).orders;
             orders.iter_mut().for_each(|(argv, _)| visit(Item::Argv(argv)));
         }
         // `Requests` has its text.
-        SimAction::Bytes { .. }
-        | SimAction::Kill(_)
-        | SimAction::Crash(_)
-        | SimAction::KillProcess(_)
-        | SimAction::Terminate(_)
-        | SimAction::Stop(_)
-        | SimAction::Start(_)
-        | SimAction::Restart(_)
-        | SimAction::Remove { .. }
-        | SimAction::Pause(_)
-        | SimAction::Resume(_)
-        | SimAction::LoseDisk(_)
-        | SimAction::LosePower(_)
-        | SimAction::Clock { .. }
-        | SimAction::AddServer { .. }
-        | SimAction::NewAddress(_)
-        | SimAction::Rule(_)
-        | SimAction::Lift(_)
-        | SimAction::Heal
-        | SimAction::Latency(_)
-        | SimAction::DropPacket(_)
-        | SimAction::DelayPacket(..)
-        | SimAction::DeliverNow(_)
-        | SimAction::StartLoad { .. }
-        | SimAction::CancelAddKeys
-        | SimAction::Dial { .. }
-        | SimAction::Took { .. }
-        | SimAction::CloseClient(_)
-        | SimAction::Interrupt(_)
-        | SimAction::InvalidScript { .. } => {}
+        Action::Bytes { .. }
+        | Action::Kill(_)
+        | Action::Crash(_)
+        | Action::KillProcess(_)
+        | Action::Terminate(_)
+        | Action::Stop(_)
+        | Action::Start(_)
+        | Action::Restart(_)
+        | Action::Remove { .. }
+        | Action::Pause(_)
+        | Action::Resume(_)
+        | Action::LoseDisk(_)
+        | Action::LosePower(_)
+        | Action::Clock { .. }
+        | Action::AddServer { .. }
+        | Action::NewAddress(_)
+        | Action::Rule(_)
+        | Action::Lift(_)
+        | Action::Heal
+        | Action::Latency(_)
+        | Action::DropPacket(_)
+        | Action::DelayPacket(..)
+        | Action::DeliverNow(_)
+        | Action::StartLoad { .. }
+        | Action::CancelAddKeys
+        | Action::Dial { .. }
+        | Action::Took { .. }
+        | Action::CloseClient(_)
+        | Action::Interrupt(_)
+        | Action::InvalidScript { .. } => {}
     }
 }
 

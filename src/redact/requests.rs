@@ -1,9 +1,8 @@
 //! Finds the commands in the bytes that real clients sent to `slotlab serve`, and writes changed ones back.
 
-use crate::action::SimAction;
 use crate::primitives::Reply;
 use crate::primitives::resp::Protocol;
-use crate::sim::ClientId;
+use crate::sim::{Action, ClientId};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -26,10 +25,10 @@ struct Connection {
 pub(super) struct Requests(Vec<Connection>);
 
 impl Requests {
-    pub(super) fn read(actions: &[SimAction]) -> Requests {
+    pub(super) fn read(actions: &[(u64, Action)]) -> Requests {
         let mut connections: BTreeMap<ClientId, Connection> = BTreeMap::new();
-        for (index, action) in actions.iter().enumerate() {
-            let SimAction::Bytes { client, bytes } = action else { continue };
+        for (index, (_, action)) in actions.iter().enumerate() {
+            let Action::Bytes { client, bytes } = action else { continue };
             let connection = connections.entry(*client).or_default();
             connection.bytes.extend_from_slice(bytes);
             connection.ends.push((index, connection.bytes.len()));
@@ -41,7 +40,7 @@ impl Requests {
         self.0.iter_mut().flat_map(|it| &mut it.requests).map(|it| &mut it.words[..])
     }
 
-    pub(super) fn write(&self, actions: &mut [SimAction]) {
+    pub(super) fn write(&self, actions: &mut [(u64, Action)]) {
         self.0.iter().for_each(|connection| connection.write(actions));
     }
 }
@@ -65,7 +64,7 @@ impl Connection {
 
     /// A changed command is sent whole with the action that completed it, so the server runs it at the same moment.
     #[inline(never)]
-    fn write(&self, actions: &mut [SimAction]) {
+    fn write(&self, actions: &mut [(u64, Action)]) {
         let changed = self.requests.iter().filter_map(|it| Some((&it.range, it.changed()?)));
         let (mut changed, mut copied) = (changed.peekable(), 0);
         for &(index, end) in &self.ends {
@@ -77,7 +76,7 @@ impl Connection {
             let until = changed.peek().map_or(end, |it| it.0.start.min(end));
             out.extend(&self.bytes[copied..until]);
             copied = until;
-            if let SimAction::Bytes { bytes, .. } = &mut actions[index] {
+            if let Action::Bytes { bytes, .. } = &mut actions[index].1 {
                 *bytes = out.into();
             }
         }

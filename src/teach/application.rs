@@ -3,7 +3,7 @@
 
 use super::check_context::{CheckContext, number, slot_arg};
 use super::evaluated::Evaluated;
-use crate::action::SimAction;
+use crate::sim::Action;
 use crate::sim::entry::kind::EntryExt;
 use crate::sim::history::{ApplicationOutage, ClientKind, Operation};
 use crate::sim::service::SlotAnswer;
@@ -31,12 +31,12 @@ impl<'a> CheckContext<'a> {
         });
         let mut later = self.entries().filter(|it| failure.is_some_and(|(at, _)| *at < it.at));
         Evaluated::Truth(
-            later.any(|it| matches!(it.action(), Some(SimAction::StartApplication { .. }))),
+            later.any(|it| matches!(it.action(), Some(Action::StartApplication { .. }))),
         )
     }
 
     pub(super) fn application_client(&self) -> Evaluated {
-        let name = self.world.applications().last().map(|it| it.spec.config.preset().name());
+        let name = self.world.applications().last().map(|it| it.config.preset().name());
         Evaluated::Text(name.unwrap_or_default().to_owned())
     }
     pub(super) fn application_waiting(&self) -> Evaluated {

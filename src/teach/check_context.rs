@@ -1,7 +1,6 @@
 //! The view of a run that a lesson's checks are evaluated against, and the implementations of the basic check
 //! functions.
 
-use crate::action::SimAction;
 use crate::model::Fact;
 use crate::model::fact::ManualMode;
 use crate::model::spec::ContainerIx;
@@ -115,15 +114,13 @@ impl<'a> CheckContext<'a> {
                 "TAKEOVER" => *mode == ManualMode::Takeover,
                 _ => false,
             },
-            (EntryKind::Action(SimAction::Start(_) | SimAction::Restart(_)), "START") => true,
+            (EntryKind::Action(Action::Start(_) | Action::Restart(_)), "START") => true,
             (
-                EntryKind::Action(
-                    SimAction::Kill(_) | SimAction::KillProcess(_) | SimAction::Crash(_),
-                ),
+                EntryKind::Action(Action::Kill(_) | Action::KillProcess(_) | Action::Crash(_)),
                 "KILL",
             ) => true,
-            (EntryKind::Action(SimAction::NewAddress(_)), "START" | "KILL") => true,
-            (EntryKind::Action(SimAction::Heal | SimAction::Lift(_)), "HEAL") => true,
+            (EntryKind::Action(Action::NewAddress(_)), "START" | "KILL") => true,
+            (EntryKind::Action(Action::Heal | Action::Lift(_)), "HEAL") => true,
             _ => false,
         })
     }

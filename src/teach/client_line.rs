@@ -29,7 +29,7 @@ impl ClientLine {
         let invalid = |why: String| LessonError::new(line, "wrong-application").with("why", why);
         Ok(Some(match name {
             "application" => match parse_application(args) {
-                Ok(spec) => ClientLine::Application(spec.config),
+                Ok(spec) => ClientLine::Application(ClientConfig::of(&spec)),
                 Err(why) if args.split_whitespace().any(names_client) => {
                     return Err(invalid(why));
                 }

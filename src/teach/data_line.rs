@@ -5,8 +5,8 @@ use super::{LessonError, LessonLine};
 use crate::key_set::{
     KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, MAX_LESSON_KEYS,
 };
+use crate::model::key_workload::Traffic;
 use crate::primitives::quote;
-use crate::workload::keys::spec::Traffic;
 
 pub(crate) type Words = Vec<Vec<u8>>;
 

@@ -4,8 +4,8 @@
 //! part that exceeds a limit is rejected.
 
 use super::hand_in::{MAX_PART_US, Work};
-use crate::action::{ActionCategory, SimAction};
 use crate::model::Spec;
+use crate::model::action::ActionCategory;
 use crate::sim::Action;
 use serde::{Deserialize, Serialize};
 
@@ -69,20 +69,22 @@ impl Work {
 
 /// The commands that an action carries; empty for a fault.
 fn typed_text(action: &Action) -> String {
-    match SimAction::decode(action) {
-        SimAction::Shell { line, .. }
-        | SimAction::Type { line, .. }
-        | SimAction::Script { line, .. } => line,
-        SimAction::OpenClient { argv, .. } | SimAction::Command { argv, .. } => argv.join(" "),
-        SimAction::RunJob { argv, stdin, .. } => {
-            format!("{}\n{}", argv.join(" "), stdin.unwrap_or_default())
+    match action {
+        Action::Shell { line, .. } | Action::Type { line, .. } | Action::Script { line, .. } => {
+            line.clone()
+        }
+        Action::OpenClient { argv, .. } | Action::Command { argv, .. } => argv.join(" "),
+        Action::RunJob { argv, stdin, .. } => {
+            format!("{}\n{}", argv.join(" "), stdin.as_deref().unwrap_or_default())
         }
         // A file can be run as a script.
-        SimAction::CopyFiles { files, .. } => {
-            let words = files.into_iter().flat_map(|(path, text)| [path, text.unwrap_or_default()]);
+        Action::CopyFiles { files, .. } => {
+            let words = files
+                .iter()
+                .flat_map(|(path, text)| [path.as_str(), text.as_deref().unwrap_or_default()]);
             words.collect::<Vec<_>>().join(" ")
         }
-        SimAction::Bytes { bytes, .. } => String::from_utf8_lossy(&bytes).into(),
+        Action::Bytes { bytes, .. } => String::from_utf8_lossy(bytes).into(),
         // Its keys and credentials count towards the size.
         other if other.category() == ActionCategory::Workload => {
             serde_json::to_string(action).unwrap_or_default()
@@ -94,7 +96,7 @@ fn typed_text(action: &Action) -> String {
 /// An estimate of the memory of the keys that an action adds, on a master and its replica.
 fn key_set_bytes(action: &Action) -> u64 {
     const KEY_BYTES: u64 = 400;
-    let SimAction::AddKeys { spec, .. } = SimAction::decode(action) else { return 0 };
+    let Action::AddKeys { spec, .. } = action else { return 0 };
     let longest = spec.keys.split(' ').map(str::len).max().unwrap_or(0);
     u64::from(spec.count) * (KEY_BYTES + longest as u64)
 }

@@ -3,7 +3,8 @@
 
 use super::Cluster;
 use super::cluster::Member;
-use crate::client::{ApplicationSpec, ClientConfig, WaitReason, WorkloadKind};
+use crate::client::{ClientConfig, WaitReason};
+use crate::model::application::{ApplicationSpec, WorkloadKind};
 use crate::primitives::{Millis, Rng, Seed, Time};
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{Action, ClientId, Place, World};

@@ -6,7 +6,6 @@
 //! 2. [`Script::run`] the same script in that world.
 //! 3. Make any later script from [`Script::files_after`].
 
-use crate::action::mount_files;
 use crate::compose::{self, Caller, Files, HOST_FOLDER};
 use crate::i18n::{Lang, text, word};
 use crate::model::{Config, Spec};
@@ -147,7 +146,7 @@ impl Script {
             let outside = name.strip_prefix(HOST_FOLDER).filter(|path| path.starts_with('/'));
             (outside.map_or_else(|| format!("./{name}"), str::to_owned), Some(text.clone()))
         };
-        let mut actions = mount_files(self.files.iter().map(file).collect());
+        let mut actions = Action::mount_files(self.files.iter().map(file).collect());
         actions.push(Procedure::action(&self.text));
         actions
     }

@@ -235,7 +235,14 @@ fn a_crashed_server_reads_its_edited_file_except_in_released_recordings() {
     let released = files.iter().map(|(path, text)| (format!("./{path}"), Some(text.to_owned())));
     for (copies, has_aof) in [
         (start.file_updates(&files, line, Place::Host), false),
-        (Action::copy_files(released.collect()), true),
+        (
+            vec![Action::CopyFiles {
+                at: Place::Host,
+                files: released.collect(),
+                is_mounted: false,
+            }],
+            true,
+        ),
     ] {
         let mut world = start.clone();
         for action in

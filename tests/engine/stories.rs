@@ -1,6 +1,7 @@
 //! Tests the narration of failures (`Stories`): built as a run advances, or cut back to an earlier time, it must be the
 //! same.
 
+use slotlab::model::application::ApplicationSpec;
 use slotlab::model::{Config, ContainerIx};
 use slotlab::primitives::{Millis, Rng, Seed, Time};
 use slotlab::sim::service::SlotAnswer;
@@ -25,7 +26,9 @@ fn history(seed: u64) -> (Timeline, Vec<(Time, Stories)>) {
     history.seek(START + Millis(4000));
     let application = Application::default();
     let (at, door) = (Place::Host, ContainerIx(0));
-    history.act(Action::StartApplication { at, door, application }).expect("anybody may write");
+    history
+        .act(ApplicationSpec::built_in(&application, vec![door]).start(at))
+        .expect("anybody may write");
     let (mut rng, mut stories, mut known) =
         (Rng::new(Seed(seed), 77), Stories::default(), Vec::new());
     for step in 0..140 {

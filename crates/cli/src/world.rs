@@ -22,7 +22,7 @@ use crate::programs::Programs;
 use crate::record::Recorder;
 use crate::split::{RequestPiece, Splitter};
 use bytes::Bytes;
-use slotlab::action::{ActionCategory, SimAction};
+use slotlab::model::action::ActionCategory;
 use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::resp::Protocol;
 use slotlab::primitives::{Argv, Reply, Seed, Time};
@@ -138,7 +138,7 @@ impl Log for Collector {
             _ => false,
         };
         self.ports_may_have_changed |= is_news;
-        self.has_new_addresses |= matches!(entry.action(), Some(SimAction::NewAddress(_)));
+        self.has_new_addresses |= matches!(entry.action(), Some(Action::NewAddress(_)));
         self.programs.collect_output(&entry);
         if is_news || matches!(entry.kind(), EntryKind::Write(_)) {
             self.story_entries.push(entry.clone());

@@ -5,15 +5,13 @@ mod pattern;
 
 pub use lines::{is_redis_cli_text, key_in, list_lines};
 
-pub use crate::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
+pub use crate::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES};
 
 use crate::primitives::{Slot, quote};
 use pattern::Pattern;
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// The longest name of a key in a set or a workload.
-pub const MAX_KEY_BYTES: usize = 1024;
 /// The limit on the keys that one line of a lesson writes. The line blocks until they are written, so more would freeze
 /// the page.
 pub const MAX_LESSON_KEYS: u32 = 10_000;

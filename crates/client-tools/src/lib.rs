@@ -7,8 +7,6 @@
 use slotlab_common::{i18n, model, primitives};
 
 // The programs that talk to a server.
-#[doc(hidden)]
-pub mod action;
 pub mod cli;
 pub mod client;
 #[doc(hidden)]

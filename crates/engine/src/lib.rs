@@ -22,9 +22,9 @@ pub use slotlab_tools::client;
 pub use slotlab_tools::compose;
 use slotlab_tools::recording;
 #[doc(hidden)]
-pub use slotlab_tools::{action, key_set, paste, pins, shell, workload};
-#[doc(hidden)]
 pub use slotlab_tools::{cli, manager};
+#[doc(hidden)]
+pub use slotlab_tools::{key_set, paste, pins, shell, workload};
 
 // The data that a server stores.
 #[doc(hidden)]

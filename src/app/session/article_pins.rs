@@ -3,17 +3,22 @@
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::compose::Caller;
-use crate::pins::Pins;
+use crate::model::pins::Pins;
+use crate::pins::addresses;
+use crate::sim::Action;
 
 /// Restarts the run with `pins` and repeats its actions so far, such as the article's `script`. A shared run, or one
 /// without containers, is not restarted: the pins are applied as a new action.
 pub(crate) fn restart(session: &mut Session, pins: &Pins) -> Result<(), String> {
     let Some(old) = &mut session.run else { return Ok(()) };
     if session.guest.is_some() || old.world().spec().containers.is_empty() {
-        return old.act(pins.action()).map(|_| ()).map_err(|refusal| refusal.to_string());
+        return old
+            .act(Action::Pin(pins.clone().into()))
+            .map(|_| ())
+            .map_err(|refusal| refusal.to_string());
     }
     let project = (&Caller::default(), session.bench.files());
-    let moved = pins.addresses.read(old.built(), project, None).and_then(|it| it.spec);
+    let moved = addresses::read(&pins.addresses, old.built(), project, None).and_then(|it| it.spec);
     let spec = moved.as_ref().unwrap_or(old.built());
     let repeated = Run::pinned(spec, pins, old).map_err(|refusal| refusal.to_string())?;
     let (waits, was_playing) = (session.waits, session.playback.playing);

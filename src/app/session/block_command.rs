@@ -1,7 +1,6 @@
 //! Runs the commands of an embedding article's code blocks in the shell or redis-cli that their prompt names, and
 //! writes the article's files.
 
-use crate::action::mount_files;
 use crate::app::Session;
 use crate::app::simulation::console::pasted_lines::{Command, Reader};
 use crate::app::simulation::console::shell::command::{is_docker, is_for_a_shell};
@@ -207,7 +206,7 @@ pub(crate) fn write_file(session: &mut Session, path: &str, text: &str) {
     let path = absolute(&root, path);
     let stored = stored_path(path.strip_prefix(&format!("{root}/")).unwrap_or(&path));
     session.bench.edit(&stored, text.to_owned());
-    for action in mount_files(vec![(path, Some(text.to_owned()))]) {
+    for action in Action::mount_files(vec![(path, Some(text.to_owned()))]) {
         session.context().act(action);
     }
 }

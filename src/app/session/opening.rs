@@ -3,7 +3,6 @@
 //! A run that is not in memory is replayed over several frames. The previous run stays on the page meanwhile, and
 //! remains if the replay fails. A reopened run is paused.
 
-use crate::action::SimAction;
 use crate::app::effects::{Effect, HistoryUpdate};
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::incoming_files;
@@ -153,7 +152,7 @@ impl Session {
         let (Some(run), Some(spec)) = (&self.run, &self.bench.reading().spec) else { return false };
         let is_own_lab = self.class.at.is_none() && self.article.is_none();
         let did_something = |(_, action): &(_, Action)| {
-            action_impact::changes(&SimAction::decode(action))
+            action_impact::changes(action)
                 || matches!(action, Action::Shell { line, .. } if is_plain_up(line))
         };
         let running = &run.world().spec().containers;

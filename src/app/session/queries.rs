@@ -445,8 +445,8 @@ impl Session {
         }
         let run = self.original_run()?;
         match self.client_incident() {
-            Some(incident) => incident.application(run).map(|start| start.spec.config),
-            None => run.world().applications().last().map(|state| state.spec.config),
+            Some(incident) => incident.application(run).map(|start| start.config),
+            None => run.world().applications().last().map(|state| state.config),
         }
     }
 

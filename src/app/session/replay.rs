@@ -1,7 +1,6 @@
 //! Handles the messages of the application panel and of replays, which repeat an incident with one change, such as
 //! another client or server version. Both involve playback, undo and saving.
 
-use crate::action::SimAction;
 use crate::app::effects::Effect;
 use crate::app::labs::store::ParkedRun;
 use crate::app::labs::undo::history::Transition;
@@ -21,8 +20,8 @@ use crate::protocol::msg::requests::RequestsMsg;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::msg::{BrowserMessage, Message, PlaybackMessage};
 use crate::protocol::page::{StageKind, Topic};
-use crate::sim::Entry;
 use crate::sim::entry::kind::EntryExt;
+use crate::sim::{Action, Entry};
 use crate::story::Fault;
 
 #[inline(never)]
@@ -264,7 +263,7 @@ pub(super) fn advance(session: &mut Session) {
         }
     } else if let Some(branch) = session.replays.branch.take_if(|branch| branch.advance(run)) {
         let is_start =
-            |entry: &&Entry| matches!(entry.action(), Some(SimAction::StartApplication { .. }));
+            |entry: &&Entry| matches!(entry.action(), Some(Action::StartApplication { .. }));
         let start = run.timeline().whole_log().iter().rfind(is_start).cloned();
         let back = Transition::Lane { life: run.instance_id(), to: branch.original, aside: true };
         session.replays.skipped = Some((run.timeline().current_branch(), branch.script.skipped));

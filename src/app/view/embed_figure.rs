@@ -5,7 +5,6 @@
 
 use super::animation::{self, PictureFrames};
 use super::figure::describe_cluster;
-use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::labs::editor::SEED;
 use crate::app::labs::sharing::embed_options::{Embedding, FigureContent};
@@ -113,12 +112,12 @@ fn readable(session: &Session, link: &str) -> Option<Options> {
     for (index, (at, action)) in played.iter().enumerate() {
         let follows_add = 0 < index && matches!(played[index - 1].1, Action::AddServer { .. });
         let follows_shell = 0 < index && matches!(played[index - 1].1, Action::Shell { .. });
-        match SimAction::decode(action) {
-            SimAction::AddKeys { spec, .. } if index == 0 => options.push(("keys", spec.keys)),
-            SimAction::OpenClient { .. } | SimAction::CloseClient(_) => {}
-            SimAction::Shell { .. } if follows_add => {}
-            SimAction::Script { .. } | SimAction::RunJob { .. } if follows_shell => {}
-            decoded => lines.push(line(run, action, decoded).filter(|it| !it.contains(';'))?),
+        match action {
+            Action::AddKeys { spec, .. } if index == 0 => options.push(("keys", spec.keys.clone())),
+            Action::OpenClient { .. } | Action::CloseClient(_) => {}
+            Action::Shell { .. } if follows_add => {}
+            Action::Script { .. } | Action::RunJob { .. } if follows_shell => {}
+            _ => lines.push(line(run, action).filter(|it| !it.contains(';'))?),
         }
         let next = played.get(index + 1).map_or(run.world().now(), |it| it.0);
         lines.extend(wait(run, *at, next));
@@ -127,23 +126,23 @@ fn readable(session: &Session, link: &str) -> Option<Options> {
     (lines.len() <= MAX_LINES).then_some(options)
 }
 
-fn line(run: &Run, action: &Action, decoded: SimAction) -> Option<String> {
+fn line(run: &Run, action: &Action) -> Option<String> {
     let on = |word: &str, node| format!("{word} {}", run.name_of(node));
     let fault = |kind: FaultKind, node| on(kind.names().name, node);
-    Some(match decoded {
-        SimAction::KillProcess(node) => fault(FaultKind::Kill, node),
-        SimAction::Kill(node) => fault(FaultKind::KillContainer, node),
-        SimAction::Crash(node) => fault(FaultKind::Crash, node),
-        SimAction::Stop(node) => fault(FaultKind::StopContainer, node),
-        SimAction::Restart(node) => fault(FaultKind::Restart, node),
-        SimAction::Pause(node) => fault(FaultKind::Freeze, node),
-        SimAction::LoseDisk(node) => fault(FaultKind::WipeDisk, node),
-        SimAction::LosePower(nodes) => fault(FaultKind::LoseHost, *nodes.first()?),
-        SimAction::Start(node) => on("start", node),
-        SimAction::Resume(node) => on("resume", node),
-        SimAction::Heal => "heal".into(),
-        SimAction::Lift(_) => "lift".into(),
-        SimAction::Rule(_) => {
+    Some(match *action {
+        Action::KillProcess(node) => fault(FaultKind::Kill, node),
+        Action::Kill(node) => fault(FaultKind::KillContainer, node),
+        Action::Crash(node) => fault(FaultKind::Crash, node),
+        Action::Stop(node) => fault(FaultKind::StopContainer, node),
+        Action::Restart(node) => fault(FaultKind::Restart, node),
+        Action::Pause(node) => fault(FaultKind::Freeze, node),
+        Action::LoseDisk(node) => fault(FaultKind::WipeDisk, node),
+        Action::LosePower(ref nodes) => fault(FaultKind::LoseHost, *nodes.first()?),
+        Action::Start(node) => on("start", node),
+        Action::Resume(node) => on("resume", node),
+        Action::Heal => "heal".into(),
+        Action::Lift(_) => "lift".into(),
+        Action::Rule(_) => {
             let kinds = [FaultKind::CutOff, FaultKind::CutReplication, FaultKind::SlowReplication];
             let mut all = run.shown_servers().iter().flat_map(|it| kinds.map(|kind| (kind, *it)));
             let (kind, node) = all.find(|(kind, node)| {
@@ -157,27 +156,27 @@ fn line(run: &Run, action: &Action, decoded: SimAction) -> Option<String> {
                 fault(kind, node)
             }
         }
-        SimAction::AddKeys { spec, .. } => format!("add-keys {}", spec.keys),
+        Action::AddKeys { ref spec, .. } => format!("add-keys {}", spec.keys),
         // Unlike a typed line, this word waits until the slots have moved.
-        SimAction::Shell { line, .. } if line.ends_with("--cluster-use-empty-masters") => {
+        Action::Shell { ref line, .. } if line.ends_with("--cluster-use-empty-masters") => {
             "rebalance".into()
         }
-        SimAction::Type { line, .. } | SimAction::Shell { line, .. } => {
-            if matches!(loose_line(&line), LessonLine::Type(_)) {
-                line
+        Action::Type { ref line, .. } | Action::Shell { ref line, .. } => {
+            if matches!(loose_line(line), LessonLine::Type(_)) {
+                line.clone()
             } else {
                 format!("$ {line}")
             }
         }
         // This is a guess, which the trial confirms or rejects.
-        SimAction::AddServer { .. } => "add-master".into(),
+        Action::AddServer { .. } => "add-master".into(),
         _ => return None,
     })
 }
 
 fn has_had_client(run: &Run, node: ContainerIx) -> bool {
-    let mut played = run.timeline().actions_played().iter().map(|(_, it)| SimAction::decode(it));
-    played.any(|it| matches!(it, SimAction::OpenClient { at, .. } if at == Place::Container(node)))
+    let mut played = run.timeline().actions_played().iter().map(|(_, it)| it);
+    played.any(|it| matches!(it, Action::OpenClient { at, .. } if *at == Place::Container(node)))
 }
 
 /// The wait between two actions. The author's idle time is left out, unless a failure is still going on.

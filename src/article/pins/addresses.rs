@@ -4,7 +4,9 @@
 use super::listing::ListedNode;
 use super::step::{Step, address};
 use crate::model::Spec;
-use crate::pins::{AddressPins, ServerName, default_pool};
+use crate::model::pins::AddressPins;
+use crate::model::pins::server_name::ServerName;
+use crate::pins::addresses::default_pool;
 use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;

@@ -4,7 +4,7 @@
 use super::ids::KnownIds;
 use super::step::{DEFAULT_PORT, Step, address, name};
 use crate::article::compare::is_omission;
-use crate::pins::ServerName;
+use crate::model::pins::server_name::ServerName;
 use crate::primitives::NodeId;
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use crate::article::Command;
 use crate::article::compare::is_omission;
-use crate::pins::ServerName;
+use crate::model::pins::server_name::ServerName;
 
 pub(super) const DEFAULT_PORT: u16 = 6379;
 const LOCAL_HOSTS: [&str; 3] = ["127.0.0.1", "localhost", "host.docker.internal"];

@@ -1,7 +1,6 @@
 //! Check functions that count the faults and admin commands applied to the cluster. They look at effects, so an action
 //! counts the same from a menu, the prompt or a script.
 
-use crate::action::SimAction;
 use crate::model::Fact;
 use crate::model::event::LogEvent;
 use crate::model::fact::ReplicaWhy;
@@ -11,7 +10,7 @@ use crate::node::Node;
 use crate::primitives::Time;
 use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::{ClientKind, Operation, Outcome};
-use crate::sim::{ClockChange, Entry, Life, Who};
+use crate::sim::{Action, ClockChange, Entry, Life, Who};
 use crate::teach::ask::predicate::ExpressionType::Number;
 use crate::teach::ask::predicate::{Predicate, of_history, present_only, word};
 use crate::teach::check_context::{CheckContext, number};
@@ -95,12 +94,12 @@ const ADMIN_COMMANDS: [(&str, &[&str]); 7] = [
 ];
 
 /// The faults and repairs. The page adjusts a network rule by lifting it and adding another, which is neither.
-fn interventions<'a>(seen: &CheckContext<'a>) -> Vec<&'a SimAction> {
-    let mut all: Vec<(Time, &SimAction)> = Vec::new();
+fn interventions<'a>(seen: &CheckContext<'a>) -> Vec<&'a Action> {
+    let mut all: Vec<(Time, &Action)> = Vec::new();
     for entry in seen.entries() {
         let Some(action) = entry.action().filter(|it| it.is_fault()) else { continue };
         match (all.last().copied(), action) {
-            (Some((at, SimAction::Lift(old))), SimAction::Rule(new))
+            (Some((at, Action::Lift(old))), Action::Rule(new))
                 if at == entry.at
                     && [(&new.from, &new.to), (&new.to, &new.from)]
                         .contains(&(&old.from, &old.to)) =>
@@ -120,11 +119,10 @@ fn unrepaired_faults(seen: &CheckContext<'_>) -> usize {
     for (index, fault) in all.iter().enumerate().filter(|(_, it)| !is_repair(it)) {
         let later = &all[index + 1..];
         count += usize::from(match fault {
-            SimAction::Rule(rule) => {
-                !later.contains(&&SimAction::Lift(rule.clone()))
-                    && !later.contains(&&SimAction::Heal)
+            Action::Rule(rule) => {
+                !later.contains(&&Action::Lift(rule.clone())) && !later.contains(&&Action::Heal)
             }
-            SimAction::Clock { node, .. } => {
+            Action::Clock { node, .. } => {
                 seen.world.clock_error(*node) != 0 && skewed.insert(*node)
             }
             _ => {
@@ -138,8 +136,8 @@ fn unrepaired_faults(seen: &CheckContext<'_>) -> usize {
 }
 
 /// The nodes that a fault still keeps out of the cluster. A node without its disk never returns as itself.
-fn nodes_out(seen: &CheckContext<'_>, fault: &SimAction, later: &[&SimAction]) -> Vec<ContainerIx> {
-    use crate::action::SimAction::*;
+fn nodes_out(seen: &CheckContext<'_>, fault: &Action, later: &[&Action]) -> Vec<ContainerIx> {
+    use Action::*;
     let is_ended = |ix: ContainerIx| {
         later.contains(&&Start(ix))
             || later.contains(&&Restart(ix))
@@ -181,19 +179,19 @@ fn nodes_out(seen: &CheckContext<'_>, fault: &SimAction, later: &[&SimAction]) -
 }
 
 /// Whether `faults` counts this action.
-pub(crate) fn injects_fault(action: &SimAction) -> bool {
+pub(crate) fn injects_fault(action: &Action) -> bool {
     action.is_fault() && !is_repair(action)
 }
 
-fn is_repair(action: &SimAction) -> bool {
+fn is_repair(action: &Action) -> bool {
     matches!(
         action,
-        SimAction::Start(_)
-            | SimAction::Resume(_)
-            | SimAction::Lift(_)
-            | SimAction::Heal
-            | SimAction::AddServer { .. }
-            | SimAction::Clock { change: ClockChange::Right, .. }
+        Action::Start(_)
+            | Action::Resume(_)
+            | Action::Lift(_)
+            | Action::Heal
+            | Action::AddServer { .. }
+            | Action::Clock { change: ClockChange::Right, .. }
     )
 }
 

@@ -155,7 +155,7 @@ fn new_commands_postpone_an_idle_timeout_but_not_a_read_timeout() {
             Lab::new(2000).with(&format!("{client} option socketTimeout=2s option timeout=1s"));
         let at = lab.act("pause 7002", 0);
         assert_eq!(lab.downtime(at, 30_000).is_some(), recovers, "{client}");
-        assert_eq!(lab.state().spec.config.policy().reloads_after_timeout(), recovers);
+        assert_eq!(lab.state().config.policy().reloads_after_timeout(), recovers);
     }
 }
 

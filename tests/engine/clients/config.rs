@@ -1,7 +1,8 @@
 //! Names, options and stored forms of client configurations.
 
 use super::{Lab, MASTER};
-use slotlab::client::{ApplicationSpec, ClientConfig, Preset};
+use slotlab::client::{ClientConfig, Preset};
+use slotlab::model::application::ApplicationSpec;
 use slotlab::script::{Runner, fingerprint, parse_application};
 use slotlab::sim::{Action, Application, Place, World};
 use slotlab::timeline::Recording;
@@ -78,14 +79,18 @@ fn every_choice_survives_being_stored() {
                 let mut config = ClientConfig::new(preset);
                 config.set(option.name, &choice.to_string()).expect(option.name);
                 assert_eq!(config.value(option), *choice);
-                let spec = ApplicationSpec::new(config, vec![MASTER]);
-                assert_eq!(ApplicationSpec::of(&spec.start(Place::Host)), Some(spec));
+                let spec = ApplicationSpec::new(config.clone(), vec![MASTER]);
+                assert_eq!(ClientConfig::of(&spec), config);
+                let start = spec.start(Place::Host);
+                let json = serde_json::to_string(&start).expect("JSON");
+                assert_eq!(serde_json::from_str::<Action>(&json).expect(&json), start);
             }
         }
     }
     let (at, application) = (Place::Host, Application::default());
     let start = ApplicationSpec::new(ClientConfig::default(), vec![MASTER]).start(at);
-    assert_eq!(start, Action::StartApplication { at, door: MASTER, application });
+    let stored = serde_json::json!({ "at": at, "door": MASTER, "application": application });
+    assert_eq!(serde_json::to_value(start).expect("JSON")["StartApplication"], stored);
 }
 
 #[test]

@@ -1,8 +1,9 @@
 //! Log entries of the actions and events that the released types have no variant for.
 
 use super::{Lab, MASTER, OTHER};
-use slotlab::client::{ApplicationSpec, ClientConfig};
+use slotlab::client::ClientConfig;
 use slotlab::i18n::Lang;
+use slotlab::model::application::ApplicationSpec;
 use slotlab::model::writer::Writer;
 use slotlab::primitives::Millis;
 use slotlab::script::sentence;
@@ -15,7 +16,7 @@ fn an_action_that_is_stored_as_a_job_is_logged_in_words_and_keeps_its_encoding()
     let writer = Writer { tag, nodes: vec![MASTER], interval: Millis(10), wait: 0, credentials };
     let client = ClientConfig::parse("lettuce:6.8").expect("a preset");
     let application = ApplicationSpec::new(client, vec![MASTER]);
-    let copy = Action::copy_files(vec![("/a.conf".into(), Some("port 1".into()))]).remove(0);
+    let copy = Action::mount_files(vec![("/a.conf".into(), Some("port 1".into()))]).remove(0);
     let mut lab = Lab::new();
     for (action, expected) in [
         (writer.start(Place::Host), r#"start a writer on the host for the hash tag "a""#),

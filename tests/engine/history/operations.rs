@@ -2,6 +2,7 @@
 
 use super::{Lab, MASTER, OTHER, REPLICA, text};
 use slotlab::model::ContainerIx;
+use slotlab::model::application::ApplicationSpec;
 use slotlab::primitives::{Millis, Reply};
 use slotlab::sim::history::{ClientKind, Outcome, Response, Survival};
 use slotlab::sim::{Action, Application, ClientId, Group, Place, What, WriteOutcome};
@@ -55,7 +56,7 @@ fn a_write_that_was_given_up_can_still_be_applied() {
 fn the_applications_own_reports_agree_with_the_history() {
     let mut lab = Lab::new();
     let application = Application::default();
-    lab.act(&Action::StartApplication { at: Place::Host, door: MASTER, application });
+    lab.act(&ApplicationSpec::built_in(&application, vec![MASTER]).start(Place::Host));
     for fault in [Action::Pause(MASTER), Action::Resume(MASTER), Action::Kill(OTHER)] {
         lab.wait(3000);
         lab.act(&fault);
@@ -160,7 +161,7 @@ fn the_oldest_operations_are_dropped_by_size() {
 fn a_replay_has_the_same_history_and_a_branch_keeps_its_own() {
     let mut timeline = Timeline::new(Lab::new().world);
     let (start, application) = (timeline.now(), Application::default());
-    timeline.act(Action::StartApplication { at: Place::Host, door: MASTER, application }).unwrap();
+    timeline.act(ApplicationSpec::built_in(&application, vec![MASTER]).start(Place::Host)).unwrap();
     timeline.seek(start + Millis(9000));
     let (branch, whole) = (timeline.current_branch(), timeline.world().history().clone());
     timeline.seek(start + Millis(2000));

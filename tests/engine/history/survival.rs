@@ -1,6 +1,7 @@
 //! Tests which acknowledged writes the history reports as lost, and when.
 
 use super::{Lab, MASTER, OTHER, REPLICA};
+use slotlab::model::application::ApplicationSpec;
 use slotlab::model::{ContainerIx, Profile};
 use slotlab::primitives::{Millis, Reply, Rng, Seed};
 use slotlab::sim::history::Survival;
@@ -124,7 +125,7 @@ fn random_fault(lab: &mut Lab, rng: &mut Rng) {
     nodes.extend(lab.world.container_ixs());
     let node = nodes[rng.below(nodes.len() as u64) as usize];
     let application = Application { every: Millis(40), ..Application::default() };
-    let start = Action::StartApplication { at: Place::Container(node), door: node, application };
+    let start = ApplicationSpec::built_in(&application, vec![node]).start(Place::Container(node));
     let client = lab.world.apply(&start, &mut lab.log).unwrap().client.unwrap();
     lab.wait(1000);
     match rng.below(7) {

@@ -27,7 +27,8 @@ fn hash(password: &str) -> String {
 
 fn shared(script: &str) -> String {
     let shared = redact(recording(&[], vec![Action::script(Place::Host, script)])).0;
-    shared.actions[0].1.as_script().expect("a script").into()
+    let Action::Script { line, .. } = &shared.actions[0].1 else { panic!("it is no script") };
+    line.clone()
 }
 
 #[test]
@@ -94,7 +95,10 @@ fn a_password_that_is_assembled_keeps_its_form() {
     let script = "BASE=hunter2\nfor i in 1; do redis-cli -a \"$BASE-node$i\" ping; done";
     let actions = vec![Action::script(Place::Host, script)];
     let shared = redact(recording(&["requirepass hunter2-node1"], actions)).0;
-    assert_eq!(shared.actions[0].1.as_script(), Some(&*script.replace("hunter2", "password-2")));
+    assert_eq!(
+        shared.actions[0].1,
+        Action::script(Place::Host, &script.replace("hunter2", "password-2"))
+    );
     let config = &shared.spec.servers().next().expect("a server").1.config;
     assert_eq!(config.requirepass.as_deref(), Some("password-2-node1"));
 }

@@ -5,12 +5,16 @@ use crate::classroom::hand_ins::student;
 use crate::labs::stored;
 use crate::tab::Tab;
 use crate::view;
-use slotlab::action::{ScriptMode, SimAction};
+use serde_json::Value;
 use slotlab::app::classroom::ClassroomMsg;
 use slotlab::app::labs::editor::FileChange;
 use slotlab::app::labs::store::LabStoreMsg;
 use slotlab::compose::Files;
 use slotlab::i18n::Lang;
+use slotlab::model::ContainerIx;
+use slotlab::model::action::ScriptMode;
+use slotlab::model::application::{ApplicationSpec, ClientChoice};
+use slotlab::primitives::Millis;
 use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::sim::{Action, Place};
@@ -209,7 +213,7 @@ fn every_hand_in_is_listed_with_its_student() {
 fn every_action_keeps_its_stored_form() {
     let text = include_str!("../../samples/actions.json");
     let actions: Vec<Action> = serde_json::from_str(text).expect("no name has changed");
-    let stored: serde_json::Value = serde_json::from_str(text).expect("JSON");
+    let stored: Value = serde_json::from_str(text).expect("JSON");
     assert_eq!(serde_json::to_value(&actions).expect("JSON"), stored);
 
     // Serde's error lists all variants, so a new one needs a sample too.
@@ -225,16 +229,17 @@ fn every_action_keeps_its_stored_form() {
 
 #[test]
 fn every_stored_action_is_encoded_as_it_was_stored() {
-    let mut stored: Vec<Action> =
+    let mut stored: Vec<Value> =
         serde_json::from_str(include_str!("../../samples/actions.json")).expect("JSON");
     for (name, text) in samples(|name| name.contains("recording") && name.ends_with(".json")) {
-        stored.extend(Recording::read(&text).expect(&name).actions.into_iter().map(|it| it.1));
+        let recording: Value = serde_json::from_str(&text).expect(&name);
+        stored.extend(recording["actions"].as_array().expect(&name).iter().map(|it| it[1].clone()));
     }
     let mut kinds = std::collections::BTreeSet::new();
-    for action in stored {
-        let decoded = SimAction::decode(&action);
-        kinds.extend(format!("{decoded:?}").split(['(', ' ']).next().map(str::to_owned));
-        assert_eq!(decoded.encode(), action);
+    for json in stored {
+        let action: Action = serde_json::from_value(json.clone()).expect("an action");
+        kinds.extend(format!("{action:?}").split(['(', ' ']).next().map(str::to_owned));
+        assert_eq!(serde_json::to_value(&action).expect("JSON"), json);
     }
     for kind in ["NewAddress", "Script", "AddKeys", "SetTraffic", "Pin", "StartApplication"] {
         assert!(kinds.contains(kind), "no sample has {kind}");
@@ -244,16 +249,28 @@ fn every_stored_action_is_encoded_as_it_was_stored() {
 #[test]
 fn an_action_without_a_sample_is_decoded_as_it_was_encoded() {
     let at = Place::Host;
-    let script = |mode| SimAction::Script { at, line: "echo 1".into(), mode };
+    let script = |mode| Action::Script { at, line: "echo 1".into(), mode };
     let copy = |text: Option<&str>, is_mounted| {
         let files = vec![("/a".into(), text.map(str::to_owned))];
-        SimAction::CopyFiles { at, files, is_mounted }
+        Action::CopyFiles { at, files, is_mounted }
     };
     let scripts = [ScriptMode::Terminal, ScriptMode::Job, ScriptMode::Procedure].map(script);
     let copies =
         [copy(None, true), copy(None, false), copy(Some(""), true), copy(Some("b"), false)];
-    let others = [SimAction::CancelAddKeys, SimAction::InvalidScript { at }];
-    for action in scripts.into_iter().chain(copies).chain(others) {
-        assert_eq!(SimAction::decode(&action.clone().encode()), action);
+    let invalid = |has_terminal, stdin| Action::InvalidScript {
+        at,
+        args: vec!["a".into(), "b".into()],
+        has_terminal,
+        stdin,
+    };
+    let counted = |timeout| {
+        let spec = ApplicationSpec::new(ClientChoice::BuiltIn { timeout }, vec![ContainerIx(0)]);
+        ApplicationSpec { count: Some(1), ..spec }.start(at)
+    };
+    let applications = [Millis(500), Millis(1500), Millis(2000)].map(counted);
+    let others = [Action::CancelAddKeys, invalid(true, None), invalid(false, Some("c".into()))];
+    for action in scripts.into_iter().chain(copies).chain(applications).chain(others) {
+        let json = serde_json::to_string(&action).expect("JSON");
+        assert_eq!(serde_json::from_str::<Action>(&json).expect(&json), action);
     }
 }

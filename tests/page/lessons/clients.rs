@@ -42,7 +42,7 @@ fn buttons(pieces: &[PieceView]) -> Vec<(String, Message)> {
 
 fn clients(session: &Session) -> Vec<String> {
     let world = session.run.as_ref().expect("it runs").world();
-    world.applications().map(|it| it.spec.config.to_string()).collect()
+    world.applications().map(|it| it.config.to_string()).collect()
 }
 
 #[test]

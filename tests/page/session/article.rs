@@ -19,6 +19,7 @@ use slotlab::app::labs::sharing::embed_options::EmbedMsg;
 use slotlab::app::lessons::ClassMsg;
 use slotlab::app::view::embed_snippets::{Snippet, SnippetPreparation};
 use slotlab::i18n::Lang;
+use slotlab::model::application::ApplicationSpec;
 use slotlab::node::commands;
 use slotlab::primitives::Millis;
 use slotlab::protocol::article::{Article, Control};
@@ -113,7 +114,7 @@ fn a_run_that_logs_endlessly_pauses_before_memory_runs_out() {
     let mut session = article(&[], &[]);
     let door = session.run.as_ref().expect("it runs").servers()[0];
     let application = Application { every: Millis(1), ..Application::default() };
-    let start = Action::StartApplication { at: Place::Host, door, application };
+    let start = ApplicationSpec::built_in(&application, vec![door]).start(Place::Host);
     (0..6).for_each(|_| session.update(Message::Act(start.clone())));
     let now = |session: &Session| session.run.as_ref().expect("it runs").world().now();
     let start = now(&session);

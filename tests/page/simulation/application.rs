@@ -46,7 +46,7 @@ impl Tab {
         self.choose_entry(&row.choices, value);
     }
     pub(crate) fn running_clients(&self) -> Vec<String> {
-        self.world().applications().map(|it| it.spec.config.to_string()).collect()
+        self.world().applications().map(|it| it.config.to_string()).collect()
     }
 }
 

@@ -6,19 +6,20 @@ mod requests;
 mod session;
 
 use slotlab::key_set::KeySet;
+use slotlab::model::key_workload::{Access, SetTraffic, Traffic};
 use slotlab::model::{Config, ContainerIx};
 use slotlab::primitives::{Millis, Reply, Seed, Time};
 use slotlab::sim::client::application::keys::{add_progress, is_adding_keys};
 use slotlab::sim::{Action, Entry, Place, World};
 use slotlab::workload::keys::adding::AddProgress;
-use slotlab::workload::keys::spec::{Access, AddKeys, SetTraffic, Traffic};
+use slotlab::workload::keys::spec;
 
 fn access() -> Access {
     Access { seeds: (0..3).map(ContainerIx).collect(), credentials: Vec::new(), is_cluster: true }
 }
 
 pub(crate) fn add(text: &str) -> Action {
-    AddKeys::action(Place::Host, &KeySet::parse(text).expect(text), access())
+    spec::add_keys(Place::Host, &KeySet::parse(text).expect(text), access())
 }
 
 fn traffic(hot_key: Option<&str>, reads_from_replicas: bool) -> Action {

@@ -10,7 +10,7 @@ mod story;
 use crate::clock::PacedClock;
 use crate::record::{self, PAGE};
 use crate::world::Simulation;
-use slotlab::action::notes::directive_notes;
+use slotlab::client::snippet::notes::directive_notes;
 use slotlab::primitives::{Argv, Reply, quote};
 use slotlab::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refused};
 use slotlab::sim::ClientId;

@@ -3,9 +3,9 @@
 use super::error::ClientError;
 use super::option::{ClientOption, OptionKind, OptionValue};
 use super::policy::Policy;
-use super::presets::Preset;
 use super::presets::version::Version;
-use crate::primitives::Millis;
+use super::presets::{Library, Preset};
+use crate::model::application::{ApplicationSpec, ClientChoice};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
 
@@ -39,9 +39,18 @@ impl ClientConfig {
         ClientConfig { preset, values, requested: None }
     }
 
-    /// Slotlab's own client. Stored runs may have a timeout outside the option's range.
-    pub(crate) fn default_with_timeout(timeout: Millis) -> ClientConfig {
-        ClientConfig { values: vec![OptionValue::Duration(timeout)], ..ClientConfig::default() }
+    /// The configuration of an application's client.
+    ///
+    /// An unknown library gives Slotlab's own client; `Recording::check` rejects such a recording.
+    pub fn of(spec: &ApplicationSpec) -> ClientConfig {
+        match spec.client {
+            // Stored runs may have a timeout outside the option's range.
+            ClientChoice::BuiltIn { timeout } => ClientConfig {
+                values: vec![OptionValue::Duration(timeout)],
+                ..ClientConfig::default()
+            },
+            ClientChoice::Library(ref text) => ClientConfig::parse(text).unwrap_or_default(),
+        }
     }
 
     /// Reads `lettuce:6.8`, `lettuce:6.8.2`, `lettuce:6`, or `lettuce` for the newest version.
@@ -109,7 +118,7 @@ impl ClientConfig {
     pub fn changed(&self) -> Vec<(&'static ClientOption, OptionValue)> {
         self.options().filter(|(option, value)| option.default != *value).collect()
     }
-    /// The first version of recordings whose readers simulate this configuration as this build does.
+    /// The first version of recordings whose readers simulate this library as this build does.
     pub(crate) fn recording_version(&self) -> u32 {
         let has_newer_option = self.changed().iter().any(|(option, value)| {
             matches!(value, OptionValue::Ignored(_))
@@ -147,6 +156,17 @@ pub fn requested_name(config: &ClientConfig) -> Option<String> {
 /// `NAME=VALUE` for each option that differs from its default.
 pub fn changed_options(config: &ClientConfig) -> Vec<String> {
     config.changed().iter().map(|(option, value)| format!("{}={value}", option.name)).collect()
+}
+
+impl From<ClientConfig> for ClientChoice {
+    fn from(config: ClientConfig) -> ClientChoice {
+        match (config.preset.library, config.value_of(OptionKind::SocketTimeout)) {
+            (Library::Slotlab, Some(OptionValue::Duration(timeout))) => {
+                ClientChoice::BuiltIn { timeout }
+            }
+            _ => ClientChoice::Library(config.to_string()),
+        }
+    }
 }
 
 impl fmt::Display for ClientConfig {

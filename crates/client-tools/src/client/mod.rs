@@ -1,8 +1,8 @@
 //! Models of cluster client libraries.
 //!
 //! One state machine simulates every library. A [`Preset`] holds the [`Policy`] of one library
-//! version, a [`ClientConfig`] adds the user's options, and an [`ApplicationSpec`] starts an
-//! application that writes through it.
+//! version, a [`ClientConfig`] adds the user's options, and an
+//! [`ApplicationSpec`](crate::model::application::ApplicationSpec) starts an application that writes through it.
 
 mod address;
 #[doc(hidden)]
@@ -17,7 +17,6 @@ mod policy;
 pub mod presets;
 mod slot_map;
 pub mod snippet;
-pub(crate) mod spec;
 mod state;
 
 pub use address::NodeAddress;
@@ -26,5 +25,4 @@ pub use error::ClientError;
 pub use option::{ClientOption, OptionKind, OptionValue};
 pub use policy::Policy;
 pub use presets::{Library, Preset};
-pub use spec::{ApplicationSpec, WorkloadKind};
 pub use state::{CachedRange, ClientState, PendingCall, WaitReason};

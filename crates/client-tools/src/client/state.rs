@@ -1,8 +1,9 @@
 //! A snapshot of a running application: its cached slot map and the call that it waits for.
 
 use super::address::NodeAddress;
-use super::spec::ApplicationSpec;
+use super::config::ClientConfig;
 use crate::model::action::{ClientId, Place};
+use crate::model::application::ApplicationSpec;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Slot, Time};
 
@@ -16,6 +17,8 @@ pub struct ClientState {
     pub place: Place,
     /// How it was started.
     pub spec: ApplicationSpec,
+    /// Its client library and options.
+    pub config: ClientConfig,
     /// Whether this kind of client keeps a slot map.
     pub has_slot_map: bool,
     /// The cached slot map in slot order, including what `MOVED` replies have changed.

@@ -3,12 +3,14 @@
 //! The limits on its contents are here, and those on its text are in [`crate::recording::link`]. Problems that cannot
 //! be foreseen, such as a refused action or memory use, appear during playback.
 
-use crate::action::{SimAction, check_encoding};
+use crate::client::ClientConfig;
 use crate::model::action::{Action, ClockChange, Verdict};
+use crate::model::application::ClientChoice;
 use crate::model::recording_error::RecordingError;
 use crate::model::spec::Latency;
 use crate::primitives::Millis;
 use crate::recording::Recording;
+use crate::workload::keys::spec::{check_access, check_traffic, key_set};
 
 /// The maximum number of containers, as in a Compose project: a thousand nodes and their machines.
 pub const MAX_CONTAINERS: usize = 2000;
@@ -53,7 +55,7 @@ impl Recording {
         self.setting.as_ref().map_or(Ok(()), |setting| setting.check())?;
         self.check_order()?;
         for (index, (_, action)) in self.actions.iter().enumerate() {
-            if let Err(error) = check_encoding(action) {
+            if let Err(error) = check_workload(action) {
                 return Err(RecordingError::Impossible(format!("actions[{index}]: {error}")));
             }
         }
@@ -75,15 +77,23 @@ impl Recording {
     }
 }
 
+/// Fails for a workload that cannot run, such as one with an unknown client library or too many keys.
+fn check_workload(action: &Action) -> Result<(), String> {
+    action.check_stored_form()?;
+    match action {
+        Action::AddKeys { spec, .. } => key_set(spec).and_then(|_| check_access(&spec.access)),
+        Action::SetTraffic { spec, .. } => check_traffic(spec),
+        Action::StartApplication { spec, .. } if let ClientChoice::Library(text) = &spec.client => {
+            ClientConfig::parse(text).map(|_| ()).map_err(|error| error.to_string())
+        }
+        _ => Ok(()),
+    }
+}
+
 /// Whether the action's durations are small enough that adding them to a time cannot overflow.
 fn is_bounded(action: &Action) -> bool {
-    // With a zero interval or timeout, its writes would take no time and never end.
-    if let Action::StartApplication { application, .. } = action {
-        let spans = [application.every.0, application.patience.0];
-        return spans.iter().all(|span| (1..=MAX_DURATION_MS).contains(span));
-    }
-    match &SimAction::decode(action) {
-        SimAction::Rule(rule) => match rule.verdict {
+    match action {
+        Action::Rule(rule) => match rule.verdict {
             Verdict::Slow(more) => more <= MAX_DURATION_US,
             Verdict::Drop
             | Verdict::Reject
@@ -91,52 +101,61 @@ fn is_bounded(action: &Action) -> bool {
             | Verdict::Lossy(_)
             | Verdict::Pass => true,
         },
-        SimAction::Latency(Latency { base_us, jitter_us }) => {
+        Action::Latency(Latency { base_us, jitter_us }) => {
             *base_us <= MAX_DURATION_US && *jitter_us <= MAX_DURATION_US
         }
-        SimAction::DelayPacket(_, Millis(span)) => *span <= MAX_DURATION_MS,
-        SimAction::StartLoad { load, .. } => load.every.0 <= MAX_DURATION_MS,
-        SimAction::Clock { change, .. } => match change {
+        Action::DelayPacket(_, Millis(span)) => *span <= MAX_DURATION_MS,
+        Action::StartLoad { load, .. } => load.every.0 <= MAX_DURATION_MS,
+        Action::Clock { change, .. } => match change {
             ClockChange::Jump(ms) => ms.unsigned_abs() <= MAX_DURATION_MS,
             ClockChange::Drift(drift) => drift.unsigned_abs() <= MAX_DRIFT,
             ClockChange::Right => true,
         },
-        // Decoding has checked their intervals.
-        SimAction::StartApplication { .. } | SimAction::StartWriter { .. } => true,
-        SimAction::Kill(_)
-        | SimAction::Crash(_)
-        | SimAction::KillProcess(_)
-        | SimAction::Terminate(_)
-        | SimAction::Stop(_)
-        | SimAction::Start(_)
-        | SimAction::Restart(_)
-        | SimAction::Pause(_)
-        | SimAction::Resume(_)
-        | SimAction::Remove { .. }
-        | SimAction::LoseDisk(_)
-        | SimAction::LosePower(_)
-        | SimAction::AddServer { .. }
-        | SimAction::NewAddress(_)
-        | SimAction::Lift(_)
-        | SimAction::Heal
-        | SimAction::DropPacket(_)
-        | SimAction::DeliverNow(_)
-        | SimAction::OpenClient { .. }
-        | SimAction::Shell { .. }
-        | SimAction::Type { .. }
-        | SimAction::Interrupt(_)
-        | SimAction::CloseClient(_)
-        | SimAction::Command { .. }
-        | SimAction::RunJob { .. }
-        | SimAction::Script { .. }
-        | SimAction::CopyFiles { .. }
-        | SimAction::Pin(_)
-        | SimAction::InvalidScript { .. }
-        | SimAction::AddKeys { .. }
-        | SimAction::CancelAddKeys
-        | SimAction::SetTraffic { .. }
-        | SimAction::Dial { .. }
-        | SimAction::Bytes { .. }
-        | SimAction::Took { .. } => true,
+        // With a zero interval or timeout, its writes would take no time and never end.
+        Action::StartApplication { spec, .. } => {
+            let is_span = |span: Millis| (1..=MAX_DURATION_MS).contains(&span.0);
+            is_span(spec.interval)
+                && match spec.client {
+                    ClientChoice::BuiltIn { timeout } => is_span(timeout),
+                    ClientChoice::Library(_) => true,
+                }
+        }
+        // Reading has checked its interval.
+        Action::StartWriter { .. } => true,
+        Action::Kill(_)
+        | Action::Crash(_)
+        | Action::KillProcess(_)
+        | Action::Terminate(_)
+        | Action::Stop(_)
+        | Action::Start(_)
+        | Action::Restart(_)
+        | Action::Pause(_)
+        | Action::Resume(_)
+        | Action::Remove { .. }
+        | Action::LoseDisk(_)
+        | Action::LosePower(_)
+        | Action::AddServer { .. }
+        | Action::NewAddress(_)
+        | Action::Lift(_)
+        | Action::Heal
+        | Action::DropPacket(_)
+        | Action::DeliverNow(_)
+        | Action::OpenClient { .. }
+        | Action::Shell { .. }
+        | Action::Type { .. }
+        | Action::Interrupt(_)
+        | Action::CloseClient(_)
+        | Action::Command { .. }
+        | Action::RunJob { .. }
+        | Action::Script { .. }
+        | Action::CopyFiles { .. }
+        | Action::Pin(_)
+        | Action::InvalidScript { .. }
+        | Action::AddKeys { .. }
+        | Action::CancelAddKeys
+        | Action::SetTraffic { .. }
+        | Action::Dial { .. }
+        | Action::Bytes { .. }
+        | Action::Took { .. } => true,
     }
 }

@@ -5,26 +5,20 @@
 //! version. In version 2, `"lab": [name, revision]` replaces the spec of a built-in lab. In version 3, `"switched"`
 //! replaces the spec and files of a built-in lab on another server version.
 //!
-//! The JSON has its own `"version"`, which is 1 when absent. Each later version adds a feature:
-//!
-//! - 2: shell scripts or writers among the actions
-//! - 3: a server that is not Redis 7.0.15
-//! - 4: a restart at a new address, or an application with a client library
-//! - 5: pins for `--cluster create`
-//! - 6: a client configuration that earlier builds would misread
-//! - 7: key sets or traffic
-//! - 8: an article's pins
+//! The JSON has its own `"version"`, which is 1 when absent. [`RECORDING_VERSION`] lists the later ones.
 //!
 //! Invariant: for any text, reading returns a recording that has passed [`Recording::check`], or a [`RecordingError`].
 //! Its cost is bounded by [`MAX_JSON`] and [`MAX_ACTIONS`].
 
-use crate::action::recording_version;
 use crate::cli::pins::CreatePins;
+use crate::client::ClientConfig;
 use crate::compose::server_choice::has_later_version;
 use crate::model::Spec;
 use crate::model::action::Action;
+use crate::model::application::ClientChoice;
 pub use crate::model::history::{MARK, MAX_JSON};
 use crate::model::recording_error::RecordingError;
+use crate::model::stored::RECORDING_VERSION;
 use crate::model::variables::listed::ListedServer;
 use crate::primitives::Seed;
 use crate::recording::check::MAX_ACTIONS;
@@ -45,8 +39,6 @@ pub const LONGEST_LINK: usize = 32_000;
 pub const MAX_CHAT_LINK: usize = 2_000;
 /// The newest version of run links that this build reads.
 pub const LINK_VERSION: u32 = 3;
-/// The newest version of a recording's JSON that this build reads.
-const JSON_VERSION: u32 = 8;
 /// The zlib compression level, out of 10. Higher levels take longer and save less than 1%.
 const COMPRESSION_LEVEL: u8 = 7;
 
@@ -110,6 +102,16 @@ impl Recording {
         };
         recording.check()?;
         Ok(recording)
+    }
+}
+
+/// The first version of recordings whose readers simulate the action as this build does.
+fn recording_version(action: &Action) -> u32 {
+    match action {
+        Action::StartApplication { spec, .. } if let ClientChoice::Library(_) = spec.client => {
+            ClientConfig::of(spec).recording_version()
+        }
+        _ => action.format_version(),
     }
 }
 
@@ -228,7 +230,7 @@ fn unreadable(json: &[u8], why: &serde_json::Error) -> RecordingError {
 }
 
 fn check_version(version: Option<u32>) -> Result<(), RecordingError> {
-    let newer = version.filter(|version| JSON_VERSION < *version);
+    let newer = version.filter(|version| RECORDING_VERSION < *version);
     newer.map_or(Ok(()), |version| Err(RecordingError::OtherForm { form: version.to_string() }))
 }
 

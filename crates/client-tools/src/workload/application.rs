@@ -8,9 +8,10 @@ use crate::client::machine::{
     CallId, CallResult, ClientEffect, ClientInput, ClusterClient, NodeLookup,
 };
 use crate::client::presets::built_in;
-use crate::client::{ApplicationSpec, ClientConfig, ClientState, Library, Policy, WorkloadKind};
+use crate::client::{ClientConfig, ClientState, Library, Policy};
 use crate::model::ContainerIx;
 use crate::model::action::{ClientId, Place};
+use crate::model::application::{ApplicationSpec, ClientChoice, WorkloadKind};
 use crate::model::writer::Writer;
 use crate::primitives::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
 use bytes::Bytes;
@@ -46,6 +47,7 @@ pub enum ApplicationEffect {
 #[derive(Clone, Debug)]
 pub struct ApplicationProcess {
     spec: ApplicationSpec,
+    config: ClientConfig,
     /// The number in the names of its lists, so that two applications never share one.
     number: u32,
     /// Whether the interval includes the call, so that latency does not lower the rate.
@@ -76,14 +78,14 @@ struct ListState {
 impl ApplicationProcess {
     /// `number` is its client ID, and `seeds` are the addresses of the spec's seed nodes.
     pub fn new(spec: ApplicationSpec, number: u32, seeds: &[SocketAddrV4], seed: Seed) -> Self {
-        Self::with_policy(&spec.config.policy(), spec, number, seeds, seed)
+        Self::with_policy(&ClientConfig::of(&spec).policy(), spec, number, seeds, seed)
     }
 
     /// Like `new`, for a [`Writer`].
     #[inline(never)]
     pub fn of_writer(writer: Writer, number: u32, seeds: &[SocketAddrV4]) -> Self {
         let spec = ApplicationSpec {
-            config: ClientConfig::default_with_timeout(built_in::WRITER_TIMEOUT),
+            client: ClientChoice::BuiltIn { timeout: built_in::WRITER_TIMEOUT },
             seeds: writer.nodes,
             workload: WorkloadKind::Push(format!("app{number}:{{{}}}", writer.tag)),
             count: None,
@@ -106,6 +108,7 @@ impl ApplicationProcess {
         let seeds = seeds.iter().map(|address| (*address).into()).collect();
         ApplicationProcess {
             client: ClusterClient::new(policy, seeds, &spec.credentials, rng),
+            config: ClientConfig::of(&spec),
             spec,
             number,
             has_fixed_rate: false,
@@ -166,6 +169,7 @@ impl ApplicationProcess {
             id: ClientId(self.number),
             place,
             spec: self.spec.clone(),
+            config: self.config.clone(),
             has_slot_map: self.client.policy().has_slot_map(),
             map: self.client.cached_map(node_at),
             loaded_at,
@@ -230,9 +234,7 @@ impl ApplicationProcess {
 
     /// A list is read unless it has the expected length and no recent push went unanswered.
     fn needs_read(&mut self, key: &str, result: &CallResult) -> bool {
-        if self.spec.workload.key().is_some()
-            || self.spec.config.preset().library != Library::Slotlab
-        {
+        if self.spec.workload.key().is_some() || self.config.preset().library != Library::Slotlab {
             return false;
         }
         let list = self.lists.entry(key.to_owned()).or_default();

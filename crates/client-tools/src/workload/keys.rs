@@ -19,9 +19,9 @@ use crate::client::machine::{
 use crate::client::presets::built_in;
 use crate::key_set::KeySet;
 use crate::model::ContainerIx;
+use crate::model::key_workload::{Access, Traffic};
 use crate::primitives::{Rng, Seed, Time};
 use adding::{AddProgress, KeyWriter};
-use spec::{Access, Traffic};
 use std::collections::VecDeque;
 use std::net::SocketAddrV4;
 use traffic::TrafficGenerator;

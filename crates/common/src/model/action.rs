@@ -3,13 +3,20 @@
 //! Start with [`Action`]. A run is determined by its specification, its seed, and its actions with
 //! their times.
 
-use super::workload::{Application, Load};
+mod constructors;
+
+use super::application::ApplicationSpec;
+use super::key_workload::{AddKeys, SetTraffic};
+use super::new_address::NewAddress;
+use super::pins::Pins;
+use super::workload::Load;
+use super::writer::Writer;
 use crate::model::spec::{ContainerIx, Latency, Port};
 use crate::primitives::Millis;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
-use std::fmt;
 use std::net::SocketAddrV4;
+use std::sync::Arc;
 
 /// Identifies a packet within a run. Packets are numbered from 1.
 #[derive(
@@ -107,8 +114,11 @@ impl Rule {
 
 /// An input to a simulation, such as a fault or a client's command.
 ///
-/// `World::apply` performs it at the current simulated time, or returns a [`Refusal`].
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+/// `World::apply` performs it at the current simulated time, or returns a
+/// [`Refusal`](super::refusal::Refusal). As JSON it has its [stored form](super::stored).
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+// The derived functions become inherent ones, which `stored` calls for binary formats.
+#[serde(remote = "Self")]
 pub enum Action {
     /// Kills a container, as `docker kill` does. Its restart policy does not apply.
     Kill(ContainerIx),
@@ -155,6 +165,8 @@ pub enum Action {
         /// The server whose configuration is copied.
         like: ContainerIx,
     },
+    /// Kills servers, and starts each at an unused IP address. See [`Action::new_address`].
+    NewAddress(NewAddress),
 
     /// Adds a network rule. [`Action::partition`] builds the rule for a partition.
     Rule(Rule),
@@ -204,7 +216,7 @@ pub enum Action {
         /// The command name and its arguments.
         argv: Vec<String>,
     },
-    /// Runs `redis-cli` or a shell script as a job: without a terminal, until it exits.
+    /// Runs `redis-cli`, or a container's own `sh -c`, without a terminal until it exits.
     RunJob {
         /// Where the job runs.
         at: Place,
@@ -214,6 +226,37 @@ pub enum Action {
         /// The job's standard input.
         stdin: Option<String>,
     },
+    /// Runs a command line in the terminal's shell.
+    Script {
+        /// Where the shell runs.
+        at: Place,
+        /// The command line.
+        line: String,
+        /// How it runs.
+        mode: ScriptMode,
+    },
+    /// A `bash -c` without exactly one argument. It is logged and not run.
+    InvalidScript {
+        /// Where the shell would run.
+        at: Place,
+        /// The arguments after `-c`.
+        args: Vec<String>,
+        /// Whether it would run on a terminal.
+        has_terminal: bool,
+        /// Its standard input, if it has no terminal.
+        stdin: Option<String>,
+    },
+    /// Copies files to the host. Build it with [`Action::mount_files`].
+    CopyFiles {
+        /// Where the copy runs.
+        at: Place,
+        /// Absolute paths. Either all have a text and are written, or none has and they are removed.
+        files: Vec<(String, Option<String>)>,
+        /// Whether every start of a server reads them, and not only `docker start` and `restart`.
+        is_mounted: bool,
+    },
+    /// Fixes random outcomes for the servers and programs that start from now on.
+    Pin(Arc<Pins>),
     /// Opens a connection from the host for an external client: a real program outside the
     /// simulation.
     Dial {
@@ -245,14 +288,36 @@ pub enum Action {
         /// The workload's parameters.
         load: Load,
     },
-    /// Starts a client that writes until it is closed, and logs the outcome of each write.
+    /// Starts an application that logs the outcome of each write. Build it with
+    /// [`ApplicationSpec::start`].
     StartApplication {
         /// Where the client runs.
         at: Place,
-        /// The server that the client connects to first.
-        door: ContainerIx,
+        /// Its client library and workload.
+        spec: Box<ApplicationSpec>,
+    },
+    /// Starts a client that keeps writing to one shard.
+    StartWriter {
+        /// Where the client runs.
+        at: Place,
         /// The workload's parameters.
-        application: Application,
+        writer: Box<Writer>,
+    },
+    /// Starts a client that writes a key set.
+    AddKeys {
+        /// Where the client runs.
+        at: Place,
+        /// The keys, and how it connects.
+        spec: Box<AddKeys>,
+    },
+    /// Stops every client that writes a key set.
+    CancelAddKeys,
+    /// Starts, replaces or stops the client that sends requests for the existing keys.
+    SetTraffic {
+        /// Where the client runs.
+        at: Place,
+        /// The requests, and how it connects.
+        spec: Box<SetTraffic>,
     },
 }
 
@@ -267,7 +332,93 @@ pub enum ClockChange {
     Right,
 }
 
+/// How a [`Action::Script`] runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum ScriptMode {
+    /// On a terminal.
+    Terminal,
+    /// Without a terminal. Its input stays open.
+    Job,
+    /// On the host, with its input closed and its steps tracked for a rehearsal.
+    Procedure,
+}
+
+/// Groups the actions for code that treats all of a group alike.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ActionCategory {
+    /// Changes a container, or its process, disk, clock or address.
+    Container,
+    /// Adds or removes network rules.
+    NetworkRule,
+    /// Changes when packets arrive.
+    Delivery,
+    /// A command whose reply the user waits for.
+    Command,
+    /// Starts or controls a client that sends commands by itself.
+    Workload,
+    /// An external client's traffic, or the end of any client.
+    Connection,
+    /// Concerns the terminal, and runs no command.
+    Terminal,
+}
+
 impl Action {
+    /// The group that the action belongs to.
+    pub fn category(&self) -> ActionCategory {
+        match self {
+            Self::Kill(_)
+            | Self::Crash(_)
+            | Self::KillProcess(_)
+            | Self::Terminate(_)
+            | Self::Stop(_)
+            | Self::Start(_)
+            | Self::Restart(_)
+            | Self::Remove { .. }
+            | Self::Pause(_)
+            | Self::Resume(_)
+            | Self::LoseDisk(_)
+            | Self::LosePower(_)
+            | Self::Clock { .. }
+            | Self::AddServer { .. }
+            | Self::NewAddress(_) => ActionCategory::Container,
+            Self::Rule(_) | Self::Lift(_) | Self::Heal => ActionCategory::NetworkRule,
+            Self::Latency(_)
+            | Self::DropPacket(_)
+            | Self::DelayPacket(..)
+            | Self::DeliverNow(_) => ActionCategory::Delivery,
+            Self::OpenClient { .. }
+            | Self::RunJob { .. }
+            | Self::Script { .. }
+            | Self::Shell { .. }
+            | Self::Type { .. }
+            | Self::Command { .. } => ActionCategory::Command,
+            Self::StartLoad { .. }
+            | Self::StartApplication { .. }
+            | Self::StartWriter { .. }
+            | Self::AddKeys { .. }
+            | Self::CancelAddKeys
+            | Self::SetTraffic { .. } => ActionCategory::Workload,
+            Self::Dial { .. } | Self::Bytes { .. } | Self::Took { .. } | Self::CloseClient(_) => {
+                ActionCategory::Connection
+            }
+            Self::Interrupt(_)
+            | Self::Pin(_)
+            | Self::CopyFiles { .. }
+            | Self::InvalidScript { .. } => ActionCategory::Terminal,
+        }
+    }
+
+    /// Whether it injects or repairs a fault in a container or the network.
+    pub fn is_fault(&self) -> bool {
+        use ActionCategory as Category;
+        match self.category() {
+            Category::Container | Category::NetworkRule | Category::Delivery => true,
+            Category::Command | Category::Workload | Category::Connection | Category::Terminal => {
+                false
+            }
+        }
+    }
+
     /// The container that the action targets or runs in; the first one for [`Action::LosePower`].
     pub fn container(&self) -> Option<ContainerIx> {
         let within = |place: &Place| match place {
@@ -292,11 +443,20 @@ impl Action {
             Action::LosePower(all) => all.first().copied(),
             Action::OpenClient { at, .. }
             | Action::RunJob { at, .. }
+            | Action::Script { at, .. }
+            | Action::InvalidScript { at, .. }
+            | Action::CopyFiles { at, .. }
+            | Action::StartWriter { at, .. }
+            | Action::AddKeys { at, .. }
+            | Action::SetTraffic { at, .. }
             | Action::StartLoad { at, .. }
             | Action::StartApplication { at, .. } => within(at),
             Action::Rule(_)
             | Action::Lift(_)
             | Action::Heal
+            | Action::NewAddress(_)
+            | Action::Pin(_)
+            | Action::CancelAddKeys
             | Action::Latency(_)
             | Action::DropPacket(_)
             | Action::DelayPacket(..)
@@ -310,61 +470,4 @@ impl Action {
             | Action::Took { .. } => None,
         }
     }
-    /// A network partition: drops packets from `a` to `b`, and also from `b` to `a` if `both_ways`.
-    pub fn partition(a: Group, b: Group, both_ways: bool) -> Action {
-        Action::Rule(Rule { from: a, to: b, port: None, verdict: Verdict::Drop, both_ways })
-    }
 }
-
-/// Why an [`Action`] cannot be applied.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Refusal {
-    /// There is no container with this index.
-    NoSuchContainer(ContainerIx),
-    /// The container is already running.
-    AlreadyRunning(ContainerIx),
-    /// The container is not running.
-    NotRunning(ContainerIx),
-    /// The container is already paused.
-    AlreadyPaused(ContainerIx),
-    /// The container is not paused.
-    NotPaused(ContainerIx),
-    /// The container's files are in use. Stop it first.
-    DiskInUse(ContainerIx),
-    /// The container does not run `redis-server`.
-    NotAServer(ContainerIx),
-    /// There is no such packet in flight.
-    NoSuchPacket(PacketId),
-    /// There is no such client, or it has ended.
-    NoSuchClient(ClientId),
-    /// The command is empty.
-    EmptyCommand,
-    /// The workload has zero keys.
-    NoKeys,
-    /// The network has no such rule.
-    NoSuchRule,
-    /// No port or address is free for another server.
-    NoRoom,
-}
-
-impl fmt::Display for Refusal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Refusal::NoSuchContainer(ix) => write!(f, "there is no container {}", ix.0),
-            Refusal::AlreadyRunning(_) => f.write_str("it runs already"),
-            Refusal::NotRunning(_) => f.write_str("it does not run"),
-            Refusal::AlreadyPaused(_) => f.write_str("it is paused already"),
-            Refusal::NotPaused(_) => f.write_str("it is not paused"),
-            Refusal::DiskInUse(_) => f.write_str("its files are in use; stop it first"),
-            Refusal::NotAServer(_) => f.write_str("it runs no redis-server"),
-            Refusal::NoSuchPacket(id) => write!(f, "packet {} is not in flight", id.0),
-            Refusal::NoSuchClient(id) => write!(f, "there is no client {}", id.0),
-            Refusal::EmptyCommand => f.write_str("a command has at least one word"),
-            Refusal::NoKeys => f.write_str("a workload has at least one list"),
-            Refusal::NoSuchRule => f.write_str("the network has no such rule"),
-            Refusal::NoRoom => f.write_str("there is no port or address left for another server"),
-        }
-    }
-}
-
-impl std::error::Error for Refusal {}

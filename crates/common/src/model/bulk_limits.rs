@@ -4,3 +4,5 @@
 pub const MAX_BULK_KEYS: u64 = 250_000;
 /// The limit on the total size of keys made in bulk, in bytes.
 pub const MAX_BULK_BYTES: u64 = 64_000_000;
+/// The maximum length of a key that a workload writes, in bytes.
+pub const MAX_KEY_BYTES: usize = 1024;

@@ -15,6 +15,7 @@
 
 pub mod action;
 mod add_server;
+pub mod application;
 #[doc(hidden)]
 pub mod bulk_limits;
 pub mod config;
@@ -26,16 +27,19 @@ pub mod fault;
 pub mod files;
 pub mod history;
 pub mod interned;
+pub mod key_workload;
 mod machine;
 pub mod message;
 #[doc(hidden)]
 pub mod new_address;
+pub mod pins;
 pub mod profile;
 pub mod recording_error;
-mod script_action;
+pub mod refusal;
 pub mod spec;
 mod spec_check;
 pub mod start;
+pub mod stored;
 pub mod stream;
 pub mod topology;
 #[doc(hidden)]

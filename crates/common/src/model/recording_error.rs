@@ -2,7 +2,7 @@
 //!
 //! `script::recording_error` formats a [`RecordingError`] as a message and a suggested fix.
 
-use super::action::Refusal;
+use super::refusal::Refusal;
 use serde::{Deserialize, Serialize};
 
 /// Why a recorded run cannot be loaded or replayed.

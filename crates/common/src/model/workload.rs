@@ -18,7 +18,8 @@ pub struct Load {
     pub seed: Seed,
 }
 
-/// A continuous writer, for [`StartApplication`](super::action::Action::StartApplication).
+/// A continuous writer with Slotlab's own client, for
+/// [`ApplicationSpec::built_in`](super::application::ApplicationSpec::built_in).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Application {
     /// The pause after each write.

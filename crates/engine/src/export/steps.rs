@@ -9,9 +9,9 @@
 use super::addresses::{self, own_namespace};
 use super::node_ids::NodeIds;
 use super::typed::TypedLines;
-use crate::action::SimAction;
 use crate::cli::args::reads_commands;
 use crate::model::event::LogEvent;
+use crate::model::key_workload::AddKeys;
 use crate::model::new_address::NewAddress;
 use crate::model::spec::{ContainerIx, Program};
 use crate::primitives::Time;
@@ -20,9 +20,9 @@ use crate::script::sentence;
 use crate::sim::client::application::keys::is_adding_keys;
 use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::terminal::cli_calls::CliCall;
-use crate::sim::{ClientId, Entry, EntryId, Group, Place, Rule, Verdict, World};
+use crate::sim::{Action, ClientId, Entry, EntryId, Group, Place, Rule, Verdict, World};
 use crate::workload::keys::adding;
-use crate::workload::keys::spec::AddKeys;
+use crate::workload::keys::spec::key_set;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::net::SocketAddrV4;
@@ -84,21 +84,21 @@ struct Steps<'a> {
 
 impl<'a> Steps<'a> {
     /// The lines for the action of the first of `entries`.
-    fn of_action(&mut self, action: &'a SimAction, entries: &[Entry]) -> Vec<Line> {
+    fn of_action(&mut self, action: &'a Action, entries: &[Entry]) -> Vec<Line> {
         let (world, entry) = (self.world, &entries[0]);
         let line = match action {
-            SimAction::OpenClient { at, argv } if reads_commands(argv) => {
+            Action::OpenClient { at, argv } if reads_commands(argv) => {
                 self.terminals.insert(entry.id, (*at, argv));
                 None
             }
-            SimAction::OpenClient { at, argv } => {
+            Action::OpenClient { at, argv } => {
                 Some(self.cli(*at, argv, &typed(self.typed.answers(entry.id))))
             }
-            SimAction::RunJob { at, argv, stdin } => {
+            Action::RunJob { at, argv, stdin } => {
                 Some(self.cli(*at, argv, &piped(stdin.as_deref())))
             }
-            SimAction::Type { client, line } => self.type_line(*client, line),
-            SimAction::AddKeys { at, spec } => return key_set_lines(world, *at, spec, entries),
+            Action::Type { client, line } => self.type_line(*client, line),
+            Action::AddKeys { at, spec } => return key_set_lines(world, *at, spec, entries),
             action => return lines(world, entry, action),
         };
         line.into_iter().collect()
@@ -142,12 +142,12 @@ impl<'a> Steps<'a> {
 
 /// Keeps `rules` up to date. The script can only flush all rules, so after one is lifted, this returns the lines that
 /// add the remaining ones again.
-fn follow_rules<'a>(world: &World, rules: &mut Vec<&'a Rule>, action: &'a SimAction) -> Vec<Line> {
+fn follow_rules<'a>(world: &World, rules: &mut Vec<&'a Rule>, action: &'a Action) -> Vec<Line> {
     let mut restored = Vec::new();
     match action {
-        SimAction::Rule(rule) => rules.push(rule),
-        SimAction::Heal => rules.clear(),
-        SimAction::Lift(rule) => {
+        Action::Rule(rule) => rules.push(rule),
+        Action::Heal => rules.clear(),
+        Action::Lift(rule) => {
             if let Some(index) = rules.iter().rposition(|it| *it == rule) {
                 rules.remove(index);
             }
@@ -228,84 +228,82 @@ fn key_set_lines(world: &World, at: Place, spec: &AddKeys, later: &[Entry]) -> V
 
 /// Pipes the commands into redis-cli. Only bash expands the ranges.
 fn add_keys(world: &World, at: Place, spec: &AddKeys) -> Option<Line> {
-    let commands = for_shell(&adding::shell_line(&spec.key_set().ok()?));
+    let commands = for_shell(&adding::shell_line(&key_set(spec).ok()?));
     let options = spec.access.cli_options(world.door_from(at, *spec.access.seeds.first()?));
     let line = format!("printf %s {commands} | bash | {} >/dev/null", cli(world, at, &options));
     Some(Line::Command(format!("eval {}", for_shell(&line))))
 }
 
-fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
+fn lines(world: &World, entry: &Entry, action: &Action) -> Vec<Line> {
     let named = |ix: &ContainerIx| for_shell(name(world, *ix));
     let docker =
         |does: &str, ix: &ContainerIx| vec![Line::Command(format!("docker {does} {}", named(ix)))];
     match action {
-        SimAction::Start(ix) | SimAction::Remove { node: ix, .. }
-            if world.is_outside_project(*ix) =>
-        {
+        Action::Start(ix) | Action::Remove { node: ix, .. } if world.is_outside_project(*ix) => {
             vec![skipped(&format!("{} is not in the Compose project", name(world, *ix)))]
         }
-        SimAction::KillProcess(ix) if shares_its_network(world, *ix) => {
+        Action::KillProcess(ix) if shares_its_network(world, *ix) => {
             [Line::Comment(PAUSED_INSTEAD.into())].into_iter().chain(docker("pause", ix)).collect()
         }
-        SimAction::Kill(ix) | SimAction::KillProcess(ix) => docker("kill", ix),
-        SimAction::Stop(ix) => docker("stop", ix),
-        SimAction::Start(ix) => vec![Line::Command(start(world, *ix))],
-        SimAction::Restart(ix) => docker("restart", ix),
-        SimAction::Pause(ix) => docker("pause", ix),
-        SimAction::Resume(ix) => docker("unpause", ix),
-        SimAction::Terminate(ix) => {
+        Action::Kill(ix) | Action::KillProcess(ix) => docker("kill", ix),
+        Action::Stop(ix) => docker("stop", ix),
+        Action::Start(ix) => vec![Line::Command(start(world, *ix))],
+        Action::Restart(ix) => docker("restart", ix),
+        Action::Pause(ix) => docker("pause", ix),
+        Action::Resume(ix) => docker("unpause", ix),
+        Action::Terminate(ix) => {
             vec![Line::Command(format!("docker exec {} kill 1", named(ix)))]
         }
-        SimAction::Crash(ix) => {
+        Action::Crash(ix) => {
             vec![Line::Command(format!("crash {}", named(ix)))]
         }
-        SimAction::LosePower(all) => {
+        Action::LosePower(all) => {
             let names: Vec<String> = all.iter().map(named).collect();
             vec![Line::Command(format!("docker kill {}", names.join(" ")))]
         }
-        SimAction::Remove { node, volumes } => {
+        Action::Remove { node, volumes } => {
             let volume =
                 world.spec().container(*node).and_then(|it| it.volume()).filter(|_| *volumes);
             let volume = volume.map(|it| Line::Command(format!("remove_volume {}", for_shell(it))));
             [Line::Command(format!("remove {}", named(node)))].into_iter().chain(volume).collect()
         }
-        SimAction::LoseDisk(ix) => vec![Line::Command(format!(
+        Action::LoseDisk(ix) => vec![Line::Command(format!(
             "docker run --rm --volumes-from {} \"$image\" sh -c 'rm -rf /data/*'",
             named(ix)
         ))],
-        SimAction::Rule(rule) => network_rule_lines(world, rule),
-        SimAction::Heal | SimAction::Lift(_) => vec![Line::Command("heal".into())],
-        SimAction::Command { node, argv } => {
+        Action::Rule(rule) => network_rule_lines(world, rule),
+        Action::Heal | Action::Lift(_) => vec![Line::Command("heal".into())],
+        Action::Command { node, argv } => {
             let mut words = vec!["-p".to_owned(), port(world, *node)];
             words.extend(argv.clone());
             vec![Line::Command(cli(world, Place::Container(*node), &words))]
         }
-        SimAction::NewAddress(fault) => vec![new_address(world, fault)],
-        SimAction::StartApplication { .. }
-        | SimAction::StartWriter { .. }
-        | SimAction::CancelAddKeys
-        | SimAction::SetTraffic { .. }
-        | SimAction::InvalidScript { .. } => vec![Line::Comment(sentence(world, entry))],
-        SimAction::Shell { line, .. } => vec![Line::Comment(format!("$ {line}"))],
-        SimAction::OpenClient { .. }
-        | SimAction::RunJob { .. }
-        | SimAction::Script { .. }
-        | SimAction::AddKeys { .. }
-        | SimAction::CopyFiles { .. }
-        | SimAction::Pin(_)
-        | SimAction::Type { .. }
-        | SimAction::Interrupt(_)
-        | SimAction::CloseClient(_)
-        | SimAction::Bytes { .. }
-        | SimAction::Took { .. } => Vec::new(),
-        SimAction::Clock { .. }
-        | SimAction::AddServer { .. }
-        | SimAction::Latency(_)
-        | SimAction::DropPacket(_)
-        | SimAction::DelayPacket(..)
-        | SimAction::DeliverNow(_)
-        | SimAction::Dial { .. }
-        | SimAction::StartLoad { .. } => vec![Line::Comment(format!("{action:?}"))],
+        Action::NewAddress(fault) => vec![new_address(world, fault)],
+        Action::StartApplication { .. }
+        | Action::StartWriter { .. }
+        | Action::CancelAddKeys
+        | Action::SetTraffic { .. }
+        | Action::InvalidScript { .. } => vec![Line::Comment(sentence(world, entry))],
+        Action::Shell { line, .. } => vec![Line::Comment(format!("$ {line}"))],
+        Action::OpenClient { .. }
+        | Action::RunJob { .. }
+        | Action::Script { .. }
+        | Action::AddKeys { .. }
+        | Action::CopyFiles { .. }
+        | Action::Pin(_)
+        | Action::Type { .. }
+        | Action::Interrupt(_)
+        | Action::CloseClient(_)
+        | Action::Bytes { .. }
+        | Action::Took { .. } => Vec::new(),
+        Action::Clock { .. }
+        | Action::AddServer { .. }
+        | Action::Latency(_)
+        | Action::DropPacket(_)
+        | Action::DelayPacket(..)
+        | Action::DeliverNow(_)
+        | Action::Dial { .. }
+        | Action::StartLoad { .. } => vec![Line::Comment(format!("{action:?}"))],
     }
 }
 

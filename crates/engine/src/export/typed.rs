@@ -1,9 +1,8 @@
 //! Collects the lines that were typed into each redis-cli of a run, so that `lab.sh` can pipe them into that program.
 
-use crate::action::SimAction;
 use crate::cli::args::reads_commands;
 use crate::sim::entry::kind::EntryExt;
-use crate::sim::{ClientId, Entry, EntryId, Who};
+use crate::sim::{Action, ClientId, Entry, EntryId, Who};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The lines typed into each program that the user started, by the log entry of its start.
@@ -24,11 +23,11 @@ impl TypedLines {
         let mut programs: Vec<EntryId> = Vec::new();
         for entry in entries {
             match (entry.action(), entry.who) {
-                (Some(SimAction::OpenClient { argv, .. }), _) if reads_commands(argv) => {
+                (Some(Action::OpenClient { argv, .. }), _) if reads_commands(argv) => {
                     fresh.push(entry.id);
                 }
-                (Some(SimAction::OpenClient { .. }), _) => programs.push(entry.id),
-                (Some(SimAction::Type { client, line }), _) if !scripts.contains(client) => {
+                (Some(Action::OpenClient { .. }), _) => programs.push(entry.id),
+                (Some(Action::Type { client, line }), _) if !scripts.contains(client) => {
                     if !typed.started.contains_key(client) && !fresh.is_empty() {
                         typed.started.insert(*client, fresh.remove(0));
                     }

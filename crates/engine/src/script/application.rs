@@ -1,6 +1,7 @@
 //! The directive that starts an application.
 
-use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
+use crate::client::ClientConfig;
+use crate::model::application::{ApplicationSpec, WorkloadKind};
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Seed};
 use crate::script::ScriptError;
@@ -27,7 +28,7 @@ pub(super) fn start(world: &World, words: &mut Words) -> Result<Vec<Action>, Scr
     let Arguments { mut spec, at, via } = parse(words)?;
     let at = at.map(|name| container(world, &name)).transpose()?;
     spec.seeds = via.iter().map(|name| container(world, name)).collect::<Result<_, _>>()?;
-    if via.is_empty() && spec.config.preset().measured_version.is_some() {
+    if via.is_empty() && ClientConfig::of(&spec).preset().measured_version.is_some() {
         spec.seeds = world.service().owners();
     }
     if spec.seeds.is_empty() {
@@ -39,6 +40,7 @@ pub(super) fn start(world: &World, words: &mut Words) -> Result<Vec<Action>, Scr
 #[inline(never)]
 fn parse(words: &mut Words) -> Result<Arguments, ScriptError> {
     let mut spec = ApplicationSpec::new(ClientConfig::default(), vec![ContainerIx(0)]);
+    let mut config = ClientConfig::default();
     let Application { mut keys, mut seed, .. } = Application::default();
     let (mut at, mut via, mut options, mut workloads) = (None, Vec::new(), Vec::new(), Vec::new());
     let (mut user, mut password, mut has_lists) = (None, None, false);
@@ -46,8 +48,7 @@ fn parse(words: &mut Words) -> Result<Arguments, ScriptError> {
         let mut read = || -> Result<(), ScriptError> {
             match word.as_str() {
                 "client" => {
-                    spec.config =
-                        ClientConfig::parse(&words.need()?).map_err(|it| it.to_string())?;
+                    config = ClientConfig::parse(&words.need()?).map_err(|it| it.to_string())?;
                 }
                 "option" => options.push(words.need()?),
                 "set" => workloads.push(WorkloadKind::Set(words.need()?)),
@@ -74,10 +75,11 @@ fn parse(words: &mut Words) -> Result<Arguments, ScriptError> {
     if user.is_some() && password.is_none() {
         return Err("user needs a password".into());
     }
-    options.iter().try_for_each(|it| spec.config.assign(it)).map_err(|it| it.to_string())?;
+    options.iter().try_for_each(|it| config.assign(it)).map_err(|it| it.to_string())?;
+    spec.client = config.into();
     spec.workload = workloads.pop().unwrap_or(WorkloadKind::Lists { keys, seed });
     spec.credentials = user.into_iter().chain(password).collect();
-    ApplicationSpec::of_job(&spec.start(Place::Host)).transpose()?;
+    spec.start(Place::Host).check_stored_form()?;
     spec.seeds.clear();
     Ok(Arguments { spec, at, via })
 }

@@ -1,10 +1,11 @@
 //! Formats log entries, application writes and workload reports as lines of text.
 
-use crate::action::SimAction;
 use crate::cli::io::Output;
+use crate::client::ClientConfig;
 use crate::i18n::{self, Arg, Lang};
 use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Entry, Life, Place, Report, What, Who, World, Write, WriteOutcome};
+use crate::sim::{Action, Entry, Life, Place, Report, What, Who, World, Write, WriteOutcome};
+use crate::workload::keys::spec::describe_traffic;
 
 /// Formats a log entry in English, prefixed with the seconds since the start of the simulation.
 ///
@@ -52,66 +53,66 @@ pub fn sentence(world: &World, entry: &Entry) -> String {
     }
 }
 
-fn describe(world: &World, action: &SimAction) -> String {
+fn describe(world: &World, action: &Action) -> String {
     let place = |at: &Place| match at {
         Place::Host => "on the host".to_owned(),
         Place::Container(ix) => format!("in {}", world.name(*ix)),
     };
     match action {
-        SimAction::NewAddress(fault) => {
+        Action::NewAddress(fault) => {
             let names: Vec<&str> = fault.nodes.iter().map(|ix| world.name(*ix)).collect();
             let disk = if fault.keeps_disk { "" } else { ", with an empty disk" };
             format!("restart {} at a new address{disk}", names.join(", "))
         }
-        SimAction::StartApplication { at, spec } => {
-            format!("start an application {} with {}", place(at), spec.config)
+        Action::StartApplication { at, spec } => {
+            format!("start an application {} with {}", place(at), ClientConfig::of(spec))
         }
-        SimAction::StartWriter { at, writer } => {
+        Action::StartWriter { at, writer } => {
             format!("start a writer {} for the hash tag {:?}", place(at), writer.tag)
         }
-        SimAction::AddKeys { spec, .. } => format!("add keys {}", spec.short_text()),
-        SimAction::CancelAddKeys => "cancel adding keys".into(),
-        SimAction::SetTraffic { spec, .. } => spec.to_string(),
-        SimAction::Script { at, line, .. } => format!("run {line:?} {}", place(at)),
-        SimAction::CopyFiles { files, .. } => {
+        Action::AddKeys { spec, .. } => format!("add keys {}", spec.short_text()),
+        Action::CancelAddKeys => "cancel adding keys".into(),
+        Action::SetTraffic { spec, .. } => describe_traffic(spec),
+        Action::Script { at, line, .. } => format!("run {line:?} {}", place(at)),
+        Action::CopyFiles { files, .. } => {
             let paths: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
             format!("update files on the host: {}", paths.join(", "))
         }
-        SimAction::Pin(_) => "take node ids and addresses from a transcript".into(),
-        SimAction::InvalidScript { .. } => "bash -c is not run: it needs one argument".into(),
+        Action::Pin(_) => "take node ids and addresses from a transcript".into(),
+        Action::InvalidScript { .. } => "bash -c is not run: it needs one argument".into(),
         // Transcripts contain this text.
-        SimAction::Kill(_)
-        | SimAction::Crash(_)
-        | SimAction::KillProcess(_)
-        | SimAction::Terminate(_)
-        | SimAction::Stop(_)
-        | SimAction::Start(_)
-        | SimAction::Restart(_)
-        | SimAction::Remove { .. }
-        | SimAction::Pause(_)
-        | SimAction::Resume(_)
-        | SimAction::LoseDisk(_)
-        | SimAction::LosePower(_)
-        | SimAction::Clock { .. }
-        | SimAction::AddServer { .. }
-        | SimAction::Rule(_)
-        | SimAction::Lift(_)
-        | SimAction::Heal
-        | SimAction::Latency(_)
-        | SimAction::DropPacket(_)
-        | SimAction::DelayPacket(..)
-        | SimAction::DeliverNow(_)
-        | SimAction::OpenClient { .. }
-        | SimAction::RunJob { .. }
-        | SimAction::Shell { .. }
-        | SimAction::Type { .. }
-        | SimAction::Command { .. }
-        | SimAction::StartLoad { .. }
-        | SimAction::Dial { .. }
-        | SimAction::Bytes { .. }
-        | SimAction::Took { .. }
-        | SimAction::CloseClient(_)
-        | SimAction::Interrupt(_) => format!("{action:?}"),
+        Action::Kill(_)
+        | Action::Crash(_)
+        | Action::KillProcess(_)
+        | Action::Terminate(_)
+        | Action::Stop(_)
+        | Action::Start(_)
+        | Action::Restart(_)
+        | Action::Remove { .. }
+        | Action::Pause(_)
+        | Action::Resume(_)
+        | Action::LoseDisk(_)
+        | Action::LosePower(_)
+        | Action::Clock { .. }
+        | Action::AddServer { .. }
+        | Action::Rule(_)
+        | Action::Lift(_)
+        | Action::Heal
+        | Action::Latency(_)
+        | Action::DropPacket(_)
+        | Action::DelayPacket(..)
+        | Action::DeliverNow(_)
+        | Action::OpenClient { .. }
+        | Action::RunJob { .. }
+        | Action::Shell { .. }
+        | Action::Type { .. }
+        | Action::Command { .. }
+        | Action::StartLoad { .. }
+        | Action::Dial { .. }
+        | Action::Bytes { .. }
+        | Action::Took { .. }
+        | Action::CloseClient(_)
+        | Action::Interrupt(_) => format!("{action:?}"),
     }
 }
 

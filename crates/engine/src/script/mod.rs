@@ -62,7 +62,7 @@ pub use packet_wait::{Catch, WAIT_TIMEOUT};
 pub use recording_error::{recording_error, refusal};
 pub use story::told;
 
-use crate::action::notes::directive_notes;
+use crate::client::snippet::notes::directive_notes;
 use crate::compose::Files;
 use crate::sim::{Action, ClientId, EntryId, Refusal, World};
 use crate::timeline::Timeline;

@@ -10,7 +10,7 @@ use super::network::{NamespaceState, holders};
 use super::runtime::{Runtime, RuntimeState};
 use super::{CONTAINERS_STREAM, World};
 use crate::model::Spec;
-use crate::model::action::Refusal;
+use crate::model::refusal::Refusal;
 use crate::model::spec::{ContainerIx, Program};
 use crate::primitives::Rng;
 use std::sync::Arc;

@@ -3,16 +3,16 @@
 //! Invariant: a refused action changes nothing, not even the log.
 
 use super::World;
-use super::entry::kind::EntryExt;
 use super::entry::{Cause, Life, Log, Trace, What, Who};
 use super::ids::{ClientId, Done, EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US};
 use super::runtime::{Mode, RuntimeState};
-use crate::action::SimAction;
-use crate::client::WorkloadKind;
-use crate::model::action::{Action, Place, Refusal};
+use crate::model::action::{Action, Place};
+use crate::model::application::WorkloadKind;
+use crate::model::refusal::Refusal;
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;
+use crate::workload::keys::spec::key_set;
 
 impl World {
     /// Applies an action at the current time, and writes it and its immediate effects to `log`.
@@ -44,40 +44,37 @@ impl World {
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) -> Result<Done, Refusal> {
-        let logged = self.next_entry(Who::Person, What::Action(action.clone()), cause);
-        let action = logged.action().expect("it is the entry of an action");
         self.check(action)?;
-        let entry = self.append(logged.clone(), log);
+        let entry =
+            self.note(Who::Person, What::Action(action.clone()), &mut Trace::of(cause, log));
         Ok(Done { entry, client: self.act(action, entry, log) })
     }
 
     /// Whether an action is possible now.
     #[expect(clippy::too_many_lines, reason = "a table: what each action needs to be possible")]
-    fn check(&self, action: &SimAction) -> Result<(), Refusal> {
+    fn check(&self, action: &Action) -> Result<(), Refusal> {
         match action {
-            SimAction::Kill(ix)
-            | SimAction::Crash(ix)
-            | SimAction::KillProcess(ix)
-            | SimAction::Terminate(ix)
-            | SimAction::Stop(ix) => self.check_running(*ix),
-            SimAction::Restart(ix) => self.check_exists(*ix),
-            SimAction::Remove { node, .. } => match self.spec.container(*node) {
+            Action::Kill(ix)
+            | Action::Crash(ix)
+            | Action::KillProcess(ix)
+            | Action::Terminate(ix)
+            | Action::Stop(ix) => self.check_running(*ix),
+            Action::Restart(ix) => self.check_exists(*ix),
+            Action::Remove { node, .. } => match self.spec.container(*node) {
                 Some(_) if !matches!(self.runtime(*node).state, RuntimeState::Absent) => Ok(()),
                 Some(_) => Err(Refusal::NotRunning(*node)),
                 None => Err(Refusal::NoSuchContainer(*node)),
             },
-            SimAction::Start(ix) => match self.check_running(*ix) {
+            Action::Start(ix) => match self.check_running(*ix) {
                 Ok(()) => Err(Refusal::AlreadyRunning(*ix)),
                 Err(Refusal::NotRunning(_)) => Ok(()),
                 Err(other) => Err(other),
             },
-            SimAction::Pause(ix) => {
+            Action::Pause(ix) => {
                 self.check_frozen(*ix, false).map_err(|_| Refusal::AlreadyPaused(*ix))
             }
-            SimAction::Resume(ix) => {
-                self.check_frozen(*ix, true).map_err(|_| Refusal::NotPaused(*ix))
-            }
-            SimAction::LoseDisk(ix) => match self.check_running(*ix) {
+            Action::Resume(ix) => self.check_frozen(*ix, true).map_err(|_| Refusal::NotPaused(*ix)),
+            Action::LoseDisk(ix) => match self.check_running(*ix) {
                 Ok(()) => Err(Refusal::DiskInUse(*ix)),
                 Err(Refusal::NotRunning(_)) if self.server(*ix).is_none() => {
                     Err(Refusal::NotAServer(*ix))
@@ -85,67 +82,63 @@ impl World {
                 Err(Refusal::NotRunning(_)) => Ok(()),
                 Err(other) => Err(other),
             },
-            SimAction::LosePower(all) => {
+            Action::LosePower(all) => {
                 let mut running = all.iter().map(|&ix| self.check_running(ix));
                 running.find(Result::is_ok).unwrap_or(match all.first() {
                     Some(&ix) => Err(Refusal::NotRunning(ix)),
                     None => Err(Refusal::NoSuchContainer(ContainerIx(u16::MAX))),
                 })
             }
-            SimAction::Clock { node, .. } => self.check_exists(*node),
-            SimAction::AddServer { like } => self.check_addition(*like),
-            SimAction::Lift(rule) => {
+            Action::Clock { node, .. } => self.check_exists(*node),
+            Action::AddServer { like } => self.check_addition(*like),
+            Action::Lift(rule) => {
                 if self.network.rules.contains(rule) {
                     Ok(())
                 } else {
                     Err(Refusal::NoSuchRule)
                 }
             }
-            SimAction::Rule(_)
-            | SimAction::Heal
-            | SimAction::Latency(_)
-            | SimAction::CancelAddKeys
-            | SimAction::Pin(_)
-            | SimAction::Dial { .. }
-            | SimAction::Shell { .. } => Ok(()),
-            SimAction::DropPacket(id)
-            | SimAction::DelayPacket(id, _)
-            | SimAction::DeliverNow(id) => {
+            Action::Rule(_)
+            | Action::Heal
+            | Action::Latency(_)
+            | Action::CancelAddKeys
+            | Action::Pin(_)
+            | Action::Dial { .. }
+            | Action::Shell { .. } => Ok(()),
+            Action::DropPacket(id) | Action::DelayPacket(id, _) | Action::DeliverNow(id) => {
                 let there = self.network.packets.iter().any(|packet| packet.id == *id);
                 if there { Ok(()) } else { Err(Refusal::NoSuchPacket(*id)) }
             }
-            SimAction::NewAddress(fault) => self.check_new_address(&fault.nodes),
-            SimAction::OpenClient { at, .. }
-            | SimAction::RunJob { at, .. }
-            | SimAction::Script { at, .. }
-            | SimAction::CopyFiles { at, .. }
-            | SimAction::InvalidScript { at }
-            | SimAction::StartWriter { at, .. } => self.check_place(*at),
-            SimAction::StartLoad { at, door, load } => {
+            Action::NewAddress(fault) => self.check_new_address(&fault.nodes),
+            Action::OpenClient { at, .. }
+            | Action::RunJob { at, .. }
+            | Action::Script { at, .. }
+            | Action::CopyFiles { at, .. }
+            | Action::InvalidScript { at, .. }
+            | Action::StartWriter { at, .. } => self.check_place(*at),
+            Action::StartLoad { at, door, load } => {
                 self.check_workload(*at, &[*door], 0 < load.keys)
             }
-            SimAction::StartApplication { at, spec } => {
+            Action::StartApplication { at, spec } => {
                 let has_keys = !matches!(spec.workload, WorkloadKind::Lists { keys: 0, .. });
                 self.check_workload(*at, &spec.seeds, has_keys)
             }
-            SimAction::AddKeys { at, spec } => {
-                self.check_workload(*at, &spec.access.seeds, spec.key_set().is_ok())
+            Action::AddKeys { at, spec } => {
+                self.check_workload(*at, &spec.access.seeds, key_set(spec).is_ok())
             }
-            SimAction::SetTraffic { at, spec } => {
-                self.check_workload(*at, &spec.access.seeds, true)
-            }
-            SimAction::Type { client, .. }
-            | SimAction::Bytes { client, .. }
-            | SimAction::Took { client, .. }
-            | SimAction::Interrupt(client)
-            | SimAction::CloseClient(client) => {
+            Action::SetTraffic { at, spec } => self.check_workload(*at, &spec.access.seeds, true),
+            Action::Type { client, .. }
+            | Action::Bytes { client, .. }
+            | Action::Took { client, .. }
+            | Action::Interrupt(client)
+            | Action::CloseClient(client) => {
                 if self.clients.is_open(*client) {
                     Ok(())
                 } else {
                     Err(Refusal::NoSuchClient(*client))
                 }
             }
-            SimAction::Command { node, argv } => {
+            Action::Command { node, argv } => {
                 self.check_running(*node)?;
                 self.server(*node).ok_or(Refusal::NotAServer(*node))?;
                 if argv.is_empty() { Err(Refusal::EmptyCommand) } else { Ok(()) }
@@ -194,77 +187,77 @@ impl World {
 
     /// Carries out an action, and returns the client that it starts.
     #[expect(clippy::too_many_lines, reason = "a table: what each action does")]
-    fn act(&mut self, action: &SimAction, entry: EntryId, log: &mut dyn Log) -> Option<ClientId> {
+    fn act(&mut self, action: &Action, entry: EntryId, log: &mut dyn Log) -> Option<ClientId> {
         match action {
-            SimAction::Kill(ix) => self.kill(*ix, true, entry, log),
-            SimAction::Crash(ix) => self.kill(*ix, false, entry, log),
-            SimAction::KillProcess(ix) => self.kill_process(*ix, entry, log),
-            SimAction::Terminate(ix) => self.terminate(*ix, false, entry, log),
-            SimAction::Stop(ix) => self.terminate(*ix, true, entry, log),
-            SimAction::Start(ix) if self.needs_creation(*ix) => self.schedule_creation(*ix),
-            SimAction::Start(ix) => self.start(*ix, &mut Trace::after(entry, log)),
-            SimAction::Remove { node, volumes } => self.remove(*node, *volumes, entry, log),
-            SimAction::Restart(ix) => self.restart(*ix, entry, log),
-            SimAction::Pause(ix) => self.pause(*ix, entry, log),
-            SimAction::Resume(ix) => self.resume(*ix, entry, log),
-            SimAction::LoseDisk(ix) => self.lose_disk(*ix, entry, log),
-            SimAction::LosePower(all) => self.lose_power(all, entry, log),
-            SimAction::Clock { node, change } => self.change_clock(*node, *change),
-            SimAction::AddServer { like } => self.add_server(*like, entry, log),
-            SimAction::NewAddress(fault) => self.restart_at_new_address(fault, entry, log),
-            SimAction::Rule(rule) => self.network.rules.push_front(rule.clone()),
-            SimAction::Lift(rule) => {
+            Action::Kill(ix) => self.kill(*ix, true, entry, log),
+            Action::Crash(ix) => self.kill(*ix, false, entry, log),
+            Action::KillProcess(ix) => self.kill_process(*ix, entry, log),
+            Action::Terminate(ix) => self.terminate(*ix, false, entry, log),
+            Action::Stop(ix) => self.terminate(*ix, true, entry, log),
+            Action::Start(ix) if self.needs_creation(*ix) => self.schedule_creation(*ix),
+            Action::Start(ix) => self.start(*ix, &mut Trace::after(entry, log)),
+            Action::Remove { node, volumes } => self.remove(*node, *volumes, entry, log),
+            Action::Restart(ix) => self.restart(*ix, entry, log),
+            Action::Pause(ix) => self.pause(*ix, entry, log),
+            Action::Resume(ix) => self.resume(*ix, entry, log),
+            Action::LoseDisk(ix) => self.lose_disk(*ix, entry, log),
+            Action::LosePower(all) => self.lose_power(all, entry, log),
+            Action::Clock { node, change } => self.change_clock(*node, *change),
+            Action::AddServer { like } => self.add_server(*like, entry, log),
+            Action::NewAddress(fault) => self.restart_at_new_address(fault, entry, log),
+            Action::Rule(rule) => self.network.rules.push_front(rule.clone()),
+            Action::Lift(rule) => {
                 let place = self.network.rules.iter().position(|other| other == rule);
                 place.and_then(|place| self.network.rules.remove(place));
             }
-            SimAction::Heal => self.network.rules.clear(),
-            SimAction::Latency(latency) => self.network.latency = *latency,
-            SimAction::DropPacket(id) => self.drop_packet(*id),
-            SimAction::DelayPacket(id, span) => self.delay_packet(*id, span.micros()),
-            SimAction::DeliverNow(id) => self.hurry_packet(*id),
-            SimAction::Type { client, line } if self.is_script(*client) => {
+            Action::Heal => self.network.rules.clear(),
+            Action::Latency(latency) => self.network.latency = *latency,
+            Action::DropPacket(id) => self.drop_packet(*id),
+            Action::DelayPacket(id, span) => self.delay_packet(*id, span.micros()),
+            Action::DeliverNow(id) => self.hurry_packet(*id),
+            Action::Type { client, line } if self.is_script(*client) => {
                 self.type_to_script(*client, line, entry, log)
             }
-            SimAction::Type { client, line } => self.type_line(*client, line, entry, log),
-            SimAction::Interrupt(client) if self.is_script(*client) => {
+            Action::Type { client, line } => self.type_line(*client, line, entry, log),
+            Action::Interrupt(client) if self.is_script(*client) => {
                 self.interrupt_script(*client, entry, log)
             }
-            SimAction::Interrupt(client) => self.interrupt(*client, entry, log),
-            SimAction::CloseClient(client) => self.end_client(*client, log),
-            SimAction::Bytes { client, bytes } => {
+            Action::Interrupt(client) => self.interrupt(*client, entry, log),
+            Action::CloseClient(client) => self.end_client(*client, log),
+            Action::Bytes { client, bytes } => {
                 self.send_external_bytes(*client, bytes.clone(), Some(entry), log);
             }
-            SimAction::Took { client, bytes } => self.outside_took(*client, *bytes, log),
-            SimAction::CopyFiles { files, is_mounted, .. } => self.copy_files(files, *is_mounted),
-            SimAction::Pin(pins) => self.pins = Some(pins.clone()),
-            SimAction::Shell { .. } | SimAction::InvalidScript { .. } => {}
-            SimAction::Script { at, line, mode } => {
+            Action::Took { client, bytes } => self.outside_took(*client, *bytes, log),
+            Action::CopyFiles { files, is_mounted, .. } => self.copy_files(files, *is_mounted),
+            Action::Pin(pins) => self.pins = Some(pins.clone()),
+            Action::Shell { .. } | Action::InvalidScript { .. } => {}
+            Action::Script { at, line, mode } => {
                 return self.start_script(*at, line, *mode, entry, log);
             }
-            SimAction::OpenClient { at, argv } => {
+            Action::OpenClient { at, argv } => {
                 return Some(self.open_terminal(*at, argv, Some(entry), log));
             }
-            SimAction::RunJob { at, argv, stdin } => {
+            Action::RunJob { at, argv, stdin } => {
                 return Some(self.start_job(*at, argv, stdin.as_deref(), None, Some(entry), log));
             }
-            SimAction::Command { node, argv } => {
+            Action::Command { node, argv } => {
                 return Some(self.send_command(*node, argv, entry, log));
             }
-            SimAction::Dial { to } => return Some(self.dial_from_outside(*to, entry, log)),
-            SimAction::StartLoad { at, door, load } => {
+            Action::Dial { to } => return Some(self.dial_from_outside(*to, entry, log)),
+            Action::StartLoad { at, door, load } => {
                 return Some(self.start_load(*at, *door, load, entry, log));
             }
-            SimAction::StartApplication { at, spec } => {
+            Action::StartApplication { at, spec } => {
                 return Some(self.start_application(*at, (**spec).clone(), entry, log));
             }
-            SimAction::AddKeys { at, spec } => {
+            Action::AddKeys { at, spec } => {
                 return self.add_keys(*at, spec, &mut Trace::after(entry, log));
             }
-            SimAction::CancelAddKeys => self.cancel_adding_keys(log),
-            SimAction::SetTraffic { at, spec } => {
+            Action::CancelAddKeys => self.cancel_adding_keys(log),
+            Action::SetTraffic { at, spec } => {
                 return self.set_traffic(*at, spec, &mut Trace::after(entry, log));
             }
-            SimAction::StartWriter { at, writer } => {
+            Action::StartWriter { at, writer } => {
                 return Some(self.start_writer(*at, (**writer).clone(), entry, log));
             }
         }

@@ -9,7 +9,6 @@ mod compat;
 pub mod kind;
 
 use super::workload::{Report, Write};
-use crate::action::SimAction;
 use crate::cli::Output;
 use crate::model::action::{Action, Place};
 use crate::model::event::LogEvent;
@@ -146,7 +145,6 @@ struct Record {
 }
 
 enum Payload {
-    Action(SimAction),
     Event(LogEvent),
 }
 
@@ -167,10 +165,7 @@ pub struct Noted {
 
 impl From<Noted> for Entry {
     fn from(noted: Noted) -> Entry {
-        let payload = match &noted.what {
-            What::Action(stored) => Some(Box::new(Payload::Action(SimAction::decode(stored)))),
-            _ => None,
-        };
+        let payload = None;
         Entry(triomphe::Arc::new(Record { noted, payload }))
     }
 }

@@ -70,7 +70,8 @@ mod transport;
 mod up;
 mod wheel;
 
-pub use crate::model::action::{Action, ClockChange, Group, Place, Refusal, Rule, Verdict};
+pub use crate::model::action::{Action, ClockChange, Group, Place, Rule, Verdict};
+pub use crate::model::refusal::Refusal;
 pub use client::DialState;
 pub use entry::{
     Cause, Entry, Life, Log, Noted, OutsideReply, PacketEvent, PacketKind, PacketNote, What, Who,
@@ -86,12 +87,12 @@ pub use workload::{Application, Load, Report, Write, WriteOutcome};
 pub use inspect::{ClientView, ContainerState};
 
 use crate::model::event::LogEvent;
+use crate::model::pins::Pins;
 use crate::model::spec::ContainerIx;
 use crate::model::{Fact, Spec};
 use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;
 use crate::node::persistence::Disk;
-use crate::pins::Pins;
 use crate::primitives::{NodeId, Rng, Seed, Time};
 use client::PlacedClients;
 use connection::Connections;

@@ -4,8 +4,9 @@
 use super::World;
 use crate::cli::pins::CreatePins;
 use crate::compose::{self, Caller, Files, Reading};
+use crate::model::pins::{ArticleHost, IdEvent, Pins};
 use crate::model::spec::{ContainerIx, Server};
-use crate::pins::{ArticleHost, IdEvent, Pins};
+use crate::pins::addresses;
 use crate::primitives::NodeId;
 use slotlab_cluster::NodePins;
 
@@ -57,7 +58,9 @@ impl World {
         let project = compose::read_beside(caller, files, &self.spec);
         let pinned = self.pins.as_ref().zip(project.spec.as_ref());
         pinned
-            .and_then(|(pins, spec)| pins.addresses.read(spec, (caller, files), Some(&self.spec)))
+            .and_then(|(pins, spec)| {
+                addresses::read(&pins.addresses, spec, (caller, files), Some(&self.spec))
+            })
             .unwrap_or(project)
     }
 }

@@ -5,7 +5,7 @@
 
 use super::server_states::{ServerStates, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
-use crate::action::{ActionCategory, SimAction};
+use crate::model::action::ActionCategory;
 use crate::model::event::LogEvent;
 use crate::model::fact::CannotWhy;
 use crate::model::fact::ReplicaWhy;
@@ -15,7 +15,7 @@ use crate::primitives::{Millis, NodeId, Slot, Time};
 use crate::sim::entry::POWER_LOSS_EXIT_CODE;
 use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::History;
-use crate::sim::{Entry, EntryId, Life, Service, Who, World, WriteOutcome};
+use crate::sim::{Action, Entry, EntryId, Life, Service, Who, World, WriteOutcome};
 use crate::timeline::Timeline;
 use std::sync::Arc;
 
@@ -152,11 +152,11 @@ impl Stories {
         }
     }
 
-    fn read_action(&mut self, world: &World, action: &SimAction, cause: EntryRef) {
+    fn read_action(&mut self, world: &World, action: &Action, cause: EntryRef) {
         match action.category() {
             ActionCategory::NetworkRule => self.last_rule_change = Some((cause.at, cause.entry)),
             ActionCategory::Container => {
-                if let SimAction::NewAddress(fault) = action
+                if let Action::NewAddress(fault) = action
                     && fault.keeps_disk
                 {
                     self.note_new_addresses(world, &fault.nodes);

@@ -157,7 +157,7 @@ impl Timeline {
 
     /// Applies `action` at the cursor. If the cursor is not at the end of its branch, a new branch is created.
     pub fn act(&mut self, action: Action) -> Result<Done, Refusal> {
-        let now = self.now();
+        let (now, action) = (self.now(), action.as_replayed());
         let mut fresh = NewEntries::default();
         let world = &mut self.present.world;
         // A refused action changes nothing, so no branch is created for it.

@@ -3,7 +3,6 @@
 //! An action that changes the cluster discards the results. While time merely passes, they are refreshed in the
 //! background. Whenever playback stops, the remedies are tried again at exactly that moment.
 
-use crate::action::SimAction;
 use crate::app::simulation::run::keys::Position;
 use crate::app::simulation::run::{Run, action_impact};
 use crate::diagnosis::Diagnosis;
@@ -83,9 +82,10 @@ impl Trials {
     fn has_other_actions(&self, run: &Run) -> bool {
         let ((branch, .., played), timeline) = (self.position, run.timeline());
         branch != timeline.current_branch()
-            || timeline.actions_played().get(played..).is_none_or(|since| {
-                since.iter().any(|(_, it)| action_impact::changes(&SimAction::decode(it)))
-            })
+            || timeline
+                .actions_played()
+                .get(played..)
+                .is_none_or(|since| since.iter().any(|(_, it)| action_impact::changes(it)))
     }
 
     /// Runs one slice of the search. Returns whether the list has changed.

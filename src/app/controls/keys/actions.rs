@@ -8,6 +8,7 @@ use crate::app::simulation::run::Run;
 use crate::client::machine::pipeline::FailureCause;
 use crate::i18n::{Lang, text};
 use crate::key_set::{KeySet, KeySetError, MAX_BULK_BYTES, MAX_BULK_KEYS, display_name};
+use crate::model::key_workload::{Access, SetTraffic, Traffic};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Argv;
 use crate::primitives::order::Arrange;
@@ -18,7 +19,7 @@ use crate::sim::{Action, Place, World};
 use crate::teach::data_line::key_set_message;
 use crate::what_if::credentials;
 use crate::workload::keys::adding::{AddProgress, shell_line};
-use crate::workload::keys::spec::{Access, AddKeys, SetTraffic, Traffic};
+use crate::workload::keys::spec;
 use crate::workload::keys::traffic::SampledKey;
 
 /// The number of seed addresses that a workload is given.
@@ -39,7 +40,7 @@ pub(crate) fn add_keys(context: &mut Context<'_>, keys: KeySet) -> bool {
 /// Stops adding keys. Those that were written stay.
 pub(crate) fn cancel_adding(context: &mut Context<'_>) {
     if context.run.as_ref().and_then(progress).is_some_and(AddProgress::is_running) {
-        context.act(AddKeys::cancel());
+        context.act(Action::CancelAddKeys);
     }
 }
 
@@ -70,7 +71,7 @@ pub(crate) fn move_traffic(context: &mut Context<'_>, beside: Option<ContainerIx
 
 pub(crate) fn add_action(run: &Run, keys: KeySet) -> Action {
     let (at, access) = access(run);
-    AddKeys::action(at, &keys, access)
+    spec::add_keys(at, &keys, access)
 }
 
 pub(crate) fn traffic_action(run: &Run, traffic: Option<Traffic>) -> Action {

@@ -10,10 +10,10 @@ use crate::app::context::Context;
 use crate::app::effects::{BrowserState, Effect, Effects};
 use crate::app::simulation::run::Run;
 use crate::key_set::{KeySet, KeySetError, MAX_KEY_BYTES, keys_per_slot};
+use crate::model::key_workload::Traffic;
 use crate::primitives::Slot;
 use crate::protocol::view::keys_panel::TrafficMode;
 use crate::sim::key_census::status::KeyState;
-use crate::workload::keys::spec::Traffic;
 
 /// The initial text of the field.
 pub(crate) const DEFAULT_PATTERN: &str = "user:1..300";

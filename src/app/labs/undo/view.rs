@@ -5,7 +5,6 @@ pub(crate) use slotlab_protocol::view::undo::{Toast, Undo};
 use super::history::{Transition, UndoToast};
 use super::page_steps::{PageStep, Settings};
 use super::user_action::UserAction;
-use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::controls::slot_migration::Arrival;
 use crate::app::simulation::narration::view::log_sentence;
@@ -14,8 +13,8 @@ use crate::app::simulation::run::action_impact::changes;
 use crate::app::simulation::run::log_importance::{Weight, weight};
 use crate::i18n::{Arg, Lang, text, word};
 use crate::protocol::msg::{Message, PlaybackMessage, UndoMessage};
-use crate::sim::Entry;
 use crate::sim::entry::kind::{EntryExt, EntryKind};
+use crate::sim::{Action, Entry};
 
 /// Undo and redo of a session.
 pub(crate) fn draw(session: &Session) -> Undo {
@@ -110,16 +109,14 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
 /// stop it, and only the output of a `redis-cli`.
 fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
     match entry.kind() {
-        EntryKind::Action(SimAction::CloseClient(_)) => {
-            Some(word(lang, "deed-application-stopped"))
-        }
-        EntryKind::Action(SimAction::RunJob { stdin: Some(lines), .. }) => {
+        EntryKind::Action(Action::CloseClient(_)) => Some(word(lang, "deed-application-stopped")),
+        EntryKind::Action(Action::RunJob { stdin: Some(lines), .. }) => {
             Some(text(lang, "deed-piped", &[("count", lines.lines().count().into())]))
         }
-        EntryKind::Action(SimAction::OpenClient { argv, .. }) => {
+        EntryKind::Action(Action::OpenClient { argv, .. }) => {
             Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
         }
-        EntryKind::Action(SimAction::Script { line, .. }) => {
+        EntryKind::Action(Action::Script { line, .. }) => {
             Some(text(lang, "did-type", &[("line", line.as_str().into())]))
         }
         _ => log_sentence::of(lang, run, entry),
@@ -184,7 +181,7 @@ fn several_actions(session: &Session) -> Option<String> {
         return None;
     };
     let started = |entry: &Entry| match entry.action()? {
-        SimAction::Start(ix) => Some(run.name_of(*ix)),
+        Action::Start(ix) => Some(run.name_of(*ix)),
         _ => None,
     };
     let (lang, actions) = (session.page.lang, run.actions_since(mark));
@@ -192,7 +189,7 @@ fn several_actions(session: &Session) -> Option<String> {
         return Some(text(lang, "nodes-you-removed", &[("who", run.name_of(node).into())]));
     }
     let is_command = |entry: &Entry| {
-        matches!(entry.action(), Some(SimAction::Command { .. } | SimAction::RunJob { .. }))
+        matches!(entry.action(), Some(Action::Command { .. } | Action::RunJob { .. }))
     };
     let count = actions.iter().filter(|it| it.action().is_some_and(changes)).count();
     if is_command(main) && 1 < count {
@@ -261,7 +258,7 @@ fn deserves_toast(action: &UserAction) -> bool {
     match action {
         UserAction::Acted(entry) => {
             // Piped commands leave no line in the console.
-            let piped = matches!(entry.action(), Some(SimAction::RunJob { stdin: Some(_), .. }));
+            let piped = matches!(entry.action(), Some(Action::RunJob { stdin: Some(_), .. }));
             piped || Weight::Major <= weight(entry)
         }
         UserAction::Edited(_)

@@ -1,6 +1,5 @@
 //! Resets the playground's controls for each part of a lesson, and handles the part's own buttons.
 
-use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::controls::cluster_commands::wait_until;
 use crate::app::controls::keys::KeysPanel;
@@ -68,7 +67,7 @@ pub(crate) fn begin_part(session: &mut Session) {
 pub(crate) fn before(session: &mut Session, message: &Message) {
     if let Message::Act(action) = message
         && session.lesson_state().part().is_some_and(|it| it.rule.is_some())
-        && injects_fault(&SimAction::decode(action))
+        && injects_fault(action)
         && session.nodes_panel.is_changing()
     {
         wait_until(&mut session.context(), |world| running_manager(world).is_none());

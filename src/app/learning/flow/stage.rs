@@ -1,6 +1,5 @@
 //! Shows the view that a lesson's part asks for, and runs the part's directives on the cluster and the application.
 
-use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::picture::diagrams::part_picture::PartPicture;
 use crate::app::simulation::client_side::applications;
@@ -27,9 +26,8 @@ pub(crate) fn show_part(session: &mut Session, lesson: &Lesson, part: usize) {
 pub(crate) fn run_directive(session: &mut Session, directive: &str) -> Result<(), ScriptError> {
     let Some(run) = &session.run else { return Ok(()) };
     let ScriptRequest::Act(actions) = run.directive(directive)? else { return Ok(()) };
-    let starts_application = actions
-        .iter()
-        .any(|action| matches!(SimAction::decode(action), SimAction::StartApplication { .. }));
+    let starts_application =
+        actions.iter().any(|action| matches!(action, Action::StartApplication { .. }));
     let replaced = if starts_application { applications(run) } else { Vec::new() };
     for action in replaced.into_iter().map(Action::CloseClient).chain(actions) {
         session.context().act(action);

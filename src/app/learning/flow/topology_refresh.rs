@@ -5,7 +5,6 @@ use crate::app::lessons::handler::PART_START_GAP;
 use crate::app::simulation::application;
 use crate::client::OptionKind;
 use crate::primitives::Millis;
-use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Entry, What};
 use crate::teach::table::actions::injects_fault;
 
@@ -18,12 +17,12 @@ const START_TIME: Millis = Millis::from_s(1);
 #[inline(never)]
 pub(crate) fn set(session: &mut Session, is_on: bool) -> Option<()> {
     let (begin, run) = (session.class.at.as_ref()?.begin()?, session.run.as_mut()?);
-    let mut config = run.world().applications().last()?.spec.config;
+    let mut config = run.world().applications().last()?.config;
     let mut options = config.preset().options.iter();
     let option = options.find(|it| it.meaning == OptionKind::RefreshPeriod)?;
     config.set(option.name, if is_on { PERIOD } else { "off" }).ok()?;
     let fault = |entry: &Entry| match &entry.what {
-        What::Action(action) if entry.action().is_some_and(injects_fault) => Some(action.clone()),
+        What::Action(action) if injects_fault(action) => Some(action.clone()),
         _ => None,
     };
     let faults: Vec<_> = run.actions_since(&begin.mark).into_iter().filter_map(fault).collect();

@@ -71,7 +71,7 @@ pub(crate) fn restart(cx: &mut Context<'_>, config: &ClientConfig) {
     let node =
         run.world().nodes().next().map(|(ix, _)| ix).or(run.shown_servers().first().copied());
     let (spec, place) = match (run.world().applications().last(), node) {
-        (Some(running), _) if running.spec.config == *config => return,
+        (Some(running), _) if running.config == *config => return,
         (Some(running), _) => (running.spec, running.place),
         (None, Some(node)) => (setup::restarted_at(run, node), Place::Host),
         (None, None) => return,
@@ -92,6 +92,6 @@ pub(crate) fn freeze_briefly(cx: &mut Context<'_>, node: ContainerIx) {
 
 /// Whether the periodic refresh is on. `None` unless the running application has such an option.
 pub(crate) fn has_periodic_refresh(run: &Run) -> Option<bool> {
-    let config = run.world().applications().last()?.spec.config;
+    let config = run.world().applications().last()?.config;
     Some(config.value_of(OptionKind::RefreshPeriod)? != OptionValue::Off)
 }

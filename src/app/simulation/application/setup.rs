@@ -1,7 +1,8 @@
 //! The seed nodes and the password with which the page starts an application.
 
 use crate::app::simulation::run::Run;
-use crate::client::{ApplicationSpec, ClientConfig, Library};
+use crate::client::{ClientConfig, Library};
+use crate::model::application::ApplicationSpec;
 use crate::model::spec::ContainerIx;
 use crate::what_if::credentials;
 
@@ -15,7 +16,7 @@ pub(crate) fn with_client(
     mut spec: ApplicationSpec,
     config: &ClientConfig,
 ) -> ApplicationSpec {
-    if spec.config.preset().library == Library::Slotlab
+    if ClientConfig::of(&spec).preset().library == Library::Slotlab
         && config.preset().library != Library::Slotlab
     {
         let others = run.shown_servers().iter().filter(|ix| !spec.seeds.contains(ix));
@@ -25,7 +26,7 @@ pub(crate) fn with_client(
             spec.credentials = credentials(node.config());
         }
     }
-    spec.config = config.clone();
+    spec.client = config.clone().into();
     spec
 }
 

@@ -7,8 +7,8 @@
 use super::shell;
 use super::shell::{LineEffect, ShellReply, address};
 use super::terminal::{Foreground, Terminal, announces_container_name, command, fresh_prompt};
-use crate::action::{ScriptMode, SimAction};
 use crate::app::simulation::run::Run;
+use crate::model::action::ScriptMode;
 use crate::model::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, EntryId, Place, What};
 
@@ -75,9 +75,9 @@ impl Run {
         let (at, mut argv) = command(spec, node, follow);
         let is_inside = |(_, action): &(_, Action)| {
             matches!(
-                SimAction::decode(action),
-                SimAction::OpenClient { at: Place::Container(_), .. }
-                    | SimAction::Script { at: Place::Container(_), mode: ScriptMode::Terminal, .. }
+                action,
+                Action::OpenClient { at: Place::Container(_), .. }
+                    | Action::Script { at: Place::Container(_), mode: ScriptMode::Terminal, .. }
             )
         };
         let stays = announces_container_name(spec, node)
@@ -91,11 +91,11 @@ impl Run {
     /// logged in.
     pub(crate) fn given_password(&self, node: ContainerIx) -> Option<&str> {
         let password = self.world().node(node)?.config().requirepass.as_ref()?;
-        let says = |(_, action): &(_, Action)| match SimAction::decode(action) {
-            SimAction::OpenClient { argv, .. } => argv
+        let says = |(_, action): &(_, Action)| match action {
+            Action::OpenClient { argv, .. } => argv
                 .windows(2)
                 .any(|two| ["-a", "--pass"].contains(&&*two[0]) && two[1] == *password),
-            SimAction::Type { line, .. } => {
+            Action::Type { line, .. } => {
                 line.to_lowercase().starts_with("auth ") && line.contains(password)
             }
             _ => false,
@@ -104,12 +104,12 @@ impl Run {
     }
 
     /// Computes an action's effect on the foreground program. Call it before the action is applied.
-    pub(crate) fn foreground_change(&self, action: &SimAction) -> ForegroundChange {
+    pub(crate) fn foreground_change(&self, action: &Action) -> ForegroundChange {
         match action {
-            SimAction::Type { client, .. } => {
+            Action::Type { client, .. } => {
                 ForegroundChange::Typed(*client, self.prompt_of(*client))
             }
-            SimAction::Shell { at, line } => {
+            Action::Shell { at, line } => {
                 // If a script action follows, it replaces this reply.
                 let mut answer = shell::direct_answer(self, line, *at);
                 if matches!(answer.then, LineEffect::Enter(_) | LineEffect::Leave) {
@@ -117,15 +117,15 @@ impl Run {
                 }
                 ForegroundChange::Shell(shell::current_prompt(self.world(), *at), Box::new(answer))
             }
-            SimAction::Script { line, .. } if self.was_typed() => {
+            Action::Script { line, .. } if self.was_typed() => {
                 ForegroundChange::Script(line.trim_end().ends_with('&'))
             }
-            SimAction::OpenClient { at, argv } => ForegroundChange::Opened(
+            Action::OpenClient { at, argv } => ForegroundChange::Opened(
                 cli_target(self, *at, argv),
                 crate::cli::args::reads_commands(argv),
             ),
             // A job that the user did not type does not affect the foreground.
-            SimAction::RunJob { at, argv, .. } if self.was_typed() => {
+            Action::RunJob { at, argv, .. } if self.was_typed() => {
                 ForegroundChange::Opened(cli_target(self, *at, argv), false)
             }
             _ => ForegroundChange::None,

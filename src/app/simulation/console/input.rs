@@ -10,7 +10,6 @@ use super::shell::command::{is_for_a_shell, starts_redis_cli};
 use super::shell::suggest::Suggestion;
 use super::shell::{LineEffect, ShellReply, complete, suggest};
 use super::terminal::Foreground;
-use crate::action::SimAction;
 use crate::app::Notice;
 use crate::app::context::Context;
 use crate::app::effects::Effect;
@@ -208,8 +207,7 @@ impl ConsoleHandler<'_> {
             self.cx.act(Action::Shell { at, line });
             return;
         };
-        let is_script =
-            actions.iter().any(|it| matches!(SimAction::decode(it), SimAction::Script { .. }));
+        let is_script = actions.iter().any(|it| matches!(it, Action::Script { .. }));
         let mut all =
             if is_script { run.world().file_updates(self.files, &line, at) } else { Vec::new() };
         all.push(Action::Shell { at, line });

@@ -60,7 +60,7 @@ impl CurrentClient {
             own_view: None,
         };
         let application = |it: ClientState| {
-            plain(Program::Application(it.spec.config.preset().library), it.place, it.map)
+            plain(Program::Application(it.config.preset().library), it.place, it.map)
         };
         let client = if let Some(request) = request {
             let then = requests

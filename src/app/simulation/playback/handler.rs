@@ -2,7 +2,6 @@
 //!
 //! Seeking pauses playback until the user starts it again.
 
-use crate::action::{ActionCategory, SimAction};
 use crate::app::Notice;
 use crate::app::context::Context;
 use crate::app::simulation::narration::current_story::NarrationState;
@@ -15,6 +14,7 @@ use crate::app::simulation::run::incident::{Downtime, Incident, RECOVERY_LIMIT};
 use crate::app::simulation::run::log_importance::Weight;
 use crate::app::simulation::run::story_steps::{Beat, view_of};
 use crate::client::Library;
+use crate::model::action::ActionCategory;
 use crate::primitives::{Millis, Time};
 use crate::protocol::msg::PlaybackMessage;
 use crate::protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
@@ -344,14 +344,14 @@ fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, s
 fn client_wait_limit(run: &Run) -> Option<Time> {
     let incident = Incident::latest(run)?;
     let limit = Some(incident.at + RECOVERY_LIMIT).filter(|limit| run.world().now() < *limit)?;
-    incident.application(run).filter(|it| it.spec.config.preset().library != Library::Slotlab)?;
+    incident.application(run).filter(|it| it.config.preset().library != Library::Slotlab)?;
     incident.story(run)?.settled()?;
     matches!(incident.impact(run)?.downtime, Downtime::Ongoing(_)).then_some(limit)
 }
 
 /// Whether the action is a command whose reply the user waits for.
 fn is_asked(action: &Action) -> bool {
-    SimAction::decode(action).category() == ActionCategory::Command
+    action.category() == ActionCategory::Command
 }
 
 /// Runs towards `target` in slices until it is reached or `budget` events have been handled.

@@ -72,7 +72,7 @@ pub(crate) fn compare_options(
         Fault::Unreached | Fault::Unheard | Fault::Handover => return None,
     };
     let server = server_config(original)?;
-    let own = incident.application(original).map(|start| start.spec.config);
+    let own = incident.application(original).map(|start| start.config);
     let (setting, values, client) = match (change, own.clone().unwrap_or_default()) {
         (Change::NodeTimeout(new), _) => {
             (NODE_TIMEOUT, format!("{},{}", server.cluster_node_timeout.0, new.0), own)

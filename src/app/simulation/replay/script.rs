@@ -1,11 +1,11 @@
 //! The actions of a run with one change, to be repeated in another run or branch.
 
 use super::change::Change;
-use crate::action::SimAction;
 use crate::app::simulation::application::setup::{with_client, with_first_seed};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::Incident;
-use crate::client::{ApplicationSpec, ClientConfig};
+use crate::client::ClientConfig;
+use crate::model::application::ApplicationSpec;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Slot, Time};
 use crate::sim::{Action, ClientId, Place};
@@ -70,8 +70,8 @@ impl Script {
     fn set_client(&mut self, run: &Run, incident: Incident, config: &ClientConfig) {
         let first = self.application(run, incident);
         for Step { action, .. } in self.steps.range_mut(first..) {
-            if let SimAction::StartApplication { at, spec } = SimAction::decode(action) {
-                *action = with_client(run, *spec, config).start(at);
+            if let Action::StartApplication { at, spec } = action {
+                *action = with_client(run, (**spec).clone(), config).start(*at);
             }
         }
     }
@@ -79,12 +79,13 @@ impl Script {
     fn switch_side(&mut self, run: &Run, incident: Incident) {
         let index = self.application(run, incident);
         let action = &mut self.steps[index].action;
-        let SimAction::StartApplication { spec, .. } = SimAction::decode(action) else { return };
+        let Action::StartApplication { spec, .. } = action else { return };
+        let spec = (**spec).clone();
         let behind = cut_off(run, incident);
         let outside = run.shown_servers().iter().find(|ix| !behind.contains(ix));
         *action = match outside.filter(|_| is_behind(run, incident)) {
-            Some(node) => with_first_seed(*spec, *node).start(Place::Host),
-            None => with_first_seed(*spec, incident.node).start(Place::Container(incident.node)),
+            Some(node) => with_first_seed(spec, *node).start(Place::Host),
+            None => with_first_seed(spec, incident.node).start(Place::Container(incident.node)),
         };
     }
 

@@ -4,13 +4,12 @@
 
 use super::hops::master_of;
 use super::index::is_typed;
-use crate::action::SimAction;
 use crate::app::simulation::run::Run;
 use crate::cli::args::reads_commands;
 use crate::primitives::{Millis, Time};
-use crate::sim::World;
 use crate::sim::client::application::traffic::traffic;
 use crate::sim::history::{ClientKind, Operation, Outcome};
+use crate::sim::{Action, World};
 use crate::story::StoryOutcome;
 use bytes::Bytes;
 
@@ -38,7 +37,7 @@ fn typed(run: &Run, since: Time) -> Option<&Operation> {
     let world = run.world();
     let last = recent(world).find(|it| is_typed(it))?;
     let &(acted, ref action) = run.timeline().actions_played().last()?;
-    let has_left = matches!(SimAction::decode(action), SimAction::OpenClient { argv, .. } if reads_commands(&argv));
+    let has_left = matches!(action, Action::OpenClient { argv, .. } if reads_commands(argv));
     let has_streams = traffic(world).is_some() || world.clients().any(|it| it.writes);
     let is_over = |ended: Time| {
         last.started_at < acted && ended <= acted

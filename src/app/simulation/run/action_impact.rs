@@ -4,8 +4,8 @@
 //! known to be harmless counts as a change, whether or not the command succeeded.
 
 use super::log_importance::{Weight, weight};
-use crate::action::{ActionCategory, SimAction};
 use crate::cli::args;
+use crate::model::action::ActionCategory;
 use crate::node::commands::find;
 use crate::node::commands::table::CommandFlags;
 use crate::sim::entry::kind::EntryExt;
@@ -81,7 +81,7 @@ const HARMFUL: [&str; 22] = [
 const READ_ONLY_CLUSTER_SUBCOMMANDS: [&str; 4] = ["backup", "check", "help", "info"];
 
 /// Whether an action changes anything.
-pub(crate) fn changes(action: &SimAction) -> bool {
+pub(crate) fn changes(action: &Action) -> bool {
     has_effect(action, writes)
 }
 
@@ -91,23 +91,22 @@ pub(crate) fn changes_cluster(action: &Action) -> bool {
     let administers = |words: &[String]| {
         writes(words) && ADMINISTRATIVE.iter().any(|name| words[0].eq_ignore_ascii_case(name))
     };
-    let action = &SimAction::decode(action);
     action.category() != ActionCategory::Workload && has_effect(action, administers)
 }
 
 /// Decides whether a Redis command counts as a change.
 type CommandFilter = fn(&[String]) -> bool;
 
-fn has_effect(action: &SimAction, counts: CommandFilter) -> bool {
+fn has_effect(action: &Action, counts: CommandFilter) -> bool {
     match action {
-        SimAction::Script { line, .. } => !is_read_only_line(line, counts),
+        Action::Script { line, .. } => !is_read_only_line(line, counts),
         // The effects of a shell line are recorded as separate actions.
-        SimAction::Shell { .. } => false,
-        SimAction::CloseClient(_) => true,
-        SimAction::Type { line, .. } => typed_line_has_effect(line, counts),
-        SimAction::Command { argv, .. } => counts(argv),
-        SimAction::OpenClient { argv, .. } => redis_cli_has_effect(argv, counts),
-        SimAction::RunJob { argv, stdin, .. } => {
+        Action::Shell { .. } => false,
+        Action::CloseClient(_) => true,
+        Action::Type { line, .. } => typed_line_has_effect(line, counts),
+        Action::Command { argv, .. } => counts(argv),
+        Action::OpenClient { argv, .. } => redis_cli_has_effect(argv, counts),
+        Action::RunJob { argv, stdin, .. } => {
             redis_cli_has_effect(argv, counts)
                 || stdin
                     .iter()
@@ -182,14 +181,14 @@ fn writes(words: &[String]) -> bool {
 
 /// Picks the action that best describes a group of actions.
 pub(crate) fn most_significant_action<'a>(acts: &[&'a Entry]) -> Option<&'a Entry> {
-    let is = |wanted: fn(&SimAction) -> bool| {
+    let is = |wanted: fn(&Action) -> bool| {
         let mut acts = acts.iter();
         acts.find(|entry| entry.action().is_some_and(wanted)).copied()
     };
     let loud = acts.iter().filter(|entry| weight(entry) == Weight::Major).count();
     // A kill, disk loss and restart is described by the disk loss; a shell line that stops two servers, by the line.
-    is(|action| matches!(action, SimAction::LoseDisk(_)))
-        .or_else(|| is(|action| matches!(action, SimAction::Shell { .. })).filter(|_| loud != 1))
+    is(|action| matches!(action, Action::LoseDisk(_)))
+        .or_else(|| is(|action| matches!(action, Action::Shell { .. })).filter(|_| loud != 1))
         .or_else(|| acts.iter().max_by_key(|entry| weight(entry)).copied())
 }
 

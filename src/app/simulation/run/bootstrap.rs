@@ -7,10 +7,10 @@
 use super::Run;
 use super::forecast::{self, FutureRole};
 use crate::model::Spec;
+use crate::model::pins::Pins;
 use crate::model::spec::ContainerIx;
-use crate::pins::Pins;
 use crate::primitives::{Millis, Seed, Time};
-use crate::sim::{Refusal, World};
+use crate::sim::{Action, Refusal, World};
 
 /// How long to wait for the cluster to form.
 const WAIT_TIMEOUT: Millis = Millis::from_s(20);
@@ -31,11 +31,11 @@ impl Run {
     pub(crate) fn pinned(spec: &Spec, pins: &Pins, old: &Run) -> Result<Run, Refusal> {
         let origin = World::new(spec, old.world().seed());
         let mut ahead = origin.clone();
-        ahead.apply(&pins.action(), &mut ())?;
+        ahead.apply(&Action::Pin(pins.clone().into()), &mut ())?;
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
         let mut run =
             Run::with_roles(origin, forecast::parts(&ahead, &servers), old.warnings.clone());
-        run.replay_action(&pins.action())?;
+        run.replay_action(&Action::Pin(pins.clone().into()))?;
         run.go_to_beginning();
         let zero = run.zero();
         let shifted = |at: Time| zero.plus_micros(at.0.saturating_sub(old.zero().0));

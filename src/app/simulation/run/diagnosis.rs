@@ -3,8 +3,8 @@
 use super::Run;
 use super::action_impact::changes_cluster;
 use super::keys::Position;
-use crate::action::SimAction;
 use crate::diagnosis::{Diagnosis, Waiting};
+use crate::sim::Action;
 use crate::what_if::is_pasted;
 use crate::what_if::outage::next_step::{NextStep, is_listed_down};
 use crate::what_if::outage::pasted;
@@ -44,10 +44,8 @@ impl Run {
         let now = self.world().now();
         let mut latest = self.timeline.actions_played().iter().rev().take_while(|it| it.0 == now);
         latest.any(|(_, action)| {
-            matches!(
-                SimAction::decode(action),
-                SimAction::Command { .. } | SimAction::RunJob { .. }
-            ) && changes_cluster(action)
+            matches!(action, Action::Command { .. } | Action::RunJob { .. })
+                && changes_cluster(action)
         })
     }
 

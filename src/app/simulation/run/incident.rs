@@ -1,8 +1,8 @@
 //! Measures what one node failure has cost the cluster and the application, up to the cursor.
 
 use super::Run;
-use crate::action::SimAction;
-use crate::client::ApplicationSpec;
+use crate::client::ClientConfig;
+use crate::model::application::ApplicationSpec;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};
 use crate::protocol::view::writes::WriteFlag;
@@ -33,6 +33,7 @@ pub(crate) struct ApplicationStart {
     /// Its index in the branch.
     pub(crate) index: usize,
     pub(crate) spec: ApplicationSpec,
+    pub(crate) config: ClientConfig,
     pub(crate) place: Place,
     pub(crate) client: Option<ClientId>,
 }
@@ -214,13 +215,14 @@ impl Run {
     pub(crate) fn last_application(&self, until: Time) -> Option<ApplicationStart> {
         let actions = self.timeline().actions().iter().enumerate().rev();
         actions.filter(|(_, (at, _))| *at <= until).find_map(|(index, (_, action))| {
-            let SimAction::StartApplication { at, spec } = SimAction::decode(action) else {
+            let Action::StartApplication { at, spec } = action else {
                 return None;
             };
             Some(ApplicationStart {
-                spec: *spec,
+                spec: (**spec).clone(),
+                config: ClientConfig::of(spec),
                 index,
-                place: at,
+                place: *at,
                 client: self.client_started_by(index),
             })
         })

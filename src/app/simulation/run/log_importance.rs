@@ -1,10 +1,10 @@
 //! Rates the importance of each log entry. The rating decides where stepping stops and what the timeline marks.
 
-use crate::action::{ActionCategory, ScriptMode, SimAction};
 use crate::model::Fact;
+use crate::model::action::{ActionCategory, ScriptMode};
 use crate::model::event::LogEvent;
 use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Entry, Life, WriteOutcome};
+use crate::sim::{Action, Entry, Life, WriteOutcome};
 
 /// The importance of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -105,11 +105,9 @@ fn of_event(event: &LogEvent) -> Weight {
     }
 }
 
-fn of_action(action: &SimAction) -> Weight {
+fn of_action(action: &Action) -> Weight {
     // The typed line that starts these has its own entry.
-    if let SimAction::OpenClient { .. } | SimAction::Script { mode: ScriptMode::Terminal, .. } =
-        action
-    {
+    if let Action::OpenClient { .. } | Action::Script { mode: ScriptMode::Terminal, .. } = action {
         return Weight::Quiet;
     }
     match action.category() {

@@ -5,8 +5,8 @@
 //! index.
 
 use super::log_importance::{Weight, weight};
-use crate::action::{ScriptMode, SimAction};
 use crate::app::simulation::console::terminal::is_manager;
+use crate::model::action::ScriptMode;
 use crate::model::event::LogEvent;
 use crate::model::fact::ReplicaWhy;
 use crate::model::spec::ContainerIx;
@@ -177,7 +177,7 @@ impl Index {
             self.writes.push(place);
         }
         if let EntryKind::Event(LogEvent::KeysAdded { .. })
-        | EntryKind::Action(SimAction::SetTraffic { .. }) = entry.kind()
+        | EntryKind::Action(Action::SetTraffic { .. }) = entry.kind()
         {
             self.key_workloads.push(place);
         }
@@ -208,21 +208,21 @@ impl Index {
 
     fn index_user_entry(&mut self, place: usize, entry: &Entry, log: &[Entry]) {
         let before = place.checked_sub(1).and_then(|before| log[before].action());
-        let typed = matches!(before, Some(SimAction::Shell { .. }));
+        let typed = matches!(before, Some(Action::Shell { .. }));
         match entry.kind() {
-            EntryKind::Action(SimAction::Type { .. } | SimAction::Shell { .. }) => {
+            EntryKind::Action(Action::Type { .. } | Action::Shell { .. }) => {
                 self.terminals.push(place);
                 self.typed.push(place);
             }
             EntryKind::Action(
-                SimAction::RunJob { stdin: Some(_), .. }
-                | SimAction::Script { mode: ScriptMode::Procedure, .. },
+                Action::RunJob { stdin: Some(_), .. }
+                | Action::Script { mode: ScriptMode::Procedure, .. },
             ) => self.typed.push(place),
             // Without a preceding shell line, this action is the only record of the command.
-            EntryKind::Action(SimAction::OpenClient { argv, .. }) if is_manager(argv) && !typed => {
+            EntryKind::Action(Action::OpenClient { argv, .. }) if is_manager(argv) && !typed => {
                 self.terminals.push(place);
             }
-            EntryKind::Action(SimAction::Bytes { .. } | SimAction::Interrupt(_)) => {
+            EntryKind::Action(Action::Bytes { .. } | Action::Interrupt(_)) => {
                 self.terminals.push(place);
             }
             _ => {}

@@ -31,7 +31,6 @@ pub mod view;
 
 pub use slotlab_protocol::view::packets::{GHOST_US, IMPORTANT_GHOST_US};
 
-use crate::action::SimAction;
 use crate::compose::hosts::DeclaredHost;
 use crate::model::Spec;
 use crate::model::spec::ContainerIx;
@@ -345,10 +344,9 @@ impl Run {
     }
     /// Applies an action and records its effect on the terminals. If it starts a branch, creates its `BranchData`.
     fn apply_and_record(&mut self, action: Action) -> Result<Done, Refusal> {
-        let (from, decoded) = (self.timeline.current_branch(), SimAction::decode(&action));
-        let change = self.foreground_change(&decoded);
-        let baseline =
-            action_impact::changes(&decoded).then(|| changes::Baseline::of(self.world()));
+        let from = self.timeline.current_branch();
+        let change = self.foreground_change(&action);
+        let baseline = action_impact::changes(&action).then(|| changes::Baseline::of(self.world()));
         let done = self.timeline.act(action)?;
         self.user_action_count += 1;
         if self.timeline.current_branch() != from {

@@ -204,7 +204,7 @@ impl WhatIf {
     /// Chooses the library of the lab's application, if that has changed since the topic was last open.
     #[inline(never)]
     fn adopt_client(&mut self, run: &Run) {
-        let client = run.world().applications().last().map(|state| state.spec.config);
+        let client = run.world().applications().last().map(|state| state.config);
         let client = client.filter(|it| it.preset().measured_version.is_some());
         let is_new = std::mem::replace(&mut self.lab_client, client.clone()) != client;
         let is_chosen = std::mem::take(&mut self.has_given_options)

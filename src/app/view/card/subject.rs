@@ -1,7 +1,6 @@
 //! Ranks the possible subjects of the card for the displayed moment: running changes first, then the rest, newest
 //! first.
 
-use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::controls::keys::actions;
 use crate::app::simulation::client_side;
@@ -18,6 +17,7 @@ use crate::app::simulation::run::story_steps::Beat;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
 use crate::primitives::order::Arrange;
+use crate::sim::Action;
 use crate::sim::entry::kind::EntryExt;
 use crate::story::{ChapterKind, Fault, Story, StoryOutcome};
 use std::cmp::Reverse;
@@ -241,8 +241,8 @@ fn workloads(run: &Run) -> Vec<Candidate> {
     let last = |of_traffic: bool| {
         let mut entries =
             until(run.index().key_workloads(), log.len()).iter().rev().map(|it| &log[*it]);
-        let entry = entries
-            .find(|it| matches!(it.action(), Some(SimAction::SetTraffic { .. })) == of_traffic);
+        let entry =
+            entries.find(|it| matches!(it.action(), Some(Action::SetTraffic { .. })) == of_traffic);
         entry.map(|it| it.at)
     };
     let traffic = last(true).map(|at| {

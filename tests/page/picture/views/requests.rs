@@ -2,8 +2,9 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab::app::controls::partition_draft::PartitionMsg;
-use slotlab::client::{ApplicationSpec, ClientConfig, WorkloadKind};
+use slotlab::client::ClientConfig;
 use slotlab::i18n::Lang;
+use slotlab::model::application::{ApplicationSpec, WorkloadKind};
 use slotlab::protocol::msg::builder::BuildMsg;
 use slotlab::protocol::msg::requests::{RequestFilter, RequestsMsg};
 use slotlab::protocol::msg::{

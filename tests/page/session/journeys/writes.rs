@@ -82,7 +82,7 @@ fn of_application(entry: &Entry) -> Option<Write> {
 
 /// If the first entry starts an application that has ended since: the write that it may have had in flight.
 fn interrupted(run: &Run, log: &[Entry]) -> Option<Write> {
-    let What::Action(Action::StartApplication { application, .. }) = &log[0].what else {
+    let What::Action(Action::StartApplication { spec, .. }) = &log[0].what else {
         return None;
     };
     let is_end =
@@ -92,7 +92,7 @@ fn interrupted(run: &Run, log: &[Entry]) -> Option<Write> {
         return None;
     }
     let last = log[..end.unwrap_or(log.len())].iter().rfind(|it| of_application(it).is_some());
-    let sent_at = last.map_or(log[0].at, |entry| entry.at + application.every);
+    let sent_at = last.map_or(log[0].at, |entry| entry.at + spec.interval);
     let (key, value, mut fates) = (String::new(), String::new(), vec![WriteResult::Refused]);
     // Only a write that had time to be sent can be unanswered.
     fates.extend(end.is_none_or(|end| sent_at < log[end].at).then_some(WriteResult::Unanswered));

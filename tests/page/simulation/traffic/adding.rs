@@ -8,7 +8,6 @@ use slotlab::sim::Action;
 use slotlab::sim::access::lacks_writes;
 use slotlab::timeline::Timeline;
 use slotlab::workload::keys::adding::AddState;
-use slotlab::workload::keys::spec::AddKeys;
 
 #[test]
 fn keys_arrive_over_half_a_second_and_leave_existing_ones_alone() {
@@ -63,7 +62,7 @@ fn the_writes_of_a_small_set_can_be_found_lost() {
 fn a_cancelled_set_counts_exactly_the_keys_that_stay() {
     let mut lab = Lab::new();
     lab.act(add("user:1..100000"), 100);
-    lab.act(AddKeys::cancel(), 0);
+    lab.act(Action::CancelAddKeys, 0);
     assert_eq!(lab.progress().state, AddState::Cancelled);
     lab.wait(1000);
     assert_eq!((lab.progress().written, sizes(&lab.world)[..3].iter().sum()), (2750, 2750_usize));

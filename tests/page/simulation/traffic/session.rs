@@ -8,11 +8,11 @@ use slotlab::i18n::Lang;
 use slotlab::key_set::KeySet;
 use slotlab::protocol::msg::{Message, ProjectMessage, UndoMessage};
 use slotlab::protocol::view::keys_panel::KeysMessage;
+use slotlab::sim::Action;
 use slotlab::sim::client::application::keys::add_progress;
 use slotlab::sim::client::application::traffic::request_counts;
 use slotlab::timeline::Recording;
 use slotlab::workload::keys::adding::shell_line;
-use slotlab::workload::keys::spec::AddKeys;
 
 fn written(tab: &mut Tab, text: &str) -> u32 {
     tab.send(Message::Keys(KeysMessage::AddPattern(text.into())));
@@ -116,7 +116,7 @@ fn a_link_with_a_bad_workload_is_refused_with_the_cause() {
 fn an_export_tells_of_sets_that_were_cancelled_or_refused() {
     let mut lab = Lab::new();
     lab.act(add("user:1..300"), 245);
-    lab.act(AddKeys::cancel(), 100);
+    lab.act(Action::CancelAddKeys, 100);
     lab.add("more:1..250000");
     let files = export::folder(&Files::new(), &lab.world, &lab.log, Lang::En);
     let (_, script) = files.iter().find(|(name, _)| name.ends_with("lab.sh")).expect("a script");

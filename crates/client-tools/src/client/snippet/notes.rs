@@ -6,6 +6,7 @@ use crate::client::option::{ClientOption, OptionKind, OptionValue};
 use crate::client::presets::Library;
 use crate::client::presets::measured::Measurement;
 use crate::i18n::{Lang, text, word};
+use crate::model::action::Action;
 
 /// Every note about the version and the options.
 #[inline(never)]
@@ -60,4 +61,15 @@ fn option_note(
         }
         _ => return None,
     })
+}
+
+/// A line with the [`version_note`] of each application that a directive's actions start.
+pub fn directive_notes(actions: &[Action]) -> String {
+    let note = |action: &Action| {
+        let Action::StartApplication { spec, .. } = action else {
+            return None;
+        };
+        Some(version_note(Lang::En, &ClientConfig::of(spec))? + "\n")
+    };
+    actions.iter().filter_map(note).collect()
 }

@@ -1,98 +1,24 @@
-//! The actions that add keys and set the traffic. They are stored as jobs, with their parameters as JSON.
+//! Builds, checks and describes the parameters of the clients that add keys and send traffic.
 
-use crate::client::spec::MAX_SEEDS;
 use crate::key_set::{
     KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, display_name,
 };
-use crate::model::ContainerIx;
-use serde::{Deserialize, Serialize};
-use std::fmt;
-use std::net::{Ipv4Addr, SocketAddrV4};
+use crate::model::action::{Action, Place};
+use crate::model::application::MAX_SEEDS;
+use crate::model::key_workload::{Access, AddKeys, SetTraffic};
 
-/// How a workload connects to the servers.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Access {
-    /// The servers whose addresses it is given.
-    pub seeds: Vec<ContainerIx>,
-    /// The arguments of `AUTH`; empty if there is no password.
-    pub credentials: Vec<String>,
-    /// Without cluster mode, every request goes to the first seed.
-    pub is_cluster: bool,
+/// The action that adds these keys.
+pub fn add_keys(at: Place, keys: &KeySet, access: Access) -> Action {
+    let spec = Box::new(AddKeys { keys: keys.to_string(), count: keys.count(), access });
+    Action::AddKeys { at, spec }
 }
 
-/// Writes each key of a set that does not exist yet.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct AddKeys {
-    /// The set as one line. It is an argument of its own, so that decoding an action never parses a long list.
-    #[serde(skip)]
-    pub keys: String,
-    /// The number of keys.
-    pub count: u32,
-    /// How it connects.
-    pub access: Access,
-}
-
-/// Starts, replaces or stops the traffic.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct SetTraffic {
-    /// `None` stops it.
-    pub traffic: Option<Traffic>,
-    /// How it connects.
-    pub access: Access,
-}
-
-/// Requests for the keys that exist.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Traffic {
-    /// The key that gets half of all requests. The others are spread evenly.
-    pub hot_key: Option<Vec<u8>>,
-    /// Whether reads go to all nodes of a shard in turn.
-    pub reads_from_replicas: bool,
-}
-
-impl Access {
-    pub(crate) fn check(&self) -> Result<(), String> {
-        if MAX_SEEDS < self.seeds.len() {
-            return Err(format!("a workload has at most {MAX_SEEDS} seed nodes"));
-        }
-        Ok(())
-    }
-
-    /// The options with which redis-cli connects in the same way, to the seed at this address.
-    pub fn cli_options(&self, address: SocketAddrV4) -> Vec<String> {
-        let (host, port) = (address.ip().to_string(), address.port().to_string());
-        let mut options = Vec::from_iter(self.is_cluster.then_some("-c"));
-        if *address.ip() != Ipv4Addr::LOCALHOST {
-            options.extend(["-h", &host]);
-        }
-        options.extend(["-p", &port]);
-        if let [user, _] = &self.credentials[..] {
-            options.extend(["--user", user]);
-        }
-        if let Some(password) = self.credentials.last() {
-            options.extend(["--no-auth-warning", "-a", password]);
-        }
-        options.into_iter().map(str::to_owned).collect()
-    }
-}
-
-impl AddKeys {
-    /// Its keys, or what is wrong with them.
-    pub fn key_set(&self) -> Result<KeySet, String> {
-        match KeySet::from_line(&self.keys) {
-            Ok(keys) if keys.count() == self.count => Ok(keys),
-            Ok(keys) => Err(format!("the key set has {} keys, not {}", keys.count(), self.count)),
-            Err(error) => Err(format!("key set, column {}: {}", error.column, cause(error.kind))),
-        }
-    }
-
-    /// The set, cut to a length that fits into a sentence.
-    pub fn short_text(&self) -> String {
-        const MAX_CHARS: usize = 60;
-        match self.keys.char_indices().nth(MAX_CHARS) {
-            Some((end, _)) => format!("{}…", &self.keys[..end]),
-            None => self.keys.clone(),
-        }
+/// The keys to add, or what is wrong with them.
+pub fn key_set(spec: &AddKeys) -> Result<KeySet, String> {
+    match KeySet::from_line(&spec.keys) {
+        Ok(keys) if keys.count() == spec.count => Ok(keys),
+        Ok(keys) => Err(format!("the key set has {} keys, not {}", keys.count(), spec.count)),
+        Err(error) => Err(format!("key set, column {}: {}", error.column, cause(error.kind))),
     }
 }
 
@@ -110,23 +36,27 @@ fn cause(kind: KeySetErrorKind) -> String {
     }
 }
 
-impl SetTraffic {
-    pub(crate) fn check(&self) -> Result<(), String> {
-        let hot_key = self.traffic.as_ref().and_then(|it| it.hot_key.as_ref());
-        if hot_key.is_some_and(|key| MAX_KEY_BYTES < key.len()) {
-            return Err(format!("a hot key has at most {MAX_KEY_BYTES} bytes"));
-        }
-        self.access.check()
+pub(crate) fn check_access(access: &Access) -> Result<(), String> {
+    if MAX_SEEDS < access.seeds.len() {
+        return Err(format!("a workload has at most {MAX_SEEDS} seed nodes"));
     }
+    Ok(())
 }
 
-impl fmt::Display for SetTraffic {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Some(traffic) = &self.traffic else { return f.write_str("traffic off") };
-        match &traffic.hot_key {
-            Some(key) => write!(f, "traffic with the hot key {}", display_name(key))?,
-            None => f.write_str("even traffic")?,
-        }
-        f.write_str(if traffic.reads_from_replicas { ", reading from replicas" } else { "" })
+pub(crate) fn check_traffic(spec: &SetTraffic) -> Result<(), String> {
+    let hot_key = spec.traffic.as_ref().and_then(|it| it.hot_key.as_ref());
+    if hot_key.is_some_and(|key| MAX_KEY_BYTES < key.len()) {
+        return Err(format!("a hot key has at most {MAX_KEY_BYTES} bytes"));
+    }
+    check_access(&spec.access)
+}
+
+/// The traffic in English words, as a transcript's log shows it.
+pub fn describe_traffic(spec: &SetTraffic) -> String {
+    let Some(traffic) = &spec.traffic else { return "traffic off".into() };
+    let reads = if traffic.reads_from_replicas { ", reading from replicas" } else { "" };
+    match &traffic.hot_key {
+        Some(key) => format!("traffic with the hot key {}{reads}", display_name(key)),
+        None => format!("even traffic{reads}"),
     }
 }

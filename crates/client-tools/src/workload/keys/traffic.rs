@@ -3,7 +3,7 @@
 //! Its writes are routed and refused like any other, but change nothing. One that stored a value could arrive after the
 //! user has edited or deleted the key.
 
-use super::spec::Traffic;
+use crate::model::key_workload::Traffic;
 use crate::primitives::{Argv, Millis};
 use bytes::Bytes;
 use std::sync::Arc;

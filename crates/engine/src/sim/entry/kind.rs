@@ -1,9 +1,9 @@
 //! An internal view of a log entry that exposes its decoded action, and the events that [`What`] cannot represent.
 
 use super::{Entry, Life, Payload, What};
-use crate::action::SimAction;
 use crate::cli::Output;
 use crate::model::Fact;
+use crate::model::action::Action;
 use crate::model::event::LogEvent;
 use crate::node::log::Line;
 use crate::primitives::Reply;
@@ -13,7 +13,7 @@ use crate::sim::workload::{Report, Write};
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum EntryKind<'a> {
-    Action(&'a SimAction),
+    Action(&'a Action),
     Event(&'a LogEvent),
     Fact(&'a Fact),
     Logged(&'a Line),
@@ -32,7 +32,7 @@ pub trait EntryExt {
     fn kind(&self) -> EntryKind<'_>;
 
     /// The action, if the entry records one.
-    fn action(&self) -> Option<&SimAction> {
+    fn action(&self) -> Option<&Action> {
         if let EntryKind::Action(action) = self.kind() { Some(action) } else { None }
     }
 }
@@ -41,9 +41,8 @@ impl EntryExt for Entry {
     #[inline]
     fn kind(&self) -> EntryKind<'_> {
         match (self.0.payload.as_deref(), &self.what) {
-            (Some(Payload::Action(action)), _) => EntryKind::Action(action),
             (Some(Payload::Event(event)), _) => EntryKind::Event(event),
-            (None, What::Action(_)) => unreachable!("an action is decoded when its entry is made"),
+            (None, What::Action(action)) => EntryKind::Action(action),
             (None, What::Fact(fact)) => EntryKind::Fact(fact),
             (None, What::Logged(line)) => EntryKind::Logged(line),
             (None, What::Life(life)) => EntryKind::Life(life),

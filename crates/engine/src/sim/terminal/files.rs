@@ -2,7 +2,6 @@
 
 use super::baseline::is_definition;
 use super::{Origin, TerminalState};
-use crate::action::mount_files;
 use crate::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
 use crate::model::action::{Action, Place};
 use crate::model::spec::ContainerIx;
@@ -101,7 +100,7 @@ impl World {
             path.strip_prefix(&format!("{root}/")).is_some_and(|name| files.get(name).is_none())
         };
         changes.extend(copied.keys().filter(is_gone).map(|path| (path.clone(), None)));
-        mount_files(changes)
+        Action::mount_files(changes)
     }
 
     /// The files that the shell has changed and that are still as they were copied, with their new texts.

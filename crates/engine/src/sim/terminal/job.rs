@@ -5,9 +5,8 @@ use super::docker::task::DockerTask;
 use super::files::DataFile;
 use super::procedure::ProcedureEnd;
 use super::{Outcome, Spawn};
-use crate::action::ScriptMode;
 use crate::cli::io::{Output, OutputStream};
-use crate::model::action::Place;
+use crate::model::action::{Place, ScriptMode};
 use crate::model::start::Start;
 use crate::primitives::{Millis, Time};
 use crate::shell::{

@@ -4,10 +4,9 @@
 
 use super::baseline::{Baseline, Source};
 use super::unmodelled::Unmodelled;
-use crate::action::{ScriptMode, SimAction};
 use crate::cli::io::{CliAnswer, Output, OutputStream};
 use crate::compose::{Caller, Files, Reading};
-use crate::model::action::{Action, Place};
+use crate::model::action::{Action, Place, ScriptMode};
 use crate::primitives::{Millis, Reply, Time};
 use crate::shell::data_files::data_pattern;
 use crate::shell::{Observation, Position, SyscallResult};
@@ -91,7 +90,7 @@ impl Procedure {
     /// The action that starts one: a script job whose input is closed.
     pub fn action(text: &str) -> Action {
         let (line, mode) = (text.to_owned(), ScriptMode::Procedure);
-        SimAction::Script { at: Place::Host, line, mode }.encode()
+        Action::Script { at: Place::Host, line, mode }
     }
 
     /// Why it has ended by `now`, if it has.

@@ -1,6 +1,5 @@
 //! The timeline's marks for added keys, changes of the traffic and moved replicas.
 
-use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::numbers::count_args;
 use crate::app::simulation::playback::view::time_format::seconds;
@@ -9,8 +8,8 @@ use crate::i18n::{Lang, text, word};
 use crate::model::Fact;
 use crate::model::event::LogEvent;
 use crate::primitives::order::Arrange;
-use crate::sim::Entry;
 use crate::sim::entry::kind::{EntryExt, EntryKind};
+use crate::sim::{Action, Entry};
 use slotlab_protocol::view::action_marks::ActionMark;
 use slotlab_protocol::view::timeline::TimelineView;
 
@@ -35,7 +34,7 @@ pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<Action
         let (at, x) = (entry.at, timeline.x(entry.at));
         let args = [("name", label.as_str().into()), ("at", seconds(run.zero(), at).into())];
         let text = text(lang, "chapter-go", &args);
-        let is_traffic = matches!(entry.action(), Some(SimAction::SetTraffic { .. }));
+        let is_traffic = matches!(entry.action(), Some(Action::SetTraffic { .. }));
         // Only the latest traffic setting is labelled, since there may be no room to label the change that ended an
         // earlier one.
         if let Some(earlier) = traffic_mark.take_if(|_| is_traffic) {
@@ -66,7 +65,7 @@ fn label(lang: Lang, entry: &Entry) -> Option<String> {
         EntryKind::Event(LogEvent::KeysAdded { written, .. }) => {
             Some(text(lang, "mark-keys-added", &count_args(*written)))
         }
-        EntryKind::Action(SimAction::SetTraffic { spec, .. }) => {
+        EntryKind::Action(Action::SetTraffic { spec, .. }) => {
             let id = match &spec.traffic {
                 Some(traffic) if traffic.hot_key.is_some() => "mark-hot-key",
                 Some(_) => "mark-even-traffic",

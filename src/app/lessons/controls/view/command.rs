@@ -1,6 +1,5 @@
 //! Translates the learner's last action, or a line of a lesson's script, into the commands for a real cluster.
 
-use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::controls::network_commands;
 use crate::app::labs::undo::history::Transition;
@@ -9,8 +8,8 @@ use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text, word};
 use crate::key_set::display_name;
 use crate::script::ScriptRequest;
-use crate::sim::Place;
 use crate::sim::entry::kind::EntryExt;
+use crate::sim::{Action, Place};
 use crate::teach::LessonLine;
 use crate::teach::data_line::DataLine;
 use crate::teach::node_line::NodeLine;
@@ -50,8 +49,7 @@ pub(crate) fn of_line(session: &Session, line: &LessonLine) -> Option<Vec<String
         return of_layout(lang, run, change);
     }
     let ScriptRequest::Act(actions) = run.directive(text).ok()? else { return None };
-    let commands: Option<Vec<_>> =
-        actions.iter().map(|it| command(lang, run, &SimAction::decode(it))).collect();
+    let commands: Option<Vec<_>> = actions.iter().map(|it| command(lang, run, it)).collect();
     commands.filter(|it| !it.is_empty())
 }
 
@@ -108,20 +106,20 @@ fn of_layout(lang: Lang, run: &Run, change: NodeLine) -> Option<Vec<String>> {
     })
 }
 
-fn command(lang: Lang, run: &Run, action: &SimAction) -> Option<String> {
+fn command(lang: Lang, run: &Run, action: &Action) -> Option<String> {
     let signal = |name: &str, node| {
         format!("kill -{name} {}", text(lang, "play-pid", &[("who", run.name_of(node).into())]))
     };
     Some(match action {
-        SimAction::Kill(node) | SimAction::KillProcess(node) => signal("9", *node),
-        SimAction::Pause(node) => signal("STOP", *node),
-        SimAction::Resume(node) => signal("CONT", *node),
-        SimAction::Rule(rule) => network_commands::of(lang, run, rule, true),
-        SimAction::Lift(rule) => network_commands::of(lang, run, rule, false),
-        SimAction::Heal => "iptables -F".into(),
-        SimAction::Type { line, .. } | SimAction::Shell { line, .. } => line.clone(),
-        SimAction::Command { argv, .. } => argv.join(" "),
-        SimAction::RunJob { argv, stdin: Some(lines), .. } => {
+        Action::Kill(node) | Action::KillProcess(node) => signal("9", *node),
+        Action::Pause(node) => signal("STOP", *node),
+        Action::Resume(node) => signal("CONT", *node),
+        Action::Rule(rule) => network_commands::of(lang, run, rule, true),
+        Action::Lift(rule) => network_commands::of(lang, run, rule, false),
+        Action::Heal => "iptables -F".into(),
+        Action::Type { line, .. } | Action::Shell { line, .. } => line.clone(),
+        Action::Command { argv, .. } => argv.join(" "),
+        Action::RunJob { argv, stdin: Some(lines), .. } => {
             let mut lines = lines.lines();
             let first = lines.next()?;
             format!("{} {first}{}", argv.join(" "), lines.next().map_or("", |_| " …"))

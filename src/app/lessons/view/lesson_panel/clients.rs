@@ -32,7 +32,7 @@ pub(super) fn label(lang: Lang, line: &ClientLine) -> Option<String> {
 /// The options that the application has now, if one of these lines set them.
 pub(super) fn in_use(session: &Session, lines: &[LessonLine]) -> Option<PieceView> {
     let running =
-        ClientLine::Application(session.run.as_ref()?.world().applications().last()?.spec.config);
+        ClientLine::Application(session.run.as_ref()?.world().applications().last()?.config);
     let line = lines.iter().filter_map(ClientLine::of).find(|line| *line == running)?;
     Some(PieceView::Output(vec![label(session.page.lang, &line)?]))
 }

@@ -16,12 +16,12 @@ use crate::app::lessons::{ClassMsg, PartPhase, Presented};
 use crate::design::Design;
 use crate::i18n::{Arg, Lang, text};
 use crate::key_set::display_name;
+use crate::model::key_workload::Traffic;
 use crate::protocol::msg::Message;
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::view::rich::{Rich, RichPiece};
 use crate::teach::data_line::DataLine;
 use crate::teach::{Exercise, LessonLine, Predict, TEST_LINE, Task, design_blocks};
-use crate::workload::keys::spec::Traffic;
 
 /// How many moments of a run are listed at once.
 const MAX_MOMENTS: usize = 3;

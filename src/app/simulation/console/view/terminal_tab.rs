@@ -5,7 +5,6 @@ use super::external_clients::OutsideRequests;
 use super::{
     ConsoleLine, MAX_LINES, container_names, container_progress, first_of_last, line, shell_output,
 };
-use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::simulation::console::remarks::{Remark, Remarks};
 use crate::app::simulation::console::shell::ShellReply;
@@ -58,7 +57,7 @@ pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
         .drawn(run)
         .filter(|it| is_typed(it) && !run.is_terminal(it.client))?;
     // That line starts a cluster client. A typed line prints for itself, and a slot's move only asks one node.
-    let is_button = |it: &Action| matches!(SimAction::decode(it), SimAction::RunJob { argv, .. } if argv.first().is_some_and(|it| it == "-c"));
+    let is_button = |it: &Action| matches!(it, Action::RunJob { argv, .. } if argv.first().is_some_and(|it| it == "-c"));
     let cause = run.timeline().actions_played().iter().rfind(|it| it.0 <= request.started_at)?;
     if run.busy().is_some() || !is_button(&cause.1) {
         return None;
@@ -156,19 +155,19 @@ impl Screen {
     pub(super) fn show(&mut self, page: &Page, run: &Run, place: usize) {
         let entry = &run.log()[place];
         match entry.kind() {
-            EntryKind::Action(SimAction::Type { line: typed, client }) => {
+            EntryKind::Action(Action::Type { line: typed, client }) => {
                 self.end_pipe();
                 self.front = Some(*client);
                 let asked = self.lines.pop_if(|_| self.open).map(|question| question.text());
                 let prompt = asked.unwrap_or_else(|| run.prompt(entry).to_owned());
                 self.typed(run, entry, prompt, typed);
             }
-            EntryKind::Action(SimAction::Shell { line: typed, .. }) => {
+            EntryKind::Action(Action::Shell { line: typed, .. }) => {
                 self.end_pipe();
                 self.typed(run, entry, run.prompt(entry).to_owned(), &typed.replace('\u{3}', "^C"));
                 self.reply(page, run, place);
             }
-            EntryKind::Action(SimAction::OpenClient { argv, .. }) => {
+            EntryKind::Action(Action::OpenClient { argv, .. }) => {
                 self.typed(run, entry, "$ ".to_owned(), &format!("redis-cli {}", argv.join(" ")));
             }
             EntryKind::Output(output) => {
@@ -189,7 +188,7 @@ impl Screen {
                     }
                 }
             }
-            EntryKind::Action(SimAction::Bytes { client, bytes }) => {
+            EntryKind::Action(Action::Bytes { client, bytes }) => {
                 let to = run.dialed(*client).map(|to| to.to_string()).unwrap_or_default();
                 for said in self.outside.feed(*client, bytes) {
                     self.typed(run, entry, format!("{to} #{}> ", client.0), &said);

@@ -6,7 +6,6 @@
 
 use super::terminal_tab::Screen;
 use super::{ConsoleLine, line};
-use crate::action::SimAction;
 use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::{Weight, weight};
@@ -17,7 +16,7 @@ use crate::i18n::{Lang, text, word};
 use crate::primitives::{Reply, Time};
 use crate::protocol::page::Page;
 use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{ClientId, Entry, Who};
+use crate::sim::{Action, ClientId, Entry, Who};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -91,19 +90,17 @@ impl TranscriptWriter {
             self.screen.lines.extend(lines);
         };
         match (entry.kind(), entry.who) {
-            (EntryKind::Action(SimAction::Script { line, .. }), _)
-                if self.typed != Some(entry.at) =>
-            {
+            (EntryKind::Action(Action::Script { line, .. }), _) if self.typed != Some(entry.at) => {
                 self.expects = true;
                 says(&format!("$ {line}"), "cmd");
             }
-            (EntryKind::Action(SimAction::RunJob { argv, stdin, .. }), _)
+            (EntryKind::Action(Action::RunJob { argv, stdin, .. }), _)
                 if self.typed != Some(entry.at) =>
             {
                 self.expects = true;
                 says(&piped(argv, stdin.as_deref()), "cmd");
             }
-            (EntryKind::Action(SimAction::Command { node, argv }), _) => {
+            (EntryKind::Action(Action::Command { node, argv }), _) => {
                 says(&format!("{}> {}", run.name_of(*node), argv.join(" ")), "cmd");
             }
             (EntryKind::Output(output), Who::Client(client)) if self.pressed.contains(&client) => {
@@ -126,7 +123,7 @@ impl TranscriptWriter {
     /// Adds a sentence for an important event, at a point where it breaks no line.
     fn note(&mut self, lang: Lang, run: &Run, entry: &Entry) {
         let follows = match entry.kind() {
-            EntryKind::Action(SimAction::Shell { .. }) => {
+            EntryKind::Action(Action::Shell { .. }) => {
                 self.typed = Some(entry.at);
                 true
             }

@@ -1,6 +1,5 @@
 //! Formats a log entry as one plain sentence, for the log panel, the caption and the timeline's marks.
 
-use crate::action::{ScriptMode, SimAction};
 use crate::app::simulation::application::view::wording;
 use crate::app::simulation::partition::Cut;
 use crate::app::simulation::run::Run;
@@ -8,14 +7,15 @@ use crate::client::ClientConfig;
 use crate::i18n::{self, Arg, Lang, text, word};
 use crate::key_set::display_name;
 use crate::model::Fact;
+use crate::model::action::ScriptMode;
+use crate::model::key_workload::Traffic;
 use crate::model::new_address::NewAddress;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
 use crate::protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
 use crate::script::{load_report, write_told};
 use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{ClockChange, Entry, Life, Place, Rule, Who};
-use crate::workload::keys::spec::Traffic;
+use crate::sim::{Action, ClockChange, Entry, Life, Place, Rule, Who};
 
 /// The sentence for an entry. `None` for raw output of a terminal or a server, which is not reworded.
 pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
@@ -99,73 +99,75 @@ fn of_application(lang: Lang, config: &ClientConfig) -> String {
 
 /// The sentence of an action; None for a client's connection or keystroke.
 #[expect(clippy::too_many_lines, reason = "a table: the sentence of each action")]
-pub(crate) fn of_action(lang: Lang, run: &Run, action: &SimAction) -> Option<String> {
+pub(crate) fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
     let on = |id: &str, ix: ContainerIx| {
         let container = run.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or("");
         let args = [("who", Arg::from(run.name_of(ix))), ("container", container.into())];
         Some(text(lang, id, &args))
     };
     match action {
-        SimAction::Kill(ix) if run.world().has_docker() => on("did-kill-container", *ix),
-        SimAction::Kill(ix) | SimAction::KillProcess(ix) => on("did-kill-process", *ix),
-        SimAction::Crash(ix) => on("did-crash", *ix),
-        SimAction::Terminate(ix) => on("did-terminate", *ix),
-        SimAction::Stop(ix) => on("did-stop", *ix),
-        SimAction::Start(ix) => on("did-start", *ix),
-        SimAction::Restart(ix) => on("did-restart", *ix),
-        SimAction::Remove { node, .. } => on("did-remove", *node),
-        SimAction::Pause(ix) => on("did-pause", *ix),
-        SimAction::Resume(ix) => on("did-resume", *ix),
-        SimAction::LoseDisk(ix) => on("did-lose-disk", *ix),
-        SimAction::LosePower(all) => {
+        Action::Kill(ix) if run.world().has_docker() => on("did-kill-container", *ix),
+        Action::Kill(ix) | Action::KillProcess(ix) => on("did-kill-process", *ix),
+        Action::Crash(ix) => on("did-crash", *ix),
+        Action::Terminate(ix) => on("did-terminate", *ix),
+        Action::Stop(ix) => on("did-stop", *ix),
+        Action::Start(ix) => on("did-start", *ix),
+        Action::Restart(ix) => on("did-restart", *ix),
+        Action::Remove { node, .. } => on("did-remove", *node),
+        Action::Pause(ix) => on("did-pause", *ix),
+        Action::Resume(ix) => on("did-resume", *ix),
+        Action::LoseDisk(ix) => on("did-lose-disk", *ix),
+        Action::LosePower(all) => {
             let names: Vec<String> =
                 run.world().all_on(all).into_iter().map(|ix| run.name_of(ix)).collect();
             Some(text(lang, "did-lose-power", &[("who", names.join(", ").into())]))
         }
-        SimAction::Clock { node, change } => Some(of_clock(lang, &run.name_of(*node), *change)),
-        SimAction::AddServer { .. } => Some(word(lang, "did-add-server")),
-        SimAction::Lift(rule) => Some(of_lift(lang, run, rule)),
-        SimAction::NewAddress(fault) => Some(of_new_address(lang, run, fault)),
-        SimAction::StartApplication { spec, .. } => Some(of_application(lang, &spec.config)),
-        SimAction::StartWriter { .. } => Some(word(lang, "did-start-application")),
-        SimAction::AddKeys { spec, .. } => {
+        Action::Clock { node, change } => Some(of_clock(lang, &run.name_of(*node), *change)),
+        Action::AddServer { .. } => Some(word(lang, "did-add-server")),
+        Action::Lift(rule) => Some(of_lift(lang, run, rule)),
+        Action::NewAddress(fault) => Some(of_new_address(lang, run, fault)),
+        Action::StartApplication { spec, .. } => {
+            Some(of_application(lang, &ClientConfig::of(spec)))
+        }
+        Action::StartWriter { .. } => Some(word(lang, "did-start-application")),
+        Action::AddKeys { spec, .. } => {
             Some(text(lang, "did-add-keys", &[("keys", spec.short_text().into())]))
         }
-        SimAction::CancelAddKeys => Some(word(lang, "did-cancel-add-keys")),
-        SimAction::SetTraffic { spec, .. } => Some(of_traffic(lang, spec.traffic.as_ref())),
-        SimAction::Rule(rule) => Some(of_rule(lang, run, rule)),
-        SimAction::Heal => Some(word(lang, "did-heal")),
-        SimAction::Latency(_) => Some(word(lang, "did-latency")),
-        SimAction::DropPacket(_) => Some(word(lang, "did-drop-packet")),
-        SimAction::DelayPacket(..) => Some(word(lang, "did-delay-packet")),
-        SimAction::DeliverNow(_) => Some(word(lang, "did-deliver-now")),
-        SimAction::Shell { line, .. }
-        | SimAction::Type { line, .. }
-        | SimAction::Script { line, mode: ScriptMode::Job | ScriptMode::Procedure, .. } => {
+        Action::CancelAddKeys => Some(word(lang, "did-cancel-add-keys")),
+        Action::SetTraffic { spec, .. } => Some(of_traffic(lang, spec.traffic.as_ref())),
+        Action::Rule(rule) => Some(of_rule(lang, run, rule)),
+        Action::Heal => Some(word(lang, "did-heal")),
+        Action::Latency(_) => Some(word(lang, "did-latency")),
+        Action::DropPacket(_) => Some(word(lang, "did-drop-packet")),
+        Action::DelayPacket(..) => Some(word(lang, "did-delay-packet")),
+        Action::DeliverNow(_) => Some(word(lang, "did-deliver-now")),
+        Action::Shell { line, .. }
+        | Action::Type { line, .. }
+        | Action::Script { line, mode: ScriptMode::Job | ScriptMode::Procedure, .. } => {
             Some(text(lang, "did-type", &[("line", line.as_str().into())]))
         }
-        SimAction::Command { node, argv } => {
+        Action::Command { node, argv } => {
             let args = [("who", Arg::from(run.name_of(*node))), ("line", argv.join(" ").into())];
             Some(text(lang, "did-command", &args))
         }
-        SimAction::RunJob { argv, .. } => {
+        Action::RunJob { argv, .. } => {
             Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
         }
-        SimAction::StartLoad { load, .. } => {
+        Action::StartLoad { load, .. } => {
             let args =
                 [("writes", u64::from(load.writes).into()), ("keys", u64::from(load.keys).into())];
             Some(text(lang, "did-start-load", &args))
         }
-        SimAction::OpenClient { .. }
-        | SimAction::Script { mode: ScriptMode::Terminal, .. }
-        | SimAction::CopyFiles { .. }
-        | SimAction::Pin(_)
-        | SimAction::InvalidScript { .. }
-        | SimAction::Interrupt(_)
-        | SimAction::CloseClient(_)
-        | SimAction::Dial { .. }
-        | SimAction::Bytes { .. }
-        | SimAction::Took { .. } => None,
+        Action::OpenClient { .. }
+        | Action::Script { mode: ScriptMode::Terminal, .. }
+        | Action::CopyFiles { .. }
+        | Action::Pin(_)
+        | Action::InvalidScript { .. }
+        | Action::Interrupt(_)
+        | Action::CloseClient(_)
+        | Action::Dial { .. }
+        | Action::Bytes { .. }
+        | Action::Took { .. } => None,
     }
 }
 

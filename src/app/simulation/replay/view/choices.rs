@@ -36,7 +36,7 @@ pub(super) struct Choices<'a> {
 
 impl Choices<'_> {
     fn client(&self) -> Option<ClientConfig> {
-        self.incident.application(self.original).map(|start| start.spec.config)
+        self.incident.application(self.original).map(|start| start.config)
     }
 
     fn profile(&self) -> Profile {

@@ -4,7 +4,6 @@ pub(crate) mod choices;
 
 use super::compare_options;
 use super::comparison::{Comparison, RunResult};
-use crate::action::SimAction;
 use crate::app::Session;
 use crate::app::build::build;
 use crate::app::simulation::application::view::wording;
@@ -111,7 +110,7 @@ pub(crate) fn skipped_note(
     delay: u64,
 ) -> Option<String> {
     let name = |(at, action): &(Time, Action)| {
-        let name = log_sentence::of_action(lang, run, &SimAction::decode(action));
+        let name = log_sentence::of_action(lang, run, action);
         let name = name.unwrap_or_else(|| word(lang, "replay-client-action"));
         format!("{name} ({})", moment(lang, run.zero().plus_micros(delay), *at))
     };

@@ -1,13 +1,12 @@
 //! Predicts which slots `redis-cli --cluster rebalance` or `reshard` will move, so that progress can be shown.
 
 use super::sample::Transfer;
-use crate::action::SimAction;
 use crate::cli::args::{self, ClusterOptions, atof};
 use crate::manager::balance::{SlotShare, compute_balances, distribute_remainder, transfers};
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Arrange;
 use crate::primitives::{NodeId, SlotSet};
-use crate::sim::World;
+use crate::sim::{Action, World};
 
 struct Master {
     ix: ContainerIx,
@@ -17,8 +16,8 @@ struct Master {
 
 /// The transfers of a program that starts now, in their order. None unless its arguments determine them.
 #[inline(never)]
-pub(super) fn of(world: &World, action: &SimAction) -> Option<Vec<Transfer>> {
-    let (SimAction::OpenClient { at, argv } | SimAction::RunJob { at, argv, .. }) = action else {
+pub(super) fn of(world: &World, action: &Action) -> Option<Vec<Transfer>> {
+    let (Action::OpenClient { at, argv } | Action::RunJob { at, argv, .. }) = action else {
         return None;
     };
     let options = args::parse(argv).ok()?;

@@ -6,6 +6,7 @@ use crate::client::machine::pipeline::FailureCause;
 use crate::key_set::{KeySet, MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::model::action::Place;
 use crate::model::event::LogEvent;
+use crate::model::key_workload::AddKeys;
 use crate::primitives::{Argv, Slot};
 use crate::sim::World;
 use crate::sim::client::ClientKind;
@@ -14,7 +15,7 @@ use crate::sim::history::{self, Outcome};
 use crate::sim::ids::ClientId;
 use crate::workload::keys::KeyProcess;
 use crate::workload::keys::adding::{AddProgress, MAX_RECORDED_KEYS};
-use crate::workload::keys::spec::AddKeys;
+use crate::workload::keys::spec::key_set;
 
 /// The clients that add keys.
 #[derive(Clone, Debug, Default)]
@@ -48,7 +49,7 @@ impl World {
         spec: &AddKeys,
         trace: &mut Trace<'_>,
     ) -> Option<ClientId> {
-        let keys = spec.key_set().ok()?;
+        let keys = key_set(spec).ok()?;
         let (count, bytes) = self.size_after_adding(spec, &keys);
         self.clients.key_writers.is_refused = MAX_BULK_KEYS < count || MAX_BULK_BYTES < bytes;
         if self.clients.key_writers.is_refused {

@@ -8,6 +8,7 @@ use crate::client::NodeAddress;
 use crate::client::machine::CallId;
 use crate::data::{Keyspace, Value};
 use crate::model::action::Place;
+use crate::model::key_workload::{Access, SetTraffic, Traffic};
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};
 use crate::sim::World;
@@ -15,7 +16,6 @@ use crate::sim::client::ClientKind;
 use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;
 use crate::workload::keys::KeyProcess;
-use crate::workload::keys::spec::{Access, SetTraffic, Traffic};
 use crate::workload::keys::traffic::{MAX_SAMPLED_KEYS, SampledKey};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 

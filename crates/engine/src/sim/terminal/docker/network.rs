@@ -8,6 +8,7 @@ use crate::compose::print::daemon_error;
 use crate::model::Spec;
 use crate::model::action::{Action, Group, Rule, Verdict};
 use crate::model::spec::{ContainerIx, Network};
+use crate::pins::addresses;
 use crate::primitives::order::Arrange;
 use crate::shell::note;
 use crate::sim::entry::Log;
@@ -218,8 +219,10 @@ impl World {
                 let free = pools.find(|&(ip, prefix)| {
                     !self.spec.networks.iter().any(|own| overlaps(own, range(ip, prefix)))
                 });
-                let pinned =
-                    self.pins.as_ref().and_then(|it| it.addresses.subnet(&self.spec.networks));
+                let pinned = self
+                    .pins
+                    .as_ref()
+                    .and_then(|it| addresses::subnet(&it.addresses, &self.spec.networks));
                 pinned.or(free).ok_or_else(|| {
                     refused("all predefined address pools have been fully subnetted")
                 })?

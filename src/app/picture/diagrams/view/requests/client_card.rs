@@ -110,11 +110,11 @@ pub(super) fn title(scene: &Scene) -> (String, String) {
         // Lessons use this library for any client that stays with one node, so its name is omitted.
         (Some(client), _)
             if scene.cluster.frame.is_lesson
-                && client.spec.config.preset().library == Library::Standalone =>
+                && client.config.preset().library == Library::Standalone =>
         {
             return (scene.word("requests-client"), String::new());
         }
-        (Some(client), _) => client.spec.config.preset().title().to_owned(),
+        (Some(client), _) => client.config.preset().title().to_owned(),
         (None, None | Some(ClientKind::RedisCli | ClientKind::ClusterManager)) => {
             "redis-cli".into()
         }

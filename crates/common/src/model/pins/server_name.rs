@@ -46,6 +46,7 @@ impl ServerName {
     }
 }
 
-pub(super) fn contains(network: &Network, ip: Ipv4Addr) -> bool {
+/// Whether the address is in the subnet of `network`.
+pub fn contains(network: &Network, ip: Ipv4Addr) -> bool {
     u32::from(network.prefix) <= (network.subnet.to_bits() ^ ip.to_bits()).leading_zeros()
 }
