@@ -196,7 +196,7 @@ fn what_is_impossible_is_refused_and_changes_nothing() {
     assert!(live(&world, "new-address no-disk").is_err());
     let (mut log, machine, unknown) = (Vec::new(), ContainerIx(0), ContainerIx(99));
     for (ix, refusal) in [
-        (master, Refusal::NoRoom),
+        (master, Refusal::AddressShared(master)),
         (machine, Refusal::NotAServer(machine)),
         (unknown, Refusal::NoSuchContainer(unknown)),
     ] {

@@ -34,6 +34,10 @@ pub enum Refusal {
     NoSuchRule,
     /// No port or address is free for another server.
     NoRoom,
+    /// The server cannot change its address: its container was removed, or its network is down.
+    AddressUnavailable(ContainerIx),
+    /// The server cannot leave an address or name that also belongs to the host or to other servers.
+    AddressShared(ContainerIx),
 }
 
 impl fmt::Display for Refusal {
@@ -52,6 +56,12 @@ impl fmt::Display for Refusal {
             Refusal::NoKeys => f.write_str("a workload has at least one list"),
             Refusal::NoSuchRule => f.write_str("the network has no such rule"),
             Refusal::NoRoom => f.write_str("there is no port or address left for another server"),
+            Refusal::AddressUnavailable(_) => {
+                f.write_str("it has no container, or its network is down")
+            }
+            Refusal::AddressShared(_) => {
+                f.write_str("its address also belongs to the host or to other servers")
+            }
         }
     }
 }

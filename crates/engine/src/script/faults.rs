@@ -1,10 +1,11 @@
 //! Directives that inject process, clock and network faults. Each parses its arguments into actions.
 
-use crate::i18n::{Lang, text};
+use crate::i18n::Lang;
 use crate::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
 use crate::model::spec::{ContainerIx, Latency};
 use crate::node::io::Port;
 use crate::script::ScriptError;
+use crate::script::recording_error::refusal;
 use crate::script::words::{Words, container};
 use crate::sim::{Action, ClockChange, ContainerState, Group, Place, Rule, Verdict, World};
 
@@ -74,8 +75,8 @@ pub(super) fn new_address(world: &World, words: &mut Words) -> Actions {
         _ => names.iter().map(|name| container(world, name)).collect::<Result<_, _>>()?,
     };
     nodes.first().ok_or("no server is running")?;
-    match nodes.iter().find_map(|&ix| Some((ix, world.address_obstacle(ix)?))) {
-        Some((ix, why)) => Err(text(Lang::En, why.message(), &[("who", world.name(ix).into())])),
+    match nodes.iter().find_map(|&ix| world.address_obstacle(ix)) {
+        Some(why) => Err(refusal(Lang::En, &why, &|ix| world.name(ix).into())),
         None => Ok(vec![Action::new_address(&nodes, keeps_disk)]),
     }
 }

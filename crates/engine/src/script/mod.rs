@@ -181,6 +181,8 @@ pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
         | R::AlreadyPaused(ix)
         | R::NotPaused(ix)
         | R::DiskInUse(ix)
+        | R::AddressUnavailable(ix)
+        | R::AddressShared(ix)
         | R::NotAServer(ix) => format!("{}: {refusal}", world.name(*ix)),
         R::NoSuchContainer(_)
         | R::NoSuchPacket(_)

@@ -56,6 +56,8 @@ pub fn refusal(lang: Lang, refusal: &Refusal, name: &dyn Fn(ContainerIx) -> Stri
         Refusal::NoKeys => ("refused-no-keys", None),
         Refusal::NoSuchRule => ("refused-no-rule", None),
         Refusal::NoRoom => ("refused-no-room", None),
+        Refusal::AddressUnavailable(ix) => ("new-address-unavailable", Some(*ix)),
+        Refusal::AddressShared(ix) => ("new-address-shared", Some(*ix)),
     };
     let name = ix.map(name).unwrap_or_default();
     text(lang, id, &[("who", Arg::from(name))])

@@ -78,8 +78,6 @@ pub use entry::{
 };
 pub use ids::{ClientId, Done, EntryId, PacketId};
 pub use log_cause::why;
-#[doc(hidden)]
-pub use new_address::AddressObstacle;
 pub use service::Service;
 pub use slotlab_tools::workload;
 pub use workload::{Application, Load, Report, Write, WriteOutcome};

@@ -24,27 +24,6 @@ use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use std::sync::Arc;
 
-/// Why a server cannot restart at a new address.
-#[doc(hidden)]
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum AddressObstacle {
-    /// It is not a server, its container was removed, or the container whose network it uses is down.
-    Unavailable,
-    /// Its address or name also belongs to the host or to other servers, and it cannot leave them.
-    Shared,
-}
-
-impl AddressObstacle {
-    /// The id of the message that explains it.
-    pub fn message(self) -> &'static str {
-        match self {
-            AddressObstacle::Unavailable => "new-address-unavailable",
-            AddressObstacle::Shared => "new-address-shared",
-        }
-    }
-}
-
 /// How a server gets a new address.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Method {
@@ -96,7 +75,7 @@ impl World {
 
     /// Why a server cannot change its address, even if there is an unused one.
     #[doc(hidden)]
-    pub fn address_obstacle(&self, ix: ContainerIx) -> Option<AddressObstacle> {
+    pub fn address_obstacle(&self, ix: ContainerIx) -> Option<Refusal> {
         self.address_method(ix).err()
     }
 
@@ -175,8 +154,8 @@ impl World {
     }
 
     #[inline(never)]
-    fn address_method(&self, ix: ContainerIx) -> Result<Method, AddressObstacle> {
-        let config = &self.server(ix).ok_or(AddressObstacle::Unavailable)?.config;
+    fn address_method(&self, ix: ContainerIx) -> Result<Method, Refusal> {
+        let config = &self.server(ix).ok_or(Refusal::AddressUnavailable(ix))?.config;
         let container = |ix: ContainerIx| &self.spec.containers[usize::from(ix.0)];
         let (home, owner) = (container(ix).namespace, self.namespace_owner(ix));
         let outer = container(ix).inside;
@@ -184,7 +163,7 @@ impl World {
             || owner != Some(ix) && !self.network.namespace(home).up
             || outer.is_some_and(|outer| !self.is_up(outer))
         {
-            return Err(AddressObstacle::Unavailable);
+            return Err(Refusal::AddressUnavailable(ix));
         }
         let servers = self.spec.servers().map(|(other, _)| other);
         let sharers: Vec<ContainerIx> =
@@ -195,7 +174,7 @@ impl World {
             return Ok(Method::Renumber);
         }
         if sharers.iter().any(|other| container(*other).inside == Some(ix)) {
-            return Err(AddressObstacle::Shared);
+            return Err(Refusal::AddressShared(ix));
         }
         let configured =
             config.announce_ip.clone().or(config.bind_source_addr.map(|ip| ip.to_string()));
@@ -203,7 +182,7 @@ impl World {
             .or_else(|| [ix].iter().chain(&sharers).find_map(|ix| self.believed_address(*ix)));
         let ip = known
             .map_or(Ok(Ipv4Addr::LOCALHOST), |text| text.parse())
-            .map_err(|_| AddressObstacle::Shared)?;
+            .map_err(|_| Refusal::AddressShared(ix))?;
         if ip.is_loopback() || self.spec.is_plain() && config.bind.contains(&ip.into()) {
             Ok(Method::Rebind(ip))
         } else if owner != Some(ix)
@@ -212,7 +191,7 @@ impl World {
         {
             Ok(Method::Split)
         } else {
-            Err(AddressObstacle::Shared)
+            Err(Refusal::AddressShared(ix))
         }
     }
 
@@ -233,12 +212,7 @@ impl World {
         for ix in nodes {
             self.spec.container(ix).ok_or(Refusal::NoSuchContainer(ix))?;
             self.server(ix).ok_or(Refusal::NotAServer(ix))?;
-            let method = self.address_method(ix).map_err(|obstacle| match obstacle {
-                AddressObstacle::Unavailable => {
-                    Refusal::NotRunning(self.namespace_owner(ix).unwrap_or(ix))
-                }
-                AddressObstacle::Shared => Refusal::NoRoom,
-            })?;
+            let method = self.address_method(ix)?;
             let changes = move_server(&mut plan.spec, ix, method, &mut used);
             plan.changes.push((ix, changes.ok_or(Refusal::NoRoom)?));
         }

@@ -1,11 +1,11 @@
 //! The menu's items that restart one node, or all running nodes, at a new address.
 
 use super::NodeActionBuilder;
-use crate::i18n::text;
 use crate::model::fault::FaultKind;
 use crate::model::spec::ContainerIx;
 use crate::protocol::msg::Message;
 use crate::protocol::view::button::Button;
+use crate::script::refusal;
 use crate::sim::Action;
 
 pub(super) fn of_node(at: &NodeActionBuilder<'_>, keeps_disk: bool) -> Button {
@@ -42,10 +42,8 @@ fn button(
             Message::Act(Action::new_address(nodes, keeps_disk)),
         ),
     );
-    match nodes.iter().find_map(|&ix| Some((ix, world.address_obstacle(ix)?))) {
-        Some((ix, why)) => {
-            button.disabled(text(at.lang, why.message(), &[("who", at.run.name_of(ix).into())]))
-        }
+    match nodes.iter().find_map(|&ix| world.address_obstacle(ix)) {
+        Some(why) => button.disabled(refusal(at.lang, &why, &|ix| at.run.name_of(ix))),
         None => button,
     }
 }
