@@ -5,7 +5,7 @@ use super::error::{Error, ErrorKind};
 use super::plan::check_size;
 use crate::model::{Profile, Spec};
 use crate::primitives::{Millis, Seed};
-use crate::sim::{Action, Entry, Place, What, World};
+use crate::sim::{Action, Entry, EntryKind, Place, World};
 use std::net::Ipv4Addr;
 use std::time::Duration;
 
@@ -167,10 +167,10 @@ impl ClusterBuilder {
         let deadline = world.now() + Millis::from_s(SETUP_TIMEOUT_S);
         while world.step_event(deadline, &mut log) {
             for entry in log.drain(..) {
-                match &entry.what {
-                    What::Output(it) => output += &String::from_utf8_lossy(&it.bytes),
-                    What::Ended(0) => return Ok(()),
-                    What::Ended(_) => {
+                match &entry.kind {
+                    EntryKind::Output(it) => output += &String::from_utf8_lossy(&it.bytes),
+                    EntryKind::Ended(0) => return Ok(()),
+                    EntryKind::Ended(_) => {
                         return Err(Error::invalid(format!("--cluster create failed:\n{output}")));
                     }
                     _ => {}

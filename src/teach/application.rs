@@ -4,7 +4,6 @@
 use super::check_context::{CheckContext, number, slot_arg};
 use super::evaluated::Evaluated;
 use crate::sim::Action;
-use crate::sim::entry::kind::EntryExt;
 use crate::sim::history::{ApplicationOutage, ClientKind, Operation};
 use crate::sim::service::SlotAnswer;
 

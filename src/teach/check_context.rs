@@ -9,9 +9,8 @@ use crate::node::keyspace::Value as Stored;
 use crate::node::slot_migration::JobState;
 use crate::primitives::slot::hash_tag;
 use crate::primitives::{Slot, SlotSet, Time};
-use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
-use crate::sim::{Action, Entry, What, Who, World};
+use crate::sim::{Action, Entry, EntryKind, Who, World};
 use crate::teach::evaluated::Evaluated;
 use crate::what_if::{Scope, survival};
 
@@ -73,7 +72,7 @@ impl<'a> CheckContext<'a> {
         self.log[..self.log.partition_point(|entry| entry.at <= self.now)].iter()
     }
     fn facts(&self) -> impl Iterator<Item = (ContainerIx, &'a Fact)> {
-        self.entries().filter_map(|entry| match (entry.who, entry.fact()) {
+        self.entries().filter_map(|entry| match (entry.source, entry.fact()) {
             (Who::Container(ix), Some(fact)) => Some((ix, fact)),
             _ => None,
         })
@@ -100,14 +99,16 @@ impl<'a> CheckContext<'a> {
     }
 
     pub(super) fn printed(&self, args: &[Evaluated]) -> Evaluated {
-        Evaluated::Truth(self.entries().any(|entry| match &entry.what {
-            What::Output(output) => String::from_utf8_lossy(&output.bytes).contains(text(args, 0)),
+        Evaluated::Truth(self.entries().any(|entry| match &entry.kind {
+            EntryKind::Output(output) => {
+                String::from_utf8_lossy(&output.bytes).contains(text(args, 0))
+            }
             _ => false,
         }))
     }
     /// Whether this action, such as `TAKEOVER` or `KILL`, was used in the part.
     pub(super) fn used(&self, action: &str) -> bool {
-        self.entries().any(|entry| match (entry.kind(), action) {
+        self.entries().any(|entry| match (&entry.kind, action) {
             (EntryKind::Fact(Fact::ManualRequested { mode }), _) => match action {
                 "FAILOVER" => true,
                 "FORCE" => *mode == ManualMode::Force,
@@ -316,9 +317,9 @@ impl<'a> CheckContext<'a> {
     }
     pub(super) fn started(&self, args: &[Evaluated]) -> Evaluated {
         let server = self.find(text(args, 0));
-        Evaluated::Truth(self.entries().any(|entry| match (&entry.what, &entry.who) {
-            (What::Action(Action::Start(ix) | Action::Restart(ix)), _)
-            | (What::Fact(Fact::Started { .. }), Who::Container(ix)) => Some(*ix) == server,
+        Evaluated::Truth(self.entries().any(|entry| match (&entry.kind, &entry.source) {
+            (EntryKind::Action(Action::Start(ix) | Action::Restart(ix)), _)
+            | (EntryKind::Fact(Fact::Started { .. }), Who::Container(ix)) => Some(*ix) == server,
             _ => false,
         }))
     }

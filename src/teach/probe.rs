@@ -8,7 +8,7 @@ use crate::cli::format::{as_received, format};
 use crate::model::ContainerIx;
 use crate::primitives::resp::Protocol;
 use crate::primitives::{Millis, Reply};
-use crate::sim::{Action, Entry, What, Who, World};
+use crate::sim::{Action, Entry, EntryKind, Who, World};
 
 const TIMEOUT: Millis = Millis(2000);
 
@@ -27,8 +27,8 @@ fn send(mut world: World, node: ContainerIx, argv: Vec<String>) -> Option<Reply>
     let (mut log, until) = (Vec::<Entry>::new(), world.now() + TIMEOUT);
     let client = world.apply(&Action::Command { node, argv }, &mut log).ok()?.client?;
     loop {
-        let reply = log.drain(..).find_map(|entry| match &entry.what {
-            What::Reply(reply) if entry.who == Who::Client(client) => Some(reply.clone()),
+        let reply = log.drain(..).find_map(|entry| match &entry.kind {
+            EntryKind::Reply(reply) if entry.source == Who::Client(client) => Some(reply.clone()),
             _ => None,
         });
         if reply.is_some() || !world.step_event(until, &mut log) {

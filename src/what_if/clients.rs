@@ -6,9 +6,8 @@ use crate::model::spec::ContainerIx;
 use crate::model::writer::Writer;
 use crate::model::{Config, Fact};
 use crate::primitives::{Argv, Millis, Slot};
-use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::{ClientKind, Operation, Outcome, Survival};
-use crate::sim::{Action, Entry, Log, Place, World};
+use crate::sim::{Action, Entry, EntryKind, Log, Place, World};
 use crate::what_if::logins::logins;
 
 /// A connection's interval is whole milliseconds. From this length on, rounding changes the rate by 1% at most.
@@ -171,7 +170,7 @@ pub(super) struct RunLog {
 
 impl Log for RunLog {
     fn entry(&mut self, entry: Entry) {
-        match entry.kind() {
+        match &entry.kind {
             EntryKind::Fact(Fact::Promoted { .. }) => self.promotions += 1,
             EntryKind::Fact(Fact::Fail { .. }) => self.has_fail = true,
             EntryKind::Action(action) if action.is_fault() => self.container_actions += 1,

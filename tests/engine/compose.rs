@@ -5,7 +5,7 @@ use slotlab::compose::{self, Diagnostic, DiagnosticCode, Files, Reading, labs};
 use slotlab::i18n::Lang;
 use slotlab::model::spec::{Container, Program};
 use slotlab::primitives::{Millis, Seed};
-use slotlab::sim::{Entry, Life, What, World};
+use slotlab::sim::{Entry, EntryKind, Life, World};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
@@ -272,8 +272,8 @@ fn the_tutorial_boots_and_its_plan_is_the_one_in_the_article() {
         world.run_until(spec.start + Millis(15_000), &mut log);
         let printed: Vec<u8> = log
             .iter()
-            .filter_map(|entry| match &entry.what {
-                What::Output(output) => Some(output.bytes.to_vec()),
+            .filter_map(|entry| match &entry.kind {
+                EntryKind::Output(output) => Some(output.bytes.to_vec()),
                 _ => None,
             })
             .flatten()
@@ -299,8 +299,8 @@ fn boot(reading: &Reading) -> Option<Booted> {
     let spec = reading.spec.as_ref()?;
     let (mut world, mut log) = (World::new(spec, Seed(1)), Vec::new());
     world.run_until(spec.start + LONG_ENOUGH, &mut log);
-    let output = |entry: &Entry| match &entry.what {
-        What::Output(output) => Some(String::from_utf8_lossy(&output.bytes).into_owned()),
+    let output = |entry: &Entry| match &entry.kind {
+        EntryKind::Output(output) => Some(String::from_utf8_lossy(&output.bytes).into_owned()),
         _ => None,
     };
     let printed = log.iter().filter_map(output).collect();
@@ -309,7 +309,7 @@ fn boot(reading: &Reading) -> Option<Booted> {
 
 impl Booted {
     fn lived(&self, is: fn(&Life) -> bool) -> bool {
-        self.log.iter().any(|entry| matches!(&entry.what, What::Life(life) if is(life)))
+        self.log.iter().any(|entry| matches!(&entry.kind, EntryKind::Life(life) if is(life)))
     }
     /// Whether some server sees the cluster as ok at the end.
     fn has_cluster(&self) -> bool {

@@ -8,7 +8,7 @@ use slotlab::manager;
 use slotlab::model::spec::Program;
 use slotlab::model::{Config, Spec};
 use slotlab::primitives::{Millis, NodeId, Reply, Seed, Time};
-use slotlab::sim::{Action, Entry, Place, What, World};
+use slotlab::sim::{Action, Entry, EntryKind, Place, World};
 
 fn argv(line: &str) -> Vec<String> {
     line.split_whitespace().map(str::to_owned).collect()
@@ -70,14 +70,14 @@ fn the_engine_creates_the_tutorials_cluster_word_for_word() {
     let mut log: Vec<Entry> = Vec::new();
     world.apply(&job, &mut log).expect("a job can be run anywhere");
     world.run_until(ITS_SECOND + Millis::from_s(10), &mut log);
-    let printed = log.iter().filter_map(|entry| match &entry.what {
-        What::Output(output) => Some(String::from_utf8_lossy(&output.bytes).into_owned()),
+    let printed = log.iter().filter_map(|entry| match &entry.kind {
+        EntryKind::Output(output) => Some(String::from_utf8_lossy(&output.bytes).into_owned()),
         _ => None,
     });
     let printed: String = printed.collect();
     let expected = include_str!("../testdata/create/tutorial.txt");
     assert_eq!(canonical(&printed), canonical(expected), "\n{printed}");
-    assert!(log.iter().any(|entry| entry.what == What::Ended(0)));
+    assert!(log.iter().any(|entry| entry.kind == EntryKind::Ended(0)));
 }
 
 #[test]

@@ -72,7 +72,12 @@ fn restart(node: &Node, config: Config, now: Time) -> (Node, String, bool) {
     let node = Node::boot(now, &server, &node.disk(), Seed(2), &mut out);
     let log = out.log.lines.iter().map(|line| line.text.clone() + "\n").collect();
     let exits = out.effects.iter().any(|it| matches!(it, Effect::Exit { code: 1 }));
-    assert_eq!(out.facts.iter().any(|it| matches!(it, Fact::Refused { .. })), exits);
+    assert_eq!(
+        out.facts
+            .iter()
+            .any(|it| matches!(it, Fact::Refused { .. } | Fact::DataFileUnreadable { .. })),
+        exits
+    );
     (node, log, exits)
 }
 
@@ -176,7 +181,7 @@ fn the_log_says_that_another_version_wrote_a_data_file() {
         world.apply(&action, &mut log).expect("it is possible");
     }
     world.run_until(world.now() + Millis::from_s(3), &mut log);
-    let refused = log.iter().find(|it| matches!(it.fact(), Some(Fact::Refused { .. })));
+    let refused = log.iter().find(|it| matches!(it.fact(), Some(Fact::DataFileUnreadable { .. })));
     assert_eq!(
         slotlab::script::sentence(&world, refused.expect("it does not start")),
         "127.0.0.1:7002 does not start: Can't handle RDB format version 14 \

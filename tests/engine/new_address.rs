@@ -7,7 +7,7 @@ use slotlab::model::writer::Writer;
 use slotlab::model::{Config, Profile, Spec};
 use slotlab::primitives::{Argv, Millis, Reply, Seed, Slot, Time};
 use slotlab::script::{ScriptRequest, live};
-use slotlab::sim::{Action, Entry, Place, Refusal, What, World, WriteOutcome};
+use slotlab::sim::{Action, Entry, EntryKind, Place, Refusal, World, WriteOutcome};
 
 fn wait(world: &mut World, seconds: u64) -> Vec<Entry> {
     let mut log = Vec::new();
@@ -160,8 +160,7 @@ fn an_announced_address_and_a_writer_follow_the_node() {
     let new = world.spec().address_of(node);
     assert_ne!(new, old);
     assert_eq!(seen_address(&world, node, node), new.map(|ip| ip.to_string()));
-    let is_written =
-        |it: &Entry| matches!(&it.what, What::Write(write) if write.came == WriteOutcome::Fine);
+    let is_written = |it: &Entry| matches!(&it.kind, EntryKind::Write(write) if write.came == WriteOutcome::Fine);
     assert!(wait(&mut world, 1).iter().any(is_written));
 }
 

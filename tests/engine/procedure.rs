@@ -5,7 +5,7 @@ use slotlab::compose::{self, Files};
 use slotlab::i18n::Lang;
 use slotlab::primitives::{Millis, Seed};
 use slotlab::script::{fingerprint, loopback};
-use slotlab::sim::{Entry, What, World};
+use slotlab::sim::{Entry, EntryKind, World};
 use slotlab::what_if::{Script, ScriptError, start_cluster};
 
 const PROJECT: &str = "services:
@@ -34,8 +34,8 @@ pub(crate) fn printed(text: &str) -> String {
     let ((mut world, script), mut log) = (start(text), Vec::<Entry>::new());
     script.actions().iter().for_each(|it| assert!(world.apply(it, &mut log).is_ok()));
     world.run_until(world.now() + Millis(20_000), &mut log);
-    let output = |entry: &Entry| match &entry.what {
-        What::Output(it) if it.stream == OutputStream::Stdout => {
+    let output = |entry: &Entry| match &entry.kind {
+        EntryKind::Output(it) if it.stream == OutputStream::Stdout => {
             String::from_utf8(it.bytes.to_vec()).ok()
         }
         _ => None,

@@ -10,7 +10,7 @@ use slotlab::compose::{self, Caller, Files, Reading};
 use slotlab::i18n::Lang;
 use slotlab::model::message::Flags;
 use slotlab::primitives::{Millis, Seed};
-use slotlab::sim::{Action, ClientId, Entry, Log, Place, What, Who, World};
+use slotlab::sim::{Action, ClientId, Entry, EntryKind, Log, Place, Who, World};
 use std::fs;
 use std::path::Path;
 
@@ -26,10 +26,10 @@ struct Printed {
 
 impl Log for Printed {
     fn entry(&mut self, entry: Entry) {
-        let Who::Client(client) = entry.who else { return };
-        match &entry.what {
-            What::Output(output) => self.all.push((client, output.bytes.to_vec())),
-            What::Ended(_) => self.ended.push(client),
+        let Who::Client(client) = entry.source else { return };
+        match &entry.kind {
+            EntryKind::Output(output) => self.all.push((client, output.bytes.to_vec())),
+            EntryKind::Ended(_) => self.ended.push(client),
             _ => {}
         }
     }

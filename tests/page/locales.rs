@@ -12,7 +12,7 @@ use std::path::Path;
 
 /// The message IDs that the code builds at run time: a prefix, and the enums whose variant names follow it.
 const GENERATED_IDS: &[(&str, &[&str])] = &[
-    ("fact-", &["Fact", "LogEvent"]),
+    ("fact-", &["Fact"]),
     ("why-", &["ClearedWhy", "DownWhy", "ReplicaWhy", "Denial", "CannotWhy", "FullWhy"]),
     ("mode-", &["ManualMode"]),
     ("from-", &["DiskKind"]),

@@ -3,7 +3,7 @@
 
 use slotlab::app::simulation::console::shell::notes::localize;
 use slotlab::i18n::Lang;
-use slotlab::sim::{ClientId, Entry, What, Who, World};
+use slotlab::sim::{ClientId, Entry, EntryKind, Who, World};
 use std::collections::BTreeMap;
 
 /// The most output of one line that is kept for its reply.
@@ -55,16 +55,16 @@ impl Programs {
 
     /// Collects a log entry if it is the output or the end of an awaited program.
     pub(crate) fn collect_output(&mut self, entry: &Entry) {
-        let Who::Client(program) = entry.who else { return };
+        let Who::Client(program) = entry.source else { return };
         if !self.starting && !self.printed.contains_key(&program) {
             return;
         }
         let (text, ended) = self.printed.entry(program).or_default();
-        match &entry.what {
-            What::Output(output) if text.len() < MAX_OUTPUT_BYTES => {
+        match &entry.kind {
+            EntryKind::Output(output) if text.len() < MAX_OUTPUT_BYTES => {
                 text.extend_from_slice(&output.bytes)
             }
-            What::Ended(_) => *ended = true,
+            EntryKind::Ended(_) => *ended = true,
             _ => {}
         }
     }

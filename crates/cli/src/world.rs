@@ -27,9 +27,8 @@ use slotlab::model::spec::ContainerIx;
 use slotlab::primitives::resp::Protocol;
 use slotlab::primitives::{Argv, Reply, Seed, Time};
 use slotlab::script::{Catch, line};
-use slotlab::sim::entry::kind::{EntryExt, EntryKind};
 use slotlab::sim::service::Samples;
-use slotlab::sim::{Action, ClientId, Done, Entry, Log, OutsideReply, Refusal, World};
+use slotlab::sim::{Action, ClientId, Done, Entry, EntryKind, Log, OutsideReply, Refusal, World};
 use slotlab::story::Stories;
 use slotlab::timeline::Recording;
 use std::collections::{BTreeMap, BTreeSet};
@@ -132,18 +131,18 @@ struct Collector {
 
 impl Log for Collector {
     fn entry(&mut self, entry: Entry) {
-        let is_news = match entry.kind() {
-            EntryKind::Life(_) | EntryKind::Fact(_) | EntryKind::Event(_) => true,
+        let is_news = match &entry.kind {
+            EntryKind::Life(_) | EntryKind::Fact(_) | EntryKind::KeysAdded { .. } => true,
             EntryKind::Action(action) => action.is_fault(),
             _ => false,
         };
         self.ports_may_have_changed |= is_news;
         self.has_new_addresses |= matches!(entry.action(), Some(Action::NewAddress(_)));
         self.programs.collect_output(&entry);
-        if is_news || matches!(entry.kind(), EntryKind::Write(_)) {
+        if is_news || matches!(entry.kind, EntryKind::Write(_)) {
             self.story_entries.push(entry.clone());
         }
-        let is_printed = match (self.prints, entry.kind()) {
+        let is_printed = match (self.prints, &entry.kind) {
             (PrintMode::Nothing, _) | (PrintMode::Facts, EntryKind::Logged(_)) => false,
             (PrintMode::Logs, kind) => matches!(kind, EntryKind::Logged(_)),
             // Printing every command of every client would be too much.

@@ -7,7 +7,7 @@ use slotlab::model::{Config, Fact, Spec};
 use slotlab::node::Node;
 use slotlab::node::log::Line;
 use slotlab::primitives::{Millis, NodeId, Reply, Rng, Seed, Time};
-use slotlab::sim::{Action, Entry, Log, PacketEvent, Place, What, Who, World};
+use slotlab::sim::{Action, Entry, EntryKind, Log, PacketEvent, Place, Who, World};
 use std::collections::BTreeMap;
 
 /// A packet of the bus that was sent.
@@ -44,10 +44,10 @@ pub(crate) struct EventCollector {
 
 impl Log for EventCollector {
     fn entry(&mut self, entry: Entry) {
-        match (entry.who, entry.what.clone()) {
-            (Who::Container(ix), What::Fact(fact)) => self.facts.push((entry.at, ix, fact)),
-            (Who::Container(ix), What::Logged(line)) => self.logged.push((entry.at, ix, line)),
-            (_, What::Reply(reply)) => self.replies.push(reply),
+        match (entry.source, entry.kind.clone()) {
+            (Who::Container(ix), EntryKind::Fact(fact)) => self.facts.push((entry.at, ix, fact)),
+            (Who::Container(ix), EntryKind::Logged(line)) => self.logged.push((entry.at, ix, line)),
+            (_, EntryKind::Reply(reply)) => self.replies.push(reply),
             _ => {}
         }
     }

@@ -6,7 +6,6 @@ use crate::client::ClientConfig;
 use crate::model::application::{ApplicationSpec, WorkloadKind};
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
-use crate::sim::entry::kind::EntryExt;
 use crate::sim::history::ClientKind;
 use crate::sim::{Action, Entry, Group, Place};
 use crate::workload::keys::spec::describe_traffic;

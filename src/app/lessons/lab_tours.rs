@@ -11,7 +11,7 @@ use crate::compose::DiagnosticCode;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Slot, Time};
 use crate::sim::service::{Service, SlotAnswer};
-use crate::sim::{Action, What};
+use crate::sim::{Action, EntryKind};
 use crate::story::{ChapterKind, Fault, Hindrance, Story, StoryOutcome};
 
 /// One step of a lab's tour: something for the user to do or observe.
@@ -162,8 +162,10 @@ pub fn key(run: &Run) -> Option<(String, Option<ContainerIx>)> {
 fn typed(run: &Run) -> impl Iterator<Item = &str> {
     let log = run.log();
     let places = until(run.index().typed(), log.len()).iter();
-    places.filter_map(|&place| match &log[place].what {
-        What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => Some(line.as_str()),
+    places.filter_map(|&place| match &log[place].kind {
+        EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => {
+            Some(line.as_str())
+        }
         _ => None,
     })
 }
@@ -181,8 +183,8 @@ fn is_topology_query(line: &str) -> bool {
 fn was_asked(run: &Run) -> bool {
     const QUESTION: &str = "Can I set the above configuration?";
     let log = run.log();
-    until(run.index().terminals(), log.len()).iter().any(|&place| match &log[place].what {
-        What::Output(output) => String::from_utf8_lossy(&output.bytes).contains(QUESTION),
+    until(run.index().terminals(), log.len()).iter().any(|&place| match &log[place].kind {
+        EntryKind::Output(output) => String::from_utf8_lossy(&output.bytes).contains(QUESTION),
         _ => false,
     })
 }

@@ -5,7 +5,7 @@ use super::query::LessonState;
 use crate::app::simulation::run::Run;
 use crate::primitives::Time;
 use crate::primitives::order::Arrange;
-use crate::sim::{Action, What, Who};
+use crate::sim::{Action, EntryKind, Who};
 use crate::story::{ChapterKind, Story};
 use std::rc::Rc;
 
@@ -53,12 +53,12 @@ fn typed(run: &Run, seeing: &PredictionRun, within: impl Fn(Time) -> bool) -> Ve
     let mut found: Vec<(Time, String)> = Vec::new();
     let mut waits = false;
     for entry in log.iter().filter(|entry| within(entry.at)) {
-        match (&entry.what, entry.who) {
-            (What::Action(Action::Type { line, .. } | Action::Shell { line, .. }), _) => {
+        match (&entry.kind, entry.source) {
+            (EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }), _) => {
                 waits = true;
                 found.push((entry.at, line.clone()));
             }
-            (What::Output(output), Who::Client(_)) if waits => {
+            (EntryKind::Output(output), Who::Client(_)) if waits => {
                 let Some((at, said)) = found.last_mut() else { continue };
                 let text = String::from_utf8_lossy(&output.bytes);
                 // Skip blank lines and the prompt.

@@ -6,7 +6,7 @@ use super::handler::LessonHandler;
 use super::query::LessonState;
 use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text, word};
-use crate::sim::What;
+use crate::sim::EntryKind;
 use crate::teach::{Evaluated, Expression, Piece, fill};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -18,7 +18,7 @@ const MAX_LINES: usize = 14;
 pub(crate) fn matching_lines(run: &Run, words: &[String]) -> Vec<String> {
     let mut text = String::new();
     for entry in run.log() {
-        if let What::Output(output) = &entry.what {
+        if let EntryKind::Output(output) = &entry.kind {
             text += &String::from_utf8_lossy(&output.bytes);
         }
     }

@@ -12,7 +12,7 @@ use crate::model::files::clean;
 use crate::model::spec::ContainerIx;
 use crate::node::commands;
 use crate::protocol::msg::ConsoleMessage;
-use crate::sim::{Action, Place, What};
+use crate::sim::{Action, EntryKind, Place};
 
 pub(crate) fn is_redis(name: &str) -> bool {
     commands::find(name.as_bytes()).is_some()
@@ -46,11 +46,11 @@ pub(crate) fn lost_server(run: &Run, text: &str) -> Option<String> {
 /// The node of the redis-cli that received the last line, if that redis-cli has ended without `exit` or `quit`. A
 /// redis-cli inside a server's container ends with the container.
 fn ended_terminal(run: &Run) -> Option<ContainerIx> {
-    let client = run.log().iter().rev().find_map(|entry| match &entry.what {
-        What::Action(Action::Type { client, line }) => {
+    let client = run.log().iter().rev().find_map(|entry| match &entry.kind {
+        EntryKind::Action(Action::Type { client, line }) => {
             Some((!matches!(line.trim(), "exit" | "quit")).then_some(*client))
         }
-        What::Action(Action::Shell { .. }) => Some(None),
+        EntryKind::Action(Action::Shell { .. }) => Some(None),
         _ => None,
     })??;
     let node = run.branch_data().terminals.get(client)?.node;

@@ -20,7 +20,6 @@ use crate::protocol::msg::requests::RequestsMsg;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::msg::{BrowserMessage, Message, PlaybackMessage};
 use crate::protocol::page::{StageKind, Topic};
-use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Action, Entry};
 use crate::story::Fault;
 

@@ -26,8 +26,8 @@ use crate::protocol::msg::{ConsoleMessage, Message, OperationMessage};
 use crate::protocol::view::button::Button;
 use crate::protocol::view::hints::Hints;
 use crate::protocol::view::rich::{self, Rich};
+use crate::sim::EntryKind;
 use crate::sim::Place;
-use crate::sim::What;
 use crate::sim::access::has_skipped_data_removal;
 
 /// The maximum number of nodes that are listed by name.
@@ -154,8 +154,9 @@ fn nearest_version(session: &Session, run: &Run) -> Option<Rich> {
 fn atomic_migrations(lang: Lang, run: &Run) -> Vec<Rich> {
     let major =
         until(run.index().at_least(Weight::Major), run.log().len()).iter().rev().take(MAX_ENTRIES);
-    let fault =
-        major.map(|index| &run.log()[*index]).find(|entry| matches!(entry.what, What::Action(_)));
+    let fault = major
+        .map(|index| &run.log()[*index])
+        .find(|entry| matches!(entry.kind, EntryKind::Action(_)));
     let is_recent = |ended: Time| {
         fault.is_none_or(|entry| entry.at <= ended) && run.world().now() < ended + MIGRATION_SHOWN
     };

@@ -2,15 +2,13 @@
 //! counts the same from a menu, the prompt or a script.
 
 use crate::model::Fact;
-use crate::model::event::LogEvent;
 use crate::model::fact::ReplicaWhy;
 use crate::model::message::Flags;
 use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::primitives::Time;
-use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::{ClientKind, Operation, Outcome};
-use crate::sim::{Action, ClockChange, Entry, Life, Who};
+use crate::sim::{Action, ClockChange, Entry, Who};
 use crate::teach::ask::predicate::ExpressionType::Number;
 use crate::teach::ask::predicate::{Predicate, of_history, present_only, word};
 use crate::teach::check_context::{CheckContext, number};
@@ -232,8 +230,8 @@ fn begins_call<'a>(calls: &mut Vec<&'a Operation>, next: &'a Operation) -> bool 
 }
 
 fn is_stop(seen: &CheckContext<'_>, entry: &Entry) -> bool {
-    matches!(entry.kind(), EntryKind::Life(Life::Exited(_)) | EntryKind::Event(LogEvent::PowerLost))
-        && matches!(entry.who, Who::Container(ix) if seen.world.server(ix).is_some())
+    entry.exit_code().is_some()
+        && matches!(entry.source, Who::Container(ix) if seen.world.server(ix).is_some())
 }
 
 fn new_masters(seen: &CheckContext<'_>, reason: ReplicaWhy) -> usize {

@@ -53,7 +53,7 @@ pub(super) const ROWS: &[Predicate] = &[
 
 fn election_rank(seen: &CheckContext<'_>, name: &str) -> Option<u32> {
     let replica = Who::Container(seen.find(name)?);
-    seen.entries().rev().filter(|it| it.who == replica).find_map(|it| match it.fact()? {
+    seen.entries().rev().filter(|it| it.source == replica).find_map(|it| match it.fact()? {
         Fact::ElectionScheduled { rank, .. } | Fact::RankUpdated { rank, .. } => Some(*rank),
         _ => None,
     })

@@ -6,7 +6,7 @@ use crate::model::spec::{Container, ContainerIx, Program};
 use crate::node::log::Level;
 use crate::primitives::{Seed, Time};
 use crate::redact::Secrets;
-use crate::sim::{ContainerState, Entry, Life, What, Who, World};
+use crate::sim::{ContainerState, Entry, EntryKind, Who, World};
 
 /// How many of a container's last messages are quoted. Redis often logs the cause, and then that it aborts.
 const QUOTED_MESSAGES: usize = 2;
@@ -26,9 +26,11 @@ pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic 
     let (mut world, mut log) = (World::new(spec, Seed(1)), Vec::<Entry>::new());
     world.run_until(until, &mut log);
     let exits = || {
-        log.iter().enumerate().filter_map(|(index, entry)| match (entry.who, &entry.what) {
-            (Who::Container(ix), &What::Life(Life::Exited(code))) => Some((index, ix, code)),
-            _ => None,
+        log.iter().enumerate().filter_map(|(index, entry)| {
+            match (entry.source, entry.exit_code()) {
+                (Who::Container(ix), Some(code)) => Some((index, ix, code)),
+                _ => None,
+            }
         })
     };
     let is_awaited =
@@ -45,7 +47,7 @@ pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic 
             args,
         };
     };
-    let own = log[..index].iter().filter(|entry| entry.who == Who::Container(ix));
+    let own = log[..index].iter().filter(|entry| entry.source == Who::Container(ix));
     let mut messages: Vec<String> = own.filter_map(warning).collect();
     if messages.is_empty() {
         let output = world.container_output(ix).into_iter();
@@ -86,8 +88,8 @@ fn outer(spec: &Spec, ix: ContainerIx) -> ContainerIx {
 }
 
 fn warning(entry: &Entry) -> Option<String> {
-    match &entry.what {
-        What::Logged(line) if line.level == Level::Warning => Some(line.text.clone()),
+    match &entry.kind {
+        EntryKind::Logged(line) if line.level == Level::Warning => Some(line.text.clone()),
         _ => None,
     }
 }

@@ -1,17 +1,15 @@
-//! Log entries of the actions and events that the released types have no variant for.
+//! Log entries of the actions that start programs, and of power losses and new addresses.
 
 use super::{Lab, MASTER, OTHER};
 use slotlab::client::ClientConfig;
-use slotlab::i18n::Lang;
 use slotlab::model::application::ApplicationSpec;
 use slotlab::model::writer::Writer;
 use slotlab::primitives::Millis;
 use slotlab::script::sentence;
-use slotlab::sim::entry::kind::{EntryExt, EntryKind};
-use slotlab::sim::{Action, Life, Place, What};
+use slotlab::sim::{Action, Entry, EntryKind, Life, Place};
 
 #[test]
-fn an_action_that_is_stored_as_a_job_is_logged_in_words_and_keeps_its_encoding() {
+fn an_action_with_long_arguments_is_logged_in_words() {
     let (tag, credentials) = ("a".into(), vec!["secret".into()]);
     let writer = Writer { tag, nodes: vec![MASTER], interval: Millis(10), wait: 0, credentials };
     let client = ClientConfig::parse("lettuce:6.8").expect("a preset");
@@ -30,25 +28,29 @@ fn an_action_that_is_stored_as_a_job_is_logged_in_words_and_keeps_its_encoding()
         lab.log.clear();
         lab.act(&action);
         assert_eq!(sentence(&lab.world, &lab.log[0]), format!("you: {expected}"));
-        assert_eq!(lab.log[0].what, What::Action(action));
+        assert_eq!(lab.log[0].kind, EntryKind::Action(action));
     }
 }
 
 #[test]
-fn an_event_has_its_own_sentence_and_keeps_its_released_form() {
-    for (action, expected, released) in [
-        (Action::LosePower(vec![MASTER]), "7001 lost power", Life::Exited(255)),
-        (
-            Action::new_address(&[MASTER], true),
-            "7001 will start at 127.0.0.",
-            Life::RestartPlanned { in_ms: 3000 },
-        ),
-    ] {
-        let mut lab = Lab::new();
-        lab.act(&action);
-        let entry = lab.log.iter().find(|it| it.what == What::Life(released)).expect(expected);
-        let EntryKind::Event(event) = entry.kind() else { panic!("{entry:?}") };
-        let text = event.sentence(Lang::En, "7001", &|id| id.to_string());
-        assert!(text.starts_with(expected), "{text}");
-    }
+fn a_power_loss_is_logged_as_an_exit_with_code_255() {
+    let mut lab = Lab::new();
+    lab.act(&Action::LosePower(vec![MASTER]));
+    let entry = lab
+        .log
+        .iter()
+        .find(|it| it.kind == EntryKind::Life(Life::PowerLost))
+        .expect("it is logged");
+    assert_eq!(entry.exit_code(), Some(255));
+    assert_eq!(sentence(&lab.world, entry), "7001: exited (255)");
+}
+
+#[test]
+fn a_new_address_is_logged_as_a_planned_restart() {
+    let mut lab = Lab::new();
+    lab.act(&Action::new_address(&[MASTER], true));
+    let is_assigned =
+        |it: &&Entry| matches!(it.kind, EntryKind::Life(Life::NewAddressAssigned { .. }));
+    let entry = lab.log.iter().find(is_assigned).expect("it is logged");
+    assert_eq!(sentence(&lab.world, entry), "7001: will be restarted in 3000 ms");
 }

@@ -5,7 +5,7 @@ use slotlab::model::ContainerIx;
 use slotlab::model::application::ApplicationSpec;
 use slotlab::primitives::{Millis, Reply};
 use slotlab::sim::history::{ClientKind, Outcome, Response, Survival};
-use slotlab::sim::{Action, Application, ClientId, Group, Place, What, WriteOutcome};
+use slotlab::sim::{Action, Application, ClientId, EntryKind, Group, Place, WriteOutcome};
 use slotlab::timeline::Timeline;
 
 #[test]
@@ -62,8 +62,8 @@ fn the_applications_own_reports_agree_with_the_history() {
         lab.act(&fault);
         lab.wait(6000);
     }
-    let reports = lab.log.iter().filter_map(|entry| match &entry.what {
-        What::Write(write) => match write.came {
+    let reports = lab.log.iter().filter_map(|entry| match &entry.kind {
+        EntryKind::Write(write) => match write.came {
             WriteOutcome::Fine | WriteOutcome::Redirected { .. } => Some(Outcome::Acknowledged),
             WriteOutcome::Refused(_) => Some(Outcome::Rejected),
             WriteOutcome::NoAnswer => Some(Outcome::Unknown),

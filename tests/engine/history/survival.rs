@@ -5,7 +5,7 @@ use slotlab::model::application::ApplicationSpec;
 use slotlab::model::{ContainerIx, Profile};
 use slotlab::primitives::{Millis, Reply, Rng, Seed};
 use slotlab::sim::history::Survival;
-use slotlab::sim::{Action, Application, Place, What, WriteOutcome};
+use slotlab::sim::{Action, Application, EntryKind, Place, WriteOutcome};
 use std::collections::BTreeMap;
 
 const NONE: [&str; 0] = [];
@@ -166,7 +166,7 @@ fn migrate(lab: &mut Lab) {
 fn missing_values(lab: &mut Lab) -> Option<Vec<String>> {
     let mut lists: BTreeMap<String, Vec<u32>> = BTreeMap::new();
     for entry in &lab.log {
-        if let What::Write(write) = &entry.what
+        if let EntryKind::Write(write) = &entry.kind
             && let WriteOutcome::Fine | WriteOutcome::Redirected { .. } = write.came
         {
             lists.entry(write.key.clone()).or_default().push(write.nth);

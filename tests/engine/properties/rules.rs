@@ -4,7 +4,7 @@ use slotlab::model::message::{Epoch, Flags};
 use slotlab::model::topology::NodeLine;
 use slotlab::model::{ContainerIx, Fact};
 use slotlab::primitives::NodeId;
-use slotlab::sim::{Entry, Life, What, Who, World};
+use slotlab::sim::{Entry, EntryKind, Life, Who, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The history of a run that the invariant checks need.
@@ -22,12 +22,12 @@ impl Rules {
     /// Processes new log entries. The error describes a violated invariant.
     pub(crate) fn check_entries(&mut self, world: &World, entries: &[Entry]) -> Result<(), String> {
         for entry in entries {
-            let Who::Container(ix) = entry.who else { continue };
-            match &entry.what {
-                What::Life(Life::Started) => {
+            let Who::Container(ix) = entry.source else { continue };
+            match &entry.kind {
+                EntryKind::Life(Life::Started) => {
                     self.current.remove(&ix);
                 }
-                What::Fact(Fact::Voted { epoch, .. }) => {
+                EntryKind::Fact(Fact::Voted { epoch, .. }) => {
                     let voter = world.node_id(ix).expect("who votes has an id");
                     if !self.votes.insert((voter, *epoch)) {
                         return Err(format!("{} votes twice in epoch {epoch}", world.name(ix)));

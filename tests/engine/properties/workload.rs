@@ -11,7 +11,7 @@
 use crate::properties::rules::{Rules, converged};
 use slotlab::model::{Config, ContainerIx, Profile};
 use slotlab::primitives::{Millis, Rng, Seed, Slot, Time};
-use slotlab::sim::{Action, ContainerState, Entry, Load, Place, Report, What, Who, World};
+use slotlab::sim::{Action, ContainerState, Entry, EntryKind, Load, Place, Report, Who, World};
 use std::collections::BTreeSet;
 
 const START: Time = Time::from_unix_s(1_726_896_960);
@@ -192,8 +192,8 @@ impl Run {
     }
 
     fn reports(&self) -> impl Iterator<Item = &Report> {
-        self.log.iter().filter_map(|entry| match &entry.what {
-            What::Load(report) => Some(report),
+        self.log.iter().filter_map(|entry| match &entry.kind {
+            EntryKind::Load(report) => Some(report),
             _ => None,
         })
     }
@@ -228,8 +228,9 @@ impl Run {
         let argv = line.split(' ').map(str::to_owned).collect();
         let job = Action::RunJob { at: Place::Host, argv, stdin: None };
         let job = self.act(&job, format!("redis-cli {line}"))?.ok_or("a job is a client")?;
-        let is_end =
-            |entry: &Entry| entry.who == Who::Client(job) && matches!(entry.what, What::Ended(_));
+        let is_end = |entry: &Entry| {
+            entry.source == Who::Client(job) && matches!(entry.kind, EntryKind::Ended(_))
+        };
         while !self.log.iter().any(is_end) {
             self.pass_quietly(50_000)?;
         }

@@ -15,7 +15,7 @@ use slotlab::protocol::msg::{
 };
 use slotlab::protocol::page::{InspectorTab, Page};
 use slotlab::protocol::view::button::Button;
-use slotlab::sim::{Action, ContainerState, What, WriteOutcome};
+use slotlab::sim::{Action, ContainerState, EntryKind, WriteOutcome};
 
 use slotlab::primitives::Slot;
 
@@ -258,7 +258,7 @@ fn an_application_writes_until_it_is_stopped() {
     pass(&mut session, 4);
     let fine = |session: &Session| {
         let log = session.run.as_ref().expect("it runs").log();
-        let fine = |entry: &&slotlab::sim::Entry| matches!(&entry.what, What::Write(write) if write.came == WriteOutcome::Fine);
+        let fine = |entry: &&slotlab::sim::Entry| matches!(&entry.kind, EntryKind::Write(write) if write.came == WriteOutcome::Fine);
         log.iter().filter(fine).count()
     };
     let written = fine(&session);

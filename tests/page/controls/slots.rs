@@ -16,7 +16,7 @@ use slotlab::protocol::msg::{
 };
 use slotlab::protocol::page::Page;
 use slotlab::protocol::view::nodes_panel::NodesMessage;
-use slotlab::sim::{Action, Entry, What};
+use slotlab::sim::{Action, Entry, EntryKind};
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
@@ -45,9 +45,9 @@ fn owns(session: &Session, nth: usize, slot: u16) -> bool {
 /// What programs printed since the lab began.
 fn printed(session: &Session) -> String {
     let log = session.run.as_ref().expect("it runs").log();
-    let text = |entry: &Entry| match &entry.what {
-        What::Output(text) => Some(format!("{text:?}\n")),
-        What::Reply(reply) => Some(format!("{reply:?}\n")),
+    let text = |entry: &Entry| match &entry.kind {
+        EntryKind::Output(text) => Some(format!("{text:?}\n")),
+        EntryKind::Reply(reply) => Some(format!("{reply:?}\n")),
         _ => None,
     };
     log.iter().filter_map(text).collect()

@@ -31,7 +31,7 @@ fn time_until(tab: &mut Tab, node: &str, is: fn(&Fact) -> bool) -> f64 {
     tab.skip(10_000);
     let run = tab.session.run.as_ref().expect("it runs");
     let entry =
-        run.log().iter().find(|it| start <= it.at && it.who == who && it.fact().is_some_and(is));
+        run.log().iter().find(|it| start <= it.at && it.source == who && it.fact().is_some_and(is));
     entry.expect("it is logged").at.since(start).0 as f64
 }
 

@@ -6,9 +6,6 @@
 fact-started = { $who } starts as a { $role }
 fact-refused = { $who } does not start: { $text }
 fact-data-file-unreadable = { $who } does not start: { $text } (another server version wrote its data file)
-fact-keys-added = Keys added: { $written } of { $total }
-fact-power-lost = { $who } lost power
-fact-new-address-assigned = { $who } will start at { $ip } in { $in_ms } ms
 fact-own-address = { $who } learns its own address: { $ip }
 
 ## Membership

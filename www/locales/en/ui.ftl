@@ -215,6 +215,9 @@ life-lost-network = { $who } lost its network: the container that owns it stoppe
 life-paused = { $who } is frozen
 life-resumed = { $who } is running again
 life-disk-lost = The files of { $who } were deleted
+life-power-lost = { $who } lost power
+life-new-address-assigned = { $who } will start at { $ip } in { $count } ms
+log-keys-added = Keys added: { $written } of { $total }
 
 ## Console
 

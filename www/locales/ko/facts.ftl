@@ -6,9 +6,6 @@
 fact-started = { JOSA($who, "이", "가") } { JOSA($role, "으로", "로") } 시작합니다
 fact-refused = { JOSA($who, "이", "가") } 시작하지 못합니다: { $text }
 fact-data-file-unreadable = { JOSA($who, "이", "가") } 시작하지 못합니다: { $text } (다른 버전의 서버가 쓴 데이터 파일입니다)
-fact-keys-added = 키 { $total }개 중 { $written }개를 추가했습니다
-fact-power-lost = { $who }의 전원이 꺼졌습니다
-fact-new-address-assigned = { JOSA($who, "이", "가") } { $in_ms } ms 뒤에 { $ip }에서 시작합니다
 fact-own-address = { JOSA($who, "이", "가") } 자기 주소를 확인했습니다: { $ip }
 
 ## 구성원

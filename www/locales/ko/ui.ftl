@@ -196,6 +196,9 @@ life-lost-network = { JOSA($who, "이", "가") } 네트워크를 잃었습니다
 life-paused = { JOSA($who, "이", "가") } 정지되었습니다
 life-resumed = { JOSA($who, "이", "가") } 다시 동작합니다
 life-disk-lost = { $who }의 파일이 사라졌습니다
+life-power-lost = { $who }의 전원이 꺼졌습니다
+life-new-address-assigned = { JOSA($who, "이", "가") } { $count } ms 뒤에 { $ip }에서 시작합니다
+log-keys-added = 키 { $total }개 중 { $written }개를 추가했습니다
 
 ## 콘솔
 

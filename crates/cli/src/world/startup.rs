@@ -8,7 +8,7 @@ use crate::setup::Setup;
 use crate::terminal;
 use slotlab::model::spec::{Container, Program};
 use slotlab::primitives::{Millis, Time};
-use slotlab::sim::{Action, Entry, Log, What, World};
+use slotlab::sim::{Action, Entry, EntryKind, Log, World};
 use std::time::{Duration, Instant};
 
 /// How long the servers may take to listen once their containers exist.
@@ -101,9 +101,9 @@ struct Printed<'a> {
 
 impl Log for Printed<'_> {
     fn entry(&mut self, entry: Entry) {
-        match &entry.what {
-            What::Output(output) => self.text += &String::from_utf8_lossy(&output.bytes),
-            What::Ended(code) => self.code = Some(*code),
+        match &entry.kind {
+            EntryKind::Output(output) => self.text += &String::from_utf8_lossy(&output.bytes),
+            EntryKind::Ended(code) => self.code = Some(*code),
             _ => {}
         }
         self.collector.entry(entry);

@@ -27,7 +27,7 @@ pub fn why(lang: Lang, who: &str, denial: &Denial) -> String {
     sentence(lang, "why", who, &value, &|id| id.to_string())
 }
 
-pub(crate) fn sentence(
+fn sentence(
     lang: Lang,
     prefix: &str,
     who: &str,

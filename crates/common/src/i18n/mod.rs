@@ -10,14 +10,12 @@
 
 mod bundle;
 mod clock;
-mod event;
 mod fact;
 mod particle;
 mod upload;
 
 pub use bundle::{built_in, fetch_with, ids, nearest_first};
 pub use clock::{moment, seconds, since};
-pub(crate) use fact::sentence as variant_sentence;
 pub use fact::{fact, why};
 pub use upload::upload_error;
 

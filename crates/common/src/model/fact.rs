@@ -20,6 +20,8 @@ pub enum Fact {
     Started { role: Role },
     /// The server failed to start, and printed `text`.
     Refused { text: String },
+    /// The server cannot start on a data file of another version, and printed `text`.
+    DataFileUnreadable { text: String },
     /// The node learned its own address.
     OwnAddress { ip: Host },
 

@@ -19,8 +19,6 @@ pub mod application;
 #[doc(hidden)]
 pub mod bulk_limits;
 pub mod config;
-#[doc(hidden)]
-pub mod event;
 pub mod fact;
 #[doc(hidden)]
 pub mod fault;

@@ -1,7 +1,6 @@
 //! Tracks which facts appear in the transcripts' output, to check that every kind of fact and every reason is covered.
 
 use slotlab_engine::script::{Runner, line};
-use slotlab_engine::sim::entry::kind::{EntryExt, EntryKind};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
@@ -24,13 +23,9 @@ impl FactCoverage {
             *self = FactCoverage { ids: std::mem::take(&mut self.ids), ..FactCoverage::default() };
         }
         for entry in &log[self.read..] {
-            let value = match entry.kind() {
-                EntryKind::Fact(fact) => serde_json::to_value(fact),
-                EntryKind::Event(event) => serde_json::to_value(event),
-                _ => continue,
-            };
+            let Some(fact) = entry.fact() else { continue };
             let mut ids = Vec::new();
-            collect("fact", &value.expect("events are plain data"), &mut ids);
+            collect("fact", &serde_json::to_value(fact).expect("facts are plain data"), &mut ids);
             if !ids.iter().all(|id| self.ids.contains(id)) {
                 self.lines.insert(line(history.world(), entry), ids);
             }

@@ -1,9 +1,7 @@
 //! Exports the event log as JSON and CSV, with the time, source, kind and text of each entry.
 
-use crate::model::event::LogEvent;
 use crate::script::{sentence, who};
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Entry, World};
+use crate::sim::{Entry, EntryKind, World};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -21,12 +19,9 @@ fn rows<'a>(world: &'a World, entries: &'a [Entry]) -> impl Iterator<Item = Row>
     entries.iter().map(|entry| Row {
         at_us: entry.at.micros_since(world.spec().start),
         unix_ms: entry.at.unix_ms(),
-        who: who(world, entry.who),
-        kind: match entry.kind() {
-            EntryKind::Event(LogEvent::PowerLost | LogEvent::NewAddressAssigned { .. }) => {
-                "container"
-            }
-            EntryKind::Fact(_) | EntryKind::Event(LogEvent::DataFileUnreadable { .. } | LogEvent::KeysAdded { .. }) => "fact",
+        who: who(world, entry.source),
+        kind: match &entry.kind {
+            EntryKind::Fact(_) | EntryKind::KeysAdded { .. } => "fact",
             EntryKind::Logged(_) => "log",
             EntryKind::Action(_) => "action",
             EntryKind::Life(_) => "container",

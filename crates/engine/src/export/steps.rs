@@ -10,7 +10,6 @@ use super::addresses::{self, own_namespace};
 use super::node_ids::NodeIds;
 use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
-use crate::model::event::LogEvent;
 use crate::model::key_workload::AddKeys;
 use crate::model::new_address::NewAddress;
 use crate::model::spec::{ContainerIx, Program};
@@ -18,9 +17,8 @@ use crate::primitives::Time;
 use crate::primitives::quote::for_shell;
 use crate::script::sentence;
 use crate::sim::client::application::keys::is_adding_keys;
-use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::terminal::cli_calls::CliCall;
-use crate::sim::{Action, ClientId, Entry, EntryId, Group, Place, Rule, Verdict, World};
+use crate::sim::{Action, ClientId, Entry, EntryId, EntryKind, Group, Place, Rule, Verdict, World};
 use crate::workload::keys::adding;
 use crate::workload::keys::spec::key_set;
 use std::collections::{BTreeMap, BTreeSet};
@@ -208,10 +206,8 @@ fn new_address(world: &World, fault: &NewAddress) -> Line {
 
 /// The log tells how many keys of a set were written, but not which. A set that was refused has no result.
 fn key_set_lines(world: &World, at: Place, spec: &AddKeys, later: &[Entry]) -> Vec<Line> {
-    let written = later.iter().find_map(|entry| match entry.kind() {
-        EntryKind::Event(&LogEvent::KeysAdded { written, total }) if total == spec.count => {
-            Some(written)
-        }
+    let written = later.iter().find_map(|entry| match &entry.kind {
+        &EntryKind::KeysAdded { written, total } if total == spec.count => Some(written),
         _ => None,
     });
     if written.is_none() && !is_adding_keys(world) {

@@ -1,7 +1,6 @@
 //! Collects the lines that were typed into each redis-cli of a run, so that `lab.sh` can pipe them into that program.
 
 use crate::cli::args::reads_commands;
-use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Action, ClientId, Entry, EntryId, Who};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +21,7 @@ impl TypedLines {
         let mut fresh: Vec<EntryId> = Vec::new();
         let mut programs: Vec<EntryId> = Vec::new();
         for entry in entries {
-            match (entry.action(), entry.who) {
+            match (entry.action(), entry.source) {
                 (Some(Action::OpenClient { argv, .. }), _) if reads_commands(argv) => {
                     fresh.push(entry.id);
                 }

@@ -14,12 +14,10 @@ use super::persistence::{Disk, Persistence};
 use super::replication::Replication;
 use super::slot_migration::SlotMigrations;
 use crate::data::Keyspace;
-use crate::model::event::LogEvent;
 use crate::model::spec::Server;
 use crate::model::variables::listed::{ListedLink, ListedServer};
 use crate::model::{Config, Fact};
 use crate::primitives::{ReplId, Rng, Seed, Time};
-use slotlab_context::events::OutboxExt;
 use std::collections::VecDeque;
 
 /// The configuration that the server runs with. The version is always that of the image, even if another version
@@ -107,7 +105,7 @@ impl Node {
             Ok(()) => node.load(now, disk, out),
             Err(_) if exits => {}
             Err(text) => {
-                out.emit(LogEvent::DataFileUnreadable { text });
+                out.note(Fact::DataFileUnreadable { text });
                 out.effects.push(Effect::Exit { code: 1 });
             }
         }

@@ -6,7 +6,7 @@ use crate::primitives::{Millis, Seed};
 use crate::script::log_lines::load_report;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
-use crate::sim::{Action, ClientId, Load, Report, What, Who};
+use crate::sim::{Action, ClientId, EntryKind, Load, Report, Who};
 
 /// How long to wait for a workload, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);
@@ -62,8 +62,8 @@ impl Runner {
         let history = self.history()?;
         let limit = history.now() + WAIT_TIMEOUT;
         loop {
-            let found = history.log()[since..].iter().rev().find_map(|entry| match &entry.what {
-                What::Load(report) if entry.who == Who::Client(client) => Some(report),
+            let found = history.log()[since..].iter().rev().find_map(|entry| match &entry.kind {
+                EntryKind::Load(report) if entry.source == Who::Client(client) => Some(report),
                 _ => None,
             });
             if let Some(report) = found.filter(|report| wanted(report)) {

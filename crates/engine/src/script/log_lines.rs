@@ -3,8 +3,8 @@
 use crate::cli::io::Output;
 use crate::client::ClientConfig;
 use crate::i18n::{self, Arg, Lang};
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Action, Entry, Life, Place, Report, What, Who, World, Write, WriteOutcome};
+use crate::sim::entry::POWER_LOSS_EXIT_CODE;
+use crate::sim::{Action, Entry, EntryKind, Life, Place, Report, Who, World, Write, WriteOutcome};
 use crate::workload::keys::spec::describe_traffic;
 
 /// Formats a log entry in English, prefixed with the seconds since the start of the simulation.
@@ -31,16 +31,12 @@ pub fn who(world: &World, who: Who) -> String {
 
 /// Formats a log entry in English, like [`line()`] but without the elapsed time.
 pub fn sentence(world: &World, entry: &Entry) -> String {
-    let who = who(world, entry.who);
-    match entry.kind() {
+    let who = who(world, entry.source);
+    match &entry.kind {
         EntryKind::Fact(fact) => i18n::fact(Lang::En, &who, fact, &|id| world.name_of(id)),
         EntryKind::Logged(own) => format!("{who} | {}", own.shown(entry.at)),
         EntryKind::Action(action) => format!("{who}: {}", describe(world, action)),
-        EntryKind::Event(event) => match entry.what {
-            // Scripts match on this exact wording.
-            What::Life(life) => format!("{who}: {}", describe_life(life)),
-            _ => event.sentence(Lang::En, &who, &|id| world.name_of(id)),
-        },
+        EntryKind::KeysAdded { written, total } => keys_added(Lang::En, *written, *total),
         EntryKind::Life(life) => format!("{who}: {}", describe_life(*life)),
         EntryKind::Output(Output { bytes, .. }) => {
             format!("{who} prints {:?}", String::from_utf8_lossy(bytes))
@@ -123,7 +119,11 @@ fn describe_life(life: Life) -> String {
         Life::Started => "started".into(),
         Life::Ready => "ready to accept connections".into(),
         Life::Exited(code) => format!("exited ({code})"),
-        Life::RestartPlanned { in_ms } => format!("will be restarted in {in_ms} ms"),
+        // Scripts match on the wording of these two.
+        Life::PowerLost => format!("exited ({POWER_LOSS_EXIT_CODE})"),
+        Life::RestartPlanned { in_ms } | Life::NewAddressAssigned { in_ms, .. } => {
+            format!("will be restarted in {in_ms} ms")
+        }
         Life::NoNetworkToJoin => {
             "cannot start: the container whose network it joins is down".into()
         }
@@ -135,6 +135,12 @@ fn describe_life(life: Life) -> String {
         Life::Removed => "removed".into(),
         Life::DiskLost => "lost its files".into(),
     }
+}
+
+/// Formats the result of adding a key set as a sentence in `lang`.
+pub fn keys_added(lang: Lang, written: u32, total: u32) -> String {
+    let args = [("written", Arg::Count(written.into())), ("total", Arg::Count(total.into()))];
+    i18n::text(lang, "log-keys-added", &args)
 }
 
 /// Formats an application's write and its outcome as a sentence in `lang`.

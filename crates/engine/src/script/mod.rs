@@ -57,7 +57,7 @@ pub use boot::{loopback, loopback_of};
 pub use directives::{DIRECTIVES, Directive};
 pub use fingerprint::fingerprint;
 pub use live::{ScriptRequest, live};
-pub use log_lines::{line, load_report, sentence, who, write_told};
+pub use log_lines::{keys_added, line, load_report, sentence, who, write_told};
 pub use packet_wait::{Catch, WAIT_TIMEOUT};
 pub use recording_error::{recording_error, refusal};
 pub use story::told;

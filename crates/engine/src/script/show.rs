@@ -6,8 +6,7 @@ use crate::script::fingerprint::fingerprint;
 use crate::script::log_lines::line;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{ContainerState, Entry, PacketNote, Place, What, Who, World, why};
+use crate::sim::{ContainerState, Entry, EntryKind, PacketNote, Place, Who, World, why};
 
 impl Runner {
     /// Formats the log entries up to the current time that have not been shown yet. If `words` is not empty, keeps only
@@ -75,10 +74,10 @@ impl Runner {
         words.done()?;
         let job = world.job_of(ix).ok_or_else(|| format!("{} ran no redis-cli", world.name(ix)))?;
         let mut text = String::new();
-        for entry in history.log().iter().filter(|entry| entry.who == Who::Client(job)) {
-            match &entry.what {
-                What::Output(output) => text += &String::from_utf8_lossy(&output.bytes),
-                What::Ended(code) => text += &format!("(exit code {code})\n"),
+        for entry in history.log().iter().filter(|entry| entry.source == Who::Client(job)) {
+            match &entry.kind {
+                EntryKind::Output(output) => text += &String::from_utf8_lossy(&output.bytes),
+                EntryKind::Ended(code) => text += &format!("(exit code {code})\n"),
                 _ => {}
             }
         }
@@ -91,7 +90,7 @@ impl Runner {
         let ix = words.container(history.world())?;
         let wanted = words.rest();
         let mut out = String::new();
-        for entry in history.log().iter().filter(|entry| entry.who == Who::Container(ix)) {
+        for entry in history.log().iter().filter(|entry| entry.source == Who::Container(ix)) {
             let Some(line) = entry.logged().map(|line| line.shown(entry.at)) else { continue };
             if wanted.is_empty() || wanted.iter().any(|word| line.contains(word.as_str())) {
                 out += &format!("{line}\n");
@@ -109,7 +108,7 @@ impl Runner {
 
 /// Whether scripts print this entry. They omit their own actions, program output and the servers' own logs.
 fn is_printed(entry: &Entry) -> bool {
-    !matches!(entry.kind(), EntryKind::Action(_) | EntryKind::Output(_) | EntryKind::Logged(_))
+    !matches!(entry.kind, EntryKind::Action(_) | EntryKind::Output(_) | EntryKind::Logged(_))
 }
 
 pub(super) fn nodes(world: &World, words: &mut Words) -> Result<String, ScriptError> {

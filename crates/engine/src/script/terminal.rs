@@ -3,7 +3,7 @@
 use crate::primitives::Millis;
 use crate::script::words::{Words, container};
 use crate::script::{Runner, ScriptError};
-use crate::sim::{Action, ClientId, Place, What, Who, World};
+use crate::sim::{Action, ClientId, EntryKind, Place, Who, World};
 
 /// How long to wait for a job to exit, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);
@@ -48,8 +48,8 @@ impl Runner {
         let client = done.client.ok_or("it is not a job")?;
         let limit = history.now() + WAIT_TIMEOUT;
         loop {
-            let ended = history.log()[seen..].iter().rev().find_map(|entry| match entry.what {
-                What::Ended(code) if entry.who == Who::Client(client) => Some(code),
+            let ended = history.log()[seen..].iter().rev().find_map(|entry| match entry.kind {
+                EntryKind::Ended(code) if entry.source == Who::Client(client) => Some(code),
                 _ => None,
             });
             let Some(code) = ended else {
@@ -68,7 +68,7 @@ impl Runner {
     fn printed(&mut self, client: ClientId, since: usize) -> Result<String, ScriptError> {
         let mut text = String::new();
         for entry in &self.history()?.log()[since..] {
-            if let (Who::Client(id), What::Output(output)) = (entry.who, &entry.what)
+            if let (Who::Client(id), EntryKind::Output(output)) = (entry.source, &entry.kind)
                 && id == client
             {
                 text += &String::from_utf8_lossy(&output.bytes);
@@ -213,9 +213,9 @@ fn replaced(
     let mut out = String::new();
     let mut rest = word;
     while let Some((before, after)) = rest.split_once(mark) {
-        let (what, left) = after.split_once('>').ok_or_else(|| format!("{mark} without its >"))?;
+        let (kind, left) = after.split_once('>').ok_or_else(|| format!("{mark} without its >"))?;
         out += before;
-        out += &by(what)?;
+        out += &by(kind)?;
         rest = left;
     }
     Ok(out + rest)

@@ -3,7 +3,7 @@
 //! Invariant: a refused action changes nothing, not even the log.
 
 use super::World;
-use super::entry::{Cause, Life, Log, Trace, What, Who};
+use super::entry::{Cause, EntryKind, Life, Log, Trace, Who};
 use super::ids::{ClientId, Done, EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US};
 use super::runtime::{Mode, RuntimeState};
@@ -46,7 +46,7 @@ impl World {
     ) -> Result<Done, Refusal> {
         self.check(action)?;
         let entry =
-            self.note(Who::Person, What::Action(action.clone()), &mut Trace::of(cause, log));
+            self.note(Who::Person, EntryKind::Action(action.clone()), &mut Trace::of(cause, log));
         Ok(Done { entry, client: self.act(action, entry, log) })
     }
 
@@ -269,7 +269,11 @@ impl World {
             self.disks.remove(&disk);
         }
         self.runtime_mut(ix).lost_its_id = true;
-        self.note(Who::Container(ix), What::Life(Life::DiskLost), &mut Trace::after(entry, log));
+        self.note(
+            Who::Container(ix),
+            EntryKind::Life(Life::DiskLost),
+            &mut Trace::after(entry, log),
+        );
     }
 
     fn pause(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
@@ -279,13 +283,13 @@ impl World {
                 Mode::Live | Mode::Frozen { .. } => Mode::Frozen { asleep: None },
             };
         }
-        let what = What::Life(Life::Paused);
-        self.note(Who::Container(ix), what, &mut Trace::after(entry, log));
+        let kind = EntryKind::Life(Life::Paused);
+        self.note(Who::Container(ix), kind, &mut Trace::after(entry, log));
     }
 
     fn resume(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
-        let what = What::Life(Life::Resumed);
-        self.note(Who::Container(ix), what, &mut Trace::after(entry, log));
+        let kind = EntryKind::Life(Life::Resumed);
+        self.note(Who::Container(ix), kind, &mut Trace::after(entry, log));
         let pid = self.pid(ix);
         let Some(process) = self.process_mut(pid) else { return };
         if let Mode::Frozen { asleep: Some((until, within)) } = process.mode {

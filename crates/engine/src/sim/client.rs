@@ -10,7 +10,7 @@ mod program;
 
 use super::World;
 use super::connection::End;
-use super::entry::{Log, Trace, What, Who};
+use super::entry::{EntryKind, Log, Trace, Who};
 use super::history::Response;
 use super::ids::{ClientId, EntryId};
 use super::packet::Payload;
@@ -370,7 +370,7 @@ impl World {
                 }
             }
             ClientEvent::Reply(reply, _) if plain.once => {
-                self.note(Who::Client(client), What::Reply(reply), trace);
+                self.note(Who::Client(client), EntryKind::Reply(reply), trace);
                 self.end_client(client, trace.log);
             }
             ClientEvent::Reply(reply, protocol) => plain.replies.push_back((reply, protocol)),
@@ -386,7 +386,7 @@ impl World {
         let Some(plain) = self.plain_mut(client) else { return };
         plain.line = DialState::Closed;
         if plain.once {
-            self.note(Who::Client(client), What::NoReply(why.to_string()), trace);
+            self.note(Who::Client(client), EntryKind::NoReply(why.to_string()), trace);
             self.end_client(client, trace.log);
         }
     }

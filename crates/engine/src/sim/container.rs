@@ -8,7 +8,7 @@
 
 use super::World;
 use super::connection::End;
-use super::entry::{Cause, Life, Log, Trace, What, Who};
+use super::entry::{Cause, EntryKind, Life, Log, Trace, Who};
 use super::event_queue::Event;
 use super::ids::{EntryId, Pid};
 use super::link_restore::{READING_US, STARTING_US};
@@ -40,7 +40,7 @@ impl World {
         life: Life,
         trace: &mut Trace<'_>,
     ) -> EntryId {
-        self.note(Who::Container(ix), What::Life(life), trace)
+        self.note(Who::Container(ix), EntryKind::Life(life), trace)
     }
 
     pub(in crate::sim) fn namespace_owner(&self, ix: ContainerIx) -> Option<ContainerIx> {

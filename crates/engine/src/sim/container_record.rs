@@ -2,7 +2,7 @@
 //! on it.
 
 use super::World;
-use super::entry::{Entry, Life, What, Who};
+use super::entry::{Entry, EntryKind, Life, Who};
 use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
@@ -44,10 +44,10 @@ impl ContainerRecord {
     pub(in crate::sim) fn lines(&self) -> Vec<(Time, String)> {
         let (mut lines, mut open) = (Vec::new(), String::new());
         for entry in self.output.iter().flat_map(|chunk| chunk.iter()) {
-            match &entry.what {
-                What::Logged(line) => lines
+            match &entry.kind {
+                EntryKind::Logged(line) => lines
                     .extend(line.shown(entry.at).lines().map(|line| (entry.at, line.to_owned()))),
-                What::Output(output) => open += &String::from_utf8_lossy(&output.bytes),
+                EntryKind::Output(output) => open += &String::from_utf8_lossy(&output.bytes),
                 _ => {}
             }
             while let Some((line, rest)) = open.split_once('\n') {
@@ -70,14 +70,14 @@ impl World {
 
     /// Updates the affected container's record from a log entry.
     pub(in crate::sim) fn record(&mut self, entry: &Entry) {
-        match (&entry.what, entry.who) {
-            (What::Logged(_), Who::Container(ix)) => self.record_output(ix, entry),
-            (What::Output(_), Who::Client(client)) => {
+        match (&entry.kind, entry.source) {
+            (EntryKind::Logged(_), Who::Container(ix)) => self.record_output(ix, entry),
+            (EntryKind::Output(_), Who::Client(client)) => {
                 if let Some(ix) = self.clients.owner(client) {
                     self.record_output(ix, entry);
                 }
             }
-            (What::Life(life), Who::Container(ix)) => {
+            (EntryKind::Life(life), Who::Container(ix)) => {
                 let record = Arc::make_mut(&mut self.runtime_mut(ix).record);
                 match life {
                     Life::Created => {
@@ -86,7 +86,9 @@ impl World {
                             ..ContainerRecord::default()
                         }
                     }
-                    Life::Exited(code) => record.exited = Some((entry.at, *code)),
+                    Life::Exited(_) | Life::PowerLost => {
+                        record.exited = life.exit_code().map(|code| (entry.at, code))
+                    }
                     Life::Starting => record.refusal = None,
                     Life::NoNetworkToJoin | Life::AddressInUse | Life::PortAllocated { .. } => {
                         record.refusal = Some(*life)

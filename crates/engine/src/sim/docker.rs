@@ -12,7 +12,7 @@ use crate::model::Spec;
 use crate::model::action::Action;
 use crate::model::spec::{Container, ContainerIx, Until};
 use crate::primitives::Time;
-use crate::sim::entry::{Entry, Life, What, Who};
+use crate::sim::entry::{Entry, EntryKind, Life, Who};
 
 /// The state of one container's task in Compose's progress table.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -68,11 +68,11 @@ impl ComposeUp {
         if self.over.is_some() {
             return false;
         }
-        let heard = match (&entry.what, entry.who) {
-            (What::Life(life), Who::Container(ix)) => {
+        let heard = match (&entry.kind, entry.source) {
+            (EntryKind::Life(life), Who::Container(ix)) => {
                 self.handle_life_event(spec, ix, *life, entry.at)
             }
-            (What::Action(action), _) => self.handle_action(action, entry.at),
+            (EntryKind::Action(action), _) => self.handle_action(action, entry.at),
             _ => false,
         };
         if self.started.iter().all(|&started| started) {
@@ -107,7 +107,10 @@ impl ComposeUp {
                 self.error = refusal(life);
                 self.over = Some(at);
             }
-            Life::Exited(code) if code != 0 && is_awaited(spec, ix, |u| u == Until::Completed) => {
+            _ if let Some(code) = life.exit_code()
+                && code != 0
+                && is_awaited(spec, ix, |u| u == Until::Completed) =>
+            {
                 let service = &spec.containers[n].service;
                 let why =
                     format!("service \"{service}\" didn't complete successfully: exit {code}");
@@ -220,7 +223,9 @@ pub fn refusal(life: Life) -> Option<String> {
         | Life::Started
         | Life::Ready
         | Life::Exited(_)
+        | Life::PowerLost
         | Life::RestartPlanned { .. }
+        | Life::NewAddressAssigned { .. }
         | Life::LostItsNetwork
         | Life::Paused
         | Life::Resumed

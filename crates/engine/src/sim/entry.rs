@@ -4,14 +4,9 @@
 //! start of the run, so a replay gives the same IDs. [`script::line`](crate::script::line) formats
 //! an entry as text.
 
-mod compat;
-#[doc(hidden)]
-pub mod kind;
-
 use super::workload::{Report, Write};
 use crate::cli::Output;
 use crate::model::action::{Action, Place};
-use crate::model::event::LogEvent;
 use crate::model::spec::ContainerIx;
 use crate::model::{Fact, Message, message};
 use crate::node::io::Port;
@@ -20,6 +15,7 @@ use crate::primitives::resp::Protocol;
 use crate::primitives::{NodeId, Reply, Time};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use std::net::Ipv4Addr;
 
 /// The exit code that Docker reports for a container after a power loss.
 pub(crate) const POWER_LOSS_EXIT_CODE: i32 = 255;
@@ -27,7 +23,7 @@ pub(crate) const POWER_LOSS_EXIT_CODE: i32 = 255;
 /// The subject of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Who {
-    /// The user: the subject of every [`What::Action`] entry.
+    /// The user: the subject of every [`EntryKind::Action`] entry.
     Person,
     /// A container, or the server in it.
     Container(ContainerIx),
@@ -37,7 +33,7 @@ pub enum Who {
 
 /// The event that a log entry records.
 #[derive(Clone, PartialEq, Debug)]
-pub enum What {
+pub enum EntryKind {
     /// A server reported a protocol event, such as marking a node as failed or winning an election.
     Fact(Fact),
     /// A server wrote this line into its log.
@@ -58,6 +54,13 @@ pub enum What {
     Load(Report),
     /// A write of an [`Application`](super::Application) ended, or an acknowledged one was lost.
     Write(Write),
+    /// A client has stopped adding a key set.
+    KeysAdded {
+        /// The number of keys that it created.
+        written: u32,
+        /// The number of keys in the set.
+        total: u32,
+    },
 }
 
 /// An event in the lifecycle of a container.
@@ -73,9 +76,18 @@ pub enum Life {
     Ready,
     /// The process exited with this code, such as 137 after `SIGKILL`.
     Exited(i32),
+    /// The container's host lost power. [`Life::exit_code`] covers this and [`Life::Exited`].
+    PowerLost,
     /// Docker scheduled a restart under the container's restart policy.
     RestartPlanned {
         /// The delay before the restart, in milliseconds.
+        in_ms: u64,
+    },
+    /// The server will start at a new address.
+    NewAddressAssigned {
+        /// Its new IP address.
+        ip: Ipv4Addr,
+        /// The delay before the start, in milliseconds.
         in_ms: u64,
     },
     /// The container could not start, because the one whose network it shares is not running.
@@ -97,6 +109,17 @@ pub enum Life {
     Removed,
     /// The server's files were deleted.
     DiskLost,
+}
+
+impl Life {
+    /// The exit code that Docker reports, if the event ends the container's process.
+    pub fn exit_code(self) -> Option<i32> {
+        match self {
+            Life::Exited(code) => Some(code),
+            Life::PowerLost => Some(POWER_LOSS_EXIT_CODE),
+            _ => None,
+        }
+    }
 }
 
 /// The immediate trigger of a log entry.
@@ -132,97 +155,78 @@ impl Cause {
     }
 }
 
-/// One entry of the event log. It dereferences to [`Noted`], which has its fields.
+/// One entry of the event log. It dereferences to [`EntryData`], which has its fields.
 ///
-/// Entries are reference-counted, so cloning one is cheap.
-#[derive(Clone)]
-pub struct Entry(triomphe::Arc<Record>);
-
-struct Record {
-    noted: Noted,
-    /// The structured form of an action or [`LogEvent`]. `noted.what` then holds its equivalent in the released API.
-    payload: Option<Box<Payload>>,
-}
-
-enum Payload {
-    Event(LogEvent),
-}
+/// Entries are reference-counted, because every branch of a timeline holds the log of its past.
+#[derive(Clone, PartialEq)]
+pub struct Entry(triomphe::Arc<EntryData>);
 
 /// The fields of an [`Entry`].
-#[derive(PartialEq)]
-pub struct Noted {
+#[derive(PartialEq, Debug)]
+pub struct EntryData {
     /// The entry's sequence number.
     pub id: EntryId,
     /// The virtual time of the event.
     pub at: Time,
     /// The container, client or user that the event concerns.
-    pub who: Who,
+    pub source: Who,
     /// The event.
-    pub what: What,
+    pub kind: EntryKind,
     /// The event's immediate trigger, if one is known.
     pub cause: Option<Cause>,
 }
 
-impl From<Noted> for Entry {
-    fn from(noted: Noted) -> Entry {
-        let payload = None;
-        Entry(triomphe::Arc::new(Record { noted, payload }))
-    }
-}
-
-impl PartialEq for Entry {
-    fn eq(&self, other: &Entry) -> bool {
-        self.0.noted == other.0.noted
+impl From<EntryData> for Entry {
+    fn from(data: EntryData) -> Entry {
+        Entry(triomphe::Arc::new(data))
     }
 }
 
 impl std::ops::Deref for Entry {
-    type Target = Noted;
-    fn deref(&self) -> &Noted {
-        &self.0.noted
+    type Target = EntryData;
+    fn deref(&self) -> &EntryData {
+        &self.0
     }
 }
 
 // The `hash` directive in transcripts hashes this text.
 impl fmt::Debug for Entry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Entry")
-            .field("id", &self.id)
-            .field("at", &self.at)
-            .field("who", &self.who)
-            .field("what", &self.what)
-            .field("cause", &self.cause)
-            .finish()
+        EntryData::fmt(self, f)
     }
 }
 
 impl Entry {
-    pub(in crate::sim) fn of_event(
-        id: EntryId,
-        at: Time,
-        who: Who,
-        event: LogEvent,
-        cause: Option<Cause>,
-    ) -> Entry {
-        let noted = Noted { id, at, who, what: compat::released(&event), cause };
-        Entry(triomphe::Arc::new(Record { noted, payload: Some(Box::new(Payload::Event(event))) }))
-    }
     /// The earlier entry that triggered this one, if any. [`why`](super::why()) also finds the
     /// causes of failover steps that a timer triggered.
     pub fn because(&self) -> Option<EntryId> {
         self.cause?.because()
     }
-    /// The server's log line, if this is a [`What::Logged`] entry.
-    pub fn logged(&self) -> Option<&Line> {
-        match &self.what {
-            What::Logged(line) => Some(line),
+    /// The action, if this is an [`EntryKind::Action`] entry.
+    pub fn action(&self) -> Option<&Action> {
+        match &self.kind {
+            EntryKind::Action(action) => Some(action),
             _ => None,
         }
     }
-    /// The protocol event, if this is a [`What::Fact`] entry.
+    /// The process's [exit code](Life::exit_code), if the entry ends a container's process.
+    pub fn exit_code(&self) -> Option<i32> {
+        match self.kind {
+            EntryKind::Life(life) => life.exit_code(),
+            _ => None,
+        }
+    }
+    /// The server's log line, if this is an [`EntryKind::Logged`] entry.
+    pub fn logged(&self) -> Option<&Line> {
+        match &self.kind {
+            EntryKind::Logged(line) => Some(line),
+            _ => None,
+        }
+    }
+    /// The protocol event, if this is an [`EntryKind::Fact`] entry.
     pub fn fact(&self) -> Option<&Fact> {
-        match &self.what {
-            What::Fact(fact) => Some(fact),
+        match &self.kind {
+            EntryKind::Fact(fact) => Some(fact),
             _ => None,
         }
     }

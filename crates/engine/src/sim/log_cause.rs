@@ -3,7 +3,7 @@
 //! A packet leads back to the entry that made its sender send it. A step that a timer triggered leads back to the
 //! decision behind it: an election starts because it was scheduled, and it was scheduled because of `FAIL`.
 
-use super::entry::{Entry, What, Who};
+use super::entry::{Entry, EntryKind, Who};
 use super::ids::EntryId;
 use crate::model::Fact;
 use crate::primitives::NodeId;
@@ -36,19 +36,19 @@ fn decided<'a>(
     who_is: &dyn Fn(NodeId) -> Option<Who>,
 ) -> Option<&'a Entry> {
     let latest = |who: Who, pick: &dyn Fn(&Fact) -> bool| {
-        before.iter().rev().find(|entry| entry.who == who && entry.fact().is_some_and(pick))
+        before.iter().rev().find(|entry| entry.source == who && entry.fact().is_some_and(pick))
     };
     match of.fact()? {
-        Fact::ElectionStarted { .. } => latest(of.who, &|fact| {
+        Fact::ElectionStarted { .. } => latest(of.source, &|fact| {
             matches!(fact, Fact::ElectionScheduled { .. } | Fact::ManualRequested { .. })
         }),
-        Fact::ElectionScheduled { .. } => latest(of.who, &|fact| {
+        Fact::ElectionScheduled { .. } => latest(of.source, &|fact| {
             matches!(fact, Fact::Fail { .. } | Fact::FailHeard { .. } | Fact::ManualCaughtUp)
         }),
         Fact::Fail { peer, .. } => {
             let peer = *peer;
             latest(
-                of.who,
+                of.source,
                 &|fact| matches!(fact, Fact::FailureReported { peer: other, .. } if *other == peer),
             )
         }
@@ -60,11 +60,13 @@ fn decided<'a>(
             )
         }
         Fact::Pfail { peer } => gone(before, who_is(*peer)?),
-        Fact::Promoted { .. } => latest(of.who, &|fact| matches!(fact, Fact::ElectionWon { .. })),
-        Fact::ElectionWon { .. } => {
-            latest(of.who, &|fact| matches!(fact, Fact::VoteReceived { .. }))
+        Fact::Promoted { .. } => {
+            latest(of.source, &|fact| matches!(fact, Fact::ElectionWon { .. }))
         }
-        Fact::StateFail { .. } => latest(of.who, &|fact| {
+        Fact::ElectionWon { .. } => {
+            latest(of.source, &|fact| matches!(fact, Fact::VoteReceived { .. }))
+        }
+        Fact::StateFail { .. } => latest(of.source, &|fact| {
             matches!(fact, Fact::Fail { .. } | Fact::FailHeard { .. } | Fact::Pfail { .. })
         }),
         _ => None,
@@ -74,9 +76,9 @@ fn decided<'a>(
 /// The latest lifecycle event of `whom`, or the latest added network rule, whichever is more recent.
 fn gone(before: &[Entry], whom: Who) -> Option<&Entry> {
     use crate::model::action::Action;
-    before.iter().rev().find(|entry| match &entry.what {
-        What::Life(_) => entry.who == whom,
-        What::Action(Action::Rule(_)) => true,
+    before.iter().rev().find(|entry| match &entry.kind {
+        EntryKind::Life(_) => entry.source == whom,
+        EntryKind::Action(Action::Rule(_)) => true,
         _ => false,
     })
 }

@@ -74,7 +74,8 @@ pub use crate::model::action::{Action, ClockChange, Group, Place, Rule, Verdict}
 pub use crate::model::refusal::Refusal;
 pub use client::DialState;
 pub use entry::{
-    Cause, Entry, Life, Log, Noted, OutsideReply, PacketEvent, PacketKind, PacketNote, What, Who,
+    Cause, Entry, EntryData, EntryKind, Life, Log, OutsideReply, PacketEvent, PacketKind,
+    PacketNote, Who,
 };
 pub use ids::{ClientId, Done, EntryId, PacketId};
 pub use log_cause::why;
@@ -84,7 +85,6 @@ pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
 pub use inspect::{ClientView, ContainerState};
 
-use crate::model::event::LogEvent;
 use crate::model::pins::Pins;
 use crate::model::spec::ContainerIx;
 use crate::model::{Fact, Spec};
@@ -101,7 +101,6 @@ use history::{ClientConnections, History, SurvivalTracker};
 use link_restore::LinkRestore;
 use network::NetworkState;
 use runtime::{Runtime, ServingState};
-use slotlab_context::events::OutboxExt;
 use socket_buffers::Kernels;
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -235,7 +234,7 @@ impl World {
             stopped_claims: Arc::default(),
             service_revision: 0,
             rounds: 0,
-            outbox: Outbox::for_world(),
+            outbox: Outbox::default(),
             hosts: None,
             annotation: None,
             terminal: Arc::default(),
@@ -358,34 +357,21 @@ impl World {
     }
 
     /// Appends an entry to the log and returns its ID.
-    fn note(&mut self, who: Who, what: What, trace: &mut Trace<'_>) -> EntryId {
-        self.append(self.next_entry(who, what, trace.cause), trace.log)
-    }
-
-    /// Appends a `LogEvent` to the log and returns the entry's ID.
-    fn emit(&mut self, who: Who, event: LogEvent, trace: &mut Trace<'_>) -> EntryId {
-        let entry = Entry::of_event(EntryId(self.entries + 1), self.now, who, event, trace.cause);
-        self.append(entry, trace.log)
-    }
-
-    fn next_entry(&self, who: Who, what: What, cause: Option<Cause>) -> Entry {
-        Noted { id: EntryId(self.entries + 1), at: self.now, who, what, cause }.into()
-    }
-
-    fn append(&mut self, entry: Entry, log: &mut dyn Log) -> EntryId {
+    fn note(&mut self, source: Who, kind: EntryKind, trace: &mut Trace<'_>) -> EntryId {
         self.entries += 1;
-        match (&entry.what, entry.who) {
-            (What::Life(_), _) => self.note_claim_change(),
-            (What::Action(_), _) => self.service_revision += 1,
-            (What::Fact(Fact::Forgotten { peer }), _) => self.drop_preserved_claim(*peer),
-            (What::Fact(Fact::DirtyKeysDeleted { .. }), Who::Container(ix)) => {
+        let id = EntryId(self.entries);
+        let entry = Entry::from(EntryData { id, at: self.now, source, kind, cause: trace.cause });
+        match (&entry.kind, entry.source) {
+            (EntryKind::Life(_), _) => self.note_claim_change(),
+            (EntryKind::Action(_), _) => self.service_revision += 1,
+            (EntryKind::Fact(Fact::Forgotten { peer }), _) => self.drop_preserved_claim(*peer),
+            (EntryKind::Fact(Fact::DirtyKeysDeleted { .. }), Who::Container(ix)) => {
                 self.track_dropped_keys(ix)
             }
             _ => {}
         }
-        let id = entry.id;
         self.record(&entry);
-        log.entry(entry);
+        trace.log.entry(entry);
         id
     }
 }

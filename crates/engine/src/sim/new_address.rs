@@ -10,11 +10,10 @@
 
 use super::World;
 use super::connection::End;
-use super::entry::{Log, Trace, Who};
+use super::entry::{Life, Log, Trace};
 use super::event_queue::Event;
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
-use crate::model::event::LogEvent;
 use crate::model::new_address::NewAddress;
 use crate::model::refusal::Refusal;
 use crate::model::spec::{ContainerIx, Namespace, NamespaceIx, Program};
@@ -110,8 +109,8 @@ impl World {
             runtime.incarnation += 1;
             (runtime.state, runtime.restarting, runtime.removing) =
                 (RuntimeState::Starting, false, None);
-            let event = LogEvent::NewAddressAssigned { ip, in_ms };
-            self.emit(Who::Container(ix), event, &mut Trace::after(because, log));
+            let event = Life::NewAddressAssigned { ip, in_ms };
+            self.life_entry(ix, event, &mut Trace::after(because, log));
             self.event_queue.add(self.now + NewAddress::DELAY, Event::Start(self.pid(ix)));
         }
     }

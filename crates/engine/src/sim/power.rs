@@ -10,11 +10,10 @@
 
 use super::World;
 use super::connection::{End, side};
-use super::entry::{Log, POWER_LOSS_EXIT_CODE, Trace, Who};
+use super::entry::{Life, Log, POWER_LOSS_EXIT_CODE, Trace};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use crate::model::action::Place;
-use crate::model::event::LogEvent;
 use crate::model::spec::ContainerIx;
 use crate::node::io::ConnId;
 
@@ -89,7 +88,7 @@ impl World {
             self.preserve_claim(ix, process);
         }
         self.network.listeners.retain(|_, (listener, _)| *listener != ix);
-        self.emit(Who::Container(ix), LogEvent::PowerLost, &mut Trace::after(because, log));
+        self.life_entry(ix, Life::PowerLost, &mut Trace::after(because, log));
     }
 
     /// Disconnects a powered-off container's endpoints without notifying peers on other machines.

@@ -14,7 +14,7 @@
 
 use super::World;
 use super::connection::End;
-use super::entry::{Cause, Log, Trace, What, Who};
+use super::entry::{Cause, EntryKind, Log, Trace, Who};
 use super::event_queue::Event;
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
@@ -24,7 +24,6 @@ use crate::model::Message;
 use crate::model::spec::ContainerIx;
 use crate::node::io::{ConnId, Effect, Input};
 use crate::primitives::{Millis, Time};
-use slotlab_context::events::OutboxExt;
 use std::mem::take;
 use triomphe::Arc;
 
@@ -152,19 +151,12 @@ impl World {
         let mut because = trace.because();
         self.refresh_serving_state(self.pid(ix));
         let who = Who::Container(ix);
-        let mut facts = take(&mut self.outbox.facts).into_iter().enumerate().peekable();
-        for (position, event) in self.outbox.take_events() {
-            while let Some((_, fact)) = facts.next_if(|(index, _)| *index < position) {
-                self.note(who, What::Fact(fact), trace);
-            }
-            because = Some(self.emit(who, event, trace));
-        }
-        for (_, fact) in facts {
-            because = Some(self.note(who, What::Fact(fact), trace));
+        for fact in take(&mut self.outbox.facts) {
+            because = Some(self.note(who, EntryKind::Fact(fact), trace));
         }
         for line in take(&mut self.outbox.log.lines) {
             let line = self.dated(ix, line);
-            self.note(who, What::Logged(line), trace);
+            self.note(who, EntryKind::Logged(line), trace);
         }
         because
     }

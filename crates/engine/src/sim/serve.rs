@@ -4,7 +4,7 @@
 //! In Redis: `clusterLockConfig`, `listenToPort`, `clusterInit`.
 
 use super::World;
-use super::entry::{Life, Log, Trace, What, Who};
+use super::entry::{EntryKind, Life, Log, Trace, Who};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::network::Socket;
@@ -40,10 +40,10 @@ impl World {
         let mut journal =
             ServerLog { filter: LogFilter::new(&server.config), ..ServerLog::default() };
         if let Err(text) = self.begin_to_serve(ix, &server, &mut journal) {
-            let fact = What::Fact(Fact::Refused { text });
+            let fact = EntryKind::Fact(Fact::Refused { text });
             let entry = self.note(Who::Container(ix), fact, &mut Trace::of(None, log));
             for line in journal.lines {
-                self.note(Who::Container(ix), What::Logged(line), &mut Trace::of(None, log));
+                self.note(Who::Container(ix), EntryKind::Logged(line), &mut Trace::of(None, log));
             }
             // A configuration file that includes itself endlessly overflows the stack, so the server crashes without a
             // message.

@@ -6,16 +6,13 @@
 use super::server_states::{ServerStates, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::model::action::ActionCategory;
-use crate::model::event::LogEvent;
 use crate::model::fact::CannotWhy;
 use crate::model::fact::ReplicaWhy;
 use crate::model::spec::ContainerIx;
 use crate::model::{Config, Fact};
 use crate::primitives::{Millis, NodeId, Slot, Time};
-use crate::sim::entry::POWER_LOSS_EXIT_CODE;
-use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::History;
-use crate::sim::{Action, Entry, EntryId, Life, Service, Who, World, WriteOutcome};
+use crate::sim::{Action, Entry, EntryId, EntryKind, Life, Service, Who, World, WriteOutcome};
 use crate::timeline::Timeline;
 use std::sync::Arc;
 
@@ -118,38 +115,20 @@ impl Stories {
         self.count_writes(history, entry.at);
         self.last_entry = Some(entry.id);
         let cause = EntryRef { at: entry.at, entry: entry.id };
-        match (entry.kind(), entry.who) {
+        match (&entry.kind, entry.source) {
             (EntryKind::Action(action), _) => return self.read_action(world, action, cause),
-            (EntryKind::Event(event), Who::Container(ix)) => {
-                self.read_event(world, ix, event, cause)
-            }
             (EntryKind::Life(life), Who::Container(ix)) => self.read_life_event(ix, *life, cause),
             (EntryKind::Fact(fact), Who::Container(ix)) => self.read_fact(world, ix, fact, cause),
             (EntryKind::Write(write), _) if write.came != WriteOutcome::Lost => {
                 self.last_write = Some(entry.at);
                 return;
             }
-            (EntryKind::Event(_) | EntryKind::Life(_) | EntryKind::Fact(_), _)
+            (EntryKind::KeysAdded { .. } | EntryKind::Life(_) | EntryKind::Fact(_), _)
             | (EntryKind::Logged(_) | EntryKind::Output(_) | EntryKind::Ended(_), _)
             | (EntryKind::Reply(_) | EntryKind::NoReply(_), _)
             | (EntryKind::Load(_) | EntryKind::Write(_), _) => return,
         }
         self.reassess_outcomes(world, entry.at);
-    }
-
-    fn read_event(&mut self, world: &World, ix: ContainerIx, event: &LogEvent, cause: EntryRef) {
-        match *event {
-            LogEvent::KeysAdded { .. } => {}
-            LogEvent::PowerLost => {
-                self.read_life_event(ix, Life::Exited(POWER_LOSS_EXIT_CODE), cause)
-            }
-            LogEvent::NewAddressAssigned { in_ms, .. } => {
-                self.read_life_event(ix, Life::RestartPlanned { in_ms }, cause);
-            }
-            LogEvent::DataFileUnreadable { ref text } => {
-                self.read_fact(world, ix, &Fact::Refused { text: text.clone() }, cause);
-            }
-        }
     }
 
     fn read_action(&mut self, world: &World, action: &Action, cause: EntryRef) {
@@ -247,13 +226,17 @@ impl Stories {
                 (server.is_synced, server.too_old, server.link_down_since) = (false, false, None);
                 self.comes_back(ix, cause);
             }
-            Life::Exited(code) => {
+            Life::Exited(_) | Life::PowerLost => {
                 (server.up, server.paused, server.restarts) = (false, false, false);
                 self.servers.note_exit(ix);
-                let fault = if [0, 143].contains(&code) { Fault::Stopped } else { Fault::Died };
+                let is_graceful = matches!(life, Life::Exited(0 | 143));
+                let fault = if is_graceful { Fault::Stopped } else { Fault::Died };
                 self.begin(ix, fault, cause);
             }
-            Life::RestartPlanned { .. } | Life::Starting | Life::Started => server.restarts = true,
+            Life::RestartPlanned { .. }
+            | Life::NewAddressAssigned { .. }
+            | Life::Starting
+            | Life::Started => server.restarts = true,
             Life::Paused => {
                 server.paused = true;
                 self.begin(ix, Fault::Paused, cause);

@@ -6,7 +6,6 @@
 
 use crate::model::Message;
 use crate::model::message::{Body, Header, HeaderCards, MessageKind};
-use slotlab_common::model::event::LogEvent;
 use std::fmt;
 use triomphe::{Arc, UniqueArc};
 
@@ -27,8 +26,6 @@ pub struct Scratch {
     last_table_addr: usize,
     /// Pools of PING and PONG packets that were delivered and can be reused.
     spare: [Vec<UniqueArc<Message>>; 2],
-    /// The events of this event loop iteration, each with the number of facts before it. `None` outside a world.
-    pub(crate) events: Option<Vec<(usize, LogEvent)>>,
 }
 
 /// The set of peers already included in the gossip section being built.
@@ -53,7 +50,7 @@ impl IncludedPeers<'_> {
 
 impl Clone for Scratch {
     fn clone(&self) -> Scratch {
-        Scratch { events: self.events.clone(), ..Scratch::default() }
+        Scratch::default()
     }
 }
 

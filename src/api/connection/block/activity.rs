@@ -15,7 +15,7 @@ use crate::primitives::{Reply, Time};
 use crate::shell::{NOTE_PREFIX, Note};
 use crate::sim::history::{ClientKind, Operation, Response};
 use crate::sim::terminal::script_errors::script_errors;
-use crate::sim::{Action, ClientId, Entry, What, Who};
+use crate::sim::{Action, ClientId, Entry, EntryKind, Who};
 
 /// Success, and the statuses of programs that `timeout` or a signal has ended.
 const HARMLESS_STATUSES: [i32; 5] = [0, 124, 130, 137, 143];
@@ -147,7 +147,7 @@ impl<'a> Activity<'a> {
         let (mut errors, mut succeeded) = (Vec::new(), None::<&Operation>);
         // Connection failures count only at a prompt. Elsewhere the exit status reports them, and a script may test it.
         let is_at_prompt =
-            self.log.iter().any(|it| matches!(it.what, What::Action(Action::Type { .. })));
+            self.log.iter().any(|it| matches!(it.kind, EntryKind::Action(Action::Type { .. })));
         for &operation in operations {
             let error = match operation.attempts.last().and_then(|it| it.response.as_ref()) {
                 Some((_, Response::Reply(Reply::Array(items)))) => {
@@ -197,7 +197,7 @@ impl<'a> Activity<'a> {
         });
         let mut errors: Vec<String> = inner.collect();
         for entry in self.log {
-            if let (Who::Client(client), &What::Ended(status)) = (entry.who, &entry.what)
+            if let (Who::Client(client), &EntryKind::Ended(status)) = (entry.source, &entry.kind)
                 && self.is_own(client)
                 && !HARMLESS_STATUSES.contains(&status)
                 && errors.is_empty()
@@ -217,7 +217,7 @@ impl<'a> Activity<'a> {
     fn output(&self) -> Vec<(Time, OutputStream, String)> {
         let mut lines = Vec::new();
         for entry in self.log {
-            if let (Who::Client(client), What::Output(output)) = (entry.who, &entry.what)
+            if let (Who::Client(client), EntryKind::Output(output)) = (entry.source, &entry.kind)
                 && self.is_own(client)
             {
                 let text = String::from_utf8_lossy(&output.bytes);

@@ -5,11 +5,11 @@ use crate::facade::agrees_with;
 use crate::model::Fact;
 use crate::node::Node;
 use crate::primitives::{Slot, Time};
-use crate::sim::{ContainerState, Entry, What, World};
+use crate::sim::{ContainerState, Entry, EntryKind, World};
 
 /// Whether a node has begun to join a cluster or a shard. `log` has the entries from `since` on.
 pub(super) fn has_join_since(world: &World, log: &[Entry], since: Time) -> bool {
-    if log.iter().any(|it| matches!(it.what, What::Fact(Fact::HandshakeStarted { .. }))) {
+    if log.iter().any(|it| matches!(it.kind, EntryKind::Fact(Fact::HandshakeStarted { .. }))) {
         return true;
     }
     let mut recent = world.history().operations().rev().take_while(|it| since <= it.started_at);

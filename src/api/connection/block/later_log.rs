@@ -3,7 +3,7 @@
 
 use crate::app::simulation::run::Run;
 use crate::article::compare::{CommandInfo, Edit, grouped, is_log_event, log_text};
-use crate::sim::{Entry, Life, What, Who};
+use crate::sim::{Entry, Who};
 
 /// A command with one of these words prints a log itself, or any text.
 const LOG_PRINTERS: &str = "logs,up,run,redis-server,valkey-server,cat,grep,head,tail,echo,printf";
@@ -45,7 +45,7 @@ impl LaterLog {
     /// The messages of each server, if the article shows any.
     pub(super) fn server_logs(&self, run: &Run) -> Vec<Vec<String>> {
         let log = if self.lines.is_empty() { &[] } else { run.log() };
-        grouped(log.iter().filter_map(|it| Some((it.who, message(it)?))))
+        grouped(log.iter().filter_map(|it| Some((it.source, message(it)?))))
     }
 
     /// The verdict for each log line. An event that no server has ever logged is marked for removal.
@@ -79,8 +79,7 @@ pub(super) fn confirmed_exits(run: &Run, output: &[String]) -> Vec<(usize, Edit)
         let line = line.replace('_', "-");
         let (name, code) = line.split_once(" exited with code ")?;
         run.log().iter().find_map(|entry| {
-            let (Who::Container(ix), What::Life(Life::Exited(status))) = (entry.who, &entry.what)
-            else {
+            let (Who::Container(ix), Some(status)) = (entry.source, entry.exit_code()) else {
                 return None;
             };
             let container = run.world().spec().container(ix)?;

@@ -50,19 +50,19 @@ pub enum UserAction {
 /// Serializes the log entry of an action, keeping only the fields that its description needs.
 mod acted {
     use crate::primitives::Time;
-    use crate::sim::{Action, Entry, EntryId, What, Who};
+    use crate::sim::{Action, Entry, EntryData, EntryId, EntryKind, Who};
     use serde::ser::Error;
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
     pub(crate) fn serialize<S: Serializer>(entry: &Entry, to: S) -> Result<S::Ok, S::Error> {
-        match &entry.what {
-            What::Action(action) => (entry.id, entry.at, action).serialize(to),
+        match &entry.kind {
+            EntryKind::Action(action) => (entry.id, entry.at, action).serialize(to),
             _ => Err(S::Error::custom("only actions are deeds")),
         }
     }
     pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Box<Entry>, D::Error> {
         let (id, at, action) = <(EntryId, Time, Action)>::deserialize(from)?;
-        let what = What::Action(action);
-        Ok(Box::new(crate::sim::Noted { id, at, who: Who::Person, what, cause: None }.into()))
+        let kind = EntryKind::Action(action);
+        Ok(Box::new(EntryData { id, at, source: Who::Person, kind, cause: None }.into()))
     }
 }

@@ -13,8 +13,7 @@ use crate::app::simulation::run::action_impact::changes;
 use crate::app::simulation::run::log_importance::{Weight, weight};
 use crate::i18n::{Arg, Lang, text, word};
 use crate::protocol::msg::{Message, PlaybackMessage, UndoMessage};
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Action, Entry};
+use crate::sim::{Action, Entry, EntryKind};
 
 /// Undo and redo of a session.
 pub(crate) fn draw(session: &Session) -> Undo {
@@ -108,7 +107,7 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
 /// Describes an action in the run. Some have no log sentence: the log shows an application's end but not the request to
 /// stop it, and only the output of a `redis-cli`.
 fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
-    match entry.kind() {
+    match &entry.kind {
         EntryKind::Action(Action::CloseClient(_)) => Some(word(lang, "deed-application-stopped")),
         EntryKind::Action(Action::RunJob { stdin: Some(lines), .. }) => {
             Some(text(lang, "deed-piped", &[("count", lines.lines().count().into())]))

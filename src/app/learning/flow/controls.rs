@@ -11,7 +11,6 @@ use crate::protocol::msg::Message;
 use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::view::bar::Section;
 use crate::protocol::view::lesson_controls::LessonControlsMessage;
-use crate::sim::entry::kind::EntryExt;
 use crate::teach::part_view::{Control, Pace};
 use crate::teach::table::actions::injects_fault;
 

@@ -5,7 +5,7 @@ use crate::app::lessons::handler::PART_START_GAP;
 use crate::app::simulation::application;
 use crate::client::OptionKind;
 use crate::primitives::Millis;
-use crate::sim::{Entry, What};
+use crate::sim::{Entry, EntryKind};
 use crate::teach::table::actions::injects_fault;
 
 const PERIOD: &str = "5s";
@@ -21,8 +21,8 @@ pub(crate) fn set(session: &mut Session, is_on: bool) -> Option<()> {
     let mut options = config.preset().options.iter();
     let option = options.find(|it| it.meaning == OptionKind::RefreshPeriod)?;
     config.set(option.name, if is_on { PERIOD } else { "off" }).ok()?;
-    let fault = |entry: &Entry| match &entry.what {
-        What::Action(action) if injects_fault(action) => Some(action.clone()),
+    let fault = |entry: &Entry| match &entry.kind {
+        EntryKind::Action(action) if injects_fault(action) => Some(action.clone()),
         _ => None,
     };
     let faults: Vec<_> = run.actions_since(&begin.mark).into_iter().filter_map(fault).collect();

@@ -19,7 +19,7 @@ use crate::primitives::{Millis, Time};
 use crate::protocol::msg::OperationMessage;
 use crate::protocol::page::Topic;
 use crate::script::ScriptRequest;
-use crate::sim::{Action, What};
+use crate::sim::{Action, EntryKind};
 use crate::teach::LessonLine;
 use crate::teach::data_line::DataLine;
 use crate::teach::node_line::NodeLine;
@@ -143,8 +143,8 @@ fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[Stri
 
 /// The last line that a program has printed after this many entries of the log.
 fn printed_since(run: &Run, logged: usize) -> String {
-    let outputs = run.log().iter().skip(logged).filter_map(|it| match &it.what {
-        What::Output(output) => Some(String::from_utf8_lossy(&output.bytes)),
+    let outputs = run.log().iter().skip(logged).filter_map(|it| match &it.kind {
+        EntryKind::Output(output) => Some(String::from_utf8_lossy(&output.bytes)),
         _ => None,
     });
     outputs.collect::<String>().trim().lines().last().unwrap_or_default().to_owned()

@@ -7,7 +7,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::primitives::quote;
 use crate::sim::history::{ClientKind, Outcome};
-use crate::sim::{Action, Entry, EntryId, What};
+use crate::sim::{Action, Entry, EntryId, EntryKind};
 
 /// How a command has failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,8 +23,8 @@ pub(crate) fn failures(run: &Run, since: usize) -> Vec<(&str, Failure<'_>)> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len()).iter().filter(|at| since <= **at);
     let lines: Vec<(&Entry, &str)> = typed
-        .filter_map(|&at| match &log[at].what {
-            What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => {
+        .filter_map(|&at| match &log[at].kind {
+            EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => {
                 Some((&log[at], line.as_str()))
             }
             _ => None,
@@ -41,7 +41,7 @@ fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Fai
     // A program starts in the entry after its line.
     let client = run.branch_data().terminals.client_in(typed.id..=EntryId(typed.id.0 + 1));
     let status = client.and_then(|client| run.index().ended(client, run.log().len()));
-    let is_shell = matches!(typed.what, What::Action(Action::Shell { .. }));
+    let is_shell = matches!(typed.kind, EntryKind::Action(Action::Shell { .. }));
     if is_refused(run, typed) || is_shell && status.is_some_and(|status| status != 0) {
         return Some(Failure::ExitStatus);
     }
@@ -62,11 +62,11 @@ fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Fai
 
 /// Whether the console or redis-cli answered a line with an error, without running it.
 pub(crate) fn is_refused(run: &Run, typed: &Entry) -> bool {
-    if let What::Action(Action::Type { line, client }) = &typed.what {
+    if let EntryKind::Action(Action::Type { line, client }) = &typed.kind {
         let is_redis_cli = run.branch_data().terminals.get(*client).is_some_and(|it| it.reads);
         return is_redis_cli && quote::split(line.as_bytes()).is_none();
     }
-    let What::Action(Action::Shell { line, at, .. }) = &typed.what else { return false };
+    let EntryKind::Action(Action::Shell { line, at, .. }) = &typed.kind else { return false };
     match run.reply(typed) {
         Some(ShellReply::Unknown(_) | ShellReply::NoDocker) => true,
         Some(ShellReply::Plan(plan)) => !plan.refused.is_empty(),

@@ -10,7 +10,7 @@ use super::terminal::{Foreground, Terminal, announces_container_name, command, f
 use crate::app::simulation::run::Run;
 use crate::model::action::ScriptMode;
 use crate::model::spec::ContainerIx;
-use crate::sim::{Action, ClientId, Done, Entry, EntryId, Place, What};
+use crate::sim::{Action, ClientId, Done, Entry, EntryId, EntryKind, Place};
 
 /// The effect of an action on the console's foreground program.
 pub(crate) enum ForegroundChange {
@@ -133,8 +133,8 @@ impl Run {
     }
     /// Whether the last log entry is a shell line, in which case the current action results from it.
     fn was_typed(&self) -> bool {
-        let last = self.log().last().map(|entry| &entry.what);
-        matches!(last, Some(What::Action(Action::Shell { .. })))
+        let last = self.log().last().map(|entry| &entry.kind);
+        matches!(last, Some(EntryKind::Action(Action::Shell { .. })))
     }
     pub(crate) fn record_foreground_change(&mut self, change: ForegroundChange, done: Done) {
         let data = self.branch_data_mut();

@@ -25,7 +25,7 @@ use crate::compose::Files;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};
 use crate::protocol::page::{ConsoleTab, Panel};
-use crate::sim::{Action, ClientId, EntryId, Place, What};
+use crate::sim::{Action, ClientId, EntryId, EntryKind, Place};
 
 /// The number of lines that fit above the prompt, including the typed one.
 pub(crate) const LINES_ABOVE_PROMPT: usize = 3;
@@ -467,7 +467,7 @@ fn has_long_answer(run: &Run) -> bool {
     let after = &shown[shown.partition_point(|&place| place <= typed)..];
     let mut lines = 1 + said;
     for &place in after {
-        if let What::Output(output) = &log[place].what {
+        if let EntryKind::Output(output) = &log[place].kind {
             lines += output.bytes.iter().filter(|&&byte| byte == b'\n').count();
         }
         if LINES_ABOVE_PROMPT < lines {

@@ -11,7 +11,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::model::spec::ContainerIx;
 use crate::protocol::page::Page;
-use crate::sim::{Action, ClientId, Place, What};
+use crate::sim::{Action, ClientId, EntryKind, Place};
 use crate::story::StoryOutcome;
 
 /// A read-only view of the console's state.
@@ -105,7 +105,7 @@ impl Prompt<'_> {
         };
         let (log, opened) = (run.log(), run.branch_data().terminals.opened_at(client)?);
         let before = log[..log.partition_point(|it| it.id < opened)].last()?;
-        let is_typed = matches!(before.what, What::Action(Action::Shell { .. }));
+        let is_typed = matches!(before.kind, EntryKind::Action(Action::Shell { .. }));
         (is_typed && run.is_at_command(client)).then_some(client)
     }
 

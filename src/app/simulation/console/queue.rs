@@ -10,7 +10,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::primitives::{Millis, Time};
 use crate::sim::terminal::docker::lifecycle::{LifecycleStep, StepCompletion};
-use crate::sim::{Action, Life, What};
+use crate::sim::{Action, EntryKind, Life};
 use std::collections::VecDeque;
 
 /// The maximum number of queued commands.
@@ -126,8 +126,8 @@ pub(crate) fn is_question(run: &Run) -> bool {
 /// The line that was typed last, if a shell got it.
 pub(crate) fn last_line(run: &Run) -> Option<&str> {
     let log = run.log();
-    match &log[*until(run.index().typed(), log.len()).last()?].what {
-        What::Action(Action::Shell { line, .. }) => Some(line),
+    match &log[*until(run.index().typed(), log.len()).last()?].kind {
+        EntryKind::Action(Action::Shell { line, .. }) => Some(line),
         _ => None,
     }
 }
@@ -153,13 +153,13 @@ pub(crate) fn done_at(run: &Run, place: usize, step: &LifecycleStep) -> Option<T
     let places = run.index().of(step.ix);
     let after = &places[places.partition_point(|&at| at <= place)..];
     let mut after = after.iter().take_while(|&&at| at < log.len()).map(|&at| &log[at]);
-    let ends = |what: &What| {
+    let ends = |kind: &EntryKind| {
         matches!(
-            (step.when, what),
-            (StepCompletion::Ended, What::Life(Life::Exited(_)))
-                | (StepCompletion::Started, What::Life(Life::Started))
-                | (StepCompletion::Removed, What::Life(Life::Removed))
+            (step.when, kind),
+            (StepCompletion::Ended, EntryKind::Life(Life::Exited(_) | Life::PowerLost))
+                | (StepCompletion::Started, EntryKind::Life(Life::Started))
+                | (StepCompletion::Removed, EntryKind::Life(Life::Removed))
         )
     };
-    after.find(|entry| ends(&entry.what)).map(|entry| entry.at)
+    after.find(|entry| ends(&entry.kind)).map(|entry| entry.at)
 }

@@ -8,7 +8,7 @@ use crate::app::simulation::explanation::{command_before, typed_line};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::{DockerOutput, until};
 use crate::primitives::Time;
-use crate::sim::{Entry, EntryId, What};
+use crate::sim::{Entry, EntryId, EntryKind};
 
 /// The number of typed lines whose remarks are kept.
 const MAX_KEPT: usize = 500;
@@ -31,7 +31,7 @@ impl Remark {
         let entries = until(run.index().terminals(), log.len()).iter().rev().map(|it| &log[*it]);
         let (mut at, mut printed) = (typed.at, printed_by_shell(run, typed));
         for entry in entries.take_while(|it| typed.id < it.id).take(MAX_SEARCHED) {
-            let What::Output(output) = &entry.what else { continue };
+            let EntryKind::Output(output) = &entry.kind else { continue };
             let text = String::from_utf8_lossy(&output.bytes);
             printed.extend(text.lines().rev().take(MAX_SEARCHED).map(str::to_owned));
             at = at.max(entry.at);

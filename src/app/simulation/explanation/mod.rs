@@ -8,7 +8,7 @@ use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::primitives::Time;
 use crate::protocol::msg::why::is_create_line;
-use crate::sim::{Action, Entry, What};
+use crate::sim::{Action, Entry, EntryKind};
 
 /// The last line typed at or before `at`, with its log entry.
 pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
@@ -18,8 +18,8 @@ pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
 }
 
 pub(crate) fn typed_line(entry: &Entry) -> Option<&str> {
-    match &entry.what {
-        What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => Some(line),
+    match &entry.kind {
+        EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => Some(line),
         _ => None,
     }
 }

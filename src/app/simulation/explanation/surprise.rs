@@ -9,7 +9,7 @@ use crate::primitives::Reply;
 use crate::primitives::quote::{self, for_shell};
 use crate::sim::history::{ClientKind, History, Operation, Outcome};
 use crate::sim::key_census::KeyCensus;
-use crate::sim::{Action, Entry, EntryId, Place, What};
+use crate::sim::{Action, Entry, EntryId, EntryKind, Place};
 use std::borrow::Cow;
 use std::net::{IpAddr, SocketAddr};
 
@@ -111,7 +111,7 @@ impl Surprise {
         has_ended: bool,
     ) -> Option<Surprise> {
         let has = |part: &str| printed.iter().any(|it| it.contains(part));
-        if matches!(typed.what, What::Action(Action::Type { .. })) && starts_redis_cli(line) {
+        if matches!(typed.kind, EntryKind::Action(Action::Type { .. })) && starts_redis_cli(line) {
             return Some(Surprise::ProgramAtPrompt);
         }
         let is_comment = |it: &String| it.starts_with(">>> '") && it.contains(" #");
@@ -306,8 +306,10 @@ fn bound_to_loopback(run: &Run, operation: &Operation) -> Option<Surprise> {
 fn container_address(run: &Run, typed: &Entry, operation: &Operation) -> Option<Surprise> {
     let spec = run.world().spec();
     let is_followed = 1 < operation.attempts.len() && operation.outcome == Outcome::Acknowledged;
-    let is_on_host = match &typed.what {
-        What::Action(Action::Shell { at, line }) => *at == Place::Host && starts_redis_cli(line),
+    let is_on_host = match &typed.kind {
+        EntryKind::Action(Action::Shell { at, line }) => {
+            *at == Place::Host && starts_redis_cli(line)
+        }
         _ => run.places.get(&operation.client) == Some(&Place::Host),
     };
     let node = operation.node().filter(|_| is_followed && is_on_host && !spec.is_plain())?;

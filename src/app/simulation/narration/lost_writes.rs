@@ -5,7 +5,7 @@ use crate::app::simulation::run::log_importance::Weight;
 use crate::app::simulation::run::log_index::until;
 use crate::primitives::order::Arrange;
 use crate::sim::history::{ClientKind, Loss, Operation};
-use crate::sim::{Action, What};
+use crate::sim::{Action, EntryKind};
 
 /// The writes that were lost during the last incident, and those that a replaced master still has.
 pub(crate) struct LostWrites<'a> {
@@ -28,10 +28,10 @@ impl LostWrites<'_> {
         let major = until(run.index().at_least(Weight::Major), run.log().len()).iter().rev();
         let actions = major
             .map(|index| &run.log()[*index])
-            .filter(|entry| matches!(entry.what, What::Action(_)));
+            .filter(|entry| matches!(entry.kind, EntryKind::Action(_)));
         // Faults with no repair between them form one incident.
         let incident =
-            actions.skip_while(|it| !is_fault(&it.what)).take_while(|it| is_fault(&it.what));
+            actions.skip_while(|it| !is_fault(&it.kind)).take_while(|it| is_fault(&it.kind));
         let last_fault = incident.last();
         let is_held =
             |write: &Operation| write.node().is_some_and(|ix| world.node_has_write(ix, write));
@@ -51,11 +51,11 @@ impl LostWrites<'_> {
 }
 
 /// Whether a major entry of the log is an action other than a repair.
-pub(crate) fn is_fault(what: &What) -> bool {
-    match what {
-        What::Action(Action::Heal | Action::Lift(_) | Action::Start(_) | Action::Resume(_)) => {
-            false
-        }
-        what => matches!(what, What::Action(_)),
+pub(crate) fn is_fault(kind: &EntryKind) -> bool {
+    match kind {
+        EntryKind::Action(
+            Action::Heal | Action::Lift(_) | Action::Start(_) | Action::Resume(_),
+        ) => false,
+        kind => matches!(kind, EntryKind::Action(_)),
     }
 }

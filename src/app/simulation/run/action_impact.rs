@@ -8,7 +8,6 @@ use crate::cli::args;
 use crate::model::action::ActionCategory;
 use crate::node::commands::find;
 use crate::node::commands::table::CommandFlags;
-use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Action, Entry};
 
 /// Commands that neither read nor write keys, and change nothing that another client sees.

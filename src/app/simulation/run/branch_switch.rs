@@ -9,8 +9,7 @@
 
 use super::{Run, action_impact};
 use crate::primitives::Time;
-use crate::sim::entry::kind::EntryExt;
-use crate::sim::{Action, Entry, EntryId, What, Who};
+use crate::sim::{Action, Entry, EntryId, EntryKind, Who};
 use crate::timeline::{self, BranchId};
 use serde::{Deserialize, Serialize};
 
@@ -98,7 +97,9 @@ impl Run {
         }..];
         since
             .iter()
-            .filter(|entry| entry.who == Who::Person && matches!(entry.what, What::Action(_)))
+            .filter(|entry| {
+                entry.source == Who::Person && matches!(entry.kind, EntryKind::Action(_))
+            })
             // Skip actions caused by a script: they may fail, and the script's output reports that.
             .filter(|entry| entry.cause.is_none())
             .collect()

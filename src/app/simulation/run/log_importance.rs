@@ -2,9 +2,7 @@
 
 use crate::model::Fact;
 use crate::model::action::{ActionCategory, ScriptMode};
-use crate::model::event::LogEvent;
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Action, Entry, Life, WriteOutcome};
+use crate::sim::{Action, Entry, EntryKind, Life, WriteOutcome};
 
 /// The importance of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -19,17 +17,16 @@ pub enum Weight {
 
 /// The weight of an entry.
 pub fn weight(entry: &Entry) -> Weight {
-    match entry.kind() {
+    match &entry.kind {
         EntryKind::Fact(fact) => of_fact(fact),
         EntryKind::Action(action) => of_action(action),
-        EntryKind::Event(event) => of_event(event),
         EntryKind::Life(life) => of_life(*life),
         EntryKind::Logged(_)
         | EntryKind::Output(_)
         | EntryKind::Reply(_)
         | EntryKind::NoReply(_)
         | EntryKind::Ended(_) => Weight::Quiet,
-        EntryKind::Load(_) => Weight::Plain,
+        EntryKind::Load(_) | EntryKind::KeysAdded { .. } => Weight::Plain,
         EntryKind::Write(write) => match write.came {
             WriteOutcome::Lost => Weight::Major,
             WriteOutcome::Fine
@@ -43,6 +40,7 @@ pub fn weight(entry: &Entry) -> Weight {
 fn of_fact(fact: &Fact) -> Weight {
     match fact {
         Fact::Refused { .. }
+        | Fact::DataFileUnreadable { .. }
         | Fact::Pfail { .. }
         | Fact::Fail { .. }
         | Fact::FailCleared { .. }
@@ -98,13 +96,6 @@ fn of_fact(fact: &Fact) -> Weight {
     }
 }
 
-fn of_event(event: &LogEvent) -> Weight {
-    match event {
-        LogEvent::PowerLost | LogEvent::DataFileUnreadable { .. } => Weight::Major,
-        LogEvent::NewAddressAssigned { .. } | LogEvent::KeysAdded { .. } => Weight::Plain,
-    }
-}
-
 fn of_action(action: &Action) -> Weight {
     // The typed line that starts these has its own entry.
     if let Action::OpenClient { .. } | Action::Script { mode: ScriptMode::Terminal, .. } = action {
@@ -121,8 +112,9 @@ fn of_action(action: &Action) -> Weight {
 
 fn of_life(life: Life) -> Weight {
     match life {
-        Life::Exited(0) => Weight::Plain,
+        Life::Exited(0) | Life::NewAddressAssigned { .. } => Weight::Plain,
         Life::Exited(_)
+        | Life::PowerLost
         | Life::NoNetworkToJoin
         | Life::AddressInUse
         | Life::PortAllocated { .. }

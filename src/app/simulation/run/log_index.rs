@@ -7,14 +7,12 @@
 use super::log_importance::{Weight, weight};
 use crate::app::simulation::console::terminal::is_manager;
 use crate::model::action::ScriptMode;
-use crate::model::event::LogEvent;
 use crate::model::fact::ReplicaWhy;
 use crate::model::spec::ContainerIx;
 use crate::model::{Fact, Spec};
 use crate::sim::docker::{ComposeUp, refusal};
 use crate::sim::entry::Cause;
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Action, ClientId, Entry, Life, Place, What, Who};
+use crate::sim::{Action, ClientId, Entry, EntryKind, Life, Place, Who};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A line that Docker shows after `docker compose up -d`.
@@ -173,11 +171,11 @@ impl Index {
         if Weight::Major <= weight {
             self.by_weight[1].push(place);
         }
-        if matches!(entry.what, What::Write(_)) {
+        if matches!(entry.kind, EntryKind::Write(_)) {
             self.writes.push(place);
         }
-        if let EntryKind::Event(LogEvent::KeysAdded { .. })
-        | EntryKind::Action(Action::SetTraffic { .. }) = entry.kind()
+        if let EntryKind::KeysAdded { .. } | EntryKind::Action(Action::SetTraffic { .. }) =
+            &entry.kind
         {
             self.key_workloads.push(place);
         }
@@ -186,7 +184,7 @@ impl Index {
             Some(Fact::NodeJoined { .. } | Fact::Forgotten { .. }) => self.membership.push(place),
             _ => {}
         }
-        match (entry.who, entry.fact()) {
+        match (entry.source, entry.fact()) {
             (Who::Container(ix), Some(Fact::SyncStarted { .. })) => _ = self.replicas.insert(ix),
             (
                 Who::Container(ix),
@@ -199,7 +197,7 @@ impl Index {
         if self.up.handle_entry(spec, entry) {
             self.up_steps.push(place);
         }
-        match entry.who {
+        match entry.source {
             Who::Person => self.index_user_entry(place, entry, log),
             Who::Client(client) => self.index_client_entry(place, entry, client, clients),
             Who::Container(ix) => self.index_container_entry(place, entry, ix, log),
@@ -209,7 +207,7 @@ impl Index {
     fn index_user_entry(&mut self, place: usize, entry: &Entry, log: &[Entry]) {
         let before = place.checked_sub(1).and_then(|before| log[before].action());
         let typed = matches!(before, Some(Action::Shell { .. }));
-        match entry.kind() {
+        match &entry.kind {
             EntryKind::Action(Action::Type { .. } | Action::Shell { .. }) => {
                 self.terminals.push(place);
                 self.typed.push(place);
@@ -237,12 +235,12 @@ impl Index {
         clients: &impl KnownClients,
     ) {
         let terminal = clients.is_terminal(client);
-        match (&entry.what, clients.place(client)) {
-            (What::Output(_), _) if terminal => self.terminals.push(place),
-            (What::Ended(code), _) if terminal => {
+        match (&entry.kind, clients.place(client)) {
+            (EntryKind::Output(_), _) if terminal => self.terminals.push(place),
+            (EntryKind::Ended(code), _) if terminal => {
                 self.ended.insert(client, (place, *code));
             }
-            (What::Output(output), Some(Place::Container(of))) => {
+            (EntryKind::Output(output), Some(Place::Container(of))) => {
                 let mut text = self.partial_lines.remove(&client).unwrap_or_default();
                 text.push_str(&String::from_utf8_lossy(&output.bytes));
                 let (lines, rest) =
@@ -258,7 +256,7 @@ impl Index {
                     self.partial_lines.insert(client, rest.to_owned());
                 }
             }
-            (What::Ended(_), Some(Place::Container(of))) => {
+            (EntryKind::Ended(_), Some(Place::Container(of))) => {
                 if let Some(line) = self.partial_lines.remove(&client) {
                     self.printed.push(DockerLine { place, of, says: DockerOutput::Line(line) });
                 }
@@ -280,8 +278,8 @@ impl Index {
         let nth = usize::from(of.0);
         lists.resize(lists.len().max(nth + 1), Vec::new());
         lists[nth].push(place);
-        let says = match &entry.what {
-            What::Logged(line) => {
+        let says = match &entry.kind {
+            EntryKind::Logged(line) => {
                 for line in line.shown(entry.at).trim_end().split('\n') {
                     self.printed.push(DockerLine {
                         place,
@@ -292,9 +290,9 @@ impl Index {
                 return;
             }
             // Docker watches only a container's first process, which is still running.
-            What::Life(Life::Exited(_)) if killed_inside(entry, log) => return,
-            What::Life(Life::Exited(code)) => DockerOutput::Exited(*code),
-            What::Life(life) => match refusal(*life) {
+            EntryKind::Life(Life::Exited(_)) if killed_inside(entry, log) => return,
+            _ if let Some(code) = entry.exit_code() => DockerOutput::Exited(code),
+            EntryKind::Life(life) => match refusal(*life) {
                 Some(why) => DockerOutput::Refused(why),
                 None => return,
             },
@@ -310,5 +308,5 @@ impl Index {
 fn killed_inside(exited: &Entry, log: &[Entry]) -> bool {
     let Some(Cause::Entry(because)) = exited.cause else { return false };
     let found = log.binary_search_by_key(&because, |entry| entry.id);
-    found.is_ok_and(|place| matches!(log[place].what, What::Action(Action::KillProcess(_))))
+    found.is_ok_and(|place| matches!(log[place].kind, EntryKind::Action(Action::KillProcess(_))))
 }

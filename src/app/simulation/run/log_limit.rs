@@ -6,7 +6,7 @@
 
 use super::Run;
 use crate::primitives::Time;
-use crate::sim::{ClientId, Entry, What, Who};
+use crate::sim::{ClientId, Entry, EntryKind, Who};
 
 /// The number of entries that may follow one action while terminals repeat commands.
 const LONGEST_FLOOD: usize = 20_000;
@@ -62,8 +62,8 @@ impl Run {
 }
 
 fn printer(entry: &Entry) -> Option<ClientId> {
-    match (entry.who, &entry.what) {
-        (Who::Client(client), What::Output(_)) => Some(client),
+    match (entry.source, &entry.kind) {
+        (Who::Client(client), EntryKind::Output(_)) => Some(client),
         _ => None,
     }
 }

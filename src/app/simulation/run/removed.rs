@@ -98,7 +98,7 @@ impl Run {
         let (world, log) = (self.world(), self.log());
         let mut pairs = BTreeMap::new();
         for entry in until(self.index().membership(), log.len()).iter().map(|it| &log[*it]) {
-            let (Who::Container(by), Some(fact)) = (entry.who, entry.fact()) else { continue };
+            let (Who::Container(by), Some(fact)) = (entry.source, entry.fact()) else { continue };
             let (Fact::Forgotten { peer } | Fact::NodeJoined { peer }) = fact else { continue };
             if let Some(ix) = world.had_id(*peer).filter(|it| selects(*it)) {
                 pairs.insert((ix, by), matches!(fact, Fact::Forgotten { .. }).then_some(entry.at));

@@ -5,7 +5,7 @@ use crate::app::simulation::run::seed::SEED;
 use crate::model::Spec;
 use crate::model::spec::Program;
 use crate::primitives::{Millis, Seed, Time};
-use crate::sim::{Action, Entry, Log, Place, What, Who, World};
+use crate::sim::{Action, Entry, EntryKind, Log, Place, Who, World};
 
 /// The first line that a create prints once it has accepted its nodes.
 const FIRST_LINE: &str = ">>> Performing hash slots allocation";
@@ -38,12 +38,14 @@ impl CreateOutput {
     }
 
     fn read(&mut self, entry: &Entry) {
-        let What::Output(output) = &entry.what else { return };
+        let EntryKind::Output(output) = &entry.kind else { return };
         let text = String::from_utf8_lossy(&output.bytes);
         if let Some(start) = text.find(FIRST_LINE) {
-            *self =
-                CreateOutput { text: text[start..].to_owned(), began: Some((entry.at, entry.who)) };
-        } else if self.began.is_some_and(|(_, who)| who == entry.who) {
+            *self = CreateOutput {
+                text: text[start..].to_owned(),
+                began: Some((entry.at, entry.source)),
+            };
+        } else if self.began.is_some_and(|(_, who)| who == entry.source) {
             self.text += &text;
         }
     }

@@ -18,7 +18,6 @@ use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
 use crate::primitives::order::Arrange;
 use crate::sim::Action;
-use crate::sim::entry::kind::EntryExt;
 use crate::story::{ChapterKind, Fault, Story, StoryOutcome};
 use std::cmp::Reverse;
 
@@ -218,7 +217,7 @@ fn lost_writes(run: &Run, others: &[Candidate]) -> Option<Candidate> {
     let is_related = |it: &&Candidate| match it.subject {
         _ if lost.is_earlier => false,
         Subject::Chapter { .. } | Subject::Outcome { .. } | Subject::Remedy => true,
-        Subject::Action(index) => !is_fault(&run.log()[index].what),
+        Subject::Action(index) => !is_fault(&run.log()[index].kind),
         _ => false,
     };
     let at = others.iter().filter(is_related).map(|it| it.at).fold(lost.last.at, Time::max);

@@ -7,7 +7,7 @@ use slotlab::app::simulation::run::Run;
 use slotlab::primitives::Slot;
 use slotlab::protocol::view::story_card::StoryCard;
 use slotlab::protocol::view::writes::WriteResult;
-use slotlab::sim::{Action, What};
+use slotlab::sim::{Action, EntryKind};
 
 /// The timeline merges the marks of writes that are closer than this, and shows the worst.
 const MARK_WIDTH_PX: f64 = 6.0;
@@ -106,7 +106,8 @@ fn summary(run: &Run, card: &StoryCard, spoken: &str, writes: &[Write], findings
     let spoken = Counts::in_text(spoken);
     findings.require(spoken == table, "summary: spoken text against table", spoken, table);
     // Commands cannot tell which of several faults made a write fail, so then the totals are upper bounds.
-    let faults = run.log().iter().filter(|it| matches!(&it.what, What::Action(it) if is_fault(it)));
+    let faults =
+        run.log().iter().filter(|it| matches!(&it.kind, EntryKind::Action(it) if is_fault(it)));
     let is_only = faults.count() == 1 && run.stories().all().count() == 1;
     for (kind, shown, fate) in [
         ("summary: rejected", table.rejected, WriteResult::Refused),

@@ -53,7 +53,7 @@ fn role_labels(run: &Run, view: &View, cluster: &Cluster, findings: &mut Finding
         let Some(ix) = named.or(nearest).map(|it| it.ix) else { continue };
         let Some(own) = cluster.myself(ix).filter(|_| !cluster.is_busy(ix)) else { continue };
         let is_promotion = |it: &Entry| {
-            it.who == Who::Container(ix) && matches!(it.fact(), Some(Fact::Promoted { .. }))
+            it.source == Who::Container(ix) && matches!(it.fact(), Some(Fact::Promoted { .. }))
         };
         let holds = words.iter().all(|word| match *word {
             "replica" => own.has("slave"),

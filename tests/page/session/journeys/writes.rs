@@ -7,7 +7,7 @@ use super::probe::{Cluster, slot_of};
 use slotlab::app::simulation::run::Run;
 use slotlab::primitives::{Reply, Time};
 use slotlab::protocol::view::writes::WriteResult;
-use slotlab::sim::{Action, Entry, What, Who, WriteOutcome};
+use slotlab::sim::{Action, Entry, EntryKind, Who, WriteOutcome};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -61,7 +61,7 @@ pub(super) fn observe(run: &Run, cluster: &Cluster, ever_lost: &mut EverLost) ->
 
 /// The application logs each reply. Its own reports of lost writes are ignored.
 fn of_application(entry: &Entry) -> Option<Write> {
-    let What::Write(write) = &entry.what else { return None };
+    let EntryKind::Write(write) = &entry.kind else { return None };
     let fate = match write.came {
         WriteOutcome::Fine => WriteResult::Fine,
         WriteOutcome::Redirected { .. } => WriteResult::Redirected,
@@ -82,11 +82,11 @@ fn of_application(entry: &Entry) -> Option<Write> {
 
 /// If the first entry starts an application that has ended since: the write that it may have had in flight.
 fn interrupted(run: &Run, log: &[Entry]) -> Option<Write> {
-    let What::Action(Action::StartApplication { spec, .. }) = &log[0].what else {
+    let EntryKind::Action(Action::StartApplication { spec, .. }) = &log[0].kind else {
         return None;
     };
     let is_end =
-        |entry: &Entry| matches!(entry.what, What::Action(Action::StartApplication { .. }));
+        |entry: &Entry| matches!(entry.kind, EntryKind::Action(Action::StartApplication { .. }));
     let end = log[1..].iter().position(is_end).map(|index| index + 1);
     if end.is_none() && run.world().clients().any(|client| client.writes) {
         return None;
@@ -102,15 +102,15 @@ fn interrupted(run: &Run, log: &[Entry]) -> Option<Write> {
 
 /// The write that the first entry types, judged by what redis-cli prints before its next line.
 fn typed(log: &[Entry]) -> Option<Write> {
-    let What::Action(Action::Type { client, line }) = &log[0].what else { return None };
+    let EntryKind::Action(Action::Type { client, line }) = &log[0].kind else { return None };
     let ["set" | "rpush", key, value] = line.split(' ').collect::<Vec<_>>()[..] else {
         return None;
     };
     let mut printed = String::new();
     for entry in &log[1..] {
-        match &entry.what {
-            What::Action(Action::Type { client: next, .. }) if next == client => break,
-            What::Output(output) if entry.who == Who::Client(*client) => {
+        match &entry.kind {
+            EntryKind::Action(Action::Type { client: next, .. }) if next == client => break,
+            EntryKind::Output(output) if entry.source == Who::Client(*client) => {
                 printed += &String::from_utf8_lossy(&output.bytes);
             }
             _ => {}

@@ -7,7 +7,7 @@ use slotlab_engine::cli::OutputStream;
 use slotlab_engine::model::spec::{ContainerIx, Program, Spec};
 use slotlab_engine::model::{Config, Profile};
 use slotlab_engine::primitives::{Argv, Millis, NodeId, Seed, Time};
-use slotlab_engine::sim::{Action, ClientId, Entry, Log, Place, What, Who, World};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Log, Place, Who, World};
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
@@ -24,15 +24,15 @@ struct CapturedOutput {
 
 impl Log for CapturedOutput {
     fn entry(&mut self, entry: Entry) {
-        match (entry.who, &entry.what) {
-            (Who::Container(ix), What::Logged(line)) => {
+        match (entry.source, &entry.kind) {
+            (Who::Container(ix), EntryKind::Logged(line)) => {
                 *self.logs.entry(ix).or_default() += &(line.shown(entry.at) + "\n")
             }
-            (_, What::Output(output)) => {
+            (_, EntryKind::Output(output)) => {
                 self.printed[usize::from(output.stream == OutputStream::Stderr)] +=
                     &String::from_utf8_lossy(&output.bytes)
             }
-            (_, What::Ended(code)) => self.exit = Some(*code),
+            (_, EntryKind::Ended(code)) => self.exit = Some(*code),
             _ => {}
         }
     }

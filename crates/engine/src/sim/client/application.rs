@@ -19,7 +19,7 @@ use crate::node::io::ConnId;
 use crate::primitives::{Argv, Time};
 use crate::sim::World;
 use crate::sim::access::MAX_RECORDED_ATTEMPTS;
-use crate::sim::entry::{Log, Trace, What, Who};
+use crate::sim::entry::{EntryKind, Log, Trace, Who};
 use crate::sim::event_queue::Event;
 use crate::sim::history::{self, AttemptId, OperationId, Outcome, Response};
 use crate::sim::ids::{ClientId, EntryId};
@@ -222,7 +222,7 @@ impl World {
                         self.end_call(id, write.as_ref().map(outcome), error);
                     }
                     if let Some(write) = write {
-                        self.note(Who::Client(client), What::Write(write), trace);
+                        self.note(Who::Client(client), EntryKind::Write(write), trace);
                     }
                 }
                 ApplicationEffect::Exit => {

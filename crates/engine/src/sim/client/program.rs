@@ -17,7 +17,7 @@ use crate::model::spec::{ContainerIx, Program};
 use crate::node::io::ConnId;
 use crate::primitives::{Millis, Reply, Time};
 use crate::sim::World;
-use crate::sim::entry::{Cause, Log, Trace, What, Who};
+use crate::sim::entry::{Cause, EntryKind, Log, Trace, Who};
 use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::terminal::procedure::ProcedureEnd;
@@ -64,11 +64,11 @@ impl ProgramKind {
             ProgramKind::Workload(workload) => workload.resume(now, answer),
         }
     }
-    fn take_reports(&mut self) -> Vec<What> {
+    fn take_reports(&mut self) -> Vec<EntryKind> {
         match self {
             ProgramKind::RedisCli(_) | ProgramKind::Shell(_) => Vec::new(),
             ProgramKind::Workload(workload) => {
-                workload.take_reports().into_iter().map(What::Load).collect()
+                workload.take_reports().into_iter().map(EntryKind::Load).collect()
             }
         }
     }
@@ -417,7 +417,7 @@ impl World {
             }
         }
         let output = Output { stream: OutputStream::Stdout, bytes: Bytes::from_static(b"^C\n") };
-        self.note(Who::Client(client), What::Output(output), trace);
+        self.note(Who::Client(client), EntryKind::Output(output), trace);
         self.program_exits(client, 130, trace);
     }
 }

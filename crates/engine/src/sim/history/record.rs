@@ -12,7 +12,7 @@ use crate::primitives::resp::Protocol;
 use crate::primitives::write_id::WriteId;
 use crate::primitives::{Argv, Reply, Slot, Time};
 use crate::sim::World;
-use crate::sim::entry::{Log, Trace, What, Who};
+use crate::sim::entry::{EntryKind, Log, Trace, Who};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::workload::{Write, WriteOutcome};
 use std::collections::BTreeSet;
@@ -236,13 +236,13 @@ impl World {
                 let (slot, key) = (Slot::of(key), String::from_utf8_lossy(key).into_owned());
                 let report =
                     Write { nth, key, slot, sent_at: write.started_at, came: WriteOutcome::Lost };
-                entries.push((Who::Client(write.client), What::Write(report)));
+                entries.push((Who::Client(write.client), EntryKind::Write(report)));
             }
             let changed = write.applied().flat_map(Applied::keys);
             for key in changed
                 .filter(|key| keys.insert(key.clone()) && self.tracker.index.has_lost_write(key))
             {
-                entries.push((Who::Container(loss.node), What::Fact(Fact::WriteLost { key })));
+                entries.push((Who::Container(loss.node), EntryKind::Fact(Fact::WriteLost { key })));
             }
         }
         for (who, what) in entries {

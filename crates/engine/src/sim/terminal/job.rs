@@ -14,7 +14,7 @@ use crate::shell::{
 };
 use crate::sim::World;
 use crate::sim::client::ClientKind;
-use crate::sim::entry::{Cause, Log, Trace, What, Who};
+use crate::sim::entry::{Cause, EntryKind, Log, Trace, Who};
 use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
 
@@ -223,10 +223,10 @@ impl World {
         let Some(end) = self.procedure_of(client).and_then(|it| it.end(self.now)) else {
             return false;
         };
-        if let ProcedureEnd::NotSimulated(what) = end
+        if let ProcedureEnd::NotSimulated(kind) = end
             && !self.clients.parents.contains_key(&client)
         {
-            self.print(client, true, not_simulated(what), trace);
+            self.print(client, true, not_simulated(kind), trace);
         }
         self.exit_script(client, 1, trace);
         true
@@ -391,7 +391,7 @@ impl World {
     ) {
         self.observe_output(client, &output);
         let Some(&parent) = self.clients.parents.get(&client) else {
-            self.note(Who::Client(client), What::Output(output), trace);
+            self.note(Who::Client(client), EntryKind::Output(output), trace);
             return;
         };
         let Some(ScriptJob { waiting: Waiting::Child(child), .. }) = self.job_mut(parent) else {
@@ -416,7 +416,7 @@ impl World {
             if !self.is_script(client) && self.clients.owner(client).is_none() {
                 self.last_exit_code = Some(code);
             }
-            return Some(self.note(Who::Client(client), What::Ended(code), trace));
+            return Some(self.note(Who::Client(client), EntryKind::Ended(code), trace));
         };
         let job = self.job_mut(parent)?;
         let Waiting::Child(child) = std::mem::replace(&mut job.waiting, Waiting::Nothing) else {

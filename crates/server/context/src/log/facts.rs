@@ -146,6 +146,7 @@ pub fn log_fact(log: &mut ServerLog, fact: &Fact) {
         Fact::ManualTimedOut => log.write(Warning, "Manual failover timed out."),
         Fact::Started { .. }
         | Fact::Refused { .. }
+        | Fact::DataFileUnreadable { .. }
         | Fact::HandshakeStarted { .. }
         | Fact::NodeJoined { .. }
         | Fact::HandshakeExpired { .. }

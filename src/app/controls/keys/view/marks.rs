@@ -6,10 +6,8 @@ use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::text_width::{Typeface, width};
 use crate::i18n::{Lang, text, word};
 use crate::model::Fact;
-use crate::model::event::LogEvent;
 use crate::primitives::order::Arrange;
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Action, Entry};
+use crate::sim::{Action, Entry, EntryKind};
 use slotlab_protocol::view::action_marks::ActionMark;
 use slotlab_protocol::view::timeline::TimelineView;
 
@@ -61,8 +59,8 @@ pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<Action
 }
 
 fn label(lang: Lang, entry: &Entry) -> Option<String> {
-    match entry.kind() {
-        EntryKind::Event(LogEvent::KeysAdded { written, .. }) => {
+    match &entry.kind {
+        EntryKind::KeysAdded { written, .. } => {
             Some(text(lang, "mark-keys-added", &count_args(*written)))
         }
         EntryKind::Action(Action::SetTraffic { spec, .. }) => {

@@ -8,7 +8,6 @@ use crate::app::simulation::run::Run;
 use crate::i18n::{Lang, text, word};
 use crate::key_set::display_name;
 use crate::script::ScriptRequest;
-use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Action, Place};
 use crate::teach::LessonLine;
 use crate::teach::data_line::DataLine;

@@ -8,11 +8,9 @@ use crate::app::controls::keys::view::{preview_text, result_text, route};
 use crate::app::simulation::requests::text::{command, response};
 use crate::app::simulation::run::view::server_state::Members;
 use crate::i18n::{Lang, word};
-use crate::model::event::LogEvent;
 use crate::protocol::view::lesson_input::{Exchange, FieldView, FormRow, LessonInputView};
-use crate::sim::ClientId;
-use crate::sim::entry::kind::{EntryExt, EntryKind};
 use crate::sim::history::{Attempt, ClientKind, Operation, Response};
+use crate::sim::{ClientId, EntryKind};
 use crate::teach::LessonLine;
 use crate::teach::data_line::DataLine;
 use crate::teach::input::{FieldKind, FieldValue};
@@ -104,7 +102,7 @@ fn added_keys(open: OpenForm<'_>) -> Option<&AddProgress> {
     let first = open.at.begin()?.log;
     let places = open.run.index().key_workloads().iter().filter(|it| first <= **it);
     let mut entries = places.filter_map(|it| open.run.log().get(*it));
-    entries.find(|it| matches!(it.kind(), EntryKind::Event(LogEvent::KeysAdded { .. })))?;
+    entries.find(|it| matches!(it.kind, EntryKind::KeysAdded { .. }))?;
     actions::progress(open.run)
 }
 

@@ -1,7 +1,7 @@
 //! Predicates that recognise the log entries which are examples of a glossary term.
 
 use crate::model::Fact;
-use crate::sim::{Action, Entry, Life, Verdict, What};
+use crate::sim::{Action, Entry, EntryKind, Life, Verdict};
 
 /// Whether the entry is a fact of this kind.
 pub(super) fn fact(entry: &Entry, is: fn(&Fact) -> bool) -> bool {
@@ -10,8 +10,8 @@ pub(super) fn fact(entry: &Entry, is: fn(&Fact) -> bool) -> bool {
 
 /// Whether the entry is terminal output that contains `text`.
 pub(super) fn printed(entry: &Entry, text: &str) -> bool {
-    match &entry.what {
-        What::Output(output) => {
+    match &entry.kind {
+        EntryKind::Output(output) => {
             output.bytes.windows(text.len()).any(|window| window == text.as_bytes())
         }
         _ => false,
@@ -20,10 +20,13 @@ pub(super) fn printed(entry: &Entry, text: &str) -> bool {
 
 /// Whether the entry adds a network rule that drops packets.
 pub(super) fn is_cut(entry: &Entry) -> bool {
-    matches!(&entry.what, What::Action(Action::Rule(rule)) if rule.verdict == Verdict::Drop)
+    matches!(&entry.kind, EntryKind::Action(Action::Rule(rule)) if rule.verdict == Verdict::Drop)
 }
 
 /// Whether the entry is Docker scheduling the automatic restart of a container.
 pub(super) fn is_restart(entry: &Entry) -> bool {
-    matches!(entry.what, What::Life(Life::RestartPlanned { .. }))
+    matches!(
+        entry.kind,
+        EntryKind::Life(Life::RestartPlanned { .. } | Life::NewAddressAssigned { .. })
+    )
 }

@@ -11,7 +11,7 @@ use crate::app::simulation::console::view::so_far;
 use crate::i18n::text;
 use crate::protocol::msg::Message;
 use crate::protocol::view::rich::Rich;
-use crate::sim::{Action, What};
+use crate::sim::{Action, EntryKind};
 use crate::teach::part_view::Control;
 use crate::teach::{ClientLine, Expression, LessonLine, Piece, Why};
 
@@ -57,7 +57,7 @@ impl Prose<'_> {
         let class = &self.session.class;
         let run = self.session.run.as_ref().filter(|_| !class.allows(Control::Prompt))?;
         let entry = run.log().get(*run.index().typed().last()?)?;
-        let What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) = &entry.what
+        let EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }) = &entry.kind
         else {
             return None;
         };

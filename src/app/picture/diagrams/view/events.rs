@@ -9,7 +9,7 @@ use crate::model::message::MessageKind;
 use crate::model::spec::ContainerIx;
 use crate::primitives::NodeId;
 use crate::sim::entry::Cause;
-use crate::sim::{Entry, EntryId, Life, PacketKind, Place, What, Who, why};
+use crate::sim::{Entry, EntryId, EntryKind, Life, PacketKind, Place, Who, why};
 use std::mem::discriminant;
 
 pub(super) const MAX_ROWS: usize = 60;
@@ -33,18 +33,23 @@ pub(super) fn message(entry: &Entry) -> Option<(MessageKind, ContainerIx)> {
 }
 
 pub(super) fn node_of(entry: &Entry) -> Option<ContainerIx> {
-    if let Who::Container(ix) = entry.who { Some(ix) } else { None }
+    if let Who::Container(ix) = entry.source { Some(ix) } else { None }
 }
 
 fn is_shown(entry: &Entry) -> bool {
-    match &entry.what {
-        What::Action(_) => weight(entry) == Weight::Major,
-        What::Life(life) => matches!(
+    match &entry.kind {
+        EntryKind::Action(_) => weight(entry) == Weight::Major,
+        EntryKind::Life(life) => matches!(
             life,
-            Life::Exited(_) | Life::Ready | Life::Paused | Life::Resumed | Life::LostItsNetwork
+            Life::Exited(_)
+                | Life::PowerLost
+                | Life::Ready
+                | Life::Paused
+                | Life::Resumed
+                | Life::LostItsNetwork
         ),
-        What::Fact(Fact::VoteDenied { why, .. }) => *why != Denial::IAmReplica,
-        What::Fact(fact) => {
+        EntryKind::Fact(Fact::VoteDenied { why, .. }) => *why != Denial::IAmReplica,
+        EntryKind::Fact(fact) => {
             subject(fact).is_some()
                 || matches!(
                     fact,
@@ -139,7 +144,7 @@ pub(super) fn causes(run: &Run, entry: &Entry, rows: &[Row<'_>]) -> Vec<EntryId>
         (
             Some(Fact::Pfail { peer } | Fact::FailureReported { peer, .. }),
             Some(Fact::Fail { peer: failed, .. }),
-        ) => peer == failed && report.who == fail.who && report.id < fail.id,
+        ) => peer == failed && report.source == fail.source && report.id < fail.id,
         _ => false,
     };
     let reports =

@@ -9,7 +9,7 @@ use crate::i18n::{moment, text};
 use crate::model::Fact;
 use crate::primitives::{NodeId, Time};
 use crate::protocol::view::diagram::Shape;
-use crate::sim::What;
+use crate::sim::EntryKind;
 
 const ROW: f64 = 22.0;
 /// The maximum number of log entries searched per node.
@@ -77,17 +77,19 @@ fn flagged(cluster: &LiveCluster<'_>, observer: usize, id: NodeId) -> Option<[Op
     let mut times = [None; 2];
     for &index in until(run.index().of(member.ix), run.log().len()).iter().rev().take(MAX_ENTRIES) {
         let entry = &run.log()[index];
-        match entry.what {
-            What::Fact(Fact::Pfail { peer }) if peer == id => times[0] = Some(entry.at),
-            What::Fact(Fact::Fail { peer, .. } | Fact::FailHeard { peer, .. }) if peer == id => {
+        match entry.kind {
+            EntryKind::Fact(Fact::Pfail { peer }) if peer == id => times[0] = Some(entry.at),
+            EntryKind::Fact(Fact::Fail { peer, .. } | Fact::FailHeard { peer, .. })
+                if peer == id =>
+            {
                 times[1] = Some(entry.at)
             }
-            What::Fact(Fact::PfailCleared { peer } | Fact::FailCleared { peer, .. })
+            EntryKind::Fact(Fact::PfailCleared { peer } | Fact::FailCleared { peer, .. })
                 if peer == id =>
             {
                 break;
             }
-            What::Fact(Fact::Started { .. }) => break,
+            EntryKind::Fact(Fact::Started { .. }) => break,
             _ => {}
         }
     }

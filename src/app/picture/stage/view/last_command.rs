@@ -11,7 +11,7 @@ use crate::primitives::{Slot, Time};
 use crate::protocol::view::client::ClientSign;
 use crate::script;
 use crate::sim::history::{Operation, Outcome};
-use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
+use crate::sim::{Action, ClientId, Entry, EntryKind, Refusal, Who};
 
 /// Builds the client's sign on the stage, with the last command and its reply.
 pub(crate) fn client(session: &Session, layout: &Layout) -> ClientSign {
@@ -37,15 +37,15 @@ pub(crate) fn client(session: &Session, layout: &Layout) -> ClientSign {
 fn typed(run: &Run) -> impl Iterator<Item = (usize, ClientId, &str)> {
     let log = run.log();
     let places = until(run.index().typed(), log.len()).iter().rev();
-    places.filter_map(|&place| match &log[place].what {
-        What::Action(Action::Type { client, line }) => Some((place, *client, line.as_str())),
+    places.filter_map(|&place| match &log[place].kind {
+        EntryKind::Action(Action::Type { client, line }) => Some((place, *client, line.as_str())),
         _ => None,
     })
 }
 
 fn printed(entry: &Entry, who: Who) -> Option<String> {
-    match &entry.what {
-        What::Output(output) if entry.who == who => {
+    match &entry.kind {
+        EntryKind::Output(output) if entry.source == who => {
             let text = String::from_utf8_lossy(&output.bytes);
             text.lines().rfind(|line| !line.trim().is_empty()).map(str::to_owned)
         }

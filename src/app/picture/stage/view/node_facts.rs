@@ -11,7 +11,7 @@ use crate::model::message::MessageKind;
 use crate::model::spec::ContainerIx;
 use crate::node::slot_migration::{JobState, MigrationJob};
 use crate::primitives::{Millis, NodeId, Slot, Time};
-use crate::sim::What;
+use crate::sim::EntryKind;
 use crate::teach::Evaluated;
 use crate::teach::part_view::{NodeFact, PartView};
 
@@ -27,7 +27,9 @@ pub(crate) fn promoted_at(run: &Run, node: ContainerIx, now: Time) -> Option<Tim
     let latest = entries[..end].iter().rev().take(RECENT_ENTRIES).map(|it| &log[*it]);
     // A `Life` entry records that the container changed state, for example by stopping or starting.
     latest
-        .take_while(|it| !matches!(it.what, What::Life(_) | What::Fact(Fact::BecameReplica { .. })))
+        .take_while(|it| {
+            !matches!(it.kind, EntryKind::Life(_) | EntryKind::Fact(Fact::BecameReplica { .. }))
+        })
         .find(|it| matches!(it.fact(), Some(Fact::Promoted { .. })))
         .map(|it| it.at)
 }

@@ -11,7 +11,7 @@ use crate::model::spec::ContainerIx;
 use crate::node::io::Port;
 use crate::primitives::Time;
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::sim::{Action, ClientId, Life, Place, Verdict, What};
+use crate::sim::{Action, ClientId, EntryKind, Life, Place, Verdict};
 
 /// The reason why a client in `at` gets no answer from a server, and will get none unless something changes.
 pub(crate) fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<Silence> {
@@ -37,16 +37,19 @@ pub fn awaited(run: &Run, client: ClientId) -> Option<ContainerIx> {
 /// The time at which the server became unavailable: when it exited or froze, or when the blocking rule was added.
 pub fn since(run: &Run, at: Place, node: ContainerIx, why: Silence) -> Time {
     let log = run.log();
-    let is = |what: &What| match (why, what) {
-        (Silence::Gone | Silence::Loading, What::Life(Life::Exited(_)))
-        | (Silence::Paused, What::Life(Life::Paused)) => true,
-        (Silence::Cut, What::Action(Action::Rule(rule))) => {
+    let is = |kind: &EntryKind| match (why, kind) {
+        (Silence::Gone | Silence::Loading, EntryKind::Life(Life::Exited(_) | Life::PowerLost))
+        | (Silence::Paused, EntryKind::Life(Life::Paused)) => true,
+        (Silence::Cut, EntryKind::Action(Action::Rule(rule))) => {
             let there = Place::Container(node);
             let meets = |from, to| rule.matches(from, to, Port::Client);
             let stops = matches!(rule.verdict, Verdict::Drop | Verdict::Reject | Verdict::Reset);
             stops && (meets(at, there) || meets(there, at))
         }
-        (Silence::NoPort, What::Life(Life::LostItsNetwork | Life::Exited(_))) => true,
+        (
+            Silence::NoPort,
+            EntryKind::Life(Life::LostItsNetwork | Life::Exited(_) | Life::PowerLost),
+        ) => true,
         _ => false,
     };
     let about = match why {
@@ -54,7 +57,7 @@ pub fn since(run: &Run, at: Place, node: ContainerIx, why: Silence) -> Time {
         _ => run.index().at_least(crate::app::simulation::run::log_importance::Weight::Major),
     };
     let mut last = until(about, log.len()).iter().rev().map(|&place| &log[place]);
-    last.find(|entry| is(&entry.what)).map_or(run.start(), |entry| entry.at)
+    last.find(|entry| is(&entry.kind)).map_or(run.start(), |entry| entry.at)
 }
 
 /// The server that a `redis-cli` is connected to, or was.

@@ -12,7 +12,7 @@ use crate::model::spec::{ContainerIx, Program};
 use crate::primitives::quote::for_shell;
 use crate::primitives::{Slot, Time};
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::sim::{Action, ClientId, ContainerState, Place, What, Who};
+use crate::sim::{Action, ClientId, ContainerState, EntryKind, Place, Who};
 
 /// A suggestion for the empty prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -91,9 +91,10 @@ fn may_type(run: &Run, front: Foreground) -> bool {
 fn is_asked(run: &Run, client: ClientId) -> bool {
     let log = run.log();
     let last = until(run.index().terminals(), log.len()).last().map(|&place| &log[place]);
-    last.is_some_and(|entry| match &entry.what {
-        What::Output(output) => {
-            entry.who == Who::Client(client) && output.bytes.ends_with(b"(type 'yes' to accept): ")
+    last.is_some_and(|entry| match &entry.kind {
+        EntryKind::Output(output) => {
+            entry.source == Who::Client(client)
+                && output.bytes.ends_with(b"(type 'yes' to accept): ")
         }
         _ => false,
     })
@@ -167,8 +168,8 @@ pub(crate) fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let (log, spec) = (run.log(), run.world().spec());
     let &typed = until(run.index().typed(), log.len()).last()?;
     let &shown = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
-    let (What::Action(Action::Type { .. }), What::Output(output)) =
-        (&log[typed].what, &log[shown].what)
+    let (EntryKind::Action(Action::Type { .. }), EntryKind::Output(output)) =
+        (&log[typed].kind, &log[shown].kind)
     else {
         return None;
     };
@@ -229,16 +230,16 @@ fn leads_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
 fn last_typed(run: &Run) -> Option<(&str, bool)> {
     let log = run.log();
     let &place = until(run.index().typed(), log.len()).last()?;
-    let What::Action(Action::Type { line, .. }) = &log[place].what else { return None };
+    let EntryKind::Action(Action::Type { line, .. }) = &log[place].kind else { return None };
     let after = until(run.index().terminals(), log.len()).iter().rev();
-    let said = || after.clone().take_while(|&&at| place < at).map(|&at| &log[at].what);
-    let begins = |what: &What, with: &[u8]| match what {
-        What::Output(output) => output.bytes.starts_with(with),
+    let said = || after.clone().take_while(|&&at| place < at).map(|&at| &log[at].kind);
+    let begins = |kind: &EntryKind, with: &[u8]| match kind {
+        EntryKind::Output(output) => output.bytes.starts_with(with),
         _ => false,
     };
     // If the line was only redirected, its answer is still outstanding.
-    let failed = said().any(|what| begins(what, b"Could not connect"))
-        || said().all(|what| begins(what, b"-> Redirected"));
+    let failed = said().any(|kind| begins(kind, b"Could not connect"))
+        || said().all(|kind| begins(kind, b"-> Redirected"));
     Some((line, failed))
 }
 
@@ -246,8 +247,10 @@ fn last_typed(run: &Run) -> Option<(&str, bool)> {
 pub(crate) fn was_connection_closed(run: &Run) -> bool {
     let log = run.log();
     let shown = until(run.index().terminals(), log.len());
-    shown.last().is_some_and(|&place| match &log[place].what {
-        What::Output(output) => output.bytes.starts_with(b"Error: Server closed the connection"),
+    shown.last().is_some_and(|&place| match &log[place].kind {
+        EntryKind::Output(output) => {
+            output.bytes.starts_with(b"Error: Server closed the connection")
+        }
         _ => false,
     })
 }
@@ -266,13 +269,15 @@ pub fn fix(run: &Run) -> Option<String> {
     let place = world.spec().servers().position(|(ix, _)| ix == entry)?;
     let address = address::for_a_cluster(world.spec()).into_iter().nth(place)?;
     let log = run.log();
-    let last = until(run.index().typed(), log.len()).last().map(|&place| &log[place].what);
+    let last = until(run.index().typed(), log.len()).last().map(|&place| &log[place].kind);
     let action = match last {
         // If `fix` refuses, its own output explains why and what forcing it would cost.
-        Some(What::Action(Action::Shell { line, .. })) if line.contains("--cluster fix") => {
+        Some(EntryKind::Action(Action::Shell { line, .. })) if line.contains("--cluster fix") => {
             return None;
         }
-        Some(What::Action(Action::Shell { line, .. })) if line.contains("--cluster check") => "fix",
+        Some(EntryKind::Action(Action::Shell { line, .. })) if line.contains("--cluster check") => {
+            "fix"
+        }
         _ => "check",
     };
     Some(format!("redis-cli --cluster {action} {address}"))
@@ -285,8 +290,8 @@ fn next(run: &Run) -> Option<String> {
     if typed.is_empty() {
         return Some(FIRST.to_owned());
     }
-    let mut lines = typed.iter().rev().filter_map(|&place| match &log[place].what {
-        What::Action(Action::Type { line, .. }) => Some((place, line.as_str())),
+    let mut lines = typed.iter().rev().filter_map(|&place| match &log[place].kind {
+        EntryKind::Action(Action::Type { line, .. }) => Some((place, line.as_str())),
         _ => None,
     });
     let (place, line) = lines.next()?;

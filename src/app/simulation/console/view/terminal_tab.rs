@@ -20,8 +20,7 @@ use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::protocol::page::Page;
 use crate::protocol::view::remark::REMARK_CLASS;
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
+use crate::sim::{Action, ClientId, Entry, EntryId, EntryKind, Who};
 use crate::timeline::Answered;
 
 /// The maximum number of log entries that are read. One line may take many, such as the dots of a reshard.
@@ -97,7 +96,7 @@ pub(super) fn last_without(
     let first = places.partition_point(|&place| place < typed);
     let first = first.max(places.len().saturating_sub(max_entries));
     let mut places = places[first..].to_vec();
-    places.retain(|&place| programs.iter().all(|&it| run.log()[place].who != Who::Client(it)));
+    places.retain(|&place| programs.iter().all(|&it| run.log()[place].source != Who::Client(it)));
     read(&session.page, run, &places, None)
 }
 
@@ -154,7 +153,7 @@ pub(super) struct Screen {
 impl Screen {
     pub(super) fn show(&mut self, page: &Page, run: &Run, place: usize) {
         let entry = &run.log()[place];
-        match entry.kind() {
+        match &entry.kind {
             EntryKind::Action(Action::Type { line: typed, client }) => {
                 self.end_pipe();
                 self.front = Some(*client);
@@ -195,7 +194,7 @@ impl Screen {
                 }
             }
             EntryKind::Action(_)
-            | EntryKind::Event(_)
+            | EntryKind::KeysAdded { .. }
             | EntryKind::Fact(_)
             | EntryKind::Logged(_)
             | EntryKind::Life(_)
@@ -209,13 +208,13 @@ impl Screen {
 
     /// Repeats a command above its reply if the reply arrives after a line was typed into another terminal.
     fn name_question(&mut self, run: &Run, place: usize) {
-        let (log, Who::Client(client)) = (run.log(), run.log()[place].who) else { return };
+        let (log, Who::Client(client)) = (run.log(), run.log()[place].source) else { return };
         if self.front == Some(client) {
             return;
         }
         let typed = until(run.index().typed(), place);
-        let asked = typed.iter().rev().map(|&at| &log[at]).find_map(|entry| match &entry.what {
-            What::Action(Action::Type { client: own, line }) if *own == client => {
+        let asked = typed.iter().rev().map(|&at| &log[at]).find_map(|entry| match &entry.kind {
+            EntryKind::Action(Action::Type { client: own, line }) if *own == client => {
                 Some((entry, line))
             }
             _ => None,

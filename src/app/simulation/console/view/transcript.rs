@@ -15,8 +15,7 @@ use crate::cli::format::format;
 use crate::i18n::{Lang, text, word};
 use crate::primitives::{Reply, Time};
 use crate::protocol::page::Page;
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Action, ClientId, Entry, Who};
+use crate::sim::{Action, ClientId, Entry, EntryKind, Who};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -79,7 +78,7 @@ struct TranscriptWriter {
 impl TranscriptWriter {
     /// Adds what the terminal does not show: commands that were not typed, and their replies.
     fn beside(&mut self, run: &Run, entry: &Entry) {
-        if let Who::Client(client) = entry.who
+        if let Who::Client(client) = entry.source
             && self.known.insert(client)
             && std::mem::take(&mut self.expects)
         {
@@ -89,7 +88,7 @@ impl TranscriptWriter {
             let lines = text.lines().map(|text| line(run, entry.at, text, class));
             self.screen.lines.extend(lines);
         };
-        match (entry.kind(), entry.who) {
+        match (&entry.kind, entry.source) {
             (EntryKind::Action(Action::Script { line, .. }), _) if self.typed != Some(entry.at) => {
                 self.expects = true;
                 says(&format!("$ {line}"), "cmd");
@@ -115,14 +114,14 @@ impl TranscriptWriter {
             }
             // `Screen::show` prints what was typed, and `note` the important events.
             (EntryKind::Action(_) | EntryKind::Output(_) | EntryKind::Ended(_), _)
-            | (EntryKind::Event(_) | EntryKind::Fact(_) | EntryKind::Life(_), _)
+            | (EntryKind::KeysAdded { .. } | EntryKind::Fact(_) | EntryKind::Life(_), _)
             | (EntryKind::Logged(_) | EntryKind::Load(_) | EntryKind::Write(_), _) => {}
         }
     }
 
     /// Adds a sentence for an important event, at a point where it breaks no line.
     fn note(&mut self, lang: Lang, run: &Run, entry: &Entry) {
-        let follows = match entry.kind() {
+        let follows = match &entry.kind {
             EntryKind::Action(Action::Shell { .. }) => {
                 self.typed = Some(entry.at);
                 true

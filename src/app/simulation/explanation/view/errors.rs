@@ -21,7 +21,7 @@ use crate::protocol::view::explanation::Explanation;
 use crate::protocol::view::rich::{self, Rich};
 use crate::sim::entry::Cause;
 use crate::sim::service::SlotAnswer;
-use crate::sim::{Place, Service, What, Who};
+use crate::sim::{EntryKind, Place, Service, Who};
 
 /// The maximum number of a command's keys whose slots are explained.
 const MAX_KEYS: usize = 8;
@@ -171,16 +171,19 @@ fn replier(run: &Run, at: Time) -> Option<ContainerIx> {
     let log = run.log();
     let mut printed =
         log[log.partition_point(|entry| entry.at < at)..].iter().take_while(|entry| entry.at == at);
-    printed.find_map(|entry| match (&entry.what, entry.cause) {
-        (What::Output(_), Some(Cause::Packet { from: Place::Container(ix), .. })) => Some(ix),
+    printed.find_map(|entry| match (&entry.kind, entry.cause) {
+        (EntryKind::Output(_), Some(Cause::Packet { from: Place::Container(ix), .. })) => Some(ix),
         _ => None,
     })
 }
 
 /// The reason that the node logged when its cluster state last became `fail`.
 fn down_reason(lang: Lang, run: &Run, node: ContainerIx, at: Time) -> Option<Rich> {
-    let mut own =
-        run.log().iter().rev().filter(|entry| entry.at <= at && entry.who == Who::Container(node));
+    let mut own = run
+        .log()
+        .iter()
+        .rev()
+        .filter(|entry| entry.at <= at && entry.source == Who::Container(node));
     let entry = own.find(|entry| {
         matches!(entry.fact(), Some(Fact::StateFail { .. } | Fact::StateOk | Fact::Started { .. }))
     })?;

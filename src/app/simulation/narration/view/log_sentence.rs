@@ -13,17 +13,16 @@ use crate::model::new_address::NewAddress;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Slot;
 use crate::protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
-use crate::script::{load_report, write_told};
-use crate::sim::entry::kind::{EntryExt, EntryKind};
-use crate::sim::{Action, ClockChange, Entry, Life, Place, Rule, Who};
+use crate::script::{keys_added, load_report, write_told};
+use crate::sim::{Action, ClockChange, Entry, EntryKind, Life, Place, Rule, Who};
 
 /// The sentence for an entry. `None` for raw output of a terminal or a server, which is not reworded.
 pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
-    let who = match entry.who {
+    let who = match entry.source {
         Who::Container(ix) => run.name_of(ix),
         Who::Person | Who::Client(_) => String::new(),
     };
-    match entry.kind() {
+    match &entry.kind {
         EntryKind::Fact(Fact::SlotsMoved { to, first, count, .. }) => {
             let last = range_end(run, entry, *first, *count);
             let args = [
@@ -40,7 +39,7 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
             ))
         }
         EntryKind::Fact(fact) => Some(i18n::fact(lang, &who, fact, &|id| run.node_name(id))),
-        EntryKind::Event(event) => Some(event.sentence(lang, &who, &|id| run.node_name(id))),
+        EntryKind::KeysAdded { written, total } => Some(keys_added(lang, *written, *total)),
         EntryKind::Life(life) => Some(of_life(lang, &who, *life)),
         EntryKind::Action(action) => of_action(lang, run, action),
         EntryKind::Load(report) => Some(load_report(lang, report)),
@@ -70,7 +69,13 @@ fn of_life(lang: Lang, who: &str, life: Life) -> String {
         Life::Ready => ("life-ready", 0),
         Life::Exited(137) => ("life-killed", 137),
         Life::Exited(code) => ("life-exited", u64::from(code.unsigned_abs())),
+        Life::PowerLost => ("life-power-lost", 0),
         Life::RestartPlanned { in_ms } => ("life-restart-planned", in_ms),
+        Life::NewAddressAssigned { ip, in_ms } => {
+            let args =
+                [("who", who.into()), ("ip", ip.to_string().into()), ("count", in_ms.into())];
+            return text(lang, "life-new-address-assigned", &args);
+        }
         Life::NoNetworkToJoin => ("life-no-network", 0),
         Life::AddressInUse => ("life-address-in-use", 0),
         Life::PortAllocated { port } => ("life-port-allocated", u64::from(port)),

@@ -13,7 +13,6 @@ pub(crate) mod sample;
 use super::Run;
 use crate::model::spec::ContainerIx;
 use crate::primitives::{Millis, Time};
-use crate::sim::entry::kind::EntryExt;
 use crate::sim::{Entry, World};
 use crate::timeline::Timeline;
 use baseline::Baseline;

@@ -5,7 +5,7 @@ use crate::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::primitives::{NodeId, Slot, SlotSet, Time};
 use crate::sim::key_census::migrated_keys;
-use crate::sim::{Action, ClientId, Entry, What, Who, World};
+use crate::sim::{Action, ClientId, Entry, EntryKind, Who, World};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct NodeSample {
@@ -170,8 +170,10 @@ impl Program {
         entries: &[Entry],
     ) -> Program {
         // A container's job can start and end between two samples.
-        let jobs = entries.iter().filter_map(|entry| match (&entry.what, entry.who) {
-            (What::Ended(_), Who::Client(client)) => Some(Tool { client, may_be_script: true }),
+        let jobs = entries.iter().filter_map(|entry| match (&entry.kind, entry.source) {
+            (EntryKind::Ended(_), Who::Client(client)) => {
+                Some(Tool { client, may_be_script: true })
+            }
             _ => None,
         });
         let jobs =
@@ -197,18 +199,20 @@ impl Program {
 
     pub(super) fn read(&mut self, world: &World, entries: &[Entry]) {
         let Some(tool) = self.tool.filter(|_| self.is_running()) else { return };
-        let logged = entries.iter().find_map(|entry| {
-            let (client, exit) = match (&entry.what, &entry.who) {
-                (What::Ended(0), Who::Client(client)) => (client, Exit::Success),
-                (What::Ended(_), Who::Client(client))
-                | (What::Action(Action::Interrupt(client) | Action::CloseClient(client)), _) => {
-                    (client, Exit::Failure)
-                }
-                _ => return None,
-            };
-            let exit = if tool.may_be_script { Exit::Unknown } else { exit };
-            (*client == tool.client).then_some((entry.at, exit))
-        });
+        let logged =
+            entries.iter().find_map(|entry| {
+                let (client, exit) = match (&entry.kind, &entry.source) {
+                    (EntryKind::Ended(0), Who::Client(client)) => (client, Exit::Success),
+                    (EntryKind::Ended(_), Who::Client(client))
+                    | (
+                        EntryKind::Action(Action::Interrupt(client) | Action::CloseClient(client)),
+                        _,
+                    ) => (client, Exit::Failure),
+                    _ => return None,
+                };
+                let exit = if tool.may_be_script { Exit::Unknown } else { exit };
+                (*client == tool.client).then_some((entry.at, exit))
+            });
         let is_gone = world.clients().all(|client| client.id != tool.client);
         self.exit = logged.or(is_gone.then_some((world.now(), Exit::Unknown)));
     }

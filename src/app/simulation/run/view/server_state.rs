@@ -12,7 +12,7 @@ use crate::node::cluster::PeerIx;
 use crate::primitives::order::Gather;
 use crate::primitives::{NodeId, SlotSet, Time};
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::sim::{ContainerState, Group, Place, Verdict, What, World};
+use crate::sim::{ContainerState, EntryKind, Group, Place, Verdict, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -337,22 +337,22 @@ fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
     let timeout = run.world().node(ix)?.config().voting_time().micros();
     let mut heard = None;
     for &place in mine.iter().rev().take(64) {
-        match &log[place].what {
-            What::Fact(Fact::VoteReceived { votes, .. }) => heard = heard.or(Some(*votes)),
+        match &log[place].kind {
+            EntryKind::Fact(Fact::VoteReceived { votes, .. }) => heard = heard.or(Some(*votes)),
             // A candidate gives up if it has too few votes by then. In Redis: `auth_timeout`.
-            What::Fact(Fact::ElectionStarted { .. })
+            EntryKind::Fact(Fact::ElectionStarted { .. })
                 if timeout < run.world().now().micros_since(log[place].at) =>
             {
                 return None;
             }
-            What::Fact(Fact::ElectionStarted { epoch, needed }) => {
+            EntryKind::Fact(Fact::ElectionStarted { epoch, needed }) => {
                 let votes = heard.unwrap_or(0);
                 return Some(Candidate { epoch: epoch.0, votes, needed: *needed });
             }
-            What::Fact(
+            EntryKind::Fact(
                 Fact::ElectionWon { .. } | Fact::Promoted { .. } | Fact::BecameReplica { .. },
             )
-            | What::Life(_) => return None,
+            | EntryKind::Life(_) => return None,
             _ => {}
         }
     }

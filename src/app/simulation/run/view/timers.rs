@@ -6,7 +6,7 @@ use crate::app::simulation::run::log_index::until;
 use crate::model::Fact;
 use crate::model::message::Flags;
 use crate::primitives::{Millis, Time};
-use crate::sim::What;
+use crate::sim::EntryKind;
 
 /// A ping counts as unanswered after this long. Most are answered within a millisecond.
 const MIN_SILENCE: Millis = Millis(200);
@@ -64,18 +64,19 @@ fn election(run: &Run, member: &Member) -> Option<Timer> {
     let (log, now) = (run.log(), run.world().now());
     let (mut later_rank, mut later_delay) = (None, 0);
     for &index in until(run.index().of(member.ix), log.len()).iter().rev().take(RECENT_ENTRIES) {
-        match &log[index].what {
-            What::Fact(Fact::RankUpdated { rank, added }) => {
+        match &log[index].kind {
+            EntryKind::Fact(Fact::RankUpdated { rank, added }) => {
                 (later_rank, later_delay) = (later_rank.or(Some(*rank)), later_delay + added);
             }
-            What::Fact(Fact::ElectionScheduled { delay, rank, .. }) => {
+            EntryKind::Fact(Fact::ElectionScheduled { delay, rank, .. }) => {
                 let (elapsed, total) = (now.since(log[index].at), Millis(delay + later_delay));
                 let kind = TimerKind::Election { rank: later_rank.unwrap_or(*rank) };
                 let is_pending =
                     elapsed.0 <= total.0 + CRON_INTERVAL.0 && has_failed_master(run, member);
                 return is_pending.then(|| Timer { kind, elapsed: elapsed.min(total), total });
             }
-            What::Fact(Fact::ElectionStarted { .. } | Fact::Promoted { .. }) | What::Life(_) => {
+            EntryKind::Fact(Fact::ElectionStarted { .. } | Fact::Promoted { .. })
+            | EntryKind::Life(_) => {
                 break;
             }
             _ => {}

@@ -92,7 +92,7 @@ pub(super) fn remedy(source: &Source<'_>) -> Option<Draft> {
 pub(super) fn replica_move(source: &Source<'_>, index: usize) -> Option<Draft> {
     let (run, lang, entry) = (source.run, source.lang, &source.run.log()[index]);
     let (Who::Container(replica), Some(Fact::BecameReplica { master, why })) =
-        (entry.who, entry.fact())
+        (entry.source, entry.fact())
     else {
         return None;
     };

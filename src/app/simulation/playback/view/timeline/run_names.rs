@@ -10,7 +10,7 @@ use crate::app::simulation::run::log_importance::{Weight, weight};
 use crate::i18n::{Arg, Lang, text};
 use crate::primitives::Time;
 use crate::primitives::order::Gather;
-use crate::sim::{Entry, What, Who};
+use crate::sim::{Entry, EntryKind, Who};
 use crate::timeline::{BranchId, BranchView};
 
 /// The names of all runs, since one may depend on the others.
@@ -46,7 +46,7 @@ impl<'a> Names<'a> {
 fn action(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> {
     let log = run.timeline().log_of(branch.id);
     let is_user_action =
-        |entry: &&Entry| entry.who == Who::Person && matches!(entry.what, What::Action(_));
+        |entry: &&Entry| entry.source == Who::Person && matches!(entry.kind, EntryKind::Action(_));
     let mut actions = [&log[shared(run, branch)..], log].into_iter().flat_map(|entries| {
         let all = entries.iter().filter(is_user_action);
         all.clone().filter(|entry| Weight::Major <= weight(entry)).chain(all)
