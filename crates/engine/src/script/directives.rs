@@ -136,49 +136,49 @@ pub const DIRECTIVES: &[Directive] = &[
         name: "crash",
         args: "<node>",
         says: "kill -9: the container exits with the server, and its restart policy applies.",
-        handler: Acts(faults::crash),
+        handler: Acts(|world, words| faults::each(world, words, Action::Crash)),
     },
     Directive {
         name: "term",
         args: "<node>",
         says: "SIGTERM inside the container.",
-        handler: Acts(faults::terminate),
+        handler: Acts(|world, words| faults::each(world, words, Action::Terminate)),
     },
     Directive {
         name: "stop",
         args: "<node>...",
         says: "docker stop.",
-        handler: Acts(faults::stop),
+        handler: Acts(|world, words| faults::each(world, words, Action::Stop)),
     },
     Directive {
         name: "start",
         args: "<node>...",
         says: "docker start.",
-        handler: Acts(faults::start),
+        handler: Acts(|world, words| faults::each(world, words, Action::Start)),
     },
     Directive {
         name: "restart",
         args: "<node>...",
         says: "docker restart.",
-        handler: Acts(faults::restart),
+        handler: Acts(|world, words| faults::each(world, words, Action::Restart)),
     },
     Directive {
         name: "pause",
         args: "<node>...",
         says: "SIGSTOP: the process pauses, and resumes with a stale view of the cluster.",
-        handler: Acts(faults::pause),
+        handler: Acts(|world, words| faults::each(world, words, Action::Pause)),
     },
     Directive {
         name: "resume",
         args: "<node>...",
         says: "SIGCONT.",
-        handler: Acts(faults::resume),
+        handler: Acts(|world, words| faults::each(world, words, Action::Resume)),
     },
     Directive {
         name: "lose-disk",
         args: "<node>...",
         says: "Deletes the files of a node that is down.",
-        handler: Acts(faults::lose_disk),
+        handler: Acts(|world, words| faults::each(world, words, Action::LoseDisk)),
     },
     Directive {
         name: "new-address",
@@ -272,7 +272,9 @@ pub const DIRECTIVES: &[Directive] = &[
         handler: Catches(packet_wait::delay_packet),
     },
     // The page's other faults, by the names that it gives them.
-    fault(FaultKind::Freeze, "The same as pause.", faults::pause),
+    fault(FaultKind::Freeze, "The same as pause.", |world, words| {
+        faults::each(world, words, Action::Pause)
+    }),
     fault(
         FaultKind::CutOff,
         "Blocks traffic between these nodes and everything else.",
@@ -289,7 +291,9 @@ pub const DIRECTIVES: &[Directive] = &[
         faults::slow_replication,
     ),
     fault(FaultKind::LoseHost, "The same as lose-power.", faults::lose_power),
-    fault(FaultKind::WipeDisk, "The same as lose-disk.", faults::lose_disk),
+    fault(FaultKind::WipeDisk, "The same as lose-disk.", |world, words| {
+        faults::each(world, words, Action::LoseDisk)
+    }),
     fault(FaultKind::ClockAhead, "Sets their clocks one minute ahead.", faults::clock_ahead),
     fault(FaultKind::ClockBack, "Sets their clocks one minute back.", faults::clock_back),
     // -- clients

@@ -21,7 +21,11 @@ fn nodes(world: &World, words: &mut Words) -> Result<Vec<ContainerIx>, ScriptErr
 }
 
 /// One action for each named node.
-fn each(world: &World, words: &mut Words, make: impl Fn(ContainerIx) -> Action) -> Actions {
+pub(super) fn each(
+    world: &World,
+    words: &mut Words,
+    make: impl Fn(ContainerIx) -> Action,
+) -> Actions {
     Ok(nodes(world, words)?.into_iter().map(make).collect())
 }
 
@@ -37,30 +41,6 @@ pub(super) fn kill_container(world: &World, words: &mut Words) -> Actions {
     each(world, words, |ix| {
         Action::Kill(world.spec().container(ix).and_then(|it| it.inside).unwrap_or(ix))
     })
-}
-pub(super) fn crash(world: &World, words: &mut Words) -> Actions {
-    each(world, words, Action::Crash)
-}
-pub(super) fn terminate(world: &World, words: &mut Words) -> Actions {
-    each(world, words, Action::Terminate)
-}
-pub(super) fn stop(world: &World, words: &mut Words) -> Actions {
-    each(world, words, Action::Stop)
-}
-pub(super) fn start(world: &World, words: &mut Words) -> Actions {
-    each(world, words, Action::Start)
-}
-pub(super) fn restart(world: &World, words: &mut Words) -> Actions {
-    each(world, words, Action::Restart)
-}
-pub(super) fn pause(world: &World, words: &mut Words) -> Actions {
-    each(world, words, Action::Pause)
-}
-pub(super) fn resume(world: &World, words: &mut Words) -> Actions {
-    each(world, words, Action::Resume)
-}
-pub(super) fn lose_disk(world: &World, words: &mut Words) -> Actions {
-    each(world, words, Action::LoseDisk)
 }
 
 /// Parses `new-address 7001 7002` or `new-address all no-disk`.
