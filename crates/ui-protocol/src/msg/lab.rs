@@ -26,5 +26,5 @@ pub enum FileChange {
     OpenBus,
 }
 
-/// The name with which `Msg::OpenLab` opens a lab without files or servers.
+/// The name with which `ProjectMessage::OpenLab` opens a lab without files or servers.
 pub const EMPTY_LAB: &str = "empty";
