@@ -1,6 +1,6 @@
 //! Turns captured frames of a run into a standalone picture: a static or animated SVG, or a GIF.
 //!
-//! The page's own components render each frame, in a browser or without one ([`print()`]).
+//! The page's own components render each frame, in a browser or without one (`print`, with the feature `still`).
 //! Rasterising the SVG is left to the browser or the command line.
 
 mod animation;
