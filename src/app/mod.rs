@@ -10,7 +10,6 @@
 //! brings the elapsed time, and whatever the browser has to do is returned as an effect.
 
 pub(crate) mod address;
-pub(crate) mod build;
 pub mod classroom;
 mod context;
 pub mod controls;

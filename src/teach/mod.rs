@@ -88,7 +88,7 @@ pub use limits::PartError;
 pub use lines::loose_line;
 pub(crate) use lines::{EXPORT_LINE, TEST_LINE, what_if_tool};
 use part_view::PartView;
-pub(crate) use question::normalized as normalized_answer;
+pub(crate) use question::normalized_answer;
 pub use question::{ExpectedAnswer, TypedQuestion};
 pub use submission::{ExerciseAttempt, Submission};
 pub use table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};

@@ -121,7 +121,7 @@ impl ExpectedAnswer {
             Evaluated::Truth(holds) => ExpectedAnswer::YesOrNo(holds),
             Evaluated::Number(number) => ExpectedAnswer::Number(number),
             Evaluated::Span(micros) => ExpectedAnswer::Duration(micros),
-            Evaluated::Text(text) if normalized(&text).is_empty() => {
+            Evaluated::Text(text) if normalized_answer(&text).is_empty() => {
                 ExpectedAnswer::Text(NONE.into())
             }
             Evaluated::Text(text) => ExpectedAnswer::Text(text),
@@ -131,7 +131,7 @@ impl ExpectedAnswer {
     /// Whether a bare answer is right; None if it is empty or of another type. The page and grading also read
     /// sentences, and the other names that a node has in its cluster.
     pub fn accepts(&self, answer: &str) -> Option<bool> {
-        let typed = Some(normalized(answer)).filter(|it| !it.is_empty())?;
+        let typed = Some(normalized_answer(answer)).filter(|it| !it.is_empty())?;
         match self {
             ExpectedAnswer::YesOrNo(holds) => {
                 ["yes", "no"].contains(&&*typed).then(|| (typed == "yes") == *holds)
@@ -142,7 +142,7 @@ impl ExpectedAnswer {
             }
             ExpectedAnswer::Exact(text) => Some(unquoted(answer) == unquoted(text)),
             ExpectedAnswer::Text(text) => {
-                let text = normalized(text);
+                let text = normalized_answer(text);
                 Some(typed == text || is_other_spelling(&typed, &text))
             }
         }
@@ -177,7 +177,7 @@ fn unquoted(text: &str) -> &str {
 }
 
 /// Without case, outer quotes and extra spaces, and with a plain hyphen in a range.
-pub(crate) fn normalized(text: &str) -> String {
+pub(crate) fn normalized_answer(text: &str) -> String {
     let text = unquoted(text).to_lowercase();
     let spaced = |it: &str| it.split_whitespace().collect::<Vec<_>>().join(" ");
     text.split(['-', '\u{2013}', '~']).map(spaced).collect::<Vec<_>>().join("-")

@@ -1,6 +1,7 @@
 //! Helpers for parsing and building command arguments, which this crate calls words.
 
 use super::{CommandError, number};
+use crate::model::config::strict_integer;
 use crate::primitives::{Argv, Millis, Time};
 use bytes::Bytes;
 
@@ -21,7 +22,7 @@ pub fn lower(word: &[u8]) -> String {
 
 /// Parses an integer argument.
 pub fn int(word: &[u8]) -> Result<i64, CommandError> {
-    number::integer(word).ok_or(CommandError::NotInteger)
+    strict_integer(word).ok_or(CommandError::NotInteger)
 }
 
 /// The number at the start of a word, 0 if there is none: C's `atoi`.

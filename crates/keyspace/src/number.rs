@@ -1,8 +1,6 @@
-//! Parses and formats numbers as Redis does: strict integers, `double` scores, and the `long double` of `INCRBYFLOAT`.
+//! Parses and formats numbers as Redis does: `double` scores, and the `long double` of `INCRBYFLOAT`.
 //!
-//! In Redis: `string2ll`, `getDoubleFromObject`, `addReplyDouble`, `ld2string` (util.c, object.c).
-
-pub use crate::model::config::strict_integer as integer;
+//! In Redis: `getDoubleFromObject`, `addReplyDouble`, `ld2string` (util.c, object.c).
 
 /// A float as ZADD reads it: C's syntax, infinities too, no spaces, not NaN.
 pub fn float(text: &[u8]) -> Option<f64> {

@@ -3,7 +3,8 @@
 //! Hashes and sets iterate in insertion order. Real Redis uses hash order, which it does not guarantee. In Redis:
 //! t_string.c, t_list.c, t_set.c, t_hash.c, object.c.
 
-use super::{Stream, Zset, number};
+use super::{Stream, Zset};
+use crate::model::config::strict_integer;
 use bytes::Bytes;
 use indexmap::{IndexMap, IndexSet};
 use std::collections::VecDeque;
@@ -48,7 +49,7 @@ pub struct Text {
 
 impl Text {
     fn is_number(&self) -> bool {
-        self.form == StringForm::Whole && number::integer(&self.bytes).is_some()
+        self.form == StringForm::Whole && strict_integer(&self.bytes).is_some()
     }
 }
 
@@ -177,13 +178,13 @@ impl Set {
     }
     /// Adds a member and returns whether it is new.
     pub fn insert(&mut self, member: Bytes) -> bool {
-        let integer = number::integer(&member);
+        let integer = strict_integer(&member);
         self.hashed |= integer.is_none();
         let fresh = match self.members.contains(&member) {
             true => false,
             false if self.hashed => self.members.insert(member),
             false => {
-                let below = |other: &Bytes| number::integer(other) < integer;
+                let below = |other: &Bytes| strict_integer(other) < integer;
                 let at = self.members.iter().take_while(|other| below(other)).count();
                 self.members.shift_insert(at, member)
             }

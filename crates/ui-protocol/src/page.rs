@@ -30,7 +30,6 @@ impl Theme {
 
 /// What the text beside the stage is about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Topic {
     /// How a key becomes a slot.
     Hash,
@@ -69,7 +68,6 @@ impl Topic {
 
 /// How the stage shows the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum StageKind {
     /// The slots as a ring, with the nodes around it.
     #[default]
@@ -127,7 +125,6 @@ impl StageKind {
 
 /// How long the chapters of a failure stay on the screen at the speed Auto.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum NarrationPace {
     /// Until Next is pressed.
     Step,

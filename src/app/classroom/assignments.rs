@@ -99,7 +99,6 @@ impl ClassroomHandler<'_> {
                     grader.assign(&mut assignment, key);
                 }
             }
-            _ => return,
         }
         let assignments = &mut grader.book.assignments;
         // An assignment without a title, exercises or options is removed from the list.

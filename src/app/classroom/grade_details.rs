@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 
 /// The findings of grading besides the score: answers, opened solutions and the times of mistakes.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct GradeDetails {
     /// The assignment for which the student's individual values were generated.
     pub variant: String,
@@ -34,7 +33,6 @@ pub struct GradeDetails {
 
 /// An answer with its verdict.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct GradedAnswer {
     /// The index of its part.
     pub part: usize,

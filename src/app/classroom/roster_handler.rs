@@ -27,7 +27,6 @@ impl ClassroomHandler<'_> {
                     self.download_grades("slotlab-upload", text);
                 }
             }
-            _ => {}
         }
     }
 

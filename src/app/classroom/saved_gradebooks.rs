@@ -56,7 +56,6 @@ impl ClassroomHandler<'_> {
                 self.open_gradebook(deleted.with_receipts());
                 self.cx.effects.push(Effect::Read("marks"));
             }
-            _ => return,
         }
         self.save_gradebook();
     }

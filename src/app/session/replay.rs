@@ -49,7 +49,6 @@ pub(super) fn on_application(session: &mut Session, msg: ApplicationMsg) {
                 None => application::restart(&mut session.context(), &config),
             })
         }
-        _ => return,
     };
     if let Err(error) = result {
         session.notice = Some(Notice::Miscued(error.message(lang)));
@@ -121,7 +120,6 @@ pub(super) fn on_replay(session: &mut Session, msg: ReplayMsg) {
             keep(session);
             session.effects.push(Effect::Focus("stage"));
         }
-        _ => {}
     }
 }
 

@@ -184,7 +184,6 @@ impl Session {
                     self.effects.push(Effect::Save { name: format!("slotlab.{key}.json"), text });
                 }
             }
-            _ => {}
         }
     }
 

@@ -7,7 +7,7 @@ mod legacy;
 
 use super::names::{NameIndex, ServerNames};
 use super::words::{Meaning, Unclear, has, single, split};
-use super::{ExpectedAnswer, NONE, TypedQuestion, free_text, normalized, quantities};
+use super::{ExpectedAnswer, NONE, TypedQuestion, free_text, normalized_answer, quantities};
 use crate::primitives::order::Arrange;
 use crate::teach::ask::Expression;
 use crate::teach::evaluated::Evaluated;
@@ -131,7 +131,7 @@ impl<'a> AnswerKey<'a> {
             return Ok(expected);
         }
         let shortest = readings.pop().ok_or(Unclear::Nothing)?;
-        Ok(if is_exact { shortest } else { normalized(&shortest) })
+        Ok(if is_exact { shortest } else { normalized_answer(&shortest) })
     }
 
     fn accepts(&self, text: &str) -> bool {

@@ -4,9 +4,10 @@
 //! and a command is propagated only if it changed a value or extended the string.
 
 use crate::arguments::{int, lower};
+use crate::model::config::strict_integer;
 use crate::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ_FAST, data, key};
-use crate::{CommandError, CommandResult, Db, StringForm, Text, number};
+use crate::{CommandError, CommandResult, Db, StringForm, Text};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -130,14 +131,14 @@ impl Field {
             [b'u', digits @ ..] => (false, digits),
             _ => return Err(invalid_type()),
         };
-        let bits = number::integer(digits).and_then(|bits| u32::try_from(bits).ok());
+        let bits = strict_integer(digits).and_then(|bits| u32::try_from(bits).ok());
         let widest = if signed { 64 } else { 63 };
         let bits = bits.filter(|bits| (1..=widest).contains(bits)).ok_or_else(invalid_type)?;
         let (digits, unit) = match offset {
             [b'#', digits @ ..] => (digits, i64::from(bits)),
             _ => (offset, 1),
         };
-        let offset = number::integer(digits).and_then(|offset| offset.checked_mul(unit));
+        let offset = strict_integer(digits).and_then(|offset| offset.checked_mul(unit));
         // A string has at most 512 MiB.
         let offset = offset.and_then(|offset| u32::try_from(offset).ok());
         let offset = offset.filter(|offset| u64::from(offset / 8) < longest).ok_or_else(|| {

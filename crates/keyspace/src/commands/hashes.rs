@@ -6,6 +6,7 @@ use super::picks::{SampleArgs, one};
 use super::sets::scan_reply;
 use super::strings::add_decimals;
 use crate::arguments::{command, int, number_word};
+use crate::model::config::strict_integer;
 use crate::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
 use crate::{CommandError, CommandResult, Db, Hash, number};
@@ -109,7 +110,7 @@ fn list(db: &mut Db<'_>, argv: &Argv, pick: fn((Bytes, Bytes)) -> Bytes) -> Comm
 fn hincrby(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let by = int(&argv[3])?;
     let before = match field(db, &argv[1], &argv[2])? {
-        Some(value) => number::integer(&value)
+        Some(value) => strict_integer(&value)
             .ok_or_else(|| CommandError::text("ERR hash value is not an integer"))?,
         None => 0,
     };

@@ -3,13 +3,14 @@
 //! In Redis: t_string.c. Relative expiry times are propagated as absolute ones (`PXAT`).
 
 use crate::arguments::{clip_bytes, command, int, is, lower, number_word};
+use crate::model::config::strict_integer;
 use crate::number::LongDouble;
 use crate::primitives::{Argv, Reply};
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, READ_FAST, WRITE_FAST, data,
     key, keys_from,
 };
-use crate::{CommandError, CommandResult, Db, KeyPlaces, StringForm, Text, number};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, StringForm, Text};
 use bytes::Bytes;
 
 const PAIRS: KeyPlaces = KeyPlaces::Range { first: 1, last: -1, step: 2 };
@@ -310,7 +311,7 @@ fn mset(db: &mut Db<'_>, argv: &Argv, only_if_none: bool) -> CommandResult {
 fn add(db: &mut Db<'_>, argv: &Argv, by: i64) -> CommandResult {
     let key = &argv[1];
     let before = match db.get::<Text>(key)? {
-        Some(text) => number::integer(&text.bytes).ok_or(CommandError::NotInteger)?,
+        Some(text) => strict_integer(&text.bytes).ok_or(CommandError::NotInteger)?,
         None => 0,
     };
     let after = before.checked_add(by).ok_or(CommandError::Overflow)?;

@@ -4,7 +4,7 @@
 //! length, for reading backwards. In Redis: listpack.c 7.0.
 
 use super::rdb::Reader;
-use crate::number;
+use crate::model::config::strict_integer;
 use bytes::Bytes;
 
 const END: u8 = 0xFF;
@@ -27,7 +27,7 @@ impl ListpackWriter {
     }
     /// Appends a string, encoded as an integer if it parses as one.
     pub(super) fn string(&mut self, text: &[u8]) {
-        if let Some(n) = number::integer(text) {
+        if let Some(n) = strict_integer(text) {
             return self.integer(n);
         }
         let begin = self.bytes.len();
@@ -111,7 +111,7 @@ pub(crate) fn integer_size(n: i64) -> usize {
 
 /// The encoded size of a string entry in bytes, or of the integer that it parses as.
 pub(crate) fn string_size(text: &[u8]) -> usize {
-    if let Some(n) = number::integer(text) {
+    if let Some(n) = strict_integer(text) {
         return integer_size(n);
     }
     let head = match text.len() {

@@ -13,6 +13,7 @@ mod size;
 mod stream;
 
 use super::{Hash, List, Score, Set, Text, Typed, Value, Zset, number};
+use crate::model::config::strict_integer;
 use bytes::Bytes;
 use rdb::Reader;
 pub use rdb::{put, put_len};
@@ -142,7 +143,7 @@ fn put_list(out: &mut Vec<u8>, list: &List) {
 
 fn put_set(out: &mut Vec<u8>, set: &Set, is_intset: bool) {
     if is_intset {
-        let members: Vec<i64> = set.iter().filter_map(|member| number::integer(member)).collect();
+        let members: Vec<i64> = set.iter().filter_map(|member| strict_integer(member)).collect();
         out.push(kind::SET_INTSET);
         return put(out, &intset::write(&members));
     }

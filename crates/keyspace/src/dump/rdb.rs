@@ -3,7 +3,7 @@
 //! In Redis: `rdbSaveLen`, `rdbSaveRawString`, `rdbTryIntegerEncoding` (rdb.c 7.0).
 
 use super::lzf;
-use crate::number;
+use crate::model::config::strict_integer;
 use bytes::Bytes;
 
 /// Strings longer than this are compressed if that helps, in bytes.
@@ -31,7 +31,7 @@ pub fn put_len(out: &mut Vec<u8>, len: u64) {
 
 /// Appends a string, encoded as an integer if it is a small one, or compressed if it is long.
 pub fn put(out: &mut Vec<u8>, string: &[u8]) {
-    let integer = number::integer(string).filter(|_| string.len() <= INTEGER_TEXT);
+    let integer = strict_integer(string).filter(|_| string.len() <= INTEGER_TEXT);
     match integer.and_then(|n| i32::try_from(n).ok()) {
         Some(n) => return put_integer(out, n),
         None if WORTH_COMPRESSING < string.len() => {

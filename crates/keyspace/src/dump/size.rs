@@ -11,6 +11,7 @@
 
 use super::{PACKED, intset, list_nodes, listpack};
 use crate::memory::size_class;
+use crate::model::config::strict_integer;
 use crate::stream::{PendingEntry, tree_nodes};
 use crate::value::{Hash, List, Set, Text, Value};
 use crate::{KeyEntry, Stream, Zset, number};
@@ -71,7 +72,7 @@ fn of_value(value: &Value, samples: usize) -> u64 {
         Value::List(list) => of_list(list, samples),
         Value::Set(set) if value.encoding() == "intset" => {
             let members: Vec<i64> =
-                set.iter().filter_map(|member| number::integer(member)).collect();
+                set.iter().filter_map(|member| strict_integer(member)).collect();
             OBJECT + size_class(intset::write(&members).len() as u64)
         }
         Value::Set(set) => of_set(set, samples),

@@ -5,7 +5,7 @@
 
 use super::listpack;
 use super::rdb::{Reader, put, put_len};
-use crate::number::integer;
+use crate::model::config::strict_integer;
 use crate::stream::{
     ConsumerGroup, PendingEntry, Stream, StreamEntry, StreamId, StreamMetadata, StreamNode,
 };
@@ -165,7 +165,7 @@ fn read_group(from: &mut Reader<'_>, old: Option<&StreamMetadata>) -> Option<Con
 
 fn read_node(first: StreamId, pack: &[u8]) -> Option<StreamNode> {
     let mut words = listpack::read(pack)?.into_iter();
-    let number = |word: Option<Bytes>| integer(&word?);
+    let number = |word: Option<Bytes>| strict_integer(&word?);
     let (live, deleted) = (number(words.next())?, number(words.next())?);
     let fields = usize::try_from(number(words.next())?).ok()?;
     let mut node = StreamNode::new(words.by_ref().take(fields).collect());

@@ -2,7 +2,7 @@
 //!
 //! In Redis: `streamParseIDOrReply` and its siblings (t_stream.c), `string2ull` (util.c).
 
-use crate::number::integer;
+use crate::model::config::strict_integer;
 use std::fmt;
 
 /// The ID of a stream entry. Displays as `ms-seq`.
@@ -82,7 +82,7 @@ fn c_string(text: &[u8]) -> Option<&[u8]> {
 
 /// Parses a strict integer or, failing that, as `strtoull` does, which allows leading spaces, a sign and zeros.
 fn unsigned(text: &[u8]) -> Option<u64> {
-    if let Some(number) = integer(text) {
+    if let Some(number) = strict_integer(text) {
         return u64::try_from(number).ok();
     }
     let is_space = |c: &u8| b" \t\n\x0b\x0c\r".contains(c);

@@ -14,7 +14,7 @@ pub use group::{Consumer, ConsumerGroup, PendingEntry};
 pub use id::StreamId;
 pub use metadata::StreamMetadata;
 pub use node::{NODE_ENTRIES, StreamEntry, StreamNode};
-pub(crate) use tree::nodes as tree_nodes;
+pub(crate) use tree::tree_nodes;
 pub use trim::{Keep, Trim};
 
 use bytes::Bytes;
@@ -48,7 +48,7 @@ impl Stream {
     /// How many nodes its radix tree has.
     #[doc(hidden)]
     pub fn tree_nodes(&self) -> usize {
-        tree::nodes(self.nodes.keys().copied())
+        tree_nodes(self.nodes.keys().copied())
     }
 
     /// Adds an entry whose id is greater than all before.

@@ -7,7 +7,7 @@
 use super::StreamId;
 
 /// `radix-tree-nodes` for these keys, which are in order.
-pub(crate) fn nodes(keys: impl Iterator<Item = StreamId>) -> usize {
+pub(crate) fn tree_nodes(keys: impl Iterator<Item = StreamId>) -> usize {
     let keys: Vec<[u8; 16]> = keys.map(StreamId::to_bytes).collect();
     if keys.is_empty() { 1 } else { below(&keys, 0) }
 }

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 /// An action in the application panel. A client is written as `lettuce:6.8`, optionally followed by `NAME=VALUE`
 /// options.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ApplicationMsg {
     /// Opens or closes the panel.
     Show(bool),
@@ -23,7 +22,6 @@ pub enum ApplicationMsg {
 
 /// A replay is a second run of the same incident with one change.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ReplayMsg {
     /// Replays with `client:CLIENT`, `node-timeout:MILLISECONDS`, `server:VERSION` or `other-side`.
     Change(String),

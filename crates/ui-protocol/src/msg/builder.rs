@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 /// A numeric field of the builder.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum LayoutField {
     /// Masters.
     Masters,
@@ -20,7 +19,6 @@ pub enum LayoutField {
 
 /// An action in the builder.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum BuildMsg {
     /// A field has this text.
     Set(LayoutField, String),
@@ -38,7 +36,6 @@ pub enum BuildMsg {
 
 /// An action in the walkthrough of `redis-cli --cluster create`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum CreateStepsMsg {
     /// Opens the steps for the builder's layout.
     OfLayout,
@@ -66,7 +63,6 @@ pub enum CreateStepsMsg {
 
 /// An action on a host. Hosts and nodes are identified by their index.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum HostMsg {
     /// Moves a node of the preview, or regroups a node of the open lab. One past the last host is a new one.
     Move(usize, usize),

@@ -52,7 +52,6 @@ pub enum ClassMsg {
 
 /// A student's action in an assignment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum AssignmentMsg {
     /// Shows the list of exercises, after asking for the name if it is not known.
     List,

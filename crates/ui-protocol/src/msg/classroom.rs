@@ -40,7 +40,6 @@ pub enum ClassroomMsg {
 
 /// An action on gradebooks.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum GradebookMsg {
     /// Starts an empty one.
     New,
@@ -66,7 +65,6 @@ pub enum GradebookMsg {
 
 /// An action on the assignment that is handed out.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum HandOutMsg {
     /// Hands out the assignment with this index; one past the last starts a new one.
     Assignment(usize),
@@ -88,7 +86,6 @@ pub enum HandOutMsg {
 
 /// An action in the editor for the file of a teacher's own exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ExerciseEditorMsg {
     /// Opens the editor.
     Open,

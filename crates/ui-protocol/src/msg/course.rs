@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 /// Where the learner wants to go. If the lessons are not loaded yet, it happens once they are.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum CourseMsg {
     /// To the step at which the course was left, or to its first.
     Continue,

@@ -9,7 +9,6 @@ pub const MAX_COMMENT_CHARS: usize = 2_000;
 
 /// A teacher's or student's action on feedback.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum FeedbackMsg {
     /// Limits wrong answers and feedback to the assignment with this index.
     Assignment(Option<usize>),

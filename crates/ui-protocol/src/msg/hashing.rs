@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 /// A change to the keys that are hashed, or to the key list.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum HashMsg {
     /// Opens the topic with this key alone.
     Show(String),

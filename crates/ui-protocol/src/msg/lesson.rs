@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 /// An action on the lesson screen, other than moving through the lesson.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum LessonMsg {
     /// Selects an answer to the follow-up question without submitting it.
     SelectAnswer(usize),

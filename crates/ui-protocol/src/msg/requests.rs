@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// An action in the Requests view. None of these changes the cluster or moves the playhead.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum RequestsMsg {
     /// Follows the operation with this number.
     Follow(u64),
@@ -35,7 +34,6 @@ pub enum RequestsMsg {
 
 /// Which requests are listed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum RequestFilter {
     /// Those of every client.
     All,

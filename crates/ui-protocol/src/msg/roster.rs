@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 /// A message about the open gradebook's roster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum RosterMsg {
     /// Replaces it by a file, or by one of a workbook's sheets.
     Files(Vec<Upload>),
@@ -19,7 +18,6 @@ pub enum RosterMsg {
 
 /// How a roster is read or exported.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum RosterChoice {
     /// A role's column, by its header or its number from 1. Empty for no column; None to detect it.
     Column(ColumnRole, Option<String>),
@@ -37,7 +35,6 @@ pub enum RosterChoice {
 
 /// What a column of a roster holds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ColumnRole {
     /// The full name.
     Name,
@@ -97,7 +94,6 @@ impl ColumnRole {
 
 /// Which of a gradebook's scores is exported.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ScoreSource {
     /// The mean of all exercises.
     #[default]

@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 /// A message about saved data.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum StorageMsg {
     /// A write that asked for confirmation succeeded.
     Saved(String),

@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 /// An action in the topic "What if". Analyses run on copies, and do not change the open cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum WhatIfMsg {
     /// A text is typed for the option with this name in the page's address.
     Type(String, String),

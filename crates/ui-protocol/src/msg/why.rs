@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 /// The subject of an explanation.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Question {
     /// A line that was printed at this moment.
     Line(String, Time),

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 /// The panel, which takes the place of the narration.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ApplicationView {
     /// The state of the cluster and the application at the playhead.
     pub title: String,
@@ -34,7 +33,6 @@ pub struct ApplicationView {
 
 /// One option of a library.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct OptionRow {
     /// The library's name for it.
     pub name: String,
@@ -50,7 +48,6 @@ pub struct OptionRow {
 
 /// Code that configures a library.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SnippetView {
     /// A heading that says which settings the code has.
     pub title: String,
@@ -64,7 +61,6 @@ pub struct SnippetView {
 
 /// The controls beside the narration that lead to the panel and to a replay.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ApplicationOffers {
     /// The libraries, while an application writes and the panel is closed.
     pub libraries: Vec<Button>,

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 /// The content of the topic's column.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum BuildView {
     /// The builder's fields.
     Form(LayoutForm),

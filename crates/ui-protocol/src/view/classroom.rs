@@ -86,7 +86,6 @@ pub struct AssignmentForm {
 
 /// What the teacher's dialogs show about handing out, besides [`AssignmentForm`].
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct HandOutView {
     /// Whether the open assignment withholds solutions.
     pub withholds_solutions: bool,

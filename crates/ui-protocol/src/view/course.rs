@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// The view data of the course.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CourseView {
     /// For each chapter, how many steps are done, and of how many. Empty in an assignment.
     pub progress: Vec<(usize, usize)>,
@@ -19,7 +18,6 @@ pub struct CourseView {
 
 /// A button with a short text on either side of its label.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CourseLink {
     /// What precedes the label: `Chapter 4 of 8`.
     pub prefix: String,

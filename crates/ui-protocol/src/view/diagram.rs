@@ -38,7 +38,6 @@ pub struct Diagram {
 
 /// Something that is drawn, with its classes in the styles.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Shape {
     /// Classes, and SVG path data.
     Path(String, String),
@@ -52,7 +51,6 @@ pub enum Shape {
 
 /// The numbered steps of a diagram.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct StepStrip {
     /// The button that plays them; it is on while they play.
     pub play: Option<Button>,
@@ -64,7 +62,6 @@ pub struct StepStrip {
 
 /// One page of a searchable list.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SearchList {
     /// The list's title.
     pub title: String,

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 /// The view data of feedback.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FeedbackView {
     /// The section of the teacher's dialog, while that is open.
     pub class: Option<ClassFeedback>,
@@ -18,7 +17,6 @@ pub struct FeedbackView {
 
 /// The wrong answers of the whole class.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ClassFeedback {
     /// The index and title of each assignment with hand-ins.
     pub assignments: Vec<(usize, String)>,
@@ -34,7 +32,6 @@ pub struct ClassFeedback {
 
 /// A wrong answer and the students who gave it.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct WrongAnswerRow {
     /// Their names.
     pub students: Vec<String>,
@@ -54,7 +51,6 @@ pub struct WrongAnswerRow {
 
 /// One student's feedback.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FeedbackReport {
     /// `Feedback for Ada`
     pub title: String,
@@ -70,7 +66,6 @@ pub struct FeedbackReport {
 
 /// The teacher's controls in a report.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FeedbackEditor {
     /// The student's link; None while a score is unknown.
     pub link: Option<String>,
@@ -82,7 +77,6 @@ pub struct FeedbackEditor {
 
 /// An exercise in a report.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ExerciseFeedback {
     /// Its title.
     pub title: String,
@@ -102,7 +96,6 @@ pub struct ExerciseFeedback {
 
 /// A task and the student's result.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TaskFeedback {
     /// The part's number and title.
     pub title: String,

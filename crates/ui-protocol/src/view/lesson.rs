@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 /// The header, the controls and the answers of the open part.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LessonScreenView {
     /// `Step 2 of 3`
     pub step: String,
@@ -39,7 +38,6 @@ pub struct LessonScreenView {
 
 /// A prediction with its answers.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AnsweredQuestion {
     /// The question.
     pub question: Rich,
@@ -53,7 +51,6 @@ pub struct AnsweredQuestion {
 
 /// A graded question with the learner's answer.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AnswerField {
     /// The question.
     pub question: Rich,

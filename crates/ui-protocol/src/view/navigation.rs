@@ -88,7 +88,6 @@ impl NavigationView {
 
 /// How the panels leave the stage its space, from wide windows to narrow ones.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum PanelLayout {
     /// Each has its own column.
     Columns,
@@ -114,7 +113,6 @@ impl PanelLayout {
 
 /// A tab of the side panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum SideTab {
     /// The topic's text.
     #[default]

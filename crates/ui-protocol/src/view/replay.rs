@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// The comparison, which takes the place of the timeline.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ReplayView {
     /// The kinds of change that a replay can try.
     pub kinds: Vec<Button>,
@@ -29,7 +28,6 @@ pub struct ReplayView {
 
 /// One of the two runs.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ComparedRun {
     /// `This run` or `Replay`.
     pub name: String,
@@ -43,7 +41,6 @@ pub struct ComparedRun {
 
 /// The downtime of the cluster or the application.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct DowntimeRow {
     /// The label that names the cluster or the application.
     pub label: String,

@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// The roster's preview. Without a roster it has only errors, if any.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RosterView {
     /// Whether a file was chosen in this visit, so that the preview opens.
     pub is_new: bool,
@@ -27,7 +26,6 @@ pub struct RosterView {
 
 /// The options of the file for a learning system.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RosterExportView {
     /// The score, and the columns that are written.
     pub selects: Vec<RosterSelect>,
@@ -52,7 +50,6 @@ pub struct RosterExportView {
 
 /// A drop-down list.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RosterSelect {
     /// Its label.
     pub label: String,

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 /// The open analysis. Fields that do not apply to it are empty.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct WhatIfView {
     /// Report, Compare, Search and Rehearse.
     pub tools: Vec<Button>,
@@ -67,7 +66,6 @@ pub struct WhatIfView {
 
 /// An option.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Field {
     /// A line of text.
     Text {
@@ -92,7 +90,6 @@ pub enum Field {
 
 /// A field for several lines of code or configuration.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TextArea {
     /// The name with which its text is sent.
     pub name: String,
@@ -119,7 +116,6 @@ pub struct CaseGroup {
 
 /// A case, or several with the same result. Its results are empty until it has a run.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CaseRow {
     /// Its index in the report.
     pub index: usize,

@@ -49,7 +49,6 @@ pub struct WritesRow {
 
 /// A notable property of a write besides its [`WriteResult`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum WriteFlag {
     /// Its caller has been waiting for a second or more.
     Waiting,
@@ -61,7 +60,6 @@ pub enum WriteFlag {
 
 /// The flagged writes in the timeline's row of writes.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FlaggedWrites {
     /// The position of each, in pixels.
     pub ticks: Vec<(f64, WriteFlag)>,

@@ -4,7 +4,7 @@ mod charts;
 mod move_form;
 
 pub use charts::comparison;
-pub use move_form::fields as move_fields;
+pub use move_form::move_fields;
 
 use slotlab_protocol::i18n::{Lang, word};
 use slotlab_protocol::msg::Message;

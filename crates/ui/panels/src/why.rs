@@ -37,10 +37,7 @@ pub(crate) fn WhyButton(WhyButtonProps { question }: &WhyButtonProps) -> Html {
         return Html::from("");
     };
     let (Question::Line(subject, _) | Question::Peer(subject) | Question::Remark(subject, _)) =
-        question
-    else {
-        return Html::from("");
-    };
+        question;
     let label = word(lang, "ask-why");
     let spoken = format!("{label} {}", subject.chars().take(SPOKEN_CHARS).collect::<String>());
     let question = question.clone();

@@ -3,7 +3,6 @@
 use super::gradebook::feedback;
 use super::results::part_refused;
 use crate::app::Session;
-use crate::app::build::build;
 use crate::app::classroom::feedback::export::link_obstacle;
 use crate::app::classroom::feedback::review::{ReviewedWork, WorkReview};
 use crate::app::classroom::feedback::{FeedbackOrigin, FeedbackState, columns_of};
@@ -26,15 +25,12 @@ use crate::teach::points::{exact_mean, exercise_score, percent, points_text, rou
 pub(crate) fn draw(session: &Session) -> FeedbackView {
     let (grader, state) = (&session.desk.grader, &session.desk.feedback);
     let shows_class = session.page.dialog == Some(Dialog::Desk) && session.desk.has_hand_ins();
-    build!(FeedbackView {
-        class: shows_class.then(|| feedback::draw(
-            session.page.lang,
-            grader,
-            state.assignment(grader)
-        )),
+    FeedbackView {
+        class: shows_class
+            .then(|| feedback::draw(session.page.lang, grader, state.assignment(grader))),
         report: state.is_shown.then(|| report(session)),
         watched: state.watched.and_then(|_| watched(session)),
-    })
+    }
 }
 
 fn button(lang: Lang, id: &str, msg: impl Into<Message>) -> Button {
@@ -49,22 +45,23 @@ fn report(session: &Session) -> FeedbackReport {
             FeedbackError::Damaged => "feedback-damaged",
             FeedbackError::Newer => "feedback-newer",
         };
-        return build!(FeedbackReport {
+        return FeedbackReport {
             title: word(lang, "feedback-open"),
-            summary: word(lang, id)
-        });
+            summary: word(lang, id),
+            ..FeedbackReport::default()
+        };
     }
     let all = &state.report.exercises;
     // The upload file has the same two decimals.
     let average = exact_mean(all.iter().map(ExerciseResult::exact_score)).unwrap_or(0.0);
     let average = (rounded(100.0 * average) / 100.0).to_string();
-    build!(FeedbackReport {
+    FeedbackReport {
         title: text(lang, "feedback-title", &[("name", state.report.name.as_str().into())]),
         summary: text(lang, "feedback-total", &[("score", average.into())]),
         comment: state.report.comment.clone(),
         exercises: (0..all.len()).map(|index| exercise(session, index)).collect(),
         editor: editor(session),
-    })
+    }
 }
 
 fn editor(session: &Session) -> Option<FeedbackEditor> {
@@ -89,18 +86,18 @@ fn editor(session: &Session) -> Option<FeedbackEditor> {
         row.checked_sub(1).map(|row| button(lang, "feedback-previous", FeedbackMsg::Edit(row))),
         (row + 1 < count).then(|| button(lang, "feedback-next", FeedbackMsg::Edit(row + 1))),
     ];
-    Some(build!(FeedbackEditor {
+    Some(FeedbackEditor {
         link,
         notes: notes.into_iter().flatten().collect(),
-        buttons: buttons.into_iter().flatten().collect()
-    }))
+        buttons: buttons.into_iter().flatten().collect(),
+    })
 }
 
 fn exercise(session: &Session, index: usize) -> ExerciseFeedback {
     let (lang, state) = (session.page.lang, &session.desk.feedback);
     let (result, invalid) = (&state.report.exercises[index], state.invalid_scores.get(&index));
     let lesson = result.lesson.as_ref().and_then(|it| session.class.assigned(it));
-    let mut view = build!(ExerciseFeedback {
+    let mut view = ExerciseFeedback {
         title: lesson.map_or(&result.title, |it| &it.title).clone(),
         score: match result.score() {
             Some(score) => format!("{score} / 100"),
@@ -113,9 +110,10 @@ fn exercise(session: &Session, index: usize) -> ExerciseFeedback {
             .unwrap_or_default(),
         override_error: invalid.map(|_| word(lang, "feedback-invalid-score")),
         notes: Vec::from_iter(
-            result.adjusted.map(|_| super::gradebook::override_note(lang, result.graded))
+            result.adjusted.map(|_| super::gradebook::override_note(lang, result.graded)),
         ),
-    });
+        ..ExerciseFeedback::default()
+    };
     view.notes.extend(result.points.map(|it| points_text(lang, it)));
     view.notes.extend(result.is_outside.then(|| word(lang, "points-not-counted")));
     let note = match state.reviews.get(index) {
@@ -193,14 +191,14 @@ fn task(
         findings.solutions.contains(&part).then(|| word(lang, "feedback-solution-opened")),
         result.refusal().map(|why| part_refused(lang, part, why)),
     ];
-    build!(TaskFeedback {
+    TaskFeedback {
         title: wording.title(lang, part),
         paragraphs: wording.paragraphs(part).iter().map(|it| wording.rich(part, it)).collect(),
         checks: checks.map(|(text, holds)| (wording.rich(part, &text), *holds)).collect(),
         mistake: mistake.map(|it| first_mistake(lang, work, it)),
         notes: notes.into_iter().flatten().collect(),
         buttons: buttons.into_iter().flatten().filter(|_| !result.link.is_empty()).collect(),
-    })
+    }
 }
 
 fn first_mistake(lang: Lang, work: &ReviewedWork, mistake: &StudentMistake) -> String {

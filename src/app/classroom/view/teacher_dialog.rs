@@ -5,7 +5,6 @@ pub use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView, progr
 use super::results::{COLUMNS, GradeRow, bars, graded_csv, headline, rows};
 use super::{gradebook, outside_work};
 use crate::app::Session;
-use crate::app::build::build;
 use crate::app::classroom::gradebook::{SavedAssignment, exercise_key};
 use crate::app::classroom::labels::assignment_titles;
 use crate::app::classroom::{Classroom, ExerciseNotice};
@@ -156,14 +155,14 @@ pub(crate) fn hand_out(session: &Session, author: Option<&AuthorView>) -> HandOu
         return options(&session.desk);
     }
     let error = author.and_then(|author| super::draft::error(session, author));
-    build!(HandOutView { draft_error: error.unwrap_or_default() })
+    HandOutView { draft_error: error.unwrap_or_default(), ..HandOutView::default() }
 }
 
 #[inline(never)]
 fn options(classroom: &Classroom) -> HandOutView {
     let Some(index) = classroom.state.assignment else { return HandOutView::default() };
     let individual = classroom.grader.catalog.all().filter(|it| it.is_individual());
-    build!(HandOutView {
+    HandOutView {
         withholds_solutions: classroom
             .grader
             .book
@@ -171,7 +170,8 @@ fn options(classroom: &Classroom) -> HandOutView {
             .get(index)
             .is_none_or(|it| it.withholds_solutions),
         individual: individual.map(|it| exercise_key(it).to_owned()).collect(),
-    })
+        ..HandOutView::default()
+    }
 }
 
 fn status(session: &Session) -> String {

@@ -252,7 +252,6 @@ impl Session {
             AssignmentMsg::Begin(nth) => _ = self.begin_assigned(nth),
             AssignmentMsg::HandIn => self.show_hand_in_of(true),
             AssignmentMsg::Leave => self.leave_assignment(),
-            _ => {}
         }
     }
 

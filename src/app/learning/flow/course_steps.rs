@@ -157,7 +157,6 @@ fn go(session: &mut Session, target: Destination) {
             CourseMsg::NextLesson => open_next_lesson(session),
             CourseMsg::Challenges => return open_screen(session, ChallengeScreen::List),
             CourseMsg::Ending => return open_screen(session, ChallengeScreen::Ending),
-            _ => return,
         },
         Destination::CourseAddress(step) => open_course_address(session, &step),
         Destination::LessonAddress(id, step) => {

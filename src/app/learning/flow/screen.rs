@@ -23,7 +23,6 @@ pub(crate) fn update(session: &mut Session, msg: LessonMsg) {
         LessonMsg::Return => return_to_lesson(session, HistoryUpdate::Step),
         LessonMsg::PresentNext => _ = super::presentation::next(session),
         LessonMsg::PresentBack => _ = super::presentation::back(session),
-        _ => {}
     }
 }
 

@@ -231,7 +231,6 @@ impl Requests {
             }
             RequestsMsg::Page(page) => self.list.iter_mut().for_each(|list| list.turn_to(page)),
             RequestsMsg::CloseList => self.list = None,
-            _ => {}
         }
     }
 

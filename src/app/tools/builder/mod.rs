@@ -166,7 +166,6 @@ impl Builder {
                 cx.effects.push(Effect::Pack { name: ARCHIVE.into(), files: files.collect() });
             }
             BuildMsg::Steps(msg) => self.on_steps(msg, cx),
-            _ => {}
         }
     }
 

@@ -4,7 +4,7 @@
 //! (`find_keys`). In Redis: `keySpec` (server.h), `getKeysUsingKeySpecs` (db.c).
 
 use crate::data::arguments::is;
-use crate::data::number::integer;
+use crate::model::config::strict_integer;
 use crate::primitives::Reply;
 use bytes::Bytes;
 
@@ -97,7 +97,7 @@ impl KeySpec {
             }
             FindKeys::Counted { count, first, step } => {
                 let word = usize::try_from(begin + count).ok().and_then(|at| words.get(at));
-                let count = word.and_then(|word| integer(word)).filter(|count| 0 <= *count);
+                let count = word.and_then(|word| strict_integer(word)).filter(|count| 0 <= *count);
                 let first = begin + first;
                 // Redis keeps the number in C's `int`.
                 (first, first + i64::from(count.ok_or(Unclear)? as i32) - 1, step)

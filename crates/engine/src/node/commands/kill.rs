@@ -5,8 +5,8 @@
 
 use super::{Call, Outcome};
 use crate::data::arguments::{is, text};
-use crate::data::number::integer;
 use crate::data::{CommandError, CommandResult};
+use crate::model::config::strict_integer;
 use crate::node::Node;
 use crate::node::clients::ClientType;
 use crate::node::io::ConnId;
@@ -71,7 +71,7 @@ impl Filter {
 }
 
 fn id(word: &[u8]) -> Result<u64, CommandError> {
-    let id = integer(word).and_then(|id| u64::try_from(id).ok()).filter(|id| *id != 0);
+    let id = strict_integer(word).and_then(|id| u64::try_from(id).ok()).filter(|id| *id != 0);
     id.ok_or_else(|| CommandError::text("ERR client-id should be greater than 0"))
 }
 

@@ -8,7 +8,7 @@ use slotlab_ui_kit::input::value;
 use yew::prelude::*;
 
 /// The form without its title and its buttons.
-pub fn fields(form: &MoveFormView, lang: Lang, dispatch: &Callback<Message>) -> Html {
+pub fn move_fields(form: &MoveFormView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let send = dispatch.reform(Message::Nodes);
     let submit = on_key("Enter", NodesMessage::SubmitForm, dispatch);
     let cancel = on_key("Escape", NodesMessage::CloseForm, dispatch);

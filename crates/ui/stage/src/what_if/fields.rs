@@ -47,7 +47,6 @@ fn field(field: &Field, dispatch: &Callback<Message>) -> Html {
                 { for choices.iter().map(|it| button(it, dispatch)) }
             </div>
         },
-        _ => html! {},
     }
 }
 

@@ -1,6 +1,5 @@
 //! The class's most common wrong answers, for the page and for a terminal.
 
-use crate::app::build::build;
 use crate::app::classroom::feedback::columns_of;
 use crate::app::classroom::feedback::export::{link_obstacle, wrong_answer_row};
 use crate::app::classroom::gradebook::{CommonMistake, Grader, exercise_key};
@@ -30,7 +29,7 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
         row.present = Some(Button::new(word(lang, "feedback-present"), msg));
         row
     };
-    build!(ClassFeedback {
+    ClassFeedback {
         assignments: assignments.collect(),
         assignment,
         wrong_answers: all.iter().take(MAX_LISTED).map(row).collect(),
@@ -40,7 +39,7 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
             summary(lang, all.len())
         },
         obstacle: link_obstacle(lang, grader, &table, &columns_of(grader, &table, assignment)),
-    })
+    }
 }
 
 fn summary(lang: Lang, count: usize) -> String {

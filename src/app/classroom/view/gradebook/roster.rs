@@ -4,7 +4,6 @@ use super::kept_grades;
 use super::roster_messages::{
     role_label, roster_errors, row_label, summary, upload_summary, warnings,
 };
-use crate::app::build::build;
 use crate::app::classroom::gradebook::roster::TargetError;
 use crate::app::classroom::gradebook::{
     ClassRoster, Grader, MAX_HEADER_ROW, RosterError, column_choice,
@@ -24,12 +23,12 @@ pub(crate) fn draw(page: &Page, grader: &Grader) -> RosterView {
     let lang = page.lang;
     let (roster, errors) = (grader.roster(), roster_errors(lang, grader));
     if roster.sheet.rows.is_empty() {
-        return build!(RosterView { errors });
+        return RosterView { errors, ..RosterView::default() };
     }
     let students = roster.students.iter().take(PREVIEW_ROWS);
     let mut selects = vec![header_select(lang, &roster)];
     selects.extend(column_selects(lang, &roster, false));
-    build!(RosterView {
+    RosterView {
         is_new: grader.roster_file.is_some(),
         errors,
         warnings: warnings(lang, &roster),
@@ -39,7 +38,7 @@ pub(crate) fn draw(page: &Page, grader: &Grader) -> RosterView {
             .map(|it| role_label(lang, it)),
         students: students.map(|it| [&it.name, &it.id, &it.email].map(String::clone)).collect(),
         export: Some(export(page, &roster, &UploadPlan::new(lang, grader))),
-    })
+    }
 }
 
 fn export(page: &Page, roster: &ClassRoster, plan: &UploadPlan<'_>) -> RosterExportView {
@@ -77,7 +76,7 @@ fn export(page: &Page, roster: &ClassRoster, plan: &UploadPlan<'_>) -> RosterExp
     }
     let writes =
         kept_grades::unanswered(lang, plan).into_iter().chain(upload_summary(lang, roster, plan));
-    build!(RosterExportView {
+    RosterExportView {
         selects,
         questions,
         points: roster.options.points.clone(),
@@ -90,7 +89,7 @@ fn export(page: &Page, roster: &ClassRoster, plan: &UploadPlan<'_>) -> RosterExp
         writes: writes.collect::<Vec<_>>().join(" "),
         help,
         obstacle: plan.checked(lang).err(),
-    })
+    }
 }
 
 fn source_select(lang: Lang, plan: &UploadPlan<'_>, is_open: bool) -> RosterSelect {
@@ -192,5 +191,5 @@ fn select(
     current: &RosterChoice,
 ) -> RosterSelect {
     let selected = options.iter().position(|(_, choice)| choice == current).unwrap_or(0);
-    build!(RosterSelect { label, options, selected })
+    RosterSelect { label, options, selected }
 }

@@ -7,7 +7,7 @@ mod traffic;
 
 pub(crate) use add::{preview_text, result_text};
 pub(crate) use find::route;
-pub(crate) use traffic::note as traffic_note;
+pub(crate) use traffic::traffic_note;
 
 use crate::app::Session;
 use crate::app::controls::hashing::view::Owners;

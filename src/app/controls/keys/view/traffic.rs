@@ -83,7 +83,7 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
     }
 }
 
-pub(crate) fn note(lang: Lang, run: &Run) -> String {
+pub(crate) fn traffic_note(lang: Lang, run: &Run) -> String {
     let Some(counts) = Shares::of(run.world()) else { return String::new() };
     let sentences = [
         (0 < counts.total()).then(|| counted(lang, "traffic-note-window", counts.total())),

@@ -1,7 +1,6 @@
 //! The fields of a part's graded questions, and their answers in the solution.
 
 use super::{PanelBuilder, PieceView};
-use crate::app::build::build;
 use crate::app::lessons::answers::QuestionState;
 use crate::i18n::text;
 use crate::protocol::view::lesson::AnswerField;
@@ -37,7 +36,7 @@ impl PanelBuilder<'_> {
         let answer = choices.iter().find(is_right).map(String::as_str).or(state.answer);
         let answer = answer.unwrap_or_default().to_owned();
         let is_wrong = verdict.is_some() && !state.is_right;
-        build!(AnswerField {
+        AnswerField {
             question: self.rich(&state.key.question.text),
             choices: choices.into_iter().map(|it| (self.label(state, &it), it)).collect(),
             answer,
@@ -47,7 +46,7 @@ impl PanelBuilder<'_> {
             is_open: state.is_open(),
             is_right: state.is_right,
             is_wrong,
-        })
+        }
     }
 
     fn verdict_on(&self, state: &QuestionState<'_>, answer: &str, has_choices: bool) -> String {

@@ -2,7 +2,6 @@
 
 use super::{Button, ClassView, MomentLink, PanelBuilder, TaskView};
 use crate::app::Session;
-use crate::app::build::build;
 use crate::app::lessons::view::steps;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::simulation::narration::current_story::NarrationItem;
@@ -30,7 +29,7 @@ pub(crate) fn draw(
             .unwrap_or_default();
     }
     let can_return = session.class.screen.original(&session.shelf).is_some();
-    build!(LessonScreenView { can_return })
+    LessonScreenView { can_return, ..LessonScreenView::default() }
 }
 
 /// Whether the narration is left out: it is about the part's setup, or about replicas that the part hides.
@@ -89,7 +88,7 @@ impl PanelBuilder<'_> {
         let part = state.part_view().unwrap_or(&self.part.view);
         let (nth, of) =
             steps::position(self.session).unwrap_or((self.at.part + 1, self.lesson.parts.len()));
-        build!(LessonScreenView {
+        LessonScreenView {
             step: text(self.lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]),
             prediction: self.prediction(),
             answer_fields: self.answer_fields(),
@@ -102,7 +101,8 @@ impl PanelBuilder<'_> {
             has_views: part.offers(Control::Views) && has_views,
             has_nodes: part.offers(Control::Nodes),
             has_slots: part.offers(Control::Slots),
-        })
+            ..LessonScreenView::default()
+        }
     }
 
     fn prediction(&self) -> Option<AnsweredQuestion> {
@@ -118,7 +118,7 @@ impl PanelBuilder<'_> {
             choices.push(self.choice(None, "lesson-other"));
         }
         let question = self.rich(&predict.question);
-        Some(build!(AnsweredQuestion { question, choices, selected: seeing.guess, outcome }))
+        Some(AnsweredQuestion { question, choices, selected: seeing.guess, outcome })
     }
 
     fn time_button(&self) -> Option<Button> {

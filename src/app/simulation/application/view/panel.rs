@@ -2,7 +2,6 @@
 
 use super::{headline, wording};
 use crate::app::Session;
-use crate::app::build::build;
 use crate::app::simulation::application::SHORT_FREEZE;
 use crate::app::simulation::replay::change::Change;
 use crate::app::simulation::replay::view::{choices, skipped_note};
@@ -85,7 +84,7 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
     let flags = flags.filter(|(flag, _)| *flag != WriteFlag::Waiting);
     let skipped =
         session.replays.skipped.as_ref().filter(|it| it.0 == run.timeline().current_branch());
-    let mut view = build!(ApplicationView {
+    let mut view = ApplicationView {
         title,
         explanation,
         libraries: libraries(session),
@@ -93,14 +92,15 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
             is_on: session.is_writing(),
             ..Button::new(
                 word(lang, "lab-writes"),
-                Message::Operation(OperationMessage::Application(!session.is_writing()))
+                Message::Operation(OperationMessage::Application(!session.is_writing())),
             )
         }),
         has_replay_column: incident.is_some(),
         errors: errors(lang, run, &calls),
         notes: flags.map(|it| wording::flag(lang, "application-flag-note", it)).collect(),
         actions: actions(session, run, incident),
-    });
+        ..ApplicationView::default()
+    };
     view.notes.extend(skipped.and_then(|(_, actions)| skipped_note(lang, run, actions, 0)));
     if let Some(edited) = session.edited_client() {
         let own = session.client().filter(|own| own.preset() == edited.preset());
@@ -164,13 +164,13 @@ fn option_row(
         let msg = ApplicationMsg::SetOption(option.name.into(), value.to_string());
         choice(wording::value(lang, value), msg, value == chosen)
     });
-    build!(OptionRow {
+    OptionRow {
         name: option.name.into(),
         help: snippet::option_help(lang, option),
         current: current.map_or_else(|| "–".into(), |value| wording::value(lang, value)),
         choices: choices.collect(),
         is_changed: current.unwrap_or(option.default) != chosen,
-    })
+    }
 }
 
 fn snippet_view(session: &Session, run: &Run, config: &ClientConfig) -> Option<SnippetView> {
@@ -184,12 +184,12 @@ fn snippet_view(session: &Session, run: &Run, config: &ClientConfig) -> Option<S
         .map(|(nth, it)| choice(it.title.to_owned(), ApplicationMsg::Snippet(nth), nth == index));
     let is_replay = session.replays.change().is_some_and(|change| change.client().is_some());
     let status = if all[index].was_run { "application-was-run" } else { "application-not-run" };
-    Some(build!(SnippetView {
+    Some(SnippetView {
         title: word(lang, if is_replay { "replay-settings" } else { "application-settings" }),
         formats: formats.collect(),
         code: all[index].code.clone(),
         status: word(lang, status),
-    }))
+    })
 }
 
 fn actions(session: &Session, run: &Run, incident: Option<Incident>) -> Vec<Button> {

@@ -39,7 +39,6 @@ fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanati
             let node = nodes.iter().find(|node| run.node_name(node.id) == *name)?;
             (node_fields::draw(lang, run, node, run.world().now()), "memory")
         }
-        _ => return None,
     };
     explanation.links.extend(lesson_link(session, lesson));
     Some(explanation)

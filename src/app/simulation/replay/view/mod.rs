@@ -5,7 +5,6 @@ pub(crate) mod choices;
 use super::compare_options;
 use super::comparison::{Comparison, RunResult};
 use crate::app::Session;
-use crate::app::build::build;
 use crate::app::simulation::application::view::wording;
 use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::Run;
@@ -34,12 +33,12 @@ pub(crate) fn draw(session: &Session, comparison: &Comparison) -> Option<ReplayV
     let run = |(index, setting): (usize, String)| {
         let result = comparison.results.as_ref().map(|results| &results[index]);
         let rows = result.map(|result| Rows { lang, run: original, result, span }.all());
-        build!(ComparedRun {
+        ComparedRun {
             name: word(lang, ["replay-original", "replay-replay"][index]),
             setting,
             is_staged: index == usize::from(comparison.is_staged),
             rows: rows.unwrap_or_else(|| pending_rows(lang, has_application)),
-        })
+        }
     };
     let action = |id, msg: ReplayMsg| Button::new(word(lang, id), msg);
     let mut actions = vec![action("replay-keep", ReplayMsg::Keep)];
@@ -51,7 +50,7 @@ pub(crate) fn draw(session: &Session, comparison: &Comparison) -> Option<ReplayV
         ("fault", fault_name(incident.fault).into()),
     ];
     let now = session.run.as_ref()?.world().now();
-    Some(build!(ReplayView {
+    Some(ReplayView {
         kinds: choices.kinds(),
         values: choices.values(),
         fault: text(lang, "replay-fault", &fault),
@@ -61,7 +60,7 @@ pub(crate) fn draw(session: &Session, comparison: &Comparison) -> Option<ReplayV
         playhead: position(comparison.staged_incident().at, span, now),
         notes: notes(lang, original, comparison),
         actions,
-    }))
+    })
 }
 
 fn fault_name(fault: Fault) -> &'static str {
@@ -89,7 +88,13 @@ fn ticks(lang: Lang, span: u64) -> Vec<(f64, String)> {
 /// Placeholder rows that keep the layout stable while the results are computed.
 fn pending_rows(lang: Lang, has_application: bool) -> Vec<DowntimeRow> {
     let labels = ["replay-cluster"].into_iter().chain(has_application.then_some("application"));
-    labels.map(|id| build!(DowntimeRow { label: word(lang, id), downtime: "…".into() })).collect()
+    labels
+        .map(|id| DowntimeRow {
+            label: word(lang, id),
+            downtime: "…".into(),
+            ..DowntimeRow::default()
+        })
+        .collect()
 }
 
 fn notes(lang: Lang, run: &Run, comparison: &Comparison) -> Vec<String> {
@@ -149,12 +154,13 @@ impl Rows<'_> {
         let bar = |(from, to): &(Time, Option<Time>)| {
             (self.x(*from), self.x(to.unwrap_or(self.result.end)))
         };
-        build!(DowntimeRow {
+        DowntimeRow {
             label: word(self.lang, label),
             outages: outages.iter().map(bar).collect(),
             is_ongoing: matches!(downtime, Downtime::Ongoing(_)),
             downtime: wording::downtime(self.lang, downtime),
-        })
+            ..DowntimeRow::default()
+        }
     }
 
     fn cluster(&self) -> DowntimeRow {
