@@ -5,7 +5,7 @@
 
 use crate::client::ClientConfig;
 use crate::model::action::{Action, ClockChange, Verdict};
-use crate::model::application::ClientChoice;
+use crate::model::application::{ApplicationSpec, ClientChoice};
 use crate::model::recording_error::RecordingError;
 use crate::model::spec::Latency;
 use crate::primitives::Millis;
@@ -111,15 +111,7 @@ fn is_bounded(action: &Action) -> bool {
             ClockChange::Drift(drift) => drift.unsigned_abs() <= MAX_DRIFT,
             ClockChange::Right => true,
         },
-        // With a zero interval or timeout, its writes would take no time and never end.
-        Action::StartApplication { spec, .. } => {
-            let is_span = |span: Millis| (1..=MAX_DURATION_MS).contains(&span.0);
-            is_span(spec.interval)
-                && match spec.client {
-                    ClientChoice::BuiltIn { timeout } => is_span(timeout),
-                    ClientChoice::Library(_) => true,
-                }
-        }
+        Action::StartApplication { spec, .. } => is_paced(spec),
         // Reading has checked its interval.
         Action::StartWriter { .. } => true,
         Action::Kill(_)
@@ -157,5 +149,14 @@ fn is_bounded(action: &Action) -> bool {
         | Action::Dial { .. }
         | Action::Bytes { .. }
         | Action::Took { .. } => true,
+    }
+}
+
+/// With a zero interval or timeout, an application's writes would take no time and never end.
+fn is_paced(spec: &ApplicationSpec) -> bool {
+    let is_span = |span: Millis| (1..=MAX_DURATION_MS).contains(&span.0);
+    match spec.client {
+        ClientChoice::BuiltIn { timeout } => is_span(spec.interval) && is_span(timeout),
+        ClientChoice::Library(_) => is_span(spec.interval),
     }
 }
