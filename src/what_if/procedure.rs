@@ -212,7 +212,10 @@ impl Script {
         let line = procedure.position.line;
         let end = procedure.end(world.now()).map(|end| match end.clone() {
             ProcedureEnd::Exited(0, _) => Ok(()),
-            ProcedureEnd::Exited(code, output) => Err(ScriptError::Failed { line, code, output }),
+            ProcedureEnd::Exited(code, message) => {
+                let output = message.map(|it| it.english_text()).unwrap_or_default();
+                Err(ScriptError::Failed { line, code, output })
+            }
             ProcedureEnd::NotSimulated(what) => Err(ScriptError::NotSimulated { line, what }),
             ProcedureEnd::WaitsForInput => Err(ScriptError::WaitsForInput { line }),
             _ => Err(ScriptError::NeverEnds { line }),
@@ -223,7 +226,8 @@ impl Script {
     /// The errors that the last script in `world` ignored without testing for them, at most one (the first) for each
     /// line.
     pub fn warnings(world: &World) -> Vec<(u32, String)> {
-        world.procedure().into_iter().flat_map(|it| it.warnings.clone()).collect()
+        let warnings = world.procedure().into_iter().flat_map(|it| &it.warnings);
+        warnings.map(|(line, error)| (*line, error.english_text())).collect()
     }
 }
 

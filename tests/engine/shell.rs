@@ -2,6 +2,7 @@
 
 mod limits;
 
+use slotlab::cli::OutputStream;
 use slotlab::model::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::fs;
@@ -14,8 +15,8 @@ fn printed(shell: &str, script: &str) -> String {
     let mut out = String::new();
     for _ in 0..500 {
         let pause = run.resume();
-        let shown = run.take_printed().into_iter().filter(|(error, _)| !error);
-        out.extend(shown.map(|(_, text)| text));
+        let shown = run.take_printed().into_iter().filter(|it| it.stream == OutputStream::Stdout);
+        out.extend(shown.map(|it| it.text()));
         match pause {
             Pause::Ended(_) | Pause::Spent | Pause::Ask(Syscall::Forever) => break,
             Pause::Ask(Syscall::Resolve(_)) => run.answer(SyscallResult::Found(None)),

@@ -2,6 +2,7 @@
 //!
 //! `RECORD=1 cargo test --test engine shell_text` records `testdata/shell/text.txt` anew with this machine's programs.
 
+use slotlab::cli::OutputStream;
 use slotlab::model::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall};
 use std::fs;
@@ -38,8 +39,8 @@ fn simulated(script: &str) -> (String, Option<Pause>) {
     let mut run = ScriptRun::new(start);
     let pause = run.resume();
     let mut streams = [String::new(), String::new()];
-    for (is_error, text) in run.take_printed() {
-        streams[usize::from(is_error)] += &text;
+    for output in run.take_printed() {
+        streams[usize::from(output.stream == OutputStream::Stderr)] += &output.text();
     }
     match pause {
         Pause::Ended(status) => (shown(&streams[0], &streams[1], status), None),

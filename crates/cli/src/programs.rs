@@ -1,8 +1,7 @@
 //! Collects the output of the shell lines that real clients run in the simulation with `SLOTLAB`. A client gets its
 //! reply when the program ends or prompts for input.
 
-use slotlab::app::simulation::console::shell::notes::localize;
-use slotlab::i18n::Lang;
+use slotlab::cli::Note;
 use slotlab::sim::{ClientId, Entry, EntryKind, Who, World};
 use std::collections::BTreeMap;
 
@@ -62,7 +61,7 @@ impl Programs {
         let (text, ended) = self.printed.entry(program).or_default();
         match &entry.kind {
             EntryKind::Output(output) if text.len() < MAX_OUTPUT_BYTES => {
-                text.extend_from_slice(&output.bytes)
+                text.extend(output.with_notes(Note::english_line));
             }
             EntryKind::Ended(_) => *ended = true,
             _ => {}
@@ -78,9 +77,8 @@ impl Programs {
             if !ended && prompt.is_none() {
                 return true;
             }
-            let printed = self.printed.remove(&program).unwrap_or_default().0;
-            let mut text = localize_output(&printed);
-            if MAX_OUTPUT_BYTES <= printed.len() {
+            let mut text = self.printed.remove(&program).unwrap_or_default().0;
+            if MAX_OUTPUT_BYTES <= text.len() {
                 text.extend(b"\nslotlab: the rest of the output is beyond the limit of 64 MB\n");
             }
             if let Some(prompt) = prompt {
@@ -93,14 +91,4 @@ impl Programs {
         });
         replies
     }
-}
-
-/// Replaces the simulator's own message lines in the output with English sentences.
-fn localize_output(printed: &[u8]) -> Vec<u8> {
-    let line =
-        |line: &[u8]| match str::from_utf8(line).ok().and_then(|line| localize(Lang::En, line)) {
-            Some(sentence) => format!("slotlab: {sentence}\n").into_bytes(),
-            None => line.to_vec(),
-        };
-    printed.split_inclusive(|byte| *byte == b'\n').flat_map(line).collect()
 }

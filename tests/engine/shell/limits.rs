@@ -1,5 +1,6 @@
 //! Ranges of slots fit the shell's limits, and whatever exceeds a limit says which.
 
+use slotlab::cli::OutputStream;
 use slotlab::compose::{self, Files};
 use slotlab::model::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
@@ -14,8 +15,8 @@ fn run(script: &str) -> (String, Vec<String>) {
         arguments.extend(argv.pop());
         run.answer(SyscallResult::success(""));
     }
-    let errors = run.take_printed().into_iter().filter(|(is_error, _)| *is_error);
-    (errors.map(|(_, text)| text).collect(), arguments)
+    let errors = run.take_printed().into_iter().filter(|it| it.stream == OutputStream::Stderr);
+    (errors.map(|it| it.text()).collect(), arguments)
 }
 
 #[test]

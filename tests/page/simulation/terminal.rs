@@ -10,6 +10,7 @@ use slotlab::model::files::Upload;
 use slotlab::protocol::msg::console::PromptKey;
 use slotlab::protocol::msg::{ConsoleMessage, ProjectMessage};
 use slotlab::protocol::page::ConsoleTab;
+use slotlab::sim::EntryKind;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
@@ -239,4 +240,42 @@ fn create_cluster_names_commands_that_work() {
         tab.skip(5_000);
     }
     assert_eq!(tab.world().service().served(), 16384);
+}
+
+/// The lines that a typed line shows below itself, and how many log entries of output it makes.
+fn output_of(line: &str) -> (Vec<String>, usize) {
+    let mut tab = Tab::at("lab=empty");
+    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
+    tab.say(line);
+    finish(&mut tab);
+    let lines = screen(&tab).into_iter().skip_while(|it| !it.ends_with(line)).skip(1);
+    let log = tab.session.run.as_ref().expect("a run").log();
+    (lines.collect(), log.iter().filter(|it| matches!(it.kind, EntryKind::Output(_))).count())
+}
+
+#[test]
+fn printed_text_is_never_shown_as_a_note() {
+    for text in ["slotlab: shell-note-ls", "slotlab: jq: not simulated"] {
+        for redirection in ["", " >&2"] {
+            assert_eq!(output_of(&format!("true; echo '{text}'{redirection}")).0, [text]);
+        }
+    }
+}
+
+#[test]
+fn a_note_follows_the_redirections_of_standard_error() {
+    let note = "jq: not simulated. Use docker inspect -f, grep or awk.";
+    for (line, shown) in [
+        ("true; jq", &[note][..]),
+        ("jq 2>&1", &[note]),
+        ("jq 2>/dev/null", &[]),
+        ("jq 2>errors", &[]),
+        ("jq 2>&1 | grep other", &[]),
+        ("jq 2>&1 | cat", &[note]),
+        ("jq 2>errors; cat errors", &["slotlab: jq: not simulated"]),
+    ] {
+        let (lines, entries) = output_of(line);
+        assert_eq!(lines, shown, "{line}");
+        assert_eq!(entries, shown.len(), "{line}");
+    }
 }

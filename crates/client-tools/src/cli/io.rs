@@ -8,8 +8,10 @@
 //! ```
 //! A program has no clock of its own. It only receives `now` when it is started or resumed.
 
+use super::note::Note;
 use crate::primitives::{Argv, Millis, Reply};
 use bytes::Bytes;
+use std::fmt;
 
 /// One of a program's connections, numbered by the program.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -101,12 +103,96 @@ pub enum OutputStream {
 }
 
 /// A piece of a program's output. Lines end in LF, which a terminal turns into CRLF.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct Output {
     /// The stream that it was written to.
     pub stream: OutputStream,
-    /// The bytes that were written.
+    /// The bytes that the program wrote.
     pub bytes: Bytes,
+    /// The simulator's notes in order, each with the number of bytes before it.
+    pub notes: Vec<(usize, Note)>,
+}
+
+/// A program's text, or a note.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum OutputPart {
+    /// What a program printed.
+    Text(String),
+    /// What the simulator says.
+    Note(Note),
+}
+
+impl Output {
+    /// Output without notes.
+    pub fn new(stream: OutputStream, bytes: Bytes) -> Output {
+        Output { stream, bytes, notes: Vec::new() }
+    }
+
+    /// Joins texts and notes into one piece.
+    pub fn from_parts(stream: OutputStream, parts: &[OutputPart]) -> Output {
+        let (mut text, mut notes) = (String::new(), Vec::new());
+        for part in parts {
+            match part {
+                OutputPart::Text(more) => text += more,
+                OutputPart::Note(note) => notes.push((text.len(), note.clone())),
+            }
+        }
+        Output { stream, bytes: text.into(), notes }
+    }
+
+    /// Its texts and notes in order. No text is empty.
+    pub fn parts(&self) -> Vec<OutputPart> {
+        let text = |bytes: &[u8]| {
+            (!bytes.is_empty()).then(|| OutputPart::Text(String::from_utf8_lossy(bytes).into()))
+        };
+        let (mut parts, mut from) = (Vec::new(), 0);
+        for (at, note) in &self.notes {
+            parts.extend(text(&self.bytes[from..*at]));
+            parts.push(OutputPart::Note(note.clone()));
+            from = *at;
+        }
+        parts.extend(text(&self.bytes[from..]));
+        parts
+    }
+
+    /// Its bytes, with the line that `line` gives for each note.
+    pub fn with_notes(&self, line: fn(&Note) -> String) -> Vec<u8> {
+        let (mut bytes, mut from) = (Vec::new(), 0);
+        for (at, note) in &self.notes {
+            bytes.extend_from_slice(&self.bytes[from..*at]);
+            bytes.extend_from_slice(line(note).as_bytes());
+            from = *at;
+        }
+        bytes.extend_from_slice(&self.bytes[from..]);
+        bytes
+    }
+
+    /// The program's own text, without the notes.
+    pub fn text(&self) -> String {
+        String::from_utf8_lossy(&self.bytes).into_owned()
+    }
+}
+
+// The `hash` directive in transcripts hashes this text, and most output has no notes.
+impl fmt::Debug for Output {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut fields = f.debug_struct("Output");
+        fields.field("stream", &self.stream).field("bytes", &self.bytes);
+        if !self.notes.is_empty() {
+            fields.field("notes", &self.notes);
+        }
+        fields.finish()
+    }
+}
+
+impl OutputPart {
+    /// The text for a file: see [`Note::plain_line`].
+    pub fn plain_text(&self) -> String {
+        match self {
+            OutputPart::Text(text) => text.clone(),
+            OutputPart::Note(note) => note.plain_line(),
+        }
+    }
 }
 
 /// The result of running a program until it blocks or exits.

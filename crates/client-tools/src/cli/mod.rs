@@ -10,11 +10,15 @@ pub mod format;
 pub mod help;
 pub mod io;
 pub mod issue;
+mod note;
 #[doc(hidden)]
 pub mod pins;
 pub mod session;
 pub mod state;
 pub mod tape;
 
-pub use io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
+pub use io::{
+    CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome,
+};
+pub use note::Note;
 pub use session::CliSession;

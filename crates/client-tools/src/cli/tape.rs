@@ -182,7 +182,7 @@ impl Tape {
         self.print_count += 1;
         if self.print_count > self.delivered {
             self.delivered = self.print_count;
-            self.pending_output.push(Output { stream, bytes: text.into() });
+            self.pending_output.push(Output::new(stream, text.into()));
         }
     }
     /// Prints to standard output.

@@ -1,9 +1,9 @@
 //! The shell's behaviour in an interactive terminal: no program is assumed to succeed, and input comes from the user.
 
-use super::note::{not_simulated, note};
 use super::run::Shell;
 use super::session::is_incomplete;
 use super::tape::ShellFlow;
+use crate::cli::Note;
 
 /// Programs that the caller runs in a terminal. In a container's script, the shell handles them itself.
 const CALLER_PROGRAMS: [&str; 22] = [
@@ -60,7 +60,7 @@ impl Shell<'_> {
                 self.note_unsupported(&argv[0]);
                 self.fail(127, &format!("bash: {}: No such file or directory\n", argv[0]))?;
                 if name == "create-cluster" {
-                    self.write_stderr(&note("shell-note-create-cluster", &[]))?;
+                    self.write_note(Note::new("shell-note-create-cluster", &[]))?;
                 }
             }
             _ => return Ok(false),
@@ -70,7 +70,7 @@ impl Shell<'_> {
 
     pub(super) fn not_simulated(&mut self, what: &str) -> ShellFlow<()> {
         self.note_unsupported(what);
-        self.fail(127, &not_simulated(what))
+        self.fail_with_note(127, Note::not_simulated(what))
     }
 
     /// A line from the terminal, with its newline. The caller gets it as the program `read PROMPT`.

@@ -4,6 +4,7 @@ use super::pattern::Glob;
 use super::run::Shell;
 use super::tape::ShellFlow;
 use super::tools::split;
+use crate::cli::Note;
 use crate::primitives::order::Gather;
 use std::collections::BTreeSet;
 
@@ -29,7 +30,7 @@ impl Shell<'_> {
             return Ok(None);
         }
         if has('l') && self.interactive {
-            self.write_stderr(&super::note::note("shell-note-ls", &[]))?;
+            self.write_note(Note::new("shell-note-ls", &[]))?;
         }
         paths.extend(paths.is_empty().then_some("."));
         let mut code = 0;

@@ -22,7 +22,7 @@ mod launchers;
 mod limit;
 mod listing;
 mod make;
-mod note;
+mod note_text;
 mod observation;
 mod options;
 mod parse;
@@ -46,8 +46,6 @@ mod tools;
 mod unsupported;
 mod wrappers;
 
-#[doc(hidden)]
-pub use note::{NOTE_PREFIX, Note, not_simulated, note};
 pub use parse::outline::outline;
 pub use program_name::program;
 #[doc(hidden)]
@@ -61,6 +59,7 @@ pub use {
     tape::SideEffects,
 };
 
+use crate::cli::Output;
 use crate::model::start::Start;
 use state::ShellState;
 use std::collections::BTreeMap;
@@ -245,8 +244,8 @@ impl ScriptRun {
             Ok(()) | Err(ShellStop::Break(_) | ShellStop::Continue(_)) => Pause::Ended(status),
         }
     }
-    /// Takes the output since the last call, in order. Each piece has a flag that is true for standard error.
-    pub fn take_printed(&mut self) -> Vec<(bool, String)> {
+    /// Takes the output since the last call, in order.
+    pub fn take_printed(&mut self) -> Vec<Output> {
         std::mem::take(&mut self.tape.pending_output)
     }
     /// The current files, by path.

@@ -1,6 +1,8 @@
 //! Information about a running script beyond its output: its position, its errors, and the features that were not
 //! simulated.
 
+use crate::cli::OutputPart;
+
 /// A place in a procedure's text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
@@ -26,7 +28,7 @@ pub struct Observation {
     /// The first thing that it refused, skipped or only approximated.
     pub unsupported: Option<(Position, String)>,
     /// The untested errors of the shell's own programs since the stop before, by line.
-    pub errors: Vec<(u32, String)>,
+    pub errors: Vec<(u32, OutputPart)>,
     /// Whether it tried to remove or move an RDB or AOF file, which the shell does not see.
     pub(crate) skipped_data_removal: bool,
     /// The first pattern for `rm`, `mv` or `find` that would match such a file, and its line.

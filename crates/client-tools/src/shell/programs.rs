@@ -7,6 +7,7 @@ use super::session::ProgramCall;
 use super::state::{OutputTarget, ShellOptions};
 use super::syntax::CommandList;
 use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
+use crate::cli::Note;
 use crate::model::variables::Variables;
 use std::sync::Arc;
 
@@ -186,7 +187,7 @@ impl Shell<'_> {
         self.state.status = 0;
         if let SyscallResult::Ended { code, out, err } = answer {
             self.out(&out)?;
-            self.write_stderr(&err)?;
+            self.write_stderr_parts(&err)?;
             self.state.status = code;
         }
         Ok(())
@@ -222,7 +223,7 @@ impl Shell<'_> {
             return self.fail(2, &format!("{name}: Syntax error: word unexpected\n"));
         }
         if self.interactive {
-            return self.fail(2, &super::note::note("shell-note-syntax", &[]));
+            return self.fail_with_note(2, Note::new("shell-note-syntax", &[]));
         }
         self.unknown(&place)
     }
@@ -393,7 +394,7 @@ impl Shell<'_> {
         let ask = Syscall::Cli { argv: words.to_vec(), input, password, shown };
         if let SyscallResult::Ended { code, out, err } = self.ask(ask)? {
             self.out(&out)?;
-            self.write_stderr(&err)?;
+            self.write_stderr_parts(&err)?;
             self.state.status = code;
         }
         Ok(())

@@ -4,6 +4,7 @@
 
 use super::observation::Position;
 use super::syntax::ShellCommand;
+use crate::cli::Note;
 use crate::model::start::Start;
 use crate::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
@@ -88,6 +89,8 @@ pub(super) struct ShellState {
     pub(super) xpg_echo: bool,
     /// The stack of buffers that capture output for pipes and substitutions.
     pub(super) captures: Vec<String>,
+    /// The notes that were written to a pipe or a substitution, and are not shown yet.
+    pub(super) captured_notes: Arc<Vec<Note>>,
     /// The number of pieces of output shown so far.
     pub(super) shown: usize,
     /// The number of lists and loops entered so far, which identifies their checkpoints.
@@ -153,6 +156,7 @@ impl ShellState {
             pipefail: false,
             xpg_echo: false,
             captures: Vec::new(),
+            captured_notes: Arc::default(),
             shown: 0,
             entered: 0,
             parts: 0,

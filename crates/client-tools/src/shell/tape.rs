@@ -12,6 +12,7 @@ use super::observation::Observation;
 use super::session::ProgramCall;
 use super::state::ShellState;
 use super::syntax::CommandList;
+use crate::cli::{Output, OutputPart};
 use crate::primitives::{Millis, Time};
 use std::sync::Arc;
 
@@ -71,8 +72,8 @@ pub enum SyscallResult {
         code: i32,
         /// What it printed, unless that was shown.
         out: String,
-        /// Its errors, unless they were shown.
-        err: String,
+        /// Its errors and the simulator's notes, unless they were shown.
+        err: Vec<OutputPart>,
     },
     /// The addresses, separated by spaces, if there are any.
     Found(Option<String>),
@@ -85,7 +86,7 @@ pub enum SyscallResult {
 impl SyscallResult {
     /// The result of a program that succeeded with this output.
     pub fn success(out: &str) -> SyscallResult {
-        SyscallResult::Ended { code: 0, out: out.into(), err: String::new() }
+        SyscallResult::Ended { code: 0, out: out.into(), err: Vec::new() }
     }
 }
 
@@ -133,8 +134,8 @@ pub(super) struct ShellTape {
     entries: Vec<TapeEntry>,
     played: usize,
     delivered: usize,
-    /// Output that has not been taken yet. Each piece has a flag that is true for standard error.
-    pub(super) pending_output: Vec<(bool, String)>,
+    /// Output that has not been taken yet.
+    pub(super) pending_output: Vec<Output>,
     /// The last program that was passed to the caller.
     pub(super) call: ProgramCall,
     /// The paths of the scripts with CRLF line ends that were run.
@@ -236,11 +237,11 @@ impl ShellTape {
         self.played = place.began + 1;
         (place.left, place.steps) = (self.played, state.steps);
     }
-    /// Shows a text, unless an earlier run did.
-    pub(super) fn show(&mut self, nth: usize, error: bool, text: String) {
+    /// Shows a piece of output, unless an earlier run did.
+    pub(super) fn show(&mut self, nth: usize, output: Output) {
         if self.delivered < nth {
             self.delivered = nth;
-            self.pending_output.push((error, text));
+            self.pending_output.push(output);
         }
     }
 }

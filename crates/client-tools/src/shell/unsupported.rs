@@ -2,9 +2,9 @@
 
 use super::budget::YES_LINES;
 use super::limit::Limit;
-use super::note::{NOTE_PREFIX, note};
 use super::run::Shell;
 use super::tape::Syscall;
+use crate::cli::{Note, Output, OutputPart, OutputStream};
 use crate::primitives::glob::matches;
 use std::sync::Arc;
 
@@ -27,13 +27,16 @@ impl Shell<'_> {
         if !matches!(limit, Limit::Steps(_)) {
             self.note_unsupported(&format!("more than {max} {unit}"));
         }
-        let text = if self.interactive {
-            note("shell-note-limit", &[("max", &max.to_string()), ("unit", variant)])
+        let part = if self.interactive {
+            let args = [("max", &*max.to_string()), ("unit", variant)];
+            OutputPart::Note(Note::new("shell-note-limit", &args))
         } else {
-            format!("{NOTE_PREFIX}the script exceeds Slotlab's limit of {max} {unit}\n")
+            OutputPart::Text(format!(
+                "slotlab: the script exceeds Slotlab's limit of {max} {unit}\n"
+            ))
         };
         self.state.shown += 1;
-        self.tape.show(self.state.shown, true, text);
+        self.tape.show(self.state.shown, Output::from_parts(OutputStream::Stderr, &[part]));
     }
 
     /// Takes all of standard input. A pipe from `yes` would never end, so that is reported as a limit.

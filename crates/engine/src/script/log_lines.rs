@@ -1,6 +1,5 @@
 //! Formats log entries, application writes and workload reports as lines of text.
 
-use crate::cli::io::Output;
 use crate::client::ClientConfig;
 use crate::i18n::{self, Arg, Lang};
 use crate::sim::entry::POWER_LOSS_EXIT_CODE;
@@ -38,9 +37,7 @@ pub fn sentence(world: &World, entry: &Entry) -> String {
         EntryKind::Action(action) => format!("{who}: {}", describe(world, action)),
         EntryKind::KeysAdded { written, total } => keys_added(Lang::En, *written, *total),
         EntryKind::Life(life) => format!("{who}: {}", describe_life(*life)),
-        EntryKind::Output(Output { bytes, .. }) => {
-            format!("{who} prints {:?}", String::from_utf8_lossy(bytes))
-        }
+        EntryKind::Output(output) => format!("{who} prints {:?}", output.english_text()),
         EntryKind::Reply(reply) => format!("{who} gets {reply:?}"),
         EntryKind::NoReply(why) => format!("{who} gets no reply: {why}"),
         EntryKind::Load(report) => format!("{who}: {}", load_report(Lang::En, report)),

@@ -71,7 +71,7 @@ impl Runner {
             if let (Who::Client(id), EntryKind::Output(output)) = (entry.source, &entry.kind)
                 && id == client
             {
-                text += &String::from_utf8_lossy(&output.bytes);
+                text += &output.english_text();
             }
         }
         Ok(text.replace('\u{1b}', "\\e"))

@@ -5,14 +5,12 @@
 
 use crate::app::simulation::console::failure::is_refused;
 use crate::app::simulation::console::shell::ShellReply;
-use crate::app::simulation::console::shell::notes::localize;
 use crate::app::simulation::console::view::plain;
 use crate::app::simulation::run::Run;
 use crate::article::compare::CommandInfo;
-use crate::cli::io::OutputStream;
+use crate::cli::{Note, Output, OutputPart, OutputStream};
 use crate::i18n::Lang;
 use crate::primitives::{Reply, Time};
-use crate::shell::{NOTE_PREFIX, Note};
 use crate::sim::history::{ClientKind, Operation, Response};
 use crate::sim::terminal::script_errors::script_errors;
 use crate::sim::{Action, ClientId, Entry, EntryKind, Who};
@@ -70,16 +68,17 @@ impl<'a> Activity<'a> {
             }
         }
         let output = self.output();
-        for (_, _, line) in &output {
-            match Note::decode(line) {
-                Some(Note::Message(id, _)) if !FAILURE_NOTES.contains(&id) => {
-                    source.is_skipped |= SKIPPED_NOTES.contains(&id);
+        for note in self.notes() {
+            match note {
+                Note::Message { id, .. } if !FAILURE_NOTES.contains(&id.as_str()) => {
+                    source.is_skipped |= SKIPPED_NOTES.contains(&id.as_str());
                 }
-                Some(_) => source.errors.push(line.clone()),
-                None => {}
+                Note::Message { .. } | Note::NotSimulated(_) => {
+                    source.errors.push(note.localize(lang))
+                }
             }
         }
-        let statuses = self.status_errors(&source, &output);
+        let statuses = self.status_errors(&source, &output, lang);
         source.errors.extend(statuses);
         let is_tested = text.contains("||") || source.has_word("if,while,until");
         if !is_tested && source.has_word("docker,redis-cli,valkey-cli") {
@@ -89,8 +88,7 @@ impl<'a> Activity<'a> {
             source.errors.extend(stderr.filter(is_error).cloned());
         }
         for error in &mut source.errors {
-            *error =
-                crate::article::plain_line(&localize(lang, error).unwrap_or_else(|| error.clone()));
+            *error = crate::article::plain_line(error);
         }
         source
     }
@@ -181,6 +179,7 @@ impl<'a> Activity<'a> {
         &self,
         source: &CommandInfo,
         output: &[(Time, OutputStream, String)],
+        lang: Lang,
     ) -> Vec<String> {
         let message = |until: Time| last_error(output, until);
         let unexplained = |status: i32| format!("exit status {status}");
@@ -189,11 +188,11 @@ impl<'a> Activity<'a> {
                 && self.is_own(it.client)
                 && !HARMLESS_STATUSES.contains(&it.status)
         });
-        let inner = inner.map(|it| {
-            let own = it.message.clone().filter(|it| !is_advice(it));
-            own.or_else(|| message(it.at))
-                .or_else(|| it.message.clone())
-                .unwrap_or_else(|| unexplained(it.status))
+        let inner = inner.map(|it| match &it.message {
+            Some(OutputPart::Text(own)) if !is_advice(own) => own.clone(),
+            Some(OutputPart::Text(advice)) => message(it.at).unwrap_or_else(|| advice.clone()),
+            Some(OutputPart::Note(note)) => message(it.at).unwrap_or_else(|| note.localize(lang)),
+            None => message(it.at).unwrap_or_else(|| unexplained(it.status)),
         });
         let mut errors: Vec<String> = inner.collect();
         for entry in self.log {
@@ -216,22 +215,25 @@ impl<'a> Activity<'a> {
     /// The lines that the command's programs have printed.
     fn output(&self) -> Vec<(Time, OutputStream, String)> {
         let mut lines = Vec::new();
-        for entry in self.log {
-            if let (Who::Client(client), EntryKind::Output(output)) = (entry.source, &entry.kind)
-                && self.is_own(client)
-            {
-                let text = String::from_utf8_lossy(&output.bytes);
-                let texts = text
-                    .lines()
-                    .map(|it| if it.starts_with(NOTE_PREFIX) { it.to_owned() } else { plain(it) });
-                lines.extend(
-                    texts
-                        .filter(|it| !it.trim().is_empty())
-                        .map(|it| (entry.at, output.stream, it)),
-                );
-            }
+        for (at, output) in self.own_output() {
+            let text = output.text();
+            let texts = text.lines().map(plain).filter(|it| !it.trim().is_empty());
+            lines.extend(texts.map(|it| (at, output.stream, it)));
         }
         lines
+    }
+
+    fn notes(&self) -> impl Iterator<Item = &Note> {
+        self.own_output().flat_map(|(_, output)| &output.notes).map(|(_, note)| note)
+    }
+
+    fn own_output(&self) -> impl Iterator<Item = (Time, &Output)> {
+        self.log.iter().filter_map(|entry| match (entry.source, &entry.kind) {
+            (Who::Client(client), EntryKind::Output(output)) if self.is_own(client) => {
+                Some((entry.at, output))
+            }
+            _ => None,
+        })
     }
 }
 
@@ -247,5 +249,5 @@ fn last_error(output: &[(Time, OutputStream, String)], until: Time) -> Option<St
 
 /// Whether a line only accompanies an error.
 fn is_advice(line: &str) -> bool {
-    [NOTE_PREFIX, "Warning: Using", "WARN[", "See '", "Run '"].iter().any(|it| line.starts_with(it))
+    ["Warning: Using", "WARN[", "See '", "Run '"].iter().any(|it| line.starts_with(it))
 }

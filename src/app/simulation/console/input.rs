@@ -468,7 +468,7 @@ fn has_long_answer(run: &Run) -> bool {
     let mut lines = 1 + said;
     for &place in after {
         if let EntryKind::Output(output) = &log[place].kind {
-            lines += output.bytes.iter().filter(|&&byte| byte == b'\n').count();
+            lines += output.notes.len() + output.bytes.iter().filter(|&&it| it == b'\n').count();
         }
         if LINES_ABOVE_PROMPT < lines {
             break;

@@ -4,6 +4,7 @@
 //! System calls get guessed results: every server is assumed to be up and every name to resolve. Problems that follow
 //! from a guess are never reported as the user's mistake.
 
+use crate::cli::Output;
 use crate::cli::args::parse;
 use crate::model::start::Start;
 use crate::primitives::{Millis, Time};
@@ -107,7 +108,7 @@ pub(super) fn dry_run_restart(mut start: Start) -> SecondStart {
     let again = answer_all(&mut ScriptRun::new(start).guessing(), &resolve);
     let mut is_repeated = found.servers.windows(2).any(|two| two[0] == two[1]);
     if found.last.is_some() {
-        run.answer(SyscallResult::Ended { code: 137, out: String::new(), err: String::new() });
+        run.answer(SyscallResult::Ended { code: 137, out: String::new(), err: Vec::new() });
         is_repeated |= answer_all(&mut run, &resolve).last.is_some();
     }
     let reset = found.calls.iter().find_map(|call| {
@@ -133,7 +134,7 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
         let pause = run.resume();
         let printed = run.take_printed();
         found.needs_shell |= !printed.is_empty();
-        found.printed = printed.into_iter().map(|(_, text)| text).collect();
+        found.printed = printed.iter().map(Output::text).collect();
         let ask = match pause {
             Pause::Ask(ask) => ask,
             Pause::Ended(code) => {

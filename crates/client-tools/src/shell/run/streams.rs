@@ -1,10 +1,19 @@
 //! Standard input, output and error: writing to them, capturing them and redirecting them.
+//!
+//! A note follows standard error. A file gets its plain line. A pipe or `$(...)` gets an empty line, and the note joins
+//! the next output that the shell shows. It never makes a piece of output that a line of text in its place would not
+//! make, because each piece is a log entry and saved undo steps hold entry numbers.
 
 use super::Shell;
+use crate::cli::{Note, Output, OutputPart, OutputStream};
 use crate::shell::budget::{COPIED_BYTES_PER_STEP, check_bytes};
 use crate::shell::state::OutputTarget;
 use crate::shell::syntax::{CommandKind, CommandList, Redirect, RedirectKind, Word, WordPart};
 use crate::shell::tape::{ShellFlow, ShellStop};
+use std::sync::Arc;
+
+/// The most notes that wait for the next output, so that a loop cannot pile them up.
+const MAX_CAPTURED_NOTES: usize = 100;
 
 /// The words and redirections of a list that is one simple command.
 fn only_command(list: &CommandList) -> Option<(&[Word], &[Redirect])> {
@@ -73,21 +82,46 @@ impl Shell<'_> {
     /// Prints to standard output.
     pub(in crate::shell) fn out(&mut self, text: &str) -> ShellFlow<()> {
         let target = self.state.out.clone();
-        self.write(&target, text)
+        self.write(&target, text, None)
     }
     /// Prints an error of the shell or of one of its own programs.
     pub(in crate::shell) fn err(&mut self, text: &str) -> ShellFlow<()> {
+        self.report_error(OutputPart::Text(text.to_owned()))
+    }
+    /// Shows a note as an error of the shell, and sets the exit status.
+    pub(in crate::shell) fn fail_with_note(&mut self, status: i32, note: Note) -> ShellFlow<()> {
+        self.report_error(OutputPart::Note(note))?;
+        self.state.status = status;
+        Ok(())
+    }
+    fn report_error(&mut self, error: OutputPart) -> ShellFlow<()> {
         if !self.state.is_tested() && !self.tape.is_replaying() {
-            self.tape.observation.errors.push((self.state.position.line, text.to_owned()));
+            self.tape.observation.errors.push((self.state.position.line, error.clone()));
         }
-        self.write_stderr(text)
+        self.write_stderr_parts(&[error])
+    }
+    /// Shows a note on standard error.
+    pub(in crate::shell) fn write_note(&mut self, note: Note) -> ShellFlow<()> {
+        self.write_stderr_parts(&[OutputPart::Note(note)])
+    }
+    /// Prints texts and notes to standard error, as one piece.
+    pub(in crate::shell) fn write_stderr_parts(&mut self, parts: &[OutputPart]) -> ShellFlow<()> {
+        let target = self.state.err.clone();
+        let text: String = parts.iter().map(OutputPart::plain_text).collect();
+        self.write(&target, &text, self.interactive.then_some(parts))
     }
     /// Prints to standard error.
     pub(in crate::shell) fn write_stderr(&mut self, text: &str) -> ShellFlow<()> {
         let target = self.state.err.clone();
-        self.write(&target, text)
+        self.write(&target, text, None)
     }
-    fn write(&mut self, target: &OutputTarget, text: &str) -> ShellFlow<()> {
+    /// Writes `text`. `parts` is the same output with its notes, if a terminal can show them.
+    fn write(
+        &mut self,
+        target: &OutputTarget,
+        text: &str,
+        parts: Option<&[OutputPart]>,
+    ) -> ShellFlow<()> {
         if text.is_empty() {
             return Ok(());
         }
@@ -97,15 +131,14 @@ impl Shell<'_> {
             OutputTarget::Nowhere => {}
             OutputTarget::Tee(paths, next) => {
                 for path in paths {
-                    self.write(&OutputTarget::File(path.clone()), text)?;
+                    self.write(&OutputTarget::File(path.clone()), text, None)?;
                 }
-                self.write(next, text)?;
+                self.write(next, text, parts)?;
             }
-            OutputTarget::Shown { error } => {
-                self.state.shown += 1;
-                self.tape.show(self.state.shown, *error, text.to_owned());
-            }
+            OutputTarget::Shown { error } => self.show(*error, text, parts),
             OutputTarget::Captured(place) => {
+                let without_notes = parts.map(|parts| self.capture_notes(parts));
+                let text = without_notes.as_deref().unwrap_or(text);
                 if let Some(caught) = self.state.captures.get_mut(*place) {
                     check_bytes(caught.len() + text.len())?;
                     caught.push_str(text);
@@ -120,6 +153,39 @@ impl Shell<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Shows one piece of output, after the notes that have waited for it.
+    fn show(&mut self, is_error: bool, text: &str, parts: Option<&[OutputPart]>) {
+        let waiting = std::mem::take(&mut self.state.captured_notes);
+        let mut all: Vec<_> = waiting.iter().cloned().map(OutputPart::Note).collect();
+        if let Some(parts) = parts {
+            all.extend_from_slice(parts);
+        } else {
+            // The notes take the place of their empty lines.
+            let empty_lines = text.bytes().take(all.len()).take_while(|it| *it == b'\n').count();
+            all.push(OutputPart::Text(text[empty_lines..].to_owned()));
+        }
+        let stream = if is_error { OutputStream::Stderr } else { OutputStream::Stdout };
+        self.state.shown += 1;
+        self.tape.show(self.state.shown, Output::from_parts(stream, &all));
+    }
+
+    /// Keeps the notes for the terminal, and returns the text with an empty line for each.
+    fn capture_notes(&mut self, parts: &[OutputPart]) -> String {
+        let mut text = String::new();
+        for part in parts {
+            match part {
+                OutputPart::Text(more) => text += more,
+                OutputPart::Note(note) => {
+                    text.push('\n');
+                    if self.state.captured_notes.len() < MAX_CAPTURED_NOTES {
+                        Arc::make_mut(&mut self.state.captured_notes).push(note.clone());
+                    }
+                }
+            }
+        }
+        text
     }
 
     /// Runs `run` with these redirections, and restores the streams afterwards.

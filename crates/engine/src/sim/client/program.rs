@@ -416,7 +416,7 @@ impl World {
                 return self.resume_program(client, CliAnswer::Interrupted, trace);
             }
         }
-        let output = Output { stream: OutputStream::Stdout, bytes: Bytes::from_static(b"^C\n") };
+        let output = Output::new(OutputStream::Stdout, Bytes::from_static(b"^C\n"));
         self.note(Who::Client(client), EntryKind::Output(output), trace);
         self.program_exits(client, 130, trace);
     }

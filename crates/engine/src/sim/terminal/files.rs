@@ -2,13 +2,14 @@
 
 use super::baseline::is_definition;
 use super::{Origin, TerminalState};
+use crate::cli::{Note, OutputPart};
 use crate::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
 use crate::model::action::{Action, Place};
 use crate::model::spec::ContainerIx;
 use crate::model::start::Start;
 use crate::primitives::Time;
+use crate::shell::ShellSession;
 use crate::shell::data_files::skipped_data_removal;
-use crate::shell::{ShellSession, note};
 use crate::sim::World;
 use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;
@@ -362,12 +363,8 @@ impl World {
             };
             if !is_applied {
                 self.note_unsupported_write(client, &file.path);
-                self.print(
-                    client,
-                    true,
-                    note("shell-note-data-file", &[("path", &file.path)]),
-                    trace,
-                );
+                let note = Note::new("shell-note-data-file", &[("path", &file.path)]);
+                self.show_note(client, note, trace);
             }
         }
     }
@@ -379,7 +376,8 @@ impl World {
     /// Prints a note about the [`MAX_DATA_FILES`] limit after an error that mentions a file which the limit may hide.
     fn note_hidden_data_files(&mut self, client: ClientId, trace: &mut Trace<'_>) {
         let Some(job) = self.job(client) else { return };
-        let may_be_hidden = |(_, error): &(u32, String)| {
+        let may_be_hidden = |(_, error): &(u32, OutputPart)| {
+            let OutputPart::Text(error) = error else { return false };
             MAX_DATA_FILES < self.spec.servers().count()
                 && self
                     .spec
@@ -387,8 +385,9 @@ impl World {
                     .any(|(_, it)| error.contains(&*it.config.cluster_config_file))
         };
         if job.run.observation().errors.iter().any(may_be_hidden) {
-            let text = note("shell-note-hidden-files", &[("max", &MAX_DATA_FILES.to_string())]);
-            self.print(client, true, text, trace);
+            let note =
+                Note::new("shell-note-hidden-files", &[("max", &MAX_DATA_FILES.to_string())]);
+            self.show_note(client, note, trace);
         }
     }
 

@@ -1,17 +1,16 @@
 //! Runs a shell command line as a client of the world, suspending it whenever it waits for time, a program, Docker or
 //! input.
 
+use super::child::Child;
 use super::docker::task::DockerTask;
 use super::files::DataFile;
 use super::procedure::ProcedureEnd;
 use super::{Outcome, Spawn};
-use crate::cli::io::{Output, OutputStream};
+use crate::cli::{Note, Output, OutputPart, OutputStream};
 use crate::model::action::{Place, ScriptMode};
 use crate::model::start::Start;
 use crate::primitives::{Millis, Time};
-use crate::shell::{
-    Pause, ScriptRun, ShellSession, Syscall, SyscallResult, not_simulated, program,
-};
+use crate::shell::{Pause, ScriptRun, ShellSession, Syscall, SyscallResult, program};
 use crate::sim::World;
 use crate::sim::client::ClientKind;
 use crate::sim::entry::{Cause, EntryKind, Log, Trace, Who};
@@ -25,8 +24,6 @@ const MIN_RUN_TIME: Millis = Millis(1);
 const PROCESS_TIME: Millis = Millis(5);
 /// How often a script checks whether a Docker command has finished.
 const POLL_INTERVAL: Millis = Millis(10);
-/// The maximum output of one program that a pipe captures. The shell's text limit rejects more.
-const MAX_CAPTURED_BYTES: usize = 4 << 20;
 
 /// A running command line.
 #[derive(Clone, Debug)]
@@ -54,19 +51,6 @@ enum Waiting {
     /// A line of input, at this prompt.
     Line(String),
     Nothing,
-}
-
-/// The program that a script waits for.
-#[derive(Clone, Debug, Default)]
-struct Child {
-    /// Whether its output and its errors are shown; otherwise they are captured.
-    shown: [bool; 2],
-    captured: [Vec<u8>; 2],
-    since: Time,
-    /// Whether only its success matters.
-    is_probe: bool,
-    /// The container that exits with it, and whether that container is then removed.
-    ends: Option<(Place, bool)>,
 }
 
 impl ScriptJob {
@@ -195,8 +179,8 @@ impl World {
                 job.run.answer(answer);
             }
             let pause = job.run.resume();
-            for (is_error, text) in job.run.take_printed() {
-                self.print(client, is_error, text, trace);
+            for output in job.run.take_printed() {
+                self.report_output(client, output, trace);
             }
             self.observe_script(client);
             self.apply_data_file_changes(client, trace);
@@ -226,7 +210,7 @@ impl World {
         if let ProcedureEnd::NotSimulated(kind) = end
             && !self.clients.parents.contains_key(&client)
         {
-            self.print(client, true, not_simulated(kind), trace);
+            self.show_note(client, Note::not_simulated(kind), trace);
         }
         self.exit_script(client, 1, trace);
         true
@@ -371,15 +355,9 @@ impl World {
         }
     }
 
-    pub(super) fn print(
-        &mut self,
-        client: ClientId,
-        is_error: bool,
-        text: String,
-        trace: &mut Trace<'_>,
-    ) {
-        let stream = if is_error { OutputStream::Stderr } else { OutputStream::Stdout };
-        self.report_output(client, Output { stream, bytes: text.into() }, trace);
+    pub(super) fn show_note(&mut self, client: ClientId, note: Note, trace: &mut Trace<'_>) {
+        let output = Output::from_parts(OutputStream::Stderr, &[OutputPart::Note(note)]);
+        self.report_output(client, output, trace);
     }
 
     /// Sends a program's output to the log, or to the script that started it.
@@ -400,8 +378,8 @@ impl World {
         let stream = usize::from(output.stream == OutputStream::Stderr);
         if child.shown[stream] {
             self.report_output(parent, output, trace);
-        } else if child.captured[stream].len() < MAX_CAPTURED_BYTES {
-            child.captured[stream].extend_from_slice(&output.bytes);
+        } else {
+            child.capture(output);
         }
     }
 
@@ -422,19 +400,14 @@ impl World {
         let Waiting::Child(child) = std::mem::replace(&mut job.waiting, Waiting::Nothing) else {
             return None;
         };
-        let [out, err] = child.captured.map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
-        let answer = if child.is_probe {
-            SyscallResult::Done(code == 0)
-        } else {
-            SyscallResult::Ended { code, out, err }
-        };
         let span = match self.procedure_of(parent) {
             Some(_) => PROCESS_TIME,
             None if child.since == self.now => MIN_RUN_TIME,
             None => Millis(0),
         };
-        self.wait(parent, Waiting::Timer(answer), span);
-        if let Some((Place::Container(ix), removes)) = child.ends {
+        let ends = child.ends;
+        self.wait(parent, Waiting::Timer(child.into_result(code)), span);
+        if let Some((Place::Container(ix), removes)) = ends {
             self.end_client(client, trace.log);
             self.end_one_off(ix, code, removes, trace.log);
         }
@@ -488,7 +461,7 @@ impl World {
         log: &mut dyn Log,
     ) {
         let trace = &mut Trace::after(entry, log);
-        self.print(client, false, "^C\n".to_owned(), trace);
+        self.report_output(client, Output::new(OutputStream::Stdout, "^C\n".into()), trace);
         self.exit_script(client, 130, trace);
     }
 }

@@ -5,10 +5,10 @@
 //! same actions that the UI's buttons apply. A recording therefore needs only the line, and the web page and the
 //! `SLOTLAB` command behave alike.
 //!
-//! Invariant: anything that is not simulated is reported in a line that begins with
-//! [`NOTE_PREFIX`](crate::shell::NOTE_PREFIX).
+//! Invariant: anything that is not simulated is reported in a [`Note`].
 
 mod baseline;
+mod child;
 pub(crate) mod cli_calls;
 mod container_id;
 pub mod docker;
@@ -28,10 +28,11 @@ pub mod unmodelled;
 
 pub(in crate::sim) use job::ScriptJob;
 
+use crate::cli::{Note, OutputPart};
 use crate::compose::Caller;
 use crate::model::action::Place;
 use crate::model::spec::ContainerIx;
-use crate::shell::{ShellSession, SyscallResult, not_simulated};
+use crate::shell::{ShellSession, SyscallResult};
 use crate::sim::history::paged::Paged;
 use docker::task::DockerTask;
 use std::collections::{BTreeMap, BTreeSet};
@@ -112,13 +113,19 @@ pub enum Failure {
     Error(String),
     /// The command or option that is not simulated.
     NotSimulated(String),
+    /// The simulator's reasons, where it has no real program's message.
+    Notes(Vec<Note>),
 }
 
 impl From<Failure> for Outcome {
     fn from(failure: Failure) -> Outcome {
         let (code, err) = match failure {
-            Failure::Error(text) => (1, format!("{}\n", text.trim_end())),
-            Failure::NotSimulated(what) => (127, not_simulated(&what)),
+            Failure::Error(text) => (1, vec![error_line(&text)]),
+            Failure::Notes(notes) if notes.is_empty() => (1, vec![error_line("")]),
+            Failure::Notes(notes) => (1, note_parts(notes)),
+            Failure::NotSimulated(what) => {
+                (127, vec![OutputPart::Note(Note::not_simulated(&what))])
+            }
         };
         Outcome::Ended(SyscallResult::Ended { code, out: String::new(), err })
     }
@@ -129,13 +136,24 @@ impl Outcome {
         Outcome::Ended(SyscallResult::success(text))
     }
 
-    /// A successful result that prints `err` on standard error.
-    fn notes(err: String) -> Outcome {
+    /// A successful result that only shows a note.
+    fn note(note: Note) -> Outcome {
+        let err = vec![OutputPart::Note(note)];
         Outcome::Ended(SyscallResult::Ended { code: 0, out: String::new(), err })
     }
 
     /// A result with exit code 1 if `err` is not empty, otherwise 0.
     fn with_errors(out: String, err: String) -> Outcome {
-        Outcome::Ended(SyscallResult::Ended { code: i32::from(!err.is_empty()), out, err })
+        let code = i32::from(!err.is_empty());
+        Outcome::Ended(SyscallResult::Ended { code, out, err: vec![OutputPart::Text(err)] })
     }
+}
+
+/// An error message with exactly one line end.
+fn error_line(text: &str) -> OutputPart {
+    OutputPart::Text(format!("{}\n", text.trim_end()))
+}
+
+fn note_parts(notes: Vec<Note>) -> Vec<OutputPart> {
+    notes.into_iter().map(OutputPart::Note).collect()
 }

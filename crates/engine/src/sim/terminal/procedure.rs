@@ -4,7 +4,7 @@
 
 use super::baseline::{Baseline, Source};
 use super::unmodelled::Unmodelled;
-use crate::cli::io::{CliAnswer, Output, OutputStream};
+use crate::cli::io::{CliAnswer, Output, OutputPart, OutputStream};
 use crate::compose::{Caller, Files, Reading};
 use crate::model::action::{Action, Place, ScriptMode};
 use crate::primitives::{Millis, Reply, Time};
@@ -13,6 +13,7 @@ use crate::shell::{Observation, Position, SyscallResult};
 use crate::sim::World;
 use crate::sim::ids::ClientId;
 use std::collections::BTreeMap;
+use std::slice;
 use std::sync::Arc;
 
 /// The longest simulated time that a procedure may take.
@@ -30,7 +31,7 @@ const NOT_SIMULATED: &str = " not simulated";
 #[non_exhaustive]
 pub enum ProcedureEnd {
     /// It exited with this code and this last message.
-    Exited(i32, String),
+    Exited(i32, Option<OutputPart>),
     /// It reached this command or construct, which is not simulated.
     NotSimulated(String),
     /// It asked for input.
@@ -47,7 +48,7 @@ pub struct Procedure {
     /// Its current position in the script, or where it ended.
     pub position: Position,
     /// By line number, the first error whose exit status the script does not test.
-    pub warnings: BTreeMap<u32, String>,
+    pub warnings: BTreeMap<u32, OutputPart>,
     /// Whether it has tried to reach a server.
     pub has_connected: bool,
     /// The number of server responses that its programs have received.
@@ -64,7 +65,7 @@ pub struct Procedure {
     deadline: Time,
     end: Option<ProcedureEnd>,
     /// The last lines of standard output and standard error since the last call began.
-    output: [Option<String>; 2],
+    output: [Option<OutputPart>; 2],
     /// The first error that the running redis-cli got.
     error: Option<String>,
     /// A redirection that it has not followed.
@@ -77,11 +78,19 @@ fn last_line(text: &str) -> Option<String> {
     Some(line.chars().take(MAX_MESSAGE).collect())
 }
 
+/// The last note, or line that is not blank.
+fn last_part(parts: &[OutputPart]) -> Option<OutputPart> {
+    parts.iter().rev().find_map(|part| match part {
+        OutputPart::Text(text) => last_line(text).map(OutputPart::Text),
+        OutputPart::Note(_) => Some(part.clone()),
+    })
+}
+
 /// The errors in a reply, also among the results of a transaction.
 fn errors(reply: &Reply) -> impl Iterator<Item = &str> {
     let all = match reply {
         Reply::Array(items) => &items[..],
-        _ => std::slice::from_ref(reply),
+        _ => slice::from_ref(reply),
     };
     all.iter().filter_map(Reply::as_error)
 }
@@ -106,8 +115,9 @@ impl Procedure {
             .or_else(|| Some(&self.baseline.as_ref().filter(|it| it.defines(name))?.source))
     }
 
-    fn last_message(&self) -> Option<String> {
-        [&self.output[1], &self.error, &self.output[0]].into_iter().find_map(Option::clone)
+    fn last_message(&self) -> Option<OutputPart> {
+        let error = self.error.clone().map(OutputPart::Text);
+        [&self.output[1], &error, &self.output[0]].into_iter().find_map(Option::clone)
     }
 
     pub(super) fn begin_call(&mut self) {
@@ -229,8 +239,8 @@ impl World {
         let Observation { position, last_write, unsupported, errors, .. } =
             self.job(client)?.run.observation().clone();
         let is_tested = self.is_tested(self.ancestors(client).skip(1));
-        for (_, text) in errors.iter().filter(|_| !is_tested) {
-            self.record_script_error(client, 1, last_line(text));
+        for (_, error) in errors.iter().filter(|_| !is_tested) {
+            self.record_script_error(client, 1, last_part(slice::from_ref(error)));
         }
         let is_top = self.procedure_of(client)?.client == client;
         let pattern = data_pattern(&self.job(client)?.run);
@@ -243,9 +253,11 @@ impl World {
             procedure.last_write = last_write;
             procedure.position = unsupported.as_ref().map_or(position, |it| it.0);
         }
-        for (line, text) in errors.iter().filter(|_| !is_tested) {
+        for (line, error) in errors.iter().filter(|_| !is_tested) {
             let line = if is_top { *line } else { procedure.position.line };
-            procedure.warnings.entry(line).or_insert_with(|| last_line(text).unwrap_or_default());
+            let text =
+                || last_part(slice::from_ref(error)).unwrap_or(OutputPart::Text(String::new()));
+            procedure.warnings.entry(line).or_insert_with(text);
         }
         self.note_unsupported(client, &unsupported?.1);
         Some(())
@@ -261,11 +273,11 @@ impl World {
         let SyscallResult::Ended { code, err, .. } = result? else { return None };
         let (code, is_tested) = (*code, self.is_tested(self.ancestors(client)));
         if code != 0 && !is_tested {
-            self.record_script_error(client, code, last_line(err));
+            self.record_script_error(client, code, last_part(err));
         }
         let procedure = self.running_procedure(client)?;
-        let refusal = procedure.error.take().or(procedure.redirection.take());
-        let failure = || last_line(err).or_else(|| procedure.last_message());
+        let refusal = procedure.error.take().or(procedure.redirection.take()).map(OutputPart::Text);
+        let failure = || last_part(err).or_else(|| procedure.last_message());
         let text = (code != 0).then(failure).flatten().or(refusal).filter(|_| !is_tested)?;
         procedure.warnings.entry(procedure.position.line).or_insert(text);
         Some(())
@@ -275,11 +287,15 @@ impl World {
     pub(super) fn observe_output(&mut self, client: ClientId, output: &Output) -> Option<()> {
         let (is_error, is_cli) = (output.stream == OutputStream::Stderr, !self.is_script(client));
         let procedure = self.running_procedure(client)?;
-        let line = last_line(&String::from_utf8_lossy(&output.bytes))?;
-        if is_error && is_cli && line.contains(NOT_SIMULATED) {
-            procedure.end = Some(ProcedureEnd::NotSimulated(subject(&line)));
+        let last = last_part(&output.parts())?;
+        if is_error
+            && is_cli
+            && let OutputPart::Text(line) = &last
+            && line.contains(NOT_SIMULATED)
+        {
+            procedure.end = Some(ProcedureEnd::NotSimulated(subject(line)));
         }
-        procedure.output[usize::from(is_error)] = Some(line);
+        procedure.output[usize::from(is_error)] = Some(last);
         Some(())
     }
 
@@ -330,7 +346,7 @@ impl World {
         let error =
             (code != 0).then(|| procedure.warnings.remove(&procedure.position.line)).flatten();
         let message = procedure.output[1].clone().or(error).or_else(|| procedure.last_message());
-        procedure.end = Some(ProcedureEnd::Exited(code, message.unwrap_or_default()));
+        procedure.end = Some(ProcedureEnd::Exited(code, message));
         Some(())
     }
 }

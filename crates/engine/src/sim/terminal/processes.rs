@@ -2,6 +2,7 @@
 //! them, as on Linux.
 
 use super::{Failure, Outcome};
+use crate::cli::OutputPart;
 use crate::model::action::{Action, Place};
 use crate::model::spec::ContainerIx;
 use crate::shell::SyscallResult;
@@ -117,7 +118,7 @@ impl World {
         Ok(Outcome::Ended(SyscallResult::Ended {
             code: i32::from(found.is_empty() || !err.is_empty()),
             out: String::new(),
-            err,
+            err: vec![OutputPart::Text(err)],
         }))
     }
 }
@@ -127,11 +128,7 @@ fn list_pids(name: &str, found: &[&ServerProcess]) -> Outcome {
     let pids: Vec<String> = found.iter().map(|own| own.pid.to_string()).collect();
     let out = pids.join(if name == "pidof" { " " } else { "\n" })
         + if pids.is_empty() { "" } else { "\n" };
-    Outcome::Ended(SyscallResult::Ended {
-        code: i32::from(pids.is_empty()),
-        out,
-        err: String::new(),
-    })
+    Outcome::Ended(SyscallResult::Ended { code: i32::from(pids.is_empty()), out, err: Vec::new() })
 }
 
 /// Whether a title has the parts of a pattern such as `redis-server.*:7001`.

@@ -4,10 +4,11 @@
 use super::docker::Context;
 use super::files::absolute;
 use super::{Failure, Outcome, Spawn};
+use crate::cli::Note;
 use crate::model::Spec;
 use crate::model::action::Place;
 use crate::model::profile::Section;
-use crate::shell::{note, program};
+use crate::shell::program;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
@@ -85,7 +86,7 @@ impl World {
                 if name != "ulimit" {
                     self.note_unsupported(client, name);
                 }
-                Ok(Outcome::notes(note("shell-note-skipped", &[("line", name)])))
+                Ok(Outcome::note(Note::new("shell-note-skipped", &[("line", name)])))
             }
             // The shell knows this program, but not the option or construct that was used.
             (name, _) if crate::shell::is_program(name) => {
@@ -120,13 +121,15 @@ fn skipped_in_article(name: &str, cx: &Context) -> Option<Outcome> {
     let words: Vec<&str> =
         cx.call.argv.iter().skip(1).map(|it| it.trim_end_matches(".service")).collect();
     let exists = |path: &str| cx.session.files().contains_key(&absolute(&cx.call.folder, path));
-    Some(Outcome::notes(match (name, &words[..]) {
+    Some(Outcome::note(match (name, &words[..]) {
         ("vi" | "vim" | "nvim" | "nano" | "gedit" | "code", &[path]) if exists(path) => {
-            note("shell-note-editor", &[("path", path)])
+            Note::new("shell-note-editor", &[("path", path)])
         }
         ("systemctl", ["stop" | "disable", "firewalld"] | ["start" | "enable", "docker"])
         | ("ufw", ["allow" | "disable", ..])
-        | ("setenforce", ["0"]) => note("shell-note-skipped", &[("line", &cx.call.argv.join(" "))]),
+        | ("setenforce", ["0"]) => {
+            Note::new("shell-note-skipped", &[("line", &cx.call.argv.join(" "))])
+        }
         _ => return None,
     }))
 }

@@ -1,6 +1,7 @@
 //! Records the programs that fail inside typed command lines, because a loop, a pipeline or a later command hides them
 //! from the line's exit status.
 
+use crate::cli::OutputPart;
 use crate::primitives::Time;
 use crate::sim::World;
 use crate::sim::ids::ClientId;
@@ -17,8 +18,8 @@ pub struct ScriptError {
     pub client: ClientId,
     /// The exit status.
     pub status: i32,
-    /// The last line of standard error, unless the program printed that itself.
-    pub message: Option<String>,
+    /// The last line or note of standard error, unless the program printed that itself.
+    pub message: Option<OutputPart>,
 }
 
 /// The latest failures, oldest first.
@@ -31,7 +32,7 @@ impl World {
         &mut self,
         client: ClientId,
         status: i32,
-        message: Option<String>,
+        message: Option<OutputPart>,
     ) {
         if self.procedure_of(client).is_some() {
             return;

@@ -3,8 +3,8 @@
 use super::command::directive_of;
 use super::{LineEffect, LineResult, ShellReply, says};
 use crate::app::simulation::run::Run;
+use crate::cli::Note;
 use crate::script::ScriptRequest;
-use crate::shell::not_simulated;
 
 /// The actions of a fault. Other directives show or wait for something, which the page does with its views.
 pub(super) fn answer(run: &Run, line: &str) -> Option<LineResult> {
@@ -13,7 +13,7 @@ pub(super) fn answer(run: &Run, line: &str) -> Option<LineResult> {
             LineResult { reply: ShellReply::Text(String::new()), then: LineEffect::Act(actions) }
         }
         Ok(ScriptRequest::Catch(_) | ScriptRequest::Said(_)) => {
-            says(ShellReply::Text(not_simulated(line.trim())))
+            says(ShellReply::Text(Note::not_simulated(line.trim()).plain_line()))
         }
         Err(error) => says(ShellReply::Text(format!("(error) ERR {}\n", error.trim_end()))),
     })

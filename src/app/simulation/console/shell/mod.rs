@@ -11,7 +11,6 @@ pub mod command;
 pub mod complete;
 pub mod direct;
 mod directive;
-pub mod notes;
 pub mod pipe_filters;
 pub(crate) mod reply;
 pub mod suggest;

@@ -1,8 +1,9 @@
 //! Pipeline filters for recordings of version 1, which hold a command's unfiltered output. The simulated shell's
 //! programs do the filtering.
 
+use crate::cli::{Note, Output};
 use crate::model::start::Start;
-use crate::shell::{Pause, ScriptRun, not_simulated};
+use crate::shell::{Pause, ScriptRun};
 
 /// A program at the end of a pipe.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -58,8 +59,8 @@ impl Filter {
         let input = lines.into_iter().map(|line| line + "\n").collect();
         let mut run = ScriptRun::new(Start { argv: argv.clone(), input, ..Start::default() });
         let text = match run.resume() {
-            Pause::Ended(_) => run.take_printed().into_iter().map(|(_, text)| text).collect(),
-            Pause::Ask(_) | Pause::Spent => not_simulated(&argv.join(" ")),
+            Pause::Ended(_) => run.take_printed().iter().map(Output::text).collect(),
+            Pause::Ask(_) | Pause::Spent => Note::not_simulated(&argv.join(" ")).plain_line(),
         };
         text.lines().map(str::to_owned).collect()
     }

@@ -8,7 +8,6 @@ use super::{
 use crate::app::Session;
 use crate::app::simulation::console::remarks::{Remark, Remarks};
 use crate::app::simulation::console::shell::ShellReply;
-use crate::app::simulation::console::shell::notes::localize;
 use crate::app::simulation::console::shell::pipe_filters::Filter;
 use crate::app::simulation::explanation::view::surprise;
 use crate::app::simulation::explanation::{command_before, typed_line};
@@ -16,6 +15,7 @@ use crate::app::simulation::requests::index::is_typed;
 use crate::app::simulation::requests::{latest, text};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
+use crate::cli::OutputPart;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::protocol::page::Page;
@@ -171,19 +171,13 @@ impl Screen {
             }
             EntryKind::Output(output) => {
                 self.name_question(run, place);
-                let text = String::from_utf8_lossy(&output.bytes);
-                // The escape sequence that `clear` prints.
-                if text.contains("\u{1b}[2J") && !self.keeps {
-                    self.lines.clear();
-                }
-                for piece in text.split_inclusive('\n') {
-                    if let Some(says) = localize(page.lang, piece) {
-                        self.lines.push(line(run, entry.at, says, "say"));
-                        self.open = false;
-                        continue;
-                    }
-                    for part in self.parser.read(piece) {
-                        self.print(run, entry, &part.text, part.ink);
+                for part in output.parts() {
+                    match part {
+                        OutputPart::Text(text) => self.show_text(run, entry, &text),
+                        OutputPart::Note(note) => {
+                            self.lines.push(line(run, entry.at, note.localize(page.lang), "say"));
+                            self.open = false;
+                        }
                     }
                 }
             }
@@ -203,6 +197,18 @@ impl Screen {
             | EntryKind::Ended(_)
             | EntryKind::Load(_)
             | EntryKind::Write(_) => {}
+        }
+    }
+
+    fn show_text(&mut self, run: &Run, entry: &Entry, text: &str) {
+        // The escape sequence that `clear` prints.
+        if text.contains("\u{1b}[2J") && !self.keeps {
+            self.lines.clear();
+        }
+        for piece in text.split_inclusive('\n') {
+            for part in self.parser.read(piece) {
+                self.print(run, entry, &part.text, part.ink);
+            }
         }
     }
 

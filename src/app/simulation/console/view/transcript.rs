@@ -10,6 +10,7 @@ use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::{Weight, weight};
 use crate::app::simulation::run::log_index::until;
+use crate::cli::OutputPart;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::format;
 use crate::i18n::{Lang, text, word};
@@ -38,7 +39,7 @@ pub fn transcript(lang: Lang, run: &Run) -> String {
         }
         match terminals.next_if(|own| **own == place) {
             Some(_) => writer.screen.show(&page, run, place),
-            None => writer.beside(run, entry),
+            None => writer.beside(lang, run, entry),
         }
         writer.note(lang, run, entry);
     }
@@ -77,7 +78,7 @@ struct TranscriptWriter {
 
 impl TranscriptWriter {
     /// Adds what the terminal does not show: commands that were not typed, and their replies.
-    fn beside(&mut self, run: &Run, entry: &Entry) {
+    fn beside(&mut self, lang: Lang, run: &Run, entry: &Entry) {
         if let Who::Client(client) = entry.source
             && self.known.insert(client)
             && std::mem::take(&mut self.expects)
@@ -103,7 +104,12 @@ impl TranscriptWriter {
                 says(&format!("{}> {}", run.name_of(*node), argv.join(" ")), "cmd");
             }
             (EntryKind::Output(output), Who::Client(client)) if self.pressed.contains(&client) => {
-                says(&String::from_utf8_lossy(&output.bytes), "out");
+                for part in output.parts() {
+                    match part {
+                        OutputPart::Text(text) => says(&text, "out"),
+                        OutputPart::Note(note) => says(&note.localize(lang), "say"),
+                    }
+                }
             }
             (EntryKind::Reply(reply), _) => says(&answered(reply), "out"),
             (EntryKind::NoReply(why), _) => says(why, "out"),

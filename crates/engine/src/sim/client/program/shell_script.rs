@@ -5,7 +5,7 @@
 //! script that starts one therefore continues at once, or blocks forever if it would wait for the server.
 
 use crate::cli::io::{
-    CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, StepOutcome,
+    CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome,
 };
 use crate::cli::pins::CreatePins;
 use crate::manager::Process;
@@ -100,10 +100,7 @@ impl ContainerScript {
     fn go_on(&mut self, now: Time, mut printed: Vec<Output>) -> CliStep {
         loop {
             let pause = self.run.resume();
-            printed.extend(self.run.take_printed().into_iter().map(|(error, text)| Output {
-                stream: if error { OutputStream::Stderr } else { OutputStream::Stdout },
-                bytes: text.into(),
-            }));
+            printed.extend(self.run.take_printed());
             let ask = match pause {
                 Pause::Ask(ask) => ask,
                 Pause::Ended(code) => return CliStep { printed, then: StepOutcome::Exit(code) },
@@ -176,6 +173,7 @@ impl ContainerScript {
                 StepOutcome::Exit(code) => {
                     let [out, err] = std::mem::take(&mut cli.kept);
                     self.cli = None;
+                    let err = vec![OutputPart::Text(err)];
                     self.run.answer(SyscallResult::Ended { code, out, err });
                     return None;
                 }

@@ -1,11 +1,12 @@
 //! Simulates `docker logs` and `docker compose logs` in a script, printing the lines so far.
 
 use super::args::{DockerTool, Invocation};
+use crate::cli::{Note, OutputPart};
 use crate::compose::print;
 use crate::model::spec::ContainerIx;
 use crate::primitives::Time;
 use crate::primitives::order::Arrange;
-use crate::shell::{SyscallResult, note};
+use crate::shell::SyscallResult;
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
 
@@ -55,9 +56,12 @@ impl World {
                 *line = format!("{time}.{:06}000Z {line}", at.0 % 1_000_000);
             }
         });
-        let mut err = if is_truncated { note("shell-note-log-limit", &[]) } else { String::new() };
+        let mut err = Vec::new();
+        if is_truncated {
+            err.push(OutputPart::Note(Note::new("shell-note-log-limit", &[])));
+        }
         if logs.follow && logs.of.iter().any(|ix| self.is_up(*ix)) {
-            err += &note("shell-note-follow", &[]);
+            err.push(OutputPart::Note(Note::new("shell-note-follow", &[])));
         }
         Ok(Outcome::Ended(SyscallResult::Ended { code: 0, out, err }))
     }

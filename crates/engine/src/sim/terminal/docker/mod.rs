@@ -22,12 +22,13 @@ use super::container_id::{container_id, long_id};
 use super::files::DataFile;
 use super::unmodelled::Unmodelled;
 use super::{Failure, Outcome, Spawn};
+use crate::cli::Note;
 use crate::compose::print::daemon_error;
 use crate::model::Spec;
 use crate::model::action::{Action, Place};
 use crate::model::spec::ContainerIx;
 use crate::primitives::order::Gather;
-use crate::shell::{ProgramCall, ShellSession, note};
+use crate::shell::{ProgramCall, ShellSession};
 use crate::sim::entry::Log;
 use crate::sim::{ClientId, ContainerState, World};
 use args::{DockerTool, Invocation};
@@ -90,7 +91,7 @@ impl World {
         }
         if !self.has_docker() {
             self.note_unsupported(cx.client, "docker");
-            return Err(Failure::Error(note("shell-no-docker", &[])));
+            return Err(Failure::Notes(vec![Note::new("shell-no-docker", &[])]));
         }
         self.read_initial_images(&cx.session, true);
         let scope = match call.tool {
@@ -108,7 +109,7 @@ impl World {
         }
         match (call.tool, call.verb) {
             (_, "version") => Ok(Outcome::prints(call.version())),
-            (_, "help") => Ok(Outcome::notes(note("shell-there-is", &[]))),
+            (_, "help") => Ok(Outcome::note(Note::new("shell-there-is", &[]))),
             (_, "ps") => self.docker_ps(&call, &scope),
             (_, "logs") => self.docker_logs(&call, &scope),
             (_, "exec") => self.docker_exec(&call, &scope, cx),
@@ -123,7 +124,7 @@ impl World {
             (DockerTool::Docker, "build") => self.docker_build(&call, cx),
             (DockerTool::Docker, "inspect" | "network inspect") => self.docker_inspect(&call),
             (_, "pull" | "build") => {
-                Ok(Outcome::notes(note("shell-note-skipped", &[("line", &call.title())])))
+                Ok(Outcome::note(Note::new("shell-note-skipped", &[("line", &call.title())])))
             }
             _ => self.docker_network(&call, log),
         }

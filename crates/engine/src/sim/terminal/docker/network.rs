@@ -4,13 +4,13 @@ use super::args::Invocation;
 use super::tables::table;
 use super::template::Template;
 use super::{containers, long_id};
+use crate::cli::Note;
 use crate::compose::print::daemon_error;
 use crate::model::Spec;
 use crate::model::action::{Action, Group, Rule, Verdict};
 use crate::model::spec::{ContainerIx, Network};
 use crate::pins::addresses;
 use crate::primitives::order::Arrange;
-use crate::shell::note;
 use crate::sim::entry::Log;
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
@@ -198,10 +198,8 @@ impl World {
         };
         if MAX_NETWORKS <= self.spec.networks.len() {
             let max = MAX_NETWORKS.to_string();
-            return Err(Failure::Error(note(
-                "shell-note-limit",
-                &[("max", &max), ("unit", "networks")],
-            )));
+            let note = Note::new("shell-note-limit", &[("max", &max), ("unit", "networks")]);
+            return Err(Failure::Notes(vec![note]));
         }
         let (subnet, prefix) = match call.value("subnet") {
             Some(text) => {

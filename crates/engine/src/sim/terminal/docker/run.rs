@@ -7,6 +7,7 @@ use super::json::{Json, object};
 use super::task::{Deployment, Then};
 use super::up::{notes, one_off, yaml};
 use super::{Context, container_id};
+use crate::cli::Note;
 use crate::compose::lab::LAB_FILE;
 use crate::compose::print::daemon_error;
 use crate::compose::server_choice::{self, ServerChoice};
@@ -14,7 +15,6 @@ use crate::compose::{self, DiagnosticCode, Files};
 use crate::model::Spec;
 use crate::model::spec::{ContainerIx, Program};
 use crate::primitives::from_json;
-use crate::shell::note;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
@@ -30,7 +30,7 @@ struct SingleService {
     spec: Spec,
     origin: Origin,
     files: Files,
-    notes: String,
+    notes: Vec<Note>,
 }
 
 impl SingleService {
@@ -86,7 +86,7 @@ impl World {
         for tag in call.values("tag") {
             Arc::make_mut(&mut self.terminal).images.insert(tag.to_owned(), build.clone());
         }
-        Ok(Outcome::notes(note("shell-note-built", &[])))
+        Ok(Outcome::note(Note::new("shell-note-built", &[])))
     }
 
     pub(super) fn docker_run(
@@ -157,7 +157,7 @@ impl World {
     ) -> Outcome {
         if matches!(deployment.then, Then::Id) {
             if !call.has("detach") {
-                deployment.notes += &note("shell-note-background", &[]);
+                deployment.notes.push(Note::new("shell-note-background", &[]));
             }
             if matches!(deployment.spec.containers[0].program, Program::Other { .. }) {
                 self.note_unsupported(cx.client, &cx.call.argv.join(" "));
@@ -217,7 +217,7 @@ impl World {
             && !cx.call.background
             && !cx.call.argv.iter().any(|word| word == "--daemonize")
         {
-            single.notes += &note("shell-note-background", &[]);
+            single.notes.push(Note::new("shell-note-background", &[]));
             if self.article_host().is_some() && !has_logfile {
                 then = Then::Logs(DockerTool::Docker);
             }
@@ -273,7 +273,7 @@ impl World {
         let spec = loaded
             .spec
             .filter(|spec| !spec.containers.is_empty())
-            .ok_or_else(|| Failure::Error(notes.clone()))?;
+            .ok_or_else(|| Failure::Notes(notes.clone()))?;
         Ok(SingleService {
             spec,
             origin: Origin { caller, options, project: None, images },

@@ -5,16 +5,17 @@ use super::args::DockerTool;
 use super::command::{LifecycleCommand, Verb};
 use super::container_id;
 use super::lifecycle::{LifecyclePlan, LifecycleStep, StepCompletion, plan};
+use crate::cli::{Note, OutputPart};
 use crate::compose::print::{self, RowProgress, UpRow};
 use crate::model::Spec;
 use crate::model::action::{Action, Place};
 use crate::model::spec::{ContainerIx, Program, Until};
 use crate::primitives::{Millis, Time};
 use crate::recording::check::{MAX_CONTAINERS, MAX_SERVERS};
-use crate::shell::{SyscallResult, note};
+use crate::shell::SyscallResult;
 use crate::sim::docker::refusal;
 use crate::sim::entry::Log;
-use crate::sim::terminal::{Origin, Outcome, Spawn};
+use crate::sim::terminal::{Failure, Origin, Outcome, Spawn, error_line, note_parts};
 use crate::sim::{ContainerState, World};
 use std::sync::Arc;
 
@@ -32,7 +33,7 @@ pub(in crate::sim::terminal) struct DockerTask {
     steps: Vec<Step>,
     began: Time,
     /// Notes that are printed before the command's own output.
-    notes: String,
+    notes: Vec<Note>,
     then: Then,
 }
 
@@ -76,7 +77,7 @@ pub(super) struct Deployment {
     pub(super) origin: Arc<Origin>,
     /// The container whose network is shared, from `--network container:NAME`.
     pub(super) joins: Option<ContainerIx>,
-    pub(super) notes: String,
+    pub(super) notes: Vec<Note>,
     pub(super) then: Then,
 }
 
@@ -86,11 +87,11 @@ impl World {
         command: &LifecycleCommand,
         log: &mut dyn Log,
     ) -> Outcome {
-        let task = self.task(command, String::new(), Then::Report);
+        let task = self.task(command, Vec::new(), Then::Report);
         self.poll_task(task, log)
     }
 
-    fn task(&self, command: &LifecycleCommand, notes: String, then: Then) -> DockerTask {
+    fn task(&self, command: &LifecycleCommand, notes: Vec<Note>, then: Then) -> DockerTask {
         let (plan, actions) = plan(self, command);
         let step = |step: &LifecycleStep| {
             let action = actions.iter().find(|action| action.container() == Some(step.ix)).cloned();
@@ -114,10 +115,8 @@ impl World {
         if MAX_CONTAINERS < self.containers.len() + added
             || MAX_SERVERS < self.spec.servers().count() + added
         {
-            return Outcome::with_errors(
-                String::new(),
-                note("shell-note-containers", &[("limit", &MAX_SERVERS.to_string())]),
-            );
+            let note = Note::new("shell-note-containers", &[("limit", &MAX_SERVERS.to_string())]);
+            return Failure::Notes(vec![note]).into();
         }
         let to = deployment
             .replaced
@@ -131,7 +130,7 @@ impl World {
             whole: false,
             unknown: Vec::new(),
         };
-        let task = self.task(&command, String::new(), Then::Deploy(Box::new(deployment)));
+        let task = self.task(&command, Vec::new(), Then::Deploy(Box::new(deployment)));
         self.poll_task(task, log)
     }
 
@@ -168,7 +167,7 @@ impl World {
             self.create(ix, log);
             self.runtime_mut(ix).stopped = true;
             let out = container_id(&self.spec, ix) + "\n";
-            return Outcome::Ended(SyscallResult::Ended { code: 0, out, err: notes });
+            return Outcome::Ended(SyscallResult::Ended { code: 0, out, err: note_parts(notes) });
         }
         let command = LifecycleCommand {
             verb: Verb::Up,
@@ -227,11 +226,11 @@ impl World {
     fn finish_task(
         &mut self,
         mut task: DockerTask,
-        error: Option<String>,
+        error: Option<Vec<OutputPart>>,
         log: &mut dyn Log,
     ) -> Outcome {
         let last = task.steps.last().map(|step| step.step.ix);
-        let (mut out, mut err) = (String::new(), std::mem::take(&mut task.notes));
+        let (mut out, mut err) = (String::new(), note_parts(std::mem::take(&mut task.notes)));
         match (std::mem::replace(&mut task.then, Then::Nothing), last, &error) {
             (Then::Deploy(deployment), _, None) => return self.start_deployment(*deployment, log),
             (Then::Run(spawn), Some(ix), None) => {
@@ -241,7 +240,7 @@ impl World {
             (Then::Logs(by), _, _) => {
                 if by == DockerTool::Compose {
                     out = self.progress_table(&task);
-                    err += &note("shell-note-attached", &[]);
+                    err.push(OutputPart::Note(Note::new("shell-note-attached", &[])));
                 }
                 let of: Vec<ContainerIx> = task.steps.iter().map(|it| it.step.ix).collect();
                 out += &self.merged_logs(&of, by == DockerTool::Compose, |lines| {
@@ -249,7 +248,7 @@ impl World {
                 });
             }
             (Then::Report, _, _) if task.plan.by == DockerTool::Compose => {
-                err += &self.progress_table(&task)
+                err.push(OutputPart::Text(self.progress_table(&task)));
             }
             (Then::Report, _, _) => {
                 let done = task.steps.iter().filter(|step| step.done_at.is_some());
@@ -262,9 +261,8 @@ impl World {
             _ => {}
         }
         let failed = error.is_some() || task.plan.refused.starts_with("Error");
-        err = err
-            + &task.plan.refused
-            + &error.map(|text| text.trim_end().to_owned() + "\n").unwrap_or_default();
+        err.push(OutputPart::Text(task.plan.refused));
+        err.extend(error.unwrap_or_default());
         Outcome::Ended(SyscallResult::Ended { code: failed.into(), out, err })
     }
 
@@ -303,7 +301,7 @@ impl World {
     }
 
     /// The error, if a step can never complete.
-    fn step_error(&self, step: &Step, began: Time) -> Option<String> {
+    fn step_error(&self, step: &Step, began: Time) -> Option<Vec<OutputPart>> {
         let (ix, runtime) = (step.step.ix, self.runtime(step.step.ix));
         if step.done_at.is_some() {
             return None;
@@ -314,8 +312,9 @@ impl World {
         {
             let life = runtime.record.refusal?;
             let is_port = matches!(life, crate::sim::Life::PortAllocated { .. });
-            let advice = if is_port { note("shell-note-port", &[]) } else { String::new() };
-            return Some(format!("{}\n{advice}", refusal(life)?));
+            let mut error = vec![error_line(&refusal(life)?)];
+            error.extend(is_port.then(|| OutputPart::Note(Note::new("shell-note-port", &[]))));
+            return Some(error);
         }
         let own = &self.spec.containers[usize::from(ix.0)];
         let failed =
@@ -338,9 +337,12 @@ impl World {
                     Until::Started | Until::Completed => None,
                 }
             });
-        failed.or_else(|| {
-            (began + TIMEOUT < self.now).then(|| note("shell-note-waiting", &[("name", &own.name)]))
-        })
+        let waiting = || OutputPart::Note(Note::new("shell-note-waiting", &[("name", &own.name)]));
+        let error = failed
+            .as_deref()
+            .map(error_line)
+            .or_else(|| (began + TIMEOUT < self.now).then(waiting));
+        error.map(|part| vec![part])
     }
 
     fn progress_table(&self, task: &DockerTask) -> String {

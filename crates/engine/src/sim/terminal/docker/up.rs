@@ -5,11 +5,11 @@ use super::changes::is_limit;
 use super::json::{Json, object};
 use super::task::{Deployment, Then};
 use super::{Context, containers, long_id};
+use crate::cli::Note;
 use crate::compose::{self, Caller, Diagnostic, DiagnosticCode, Files, Reading, Severity};
 use crate::model::Spec;
 use crate::model::action::Action;
 use crate::model::spec::{ContainerIx, Program, Restart};
-use crate::shell::note;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
@@ -21,9 +21,9 @@ pub(super) fn yaml(value: &Json) -> String {
     value.to_json(None).replace('$', "$$")
 }
 
-/// Formats a project's errors and unsimulated features as notes for the terminal.
-pub(super) fn notes(reading: &Reading, shows: impl Fn(&Diagnostic) -> bool) -> String {
-    let line = |diagnostic: &Diagnostic| {
+/// The notes about a project's errors and unsimulated features.
+pub(super) fn notes(reading: &Reading, shows: impl Fn(&Diagnostic) -> bool) -> Vec<Note> {
+    let note = |diagnostic: &Diagnostic| {
         let file = diagnostic.at.file.trim_start_matches(compose::HOST_FOLDER);
         let place = match diagnostic.at.line {
             _ if *diagnostic.at.file == *OPTIONS_FILE => String::new(),
@@ -31,7 +31,7 @@ pub(super) fn notes(reading: &Reading, shows: impl Fn(&Diagnostic) -> bool) -> S
             line => format!("{file}:{line}"),
         };
         let args = diagnostic.args.iter().map(|(name, value)| (*name, value.as_str()));
-        note(
+        Note::new(
             &format!("remark-{}", diagnostic.code.name()),
             &args.chain([("place", place.as_str())]).collect::<Vec<_>>(),
         )
@@ -43,7 +43,7 @@ pub(super) fn notes(reading: &Reading, shows: impl Fn(&Diagnostic) -> bool) -> S
     let mut told = std::collections::BTreeSet::new();
     let is_new =
         |diagnostic: &&Diagnostic| told.insert((diagnostic.code.name(), diagnostic.args.clone()));
-    reading.diagnostics.iter().filter(matters).filter(is_new).map(line).collect()
+    reading.diagnostics.iter().filter(matters).filter(is_new).map(note).collect()
 }
 
 impl World {
@@ -173,7 +173,7 @@ impl World {
         let (_, _, reading) =
             self.read_project(call, cx, String::new(), false).ok_or_else(no_file)?;
         let spec =
-            reading.spec.as_ref().ok_or_else(|| Failure::Error(notes(&reading, |_| true)))?;
+            reading.spec.as_ref().ok_or_else(|| Failure::Notes(notes(&reading, |_| true)))?;
         let mut services: Vec<String> = containers(spec)
             .iter()
             .map(|ix| spec.containers[usize::from(ix.0)].service.clone() + "\n")
@@ -213,7 +213,7 @@ impl World {
         let mut notes = notes(&reading, |diagnostic| {
             call.verb != "run" || !diagnostic.code.name().starts_with("create-")
         });
-        let mut spec = reading.spec.clone().ok_or_else(|| Failure::Error(notes.clone()))?;
+        let mut spec = reading.spec.clone().ok_or_else(|| Failure::Notes(notes.clone()))?;
         check_services(&named, &reading, &spec)?;
         self.check_subnets(&spec)?;
         let chosen = choose(&spec, &named, !call.has("no-deps"));
@@ -232,7 +232,7 @@ impl World {
         }
         self.remove_surplus(call, scope, &spec, log);
         if call.verb == "up" && self.creates_again(&spec, &chosen) {
-            notes += &note("shell-note-create-again", &[]);
+            notes.push(Note::new("shell-note-create-again", &[]));
         }
         let redefined = self.redefined(cx.client, call, (&origin.caller, files), &reading, &chosen);
         let replaced = self.to_replace(call, &redefined, &origin, &spec, &chosen);
