@@ -1,5 +1,7 @@
 //! `slotlab check` on projects whose containers exit at the start. The conditions for Bitnami's images are those of the
 //! functions `redis_cluster_validate` and `redis_validate` in their source, and of their Valkey counterparts.
+//!
+//! The other refusals are those of redis-server 7.0.15 and `docker compose config`, or follow from Docker's manuals.
 
 use crate::support::{slotlab, temporary_file};
 
@@ -7,6 +9,7 @@ use crate::support::{slotlab, temporary_file};
 fn check(name: &str, compose: &str) -> (i32, String) {
     let path = temporary_file(&format!("startup/{name}/compose.yaml"), compose);
     temporary_file(&format!("startup/{name}/password.txt"), "secret\n");
+    temporary_file(&format!("startup/{name}/job.sh"), "#!/bin/bash\necho done\n");
     let (code, out, err) = slotlab(&["check", &path, "--seeds", "1", "--no-fix", "--no-isolate"]);
     (code, out + &err)
 }
@@ -112,6 +115,31 @@ fn a_working_cluster_does_not_pass_beside_a_server_that_does_not_start() {
         ("command: redis-server --cluster-config-file conf/nodes.conf", "/data/conf: No such file"),
         ("command: redis-server --dbfilename a/b.rdb", "dbfilename can't be a path"),
         ("volumes: ['dat:/data']", "not declared"),
+        ("secrets: [login]", "“secrets:”"),
+        ("configs: [{source: a, target: /a}]", "“configs:”"),
+        ("secrets: [a]}\nsecrets: {a: {file: ./lost.txt}", "lost.txt"),
+        ("command: redis-server --loadmodule /opt/a.so", "/opt/a.so: No such file"),
+        ("command: redis-server --tls-port 6380", "No tls-cert-file"),
+        ("command: redis-server --tls-replication yes --tls-cert-file a", "No tls-key-file"),
+        ("command: --tls-port 1 --tls-cert-file a --tls-key-file a", "No tls-ca-cert-file"),
+        (
+            "command: --tls-port 1 --tls-cert-file a --tls-key-file a --tls-auth-clients no",
+            "/data/a: No such file",
+        ),
+        ("command: --rename-command keys a --rename-command KEYS b", "No such command"),
+        ("command: redis-server --rename-command get set", "already exists"),
+        ("command: redis-server --rename-command get", "wrong number of arguments"),
+        ("command: redis-server --unixsocketperm 1000", "between 0 and 777"),
+        ("command: redis-server --oom-score-adj-values 0 1 3000", "between -2000 and 2000"),
+        ("command: redis-server --latency-tracking-info-percentiles 101", "between 0 and 100"),
+        ("command: redis-server --repl-backlog-size 0", "repl-backlog-size"),
+        ("command: valkey-server", "needs valkey-server"),
+        ("stop_grace_period: 5sec", "stop_grace_period"),
+        ("healthcheck: {test: redis-cli ping, interval: 5}", "healthcheck.interval"),
+        ("healthcheck: {test: [redis-cli, ping]}", "healthcheck.test"),
+        ("mem_limit: 512Mi", "mem_limit"),
+        ("cpus: 500m", "cpus"),
+        ("tty: maybe", "tty"),
         ("command: [sh, -c, 'tune; exec redis-server --port many'], restart: always", "port"),
         ("command: [sh, -c, 'tune-kernel; exec redis-server --maxmemory much']", "maxmemory"),
         ("command: [sh, -c, 'redis-server --daemonize yes']", "exits"),
@@ -123,5 +151,82 @@ fn a_working_cluster_does_not_pass_beside_a_server_that_does_not_start() {
     ] {
         let more = format!("  g: {{image: redis, {settings}}}\n");
         assert_exits("beside", &bitnami("redis", OPEN, OPEN, &more), cause);
+    }
+}
+
+/// A server `g` with these settings, and a server that waits for it to be healthy.
+fn awaited(settings: &str, test: &str) -> String {
+    format!(
+        "  g: {{image: redis, {settings}, healthcheck: {{test: {test}, interval: 1s}}}}\n  \
+         h: {{image: redis, depends_on: {{g: {{condition: service_healthy}}}}}}\n"
+    )
+}
+
+/// A server in the network `one`, whose subnet is 10.5.0.0/16, and in `two`, which has this subnet.
+fn two_networks(subnet: &str) -> String {
+    format!(
+        "  g: {{image: redis, networks: [one, two]}}\nnetworks:\n  \
+         one: {{ipam: {{config: [{{subnet: 10.5.0.0/16}}]}}}}\n  \
+         two: {{ipam: {{config: [{{subnet: {subnet}}}]}}}}\n"
+    )
+}
+
+fn service(image: &str, settings: &str) -> String {
+    format!("  g: {{image: '{image}', {settings}}}\n")
+}
+
+const PORT_7001: &str = "command: redis-server --port 7001";
+const JOB: &str = "command: /job.sh, volumes: ['./job.sh:/job.sh']";
+
+#[test]
+fn a_working_cluster_does_not_pass_beside_services_that_docker_cannot_start() {
+    for (more, cause) in [
+        (service("redis:7-alpine", "command: bash -c redis-server"), "needs bash"),
+        (service("redis:7-alpine", JOB), "needs /bin/bash"),
+        (service("redis:7.4", "command: --rename-command flushal a"), "No such command"),
+        (awaited(PORT_7001, "[CMD, redis-cli, ping]"), "6379: Connection refused"),
+        (awaited(PORT_7001, "redis-cli -p 7002 ping | grep PONG"), "7002: Connection refused"),
+        (awaited(PORT_7001, "curl localhost:7001 || exit 1"), "curl: not found"),
+        (awaited(PORT_7001, "[NONE]"), "no health check"),
+        (two_networks("10.5.1.0/24"), "overlaps"),
+    ] {
+        assert_exits("docker", &bitnami("redis", OPEN, OPEN, &more), cause);
+    }
+}
+
+#[test]
+fn services_that_may_start_get_no_error() {
+    const TLS: &str = "command: --tls-port 6380 --tls-cert-file /tls/a --tls-key-file /tls/b \
+        --tls-auth-clients no, volumes: ['./generated:/tls']";
+    for more in [
+        service("redis", "secrets: [a]") + "secrets: {a: {file: ./password.txt}}\n",
+        service("redis", "secrets: [a], profiles: [other]"),
+        service("redis", "command: --loadmodule /usr/local/lib/redis/modules/rejson.so"),
+        service("redis", "command: --loadmodule /m/a.so, volumes: ['./m:/m']"),
+        service("redis", TLS),
+        service("redis", "command: --tls-cert-file /unused"),
+        service("redis", "command: --rename-command hgetex a"),
+        service("redis:7.4", "command: --rename-command keys '' --rename-command httl keys"),
+        service("redis", "command: --unixsocketperm 0770 --repl-backlog-size 1mb"),
+        service("redis", "mem_limit: 1.5GiB, stop_grace_period: 1d2h, cpus: .5, init: yes"),
+        service("redis", JOB),
+        awaited(PORT_7001, "[CMD, redis-cli, -p, '7001', ping]"),
+        awaited(PORT_7001, "redis-cli -p `echo 7001` ping"),
+        awaited(PORT_7001, "redis-cli ping || redis-cli -p 7001 ping"),
+        awaited(PORT_7001, "redis-cli -h a ping"),
+        two_networks("10.6.0.0/24"),
+    ] {
+        let (_, printed) = check("may-start", &bitnami("redis", OPEN, OPEN, &more));
+        assert!(!printed.contains("error:"), "{more}{printed}");
+    }
+}
+
+#[test]
+fn a_range_of_host_ports_is_published_twice_only_if_it_runs_out() {
+    let publishing = |name| format!("  {name}: {{image: redis, ports: ['7000-7001:6379']}}\n");
+    for (names, is_twice) in [(&["g", "h"][..], false), (&["g", "h", "i"], true)] {
+        let more: String = names.iter().map(publishing).collect();
+        let (_, printed) = check("range", &bitnami("redis", OPEN, OPEN, &more));
+        assert_eq!(printed.contains("published twice"), is_twice, "{printed}");
     }
 }

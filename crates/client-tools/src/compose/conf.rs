@@ -7,6 +7,7 @@
 //! In Redis: `loadServerConfig`, `loadServerConfigFromString`, `sdssplitargs` (7.0.15).
 
 mod newer;
+mod renames;
 mod users;
 
 use super::diagnostic::FilePlace;
@@ -45,6 +46,10 @@ pub(super) struct LoadedConfig {
     unsimulated: Vec<(String, FilePlace)>,
     /// The commands that `rename-command` names, in upper case.
     pub(super) renamed: Vec<(String, FilePlace)>,
+    /// The arguments of each `rename-command`.
+    renames: Vec<(Vec<String>, FilePlace)>,
+    /// The file of each `loadmodule`.
+    pub(super) modules: Vec<(String, FilePlace)>,
     /// The arguments of `bind` as they are written, with the `-` of an optional address.
     pub(super) bind: String,
     /// Where each directive was set last.
@@ -168,9 +173,13 @@ impl LoadedConfig {
             "user" if !args.is_empty() => self.read_user(line, &words, at, diagnostics),
             "rename-command" => {
                 self.renamed.extend(args.first().map(|it| (it.to_ascii_uppercase(), at.clone())));
+                self.renames.push((args.to_vec(), at.clone()));
                 self.unsimulated.push((name.clone(), at.clone()));
             }
-            "loadmodule" => self.unsimulated.push((name.clone(), at.clone())),
+            "loadmodule" => {
+                self.modules.extend(args.first().map(|it| (it.clone(), at.clone())));
+                self.unsimulated.push((name.clone(), at.clone()));
+            }
             // A module's own setting.
             _ if name.contains('.') && !args.is_empty() && self.place("loadmodule").is_some() => {}
             _ => {

@@ -262,6 +262,18 @@ codes! {
     StartFails = Error "start-fails";
     /// The volume `{volume}` is not declared under the top-level `volumes:`.
     VolumeUndefined = Error "volume-undefined";
+    /// `{name}` is not declared under the top-level `{section}`, which is `configs` or `secrets`.
+    DefinitionMissing = Error "definition-missing";
+    /// Compose refuses the value of `{key}`, and would accept `{example}`.
+    ValueInvalid = Error "value-invalid";
+    /// `{subnet}` overlaps the subnet of the network `{first}`.
+    SubnetOverlap = Error "subnet-overlap";
+    /// The command of `{service}` needs `{program}`, which `{image}` lacks.
+    ProgramMissing = Error "program-missing";
+    /// Another service waits for `{service}` to be healthy, but its check always fails with `{reason}`.
+    HealthcheckFails = Error "healthcheck-fails";
+    /// Docker would pick a free host port of a range, but the simulation takes `{port}` twice.
+    HostPortRange = Warning "host-port-range";
     /// The containers of `{service}` exit at the start with `{code}`, after printing `{text}`.
     ContainerExits = Error "container-exits";
     /// The server of `{service}` never starts, although no container has exited.

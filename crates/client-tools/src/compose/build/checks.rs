@@ -6,6 +6,7 @@ use super::{PlannedContainer, server::BuiltServer};
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
+use crate::compose::model::ports::PublishedPort;
 use crate::model::config::EndpointType;
 use crate::model::spec::{Namespace, Restart};
 use crate::primitives::Millis;
@@ -87,13 +88,15 @@ fn check_port_conflicts(
     }
 }
 
-/// Reports a host port that is published twice. Docker forwards it to only one container.
+/// Reports a host port that is published twice. Docker forwards it to only one container, but picks another port of a
+/// range while one is left.
 fn check_host_port_conflicts(
     planned: &[PlannedContainer],
     spaces: &Namespaces,
     diagnostics: &mut Diagnostics,
 ) {
-    let mut taken: BTreeMap<(u16, Ipv4Addr), &FilePlace> = BTreeMap::new();
+    let mut taken: BTreeMap<(u16, Ipv4Addr), &PublishedPort> = BTreeMap::new();
+    let mut requests: Vec<(u16, u16, Ipv4Addr)> = Vec::new();
     for (ix, it) in planned.iter().enumerate() {
         if spaces.of(ix).owner.map(|owner| usize::from(owner.0)) != Some(ix) {
             continue;
@@ -101,8 +104,21 @@ fn check_host_port_conflicts(
         let ports = it.service.ports.iter().zip(&spaces.of(ix).published);
         for (port, publish) in ports.filter(|(port, _)| port.publish.host_port != 0) {
             let key = (publish.host_port, publish.host_ip);
-            if let Some(first) = taken.insert(key, &port.at) {
-                let line = first.line.to_string();
+            let (low, high) = (port.publish.host_port, port.last_host_port);
+            requests.push((low, high, key.1));
+            let Some(first) = taken.insert(key, port) else { continue };
+            let is_range = low < high || first.publish.host_port < first.last_host_port;
+            let is_within =
+                |it: &&(u16, u16, Ipv4Addr)| low <= it.0 && it.1 <= high && it.2 == key.1;
+            if is_range && requests.iter().filter(is_within).count() <= usize::from(high - low) + 1
+            {
+                diagnostics.add_once(
+                    &port.at,
+                    DiagnosticCode::HostPortRange,
+                    [("port", key.0.to_string())],
+                );
+            } else {
+                let line = first.at.line.to_string();
                 let args = [("port", key.0.to_string()), ("first", line)];
                 diagnostics.add(&port.at, DiagnosticCode::HostPortTwice, args);
             }

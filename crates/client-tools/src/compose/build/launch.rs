@@ -65,10 +65,20 @@ pub(super) struct StartTemplate {
 }
 
 impl StartTemplate {
+    /// The program that the container runs, after the entrypoint of the official images.
+    pub(super) fn first_program(&self) -> Option<&str> {
+        let first = self.argv.iter().find(|it| *it != "docker-entrypoint.sh")?;
+        (!self.has_own_entry_script).then_some(first)
+    }
+
+    /// Whether the container has a variable whose name ends like this.
+    pub(super) fn has_variable(&self, suffix: &str) -> bool {
+        self.variables.keys().any(|name| name.ends_with(suffix))
+    }
+
     /// Whether no script of the project runs before the server.
     pub(super) fn runs_server_directly(&self) -> bool {
-        let first = self.argv.iter().find(|it| *it != "docker-entrypoint.sh");
-        first.is_some_and(|it| {
+        self.first_program().is_some_and(|it| {
             it.ends_with("-server") || it.starts_with('-') || it.ends_with(".conf")
         })
     }

@@ -7,6 +7,7 @@ mod checks;
 mod create_output;
 mod dry_run;
 mod gaps;
+mod health;
 mod images;
 mod job;
 mod launch;
@@ -15,6 +16,7 @@ mod namespaces;
 mod network;
 mod order;
 mod paths;
+mod programs;
 mod reach;
 mod server;
 mod server_files;
@@ -108,6 +110,9 @@ pub(super) fn build(
         );
     }
     name_programs(&mut planned);
+    start_errors::check(&planned, diagnostics);
+    start_errors::check_definitions(project, &services, around, diagnostics);
+    programs::check(&planned, files, project, diagnostics);
     limits::report(&mut planned, diagnostics);
     let mut host = host_addresses(&planned, &networks, diagnostics);
     let earlier = running.iter().flat_map(|spec| &spec.host);
@@ -117,8 +122,7 @@ pub(super) fn build(
     job::check(project, &routes, diagnostics);
     let pinned = create_output::read(project, files, &routes, diagnostics);
     checks::check(&planned, &spaces, diagnostics);
-    start_errors::check(&planned, diagnostics);
-    check_health_dependencies(&services, diagnostics);
+    health::check(&services, &planned, &spaces, diagnostics);
     if running.is_none() && planned.iter().all(|it| it.server().is_none_or(limits::is_tls_only)) {
         report_no_servers(project, &planned, diagnostics);
         return None;
@@ -408,20 +412,6 @@ fn check_unique_names(planned: &[PlannedContainer], diagnostics: &mut Diagnostic
                 DiagnosticCode::ContainerNameTwice,
                 [("name", name.clone()), ("first", line)],
             );
-        }
-    }
-}
-
-/// Reports a `service_healthy` dependency on a service without a health check.
-fn check_health_dependencies(services: &[&ComposeService], diagnostics: &mut Diagnostics) {
-    for wait in services.iter().flat_map(|service| &service.depends_on) {
-        let target = services.iter().find(|service| service.name == wait.service.value);
-        // An image that is built may bring a check of its own.
-        let unchecked =
-            target.is_some_and(|service| service.health.is_none() && service.build.is_none());
-        if wait.condition == super::model::Condition::Healthy && unchecked {
-            let service = [("service", wait.service.value.clone())];
-            diagnostics.add(&wait.service.at, DiagnosticCode::HealthcheckMissing, service);
         }
     }
 }

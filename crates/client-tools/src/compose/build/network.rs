@@ -89,6 +89,7 @@ impl<'a> Networks<'a> {
                 .or_else(|| implied_subnet(def, services))
         };
         let fixed: Vec<Option<(Ipv4Addr, u8)>> = defs.iter().map(&mut fix).collect();
+        report_overlaps(&defs, &fixed, diagnostics);
         let reserved = || {
             fixed
                 .iter()
@@ -269,6 +270,25 @@ fn implied_subnet(def: &NetworkDef, services: &[&ComposeService]) -> Option<(Ipv
         .filter(|_| def.name.is_some())
         .find_map(|own| own.address.as_ref()?.value.parse().ok())?;
     Some((Ipv4Addr::from_bits(ip.to_bits() & mask(16)), 16))
+}
+
+/// Reports a bridge whose subnet overlaps that of an earlier one. Two keys with the same `name:` are one network.
+fn report_overlaps(
+    defs: &[&NetworkDef],
+    subnets: &[Option<(Ipv4Addr, u8)>],
+    diagnostics: &mut Diagnostics,
+) {
+    let mut earlier: Vec<(&NetworkDef, (Ipv4Addr, u8))> = Vec::new();
+    for (def, subnet) in defs.iter().zip(subnets).filter(|it| it.0.is_own_bridge) {
+        let (Some(text), Some(subnet)) = (&def.subnet, *subnet) else { continue };
+        let is_other = |other: &NetworkDef| def.name.is_none() || def.name != other.name;
+        if let Some((first, _)) = earlier.iter().find(|it| is_other(it.0) && overlap(it.1, subnet))
+        {
+            let args = vec![("subnet", text.value.clone()), ("first", first.key.clone())];
+            diagnostics.report(&text.at, DiagnosticCode::SubnetOverlap, args);
+        }
+        earlier.push((def, subnet));
+    }
 }
 
 fn report_duplicate_address(

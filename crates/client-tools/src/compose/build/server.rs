@@ -181,6 +181,13 @@ fn origin<'a>(files: &'a Files, text: &str) -> Option<(&'a str, &'a str)> {
 }
 
 impl BuiltServer {
+    /// Whether all of its configuration is known. An `include` may match files outside the project.
+    pub(super) fn is_fully_read(&self) -> bool {
+        self.server.fatal.is_none()
+            && !self.lacks_config_file
+            && self.loaded.place("include").is_none()
+    }
+
     /// The position where `directive` was set, or else that of the configuration.
     pub(super) fn place(&self, directive: &str) -> &FilePlace {
         self.loaded.place(directive).unwrap_or(&self.at)

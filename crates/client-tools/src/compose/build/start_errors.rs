@@ -1,11 +1,18 @@
-//! Reports the file names and folders because of which a real server would not start.
+//! Reports the files, folders and settings because of which a real container or its server would not start.
 //!
-//! The simulated server has no file system and starts anyway, so that stored runs of such projects still open.
+//! The simulated server starts anyway, so that stored runs of such projects still open.
 
 use super::server::BuiltServer;
-use super::{PlannedContainer, paths};
+use super::{BuildInputs, PlannedContainer, paths};
+use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
+use crate::compose::host_paths::{HOME, ROOT_VARIABLE, is_absolute};
+use crate::compose::image_contents::split;
+use crate::compose::model::mounts::MountSource;
+use crate::compose::model::{ComposeService, Project};
+use crate::model::config::Complaint;
+use crate::model::files::clean;
 use std::path::Path;
 
 /// The folders of the official images that a configuration may name. Anything below `/usr`, `/proc` and `/dev` is
@@ -14,14 +21,52 @@ const FOLDERS: &str = "/ /data /etc /home /media /mnt /opt /root /run /srv /tmp 
     /var/local /var/lock /var/log /var/opt /var/run /var/spool /var/tmp";
 const UNLISTED: [&str; 3] = ["/usr", "/proc", "/dev"];
 
+/// The files that a server opens if TLS is on.
+const TLS_FILES: &str = "tls-cert-file tls-key-file tls-ca-cert-file tls-client-cert-file tls-client-key-file \
+    tls-dh-params-file";
+
 pub(super) fn check(planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
     for container in planned.iter().filter(|it| !it.unclear) {
         let Some(built) = &container.server else { continue };
-        if built.server.fatal.is_none()
-            && let Some((directive, reason)) = first_error(container, built)
-        {
+        if built.server.fatal.is_some() || built.lacks_config_file {
+            continue;
+        }
+        let setting = first_error(container, built)
+            .or_else(|| out_of_range(built))
+            .or_else(|| tls_error(container, built))
+            .map(|(directive, reason)| (built.place(directive), directive, reason));
+        if let Some((at, directive, reason)) = setting.or_else(|| command_error(container, built)) {
             let args = vec![("directive", directive.to_owned()), ("reason", reason)];
-            diagnostics.report(built.place(directive), DiagnosticCode::StartFails, args);
+            diagnostics.report(at, DiagnosticCode::StartFails, args);
+        }
+    }
+}
+
+/// Reports the `configs:` and `secrets:` of active services that are not declared, or whose file is missing.
+pub(super) fn check_definitions(
+    project: &Project,
+    services: &[&ComposeService],
+    around: &BuildInputs,
+    diagnostics: &mut Diagnostics,
+) {
+    // Only a folder on disk is complete. A link leaves out the files that its run does not read.
+    let is_on_disk = around.env.get(ROOT_VARIABLE).is_some_and(|root| !root.starts_with(HOME));
+    let is_missing = |path: &str| {
+        let exists =
+            |path: String| around.files.iter().any(|it| Path::new(it.0).starts_with(&path));
+        is_on_disk && !is_absolute(path) && clean(path).is_some_and(|it| !exists(it))
+    };
+    for mount in services.iter().flat_map(|it| &it.mounts) {
+        let MountSource::Config(key) = &mount.source else { continue };
+        let Some((section, name)) = key.split_once('/') else { continue };
+        let Some(definition) = project.configs.iter().find(|it| it.key == *key) else {
+            let args = vec![("section", section.to_owned()), ("name", name.to_owned())];
+            diagnostics.report(&mount.at, DiagnosticCode::DefinitionMissing, args);
+            continue;
+        };
+        if let Some(file) = definition.file.as_ref().filter(|it| is_missing(&it.value)) {
+            let args = vec![("key", section.to_owned()), ("file", file.value.clone())];
+            diagnostics.report(&file.at, DiagnosticCode::SourceMissing, args);
         }
     }
 }
@@ -37,7 +82,7 @@ fn first_error(
     {
         return Some((name, format!("{name} can't be a path")));
     }
-    if !is_unchanged_official_image(container) {
+    if !starts_on_official_files(container) {
         return None;
     }
     let folder = &built.paths[0];
@@ -54,14 +99,96 @@ fn first_error(
         .map(|(name, folder)| (name, format!("{folder}: No such file or directory")))
 }
 
-/// Whether nothing can have created a folder before the server starts.
-fn is_unchanged_official_image(container: &PlannedContainer) -> bool {
-    let (service, recipe) = (container.service, &container.recipe);
-    let image = crate::compose::image_contents::split(&recipe.image.name).0;
-    ["redis", "valkey/valkey"].contains(&image)
+/// A value that the table of directives accepts and a real server refuses.
+fn out_of_range(built: &BuiltServer) -> Option<(&'static str, String)> {
+    let config = &built.server.config;
+    let is_outside = |name, min: f64, max: f64| {
+        let is_inside = |word: &str| word.parse().is_ok_and(|it| (min..=max).contains(&it));
+        config.get(name).is_some_and(|it| !it.split_whitespace().all(is_inside))
+    };
+    let ranges = [
+        ("unixsocketperm", 0, 777),
+        ("oom-score-adj-values", -2000, 2000),
+        ("latency-tracking-info-percentiles", 0, 100),
+        ("repl-backlog-size", 1, i64::MAX),
+        ("active-defrag-ignore-bytes", 1, i64::MAX),
+    ];
+    let (name, min, max) = ranges.into_iter().find(|&(name, min, max)| {
+        built.loaded.place(name).is_some() && is_outside(name, min as f64, max as f64)
+    })?;
+    Some((name, Complaint::OutOfRange { min, max }.to_string()))
+}
+
+/// A certificate or key that TLS needs, and that is not configured or cannot exist.
+fn tls_error(container: &PlannedContainer, built: &BuiltServer) -> Option<(&'static str, String)> {
+    let value = |name: &str| {
+        built.server.config.get(name).filter(|it| !["", "0", "no"].contains(&it.as_str()))
+    };
+    let first_set = |names: &'static str| names.split(' ').find(|it| value(it).is_some());
+    let switch = first_set("tls-port tls-cluster tls-replication")?;
+    if !is_official_image(container) || !built.is_fully_read() {
+        return None;
+    }
+    let needs_authority = first_set("tls-auth-clients tls-cluster tls-replication").is_some()
+        && value("tls-ca-cert-dir").is_none();
+    let mut required = TLS_FILES.split(' ').take(if needs_authority { 3 } else { 2 });
+    if let Some(name) = required.find(|it| value(it).is_none()) {
+        return Some((switch, format!("No {name} configured")));
+    }
+    TLS_FILES
+        .split(' ')
+        .find_map(|name| Some((name, missing_file(container, built, &value(name)?)?)))
+}
+
+/// A `rename-command` or `loadmodule` at which the server exits.
+fn command_error<'a>(
+    container: &PlannedContainer,
+    built: &'a BuiltServer,
+) -> Option<(&'a FilePlace, &'static str, String)> {
+    if let Some((at, reason)) =
+        built.loaded.refused_rename().filter(|_| is_official_image(container))
+    {
+        return Some((at, "rename-command", reason.to_owned()));
+    }
+    // A name without a folder is looked up among the system's libraries.
+    let mut modules = built.loaded.modules.iter().filter(|it| it.0.contains('/'));
+    modules.find_map(|(file, at)| Some((at, "loadmodule", missing_file(container, built, file)?)))
+}
+
+/// The error for a certificate, key or module that neither the image nor a mount can have.
+fn missing_file(container: &PlannedContainer, built: &BuiltServer, file: &str) -> Option<String> {
+    const IN_IMAGE: &str = "/usr/local/lib /usr/lib/ssl /usr/share /etc/ssl/certs \
+        /etc/ssl/cert.pem /proc /dev /var/run";
+    let path = paths::absolute(container.service, Some(&built.paths[0]), file);
+    let targets = container.service.mounts.iter().map(|it| it.target.as_str());
+    // `/var/run` is a link to `/run`.
+    let mut places = IN_IMAGE
+        .split(' ')
+        .chain(targets.map(|it| if it.starts_with("/var/run") { "/run" } else { it }));
+    (starts_on_official_files(container) && !places.any(|it| Path::new(&path).starts_with(it)))
+        .then(|| format!("{path}: No such file or directory"))
+}
+
+/// Whether the container has the server of an official image, with its commands and directives.
+fn is_official_image(container: &PlannedContainer) -> bool {
+    let image = &container.recipe.image;
+    ["redis", "valkey/valkey"].contains(&split(&image.name).0) && !image.has_unknown_changes
+}
+
+/// Whether the container has only the files of an official image and of its own mounts.
+pub(super) fn is_unchanged_official_image(container: &PlannedContainer) -> bool {
+    let service = container.service;
+    is_official_image(container)
+        && service.image.as_ref().is_some_and(|it| it.value == container.recipe.image.name)
         && service.build.is_none()
-        && service.entrypoint.is_none()
-        && recipe.runs_server_directly()
+        && service.lifecycle_key.is_none()
+}
+
+/// Whether nothing can have created a file or folder before the server starts.
+pub(super) fn starts_on_official_files(container: &PlannedContainer) -> bool {
+    is_unchanged_official_image(container)
+        && container.service.entrypoint.is_none()
+        && container.recipe.runs_server_directly()
 }
 
 fn may_exist(container: &PlannedContainer, folder: &str) -> bool {

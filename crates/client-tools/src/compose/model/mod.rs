@@ -6,6 +6,7 @@ pub(super) mod fields;
 pub(super) mod mounts;
 pub(super) mod ports;
 mod service;
+mod values;
 
 use super::diagnostic::FilePlace;
 use super::diagnostic_code::DiagnosticCode;
@@ -43,6 +44,8 @@ pub(super) struct NetworkDef {
     pub(super) routed: Vec<PlacedText>,
     /// The `gateway:` of the first subnet.
     pub(super) gateway: Option<std::net::Ipv4Addr>,
+    /// Whether Compose creates it as a bridge, whose subnet no other bridge may use.
+    pub(super) is_own_bridge: bool,
 }
 
 /// An entry of the top-level `configs:`.
@@ -168,7 +171,9 @@ fn network(entry: &YamlEntry, diagnostics: &mut Diagnostics) -> NetworkDef {
     let mut subnets = subnets.filter(|(subnet, _)| !subnet.value.contains(':'));
     let (subnet, pool) = subnets.next().unzip();
     let mode = value.get("driver_opts").and_then(|options| options.get("ipvlan_mode")?.text());
+    let driver = value.get("driver").and_then(YamlValue::text);
     NetworkDef {
+        is_own_bridge: external.is_none() && driver.is_none_or(|it| it == "bridge"),
         key: entry.key.to_string(),
         name: name.map(|text| text.value).or_else(|| external.map(|_| entry.key.to_string())),
         subnet,

@@ -49,6 +49,8 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) profiles: Vec<String>,
     /// `interval:` of its health check, if it has one.
     pub(in crate::compose) health: Option<Millis>,
+    /// `test:` of its health check as a list, which begins with `CMD`, `CMD-SHELL` or `NONE`.
+    pub(in crate::compose) health_test: Option<CommandWords>,
 }
 
 /// An entry of `env_file:`.
@@ -89,6 +91,8 @@ pub(in crate::compose) struct Attachment {
 pub(in crate::compose) struct DependsOn {
     pub(in crate::compose) service: PlacedText,
     pub(in crate::compose) condition: Condition,
+    /// Whether Compose gives up if the condition is never met.
+    pub(in crate::compose) is_required: bool,
 }
 
 /// `condition:`.
@@ -139,6 +143,7 @@ impl ComposeService {
                 diagnostics.add(at, DiagnosticCode::UnknownKey, [("key", key.to_string())]);
             }
         }
+        super::values::check(value, diagnostics);
         let mut mounts = list(value, "volumes", diagnostics, mounts::volumes);
         for section in ["configs", "secrets"] {
             mounts.extend(list(value, section, diagnostics, |v, r| mounts::configs(v, section, r)));
@@ -182,6 +187,7 @@ impl ComposeService {
                 .map(|text| text.value)
                 .collect(),
             health: health(value, diagnostics),
+            health_test: health_test(value),
         })
     }
 }
@@ -268,6 +274,7 @@ fn dependencies(service: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Depen
             all.push(DependsOn {
                 service: PlacedText { value, at: link.at },
                 condition: Condition::Started,
+                is_required: true,
             });
         }
     }
@@ -279,7 +286,7 @@ fn waits(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<DependsOn> {
     let YamlKind::Map(entries) = &value.kind else {
         return texts(value, "depends_on", diagnostics)
             .into_iter()
-            .map(|service| DependsOn { service, condition: Condition::Started })
+            .map(|service| DependsOn { service, condition: Condition::Started, is_required: true })
             .collect();
     };
     entries
@@ -296,7 +303,8 @@ fn waits(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<DependsOn> {
                 }
             };
             let service = PlacedText { value: entry.key.to_string(), at: entry.at.clone() };
-            DependsOn { service, condition }
+            let required = entry.value.get("required").and_then(YamlValue::text);
+            DependsOn { service, condition, is_required: required.is_none_or(|it| it == "true") }
         })
         .collect()
 }
@@ -394,4 +402,11 @@ fn health(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Millis> {
         diagnostics.add_limit(&text.at, "health-hours", MAX_HOURS as usize);
     }
     Some(interval.min(max))
+}
+
+fn health_test(service: &YamlValue) -> Option<CommandWords> {
+    let test = service.get("healthcheck")?.get("test")?;
+    let shell = test.text().map(|_| "CMD-SHELL".to_owned());
+    let words = texts(test, "test", &mut Diagnostics::default()).into_iter().map(|it| it.value);
+    Some(CommandWords { at: test.at.clone(), words: shell.into_iter().chain(words).collect() })
 }

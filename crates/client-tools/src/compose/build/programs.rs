@@ -1,0 +1,67 @@
+//! Reports a command whose program the official image lacks.
+//!
+//! Only a few programs are known to be missing. Any other is assumed to exist.
+
+use super::launch::command_place;
+use super::paths::{self, PathContents};
+use super::{PlannedContainer, start_errors};
+use crate::compose::diagnostic_code::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
+use crate::compose::image_contents::split;
+use crate::compose::model::Project;
+use crate::model::files::Files;
+use std::path::Path;
+
+const FOLDERS: [&str; 5] = ["/bin", "/sbin", "/usr/bin", "/usr/sbin", "/usr/local/bin"];
+
+pub(super) fn check(
+    planned: &[PlannedContainer],
+    files: &Files,
+    project: &Project,
+    diagnostics: &mut Diagnostics,
+) {
+    for container in planned {
+        let (service, recipe) = (container.service, &container.recipe);
+        let Some(first) = recipe.first_program() else { continue };
+        let path = paths::absolute(service, None, first);
+        let program = match paths::look_up(files, &project.configs, service, &path) {
+            PathContents::File { text, .. } if first.contains('/') => interpreter(text),
+            _ => Some(first),
+        };
+        if let Some(program) = program.filter(|it| is_missing(container, it)) {
+            let args = vec![
+                ("service", service.name.clone()),
+                ("program", program.to_owned()),
+                ("image", recipe.image.name.clone()),
+            ];
+            diagnostics.report(command_place(service), DiagnosticCode::ProgramMissing, args);
+        }
+    }
+}
+
+/// The program in a script's `#!` line.
+fn interpreter(script: &str) -> Option<&str> {
+    let line = script.strip_prefix("#!")?.lines().next()?;
+    line.split_whitespace().find(|it| *it != "/usr/bin/env")
+}
+
+/// Whether the container certainly lacks `program`, which is a name or a path.
+pub(super) fn is_missing(container: &PlannedContainer, program: &str) -> bool {
+    let (folder, name) = program.rsplit_once('/').unwrap_or(("/bin", program));
+    let (image, tag) = split(&container.recipe.image.name);
+    let is_absent = match name {
+        "curl" | "python" | "python3" | "ruby" => true,
+        "bash" => tag.contains("alpine"),
+        "valkey-server" | "valkey-cli" => image == "redis",
+        _ => false,
+    };
+    let may_provide = |target: &str| {
+        Path::new(target).ends_with(name)
+            || FOLDERS.iter().any(|it| Path::new(it).starts_with(target))
+    };
+    is_absent
+        && FOLDERS.contains(&folder)
+        && start_errors::is_unchanged_official_image(container)
+        && !container.recipe.has_variable("PATH")
+        && !container.service.mounts.iter().any(|it| may_provide(&it.target))
+}
