@@ -188,7 +188,7 @@ fn a_variable_that_is_not_set_is_warned_of_first() {
 #[test]
 fn a_dependency_that_must_be_healthy_is_waited_for() {
     let text = "services:\n  a:\n    image: redis:7.0.15\n    container_name: a\n    \
-        command: redis-server --port 7001\n    healthcheck: {test: redis-cli ping, interval: 2s}\n  \
+        command: redis-server --port 7001\n    healthcheck: {test: redis-cli -p 7001 ping, interval: 2s}\n  \
         b:\n    image: redis:7.0.15\n    container_name: b\n    \
         command: redis-server --port 7002\n    depends_on: {a: {condition: service_healthy}}\n";
     let mut session = boot(Workbench::new(Files::new().with("compose.yaml", text)));
