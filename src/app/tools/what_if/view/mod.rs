@@ -117,8 +117,8 @@ fn column(session: &Session) -> WhatIfView {
             ),
         )
     };
-    let mut view = WhatIfView::default();
-    view.is_collapsible = !session.class.allows_all();
+    let is_collapsible = !session.class.allows_all();
+    let mut view = WhatIfView { is_collapsible, ..WhatIfView::default() };
     // A replay leads to Compare, with the two settings that it has tried.
     let listed = Tool::ALL.into_iter().filter(|it| *it != Tool::Compare || *it == open);
     view.tools = listed.map(question).collect();

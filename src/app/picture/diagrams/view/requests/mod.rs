@@ -66,8 +66,8 @@ fn strip(scene: &Scene) -> StepStrip {
         Some((hop, false)) if hop + 1 < scene.hops.len() => "requests-play",
         _ => "requests-again",
     };
-    let mut strip = StepStrip::default();
-    strip.steps = scene.hops.iter().enumerate().map(step).collect();
+    let steps = scene.hops.iter().enumerate().map(step).collect();
+    let mut strip = StepStrip { steps, ..StepStrip::default() };
     strip.play = scene
         .operation
         .map(|_| Button { is_on: is_playing, ..scene.choice(label, RequestsMsg::TogglePlay) });
