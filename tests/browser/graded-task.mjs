@@ -25,8 +25,8 @@ You may use any control, but the third master must keep its slots all the time.
 `;
 const TASK = '#app :is(.class .prose, .checks li, .answer-form > input, #lesson-main)';
 
-async function begin(open, exercise) {
-  const page = await open({ viewport: phone, path: `#exercise=${exercise}` });
+async function begin(open, exercise, locale = 'en-US') {
+  const page = await open({ viewport: phone, locale, path: `#exercise=${exercise}` });
   await page.locator('#student').fill('Ada');
   await page.keyboard.press('Enter');
   await page.locator('.is-working').waitFor();
@@ -44,6 +44,16 @@ test('the three slot ranges and the question about them are in view together', a
   await say(page, 'cluster nodes', 'myself');
   await expect(page.locator('#app .answer p', { hasText: 'connected' })).toHaveCount(3);
   await expect.poll(() => outOfView(page, `${TASK}, #app .answer p`)).toEqual([]);
+});
+
+test('after a wrong try, its message and the button for the next one are in view', async ({ open }) => {
+  const page = await begin(open, 'challenge-checkout', 'ko-KR');
+  const fields = page.locator('#app .input-form input');
+  await fields.first().fill('{shop}cart:1..100');
+  await fields.last().fill('{shop}order:1..100');
+  await page.locator('#app .input-form .btn').click();
+  await page.locator('#app .mistake p').waitFor();
+  await expect.poll(() => outOfView(page, '#app :is(.checks li, .mistake p, .input-form .btn)')).toEqual([]);
 });
 
 test('a closed console gives its room back after a redirection', async ({ open }) => {
