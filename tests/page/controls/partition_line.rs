@@ -12,7 +12,7 @@ use slotlab::app::simulation::partition::{PartitionEffect, Scope};
 use slotlab::compose::Files;
 use slotlab::model::spec::ContainerIx;
 use slotlab::protocol::msg::{
-    BrowserMessage, Message, PlaybackMessage, SelectionMessage, UndoMessage,
+    BrowserMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage,
 };
 use slotlab::protocol::page::Page;
 use slotlab::sim::{Action, Place};
@@ -258,4 +258,16 @@ fn packets_cross_the_wall_once_or_not_at_all() {
             session.update(Message::Partition(PartitionMsg::Heal));
         }
     }
+}
+
+#[test]
+fn the_rings_name_does_not_tell_a_client_behind_a_partition_that_all_is_served() {
+    let (mut session, servers) = tutorial();
+    assert_eq!(view::of(&session).stage.spoken, "Ring: all slots are served");
+    session.update(Message::Partition(PartitionMsg::Draw));
+    session.update(SelectionMessage::Pick(servers[0]));
+    session.update(OperationMessage::ClientBehind(true));
+    session.update(Message::Partition(PartitionMsg::Cut));
+    let name = view::of(&session).stage.spoken;
+    assert_eq!(name, "Ring: all slots have a working master, but some connections are blocked");
 }

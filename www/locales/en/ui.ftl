@@ -61,6 +61,7 @@ stage = Cluster
 client = client
 ring-whole = Ring: all slots are served
 ring-held = Ring: all slots have a working master, and some writes are paused
+ring-split = Ring: all slots have a working master, but some connections are blocked
 ring-holes = Ring: { $count } slots are not served
 spoken-master =
     Master { $name }, { $slots ->

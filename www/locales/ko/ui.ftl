@@ -57,6 +57,7 @@ stage = 클러스터 화면
 client = 클라이언트
 ring-whole = 링: 모든 슬롯이 서비스됩니다
 ring-held = 링: 모든 슬롯의 마스터가 정상이고, 일부 쓰기가 대기 중입니다
+ring-split = 링: 모든 슬롯에 동작하는 마스터가 있지만, 일부 연결이 막혀 있습니다
 ring-holes = 링: 슬롯 { $count }개가 서비스되지 않습니다
 spoken-master = 마스터 { $name }, 슬롯 { $slots }개
 spoken-replica = { $of }의 레플리카 { $name }

@@ -27,6 +27,10 @@ impl BlockedLinks {
     pub fn line(&self) -> Option<Cut> {
         Cut::latest(self.rules.iter())
     }
+    /// Whether a rule lets nothing through somewhere.
+    pub(crate) fn stops_traffic(&self) -> bool {
+        self.rules.iter().any(|rule| rule_effect(rule) == Some(WallKind::Stops))
+    }
     /// Whether no write can get from a master to its replica, even if neither has noticed yet.
     pub(crate) fn stops_replication(
         &self,

@@ -108,6 +108,7 @@ fn occupied(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
 fn spoken(scene: &Scene<'_>, runs: &[OwnedSlots]) -> String {
     let lost: u32 = runs.iter().filter(|run| !run.answer.is_up()).map(OwnedSlots::len).sum();
     match lost {
+        0 if scene.cuts.stops_traffic() => word(scene.lang, "ring-split"),
         0 if runs.iter().any(|run| run.answer == SlotAnswer::HELD) => word(scene.lang, "ring-held"),
         0 => word(scene.lang, "ring-whole"),
         _ => text(scene.lang, "ring-holes", &[("count", u64::from(lost).into())]),
