@@ -148,7 +148,8 @@ pub(crate) fn feedback_for(
         adjusted: student.overrides[column],
         work: student.best[column].and_then(|it| work_of(grader, it.entry)),
         points: student.best[column].and_then(CountedEntry::points),
-        is_outside: student.best[column].is_some_and(|it| it.scoring == Scoring::Outside),
+        is_outside: student.best[column]
+            .is_some_and(|it| it.scoring == Scoring::Outside && it.percent().is_some()),
     };
     let exercises = columns.iter().map(result).collect();
     StudentFeedback { name: student.name.clone(), comment: student.comment.clone(), exercises }

@@ -52,12 +52,17 @@ fn report(session: &Session) -> FeedbackReport {
         };
     }
     let all = &state.report.exercises;
+    let is_pending = all.iter().any(|it| it.score().is_none() && it.work.is_some());
     // The upload file has the same two decimals.
     let average = exact_mean(all.iter().map(ExerciseResult::exact_score)).unwrap_or(0.0);
     let average = (rounded(100.0 * average) / 100.0).to_string();
     FeedbackReport {
         title: text(lang, "feedback-title", &[("name", state.report.name.as_str().into())]),
-        summary: text(lang, "feedback-total", &[("score", average.into())]),
+        summary: if is_pending {
+            word(lang, "gradebook-pending")
+        } else {
+            text(lang, "feedback-total", &[("score", average.into())])
+        },
         comment: state.report.comment.clone(),
         exercises: (0..all.len()).map(|index| exercise(session, index)).collect(),
         editor: editor(session),

@@ -321,3 +321,19 @@ fn a_returning_teacher_is_offered_the_assignment_and_not_one_of_its_exercises() 
     later.paste(&hashing("Ada", 0, 0, &[]).to_text());
     assert!(later.view().assignment.is_some());
 }
+
+#[test]
+fn feedback_has_no_score_and_no_verdict_while_a_hand_in_is_graded() {
+    let read = |name| std::fs::read_to_string(format!("tests/stored/e68c1992/{name}")).unwrap();
+    let mut teacher = Teacher::of(Browser::new());
+    teacher.paste(&read("own-exercise.md"));
+    teacher.paste(&read("assignment.txt"));
+    teacher.send(Message::Desk(ClassroomMsg::Take(read("handin.txt"))));
+    teacher.send(FeedbackMsg::Edit(0));
+    let report = teacher.report();
+    assert!(report.exercises.iter().any(|it| it.score == "grading…"), "{report:?}");
+    assert_eq!(report.summary, "grading…");
+    assert!(!format!("{report:?}").contains("outside the assignment"), "{report:?}");
+    teacher.act(Message::Frame { elapsed: 0 });
+    assert!(teacher.report().summary.starts_with("Score: "));
+}
