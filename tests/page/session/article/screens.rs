@@ -40,11 +40,16 @@ fn decoded(value: &str) -> String {
     String::from_utf8(bytes).expect("UTF-8")
 }
 
-pub(crate) fn open(address: &str) -> Session {
+/// The options in an address's query and fragment.
+pub(crate) fn pairs(address: &str) -> Vec<(String, String)> {
     let (address, link) = address.split_at(address.find('#').unwrap_or(address.len()));
-    let pairs = options(address.split_once('?').expect("a query").1, link).into_iter();
+    let pairs = options(address.split_once('?').unwrap_or_default().1, link).into_iter();
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
-    let pairs: Vec<_> = pairs.map(|(name, value)| (name.to_owned(), decoded(value))).collect();
+    pairs.map(|(name, value)| (name.to_owned(), decoded(value))).collect()
+}
+
+pub(crate) fn open(address: &str) -> Session {
+    let (pairs, link) = (pairs(address), &address[address.find('#').unwrap_or(address.len())..]);
     let link = Some(split_fragment(link).1).filter(|it| !it.is_empty());
     let kept = BrowserState { article: Article::read(&pairs), link, ..BrowserState::default() };
     let mut session = Session::start(&kept, Page::default());

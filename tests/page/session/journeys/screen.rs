@@ -9,8 +9,9 @@ use crate::tab::Tab;
 use crate::view::View;
 use slotlab::app::simulation::run::Run;
 use slotlab::backend::session_access::drawn_client;
-use slotlab::protocol::msg::{Message, PageMessage, PlaybackMessage};
-use slotlab::protocol::page::Dialog;
+use slotlab::primitives::Reply;
+use slotlab::protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};
+use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::protocol::view::card::CardKind;
 use slotlab::protocol::view::diagram::Shape;
 use slotlab::sim::{Place, World};
@@ -78,12 +79,30 @@ pub(super) fn check_console(before: &View, view: &View, findings: &mut Findings)
     findings.require(holds, "console: redirection", printed, hops);
 }
 
+fn keep_master(slot_range: &mut Reply) {
+    if let Reply::Array(fields) = slot_range {
+        fields.truncate(3);
+    }
+}
+
 /// What commands show of each node, apart from its times.
 fn state(run: &Run, world: &World) -> Vec<String> {
     let cluster = Cluster::observe(world, &[]);
-    let questions = ["KEYS *", "CONFIG GET *", "CLUSTER SLOTS"].map(str::to_owned);
-    let node = |ix: &_| format!("{:?}", world.node(*ix).map(|_| cluster.ask_now(*ix, &questions)));
-    run.shown_servers().iter().map(node).collect()
+    let answer = |ix, question: &str| {
+        let mut replies = world.node(ix).map(|_| cluster.ask_now(ix, &[question.to_owned()]));
+        if let Some([Reply::Array(items)]) = replies.as_deref_mut() {
+            match question {
+                // A hash table that grows lists the same keys in another order.
+                "KEYS *" => items.sort_by_cached_key(|key| format!("{key:?}")),
+                // A replica is listed only once gossip has brought its first offset.
+                "CLUSTER SLOTS" => items.iter_mut().for_each(keep_master),
+                _ => {}
+            }
+        }
+        format!("{ix:?} {question}: {replies:?}")
+    };
+    let node = |ix: &_| ["KEYS *", "CONFIG GET *", "CLUSTER SLOTS"].map(|it| answer(*ix, it));
+    run.shown_servers().iter().flat_map(node).collect()
 }
 
 /// "Nothing has changed" is true, and a refusal has no script word.
@@ -92,8 +111,9 @@ pub(super) fn check_caption(tab: &Tab, before: &World, view: &View, findings: &m
     let caption = view.figure.as_ref().map(|it| &it.caption);
     let is_refusal = view.main_card.as_ref().is_some_and(|it| it.kind == CardKind::Refusal);
     if caption.map_or(is_refusal, |it| it.text == "Nothing has changed.") {
-        let is_same = state(run, before) == state(run, run.world());
-        findings.require(is_same, "nothing has changed", caption, "another state");
+        let (then, now) = (state(run, before), state(run, run.world()));
+        let changed = then.iter().zip(&now).find(|(then, now)| then != now);
+        findings.require(changed.is_none(), "nothing has changed", caption, changed);
         let timer = tab.labels().into_iter().find(|it| it.starts_with("waited"));
         findings.require(
             caption.is_none() || timer.is_none(),
@@ -147,7 +167,9 @@ pub(super) fn check_reopened(tab: &mut Tab, step: Step, findings: &mut Findings)
     let shown = appearance(tab);
     let mut other = Tab::new();
     if step == Step::Reload {
+        let options = screens::pairs(&tab.view().navigation.query);
         *tab = std::mem::replace(tab, other).reopened();
+        tab.navigate(Navigation::Start(options, NarrationPace::Quick));
         tab.send(Message::Frame { elapsed: 0 });
         return findings.require(appearance(tab) == shown, "reload", appearance(tab), shown);
     }
