@@ -65,6 +65,23 @@ for (const release of ['3257ff94', 'd2e998d6']) {
   });
 }
 
+for (const release of ['b53bc98d', 'c3ae1202', '3257ff94', 'd2e998d6', 'e68c1992']) {
+  test(`the last step in the storage of ${release} is undone and redone`, async ({ open }) => {
+    const saved = JSON.parse(readFileSync(new URL(`../stored/${release}/local-storage.json`, import.meta.url), 'utf8'));
+    const localStorage = Object.entries({ ...saved, 'slotlab.lang': 'en' }).map(([name, value]) => ({ name, value }));
+    const page = await open({ storageState: { cookies: [], origins: [{ origin: new URL(address).origin, localStorage }] } });
+    await page.locator('#first').waitFor({ state: 'detached' });
+    await page.locator('#app [data-node]').first().waitFor({ state: 'attached' });
+    const [undo, redo] = [page.locator('button.undo'), page.locator('button.redo')];
+    await expect(undo).toHaveAttribute('title', /^Undo \(Ctrl Z\): /);
+    const title = await undo.getAttribute('title');
+    await undo.click();
+    await expect(redo).toHaveAttribute('title', title.replace('Undo (Ctrl Z)', 'Redo (Ctrl Y)'));
+    await redo.click();
+    await expect(undo).toHaveAttribute('title', title);
+  });
+}
+
 test('the page asks before it is left only while work is not saved', async ({ open }) => {
   const page = await open();
   const questions = [];
