@@ -175,13 +175,9 @@ fn a_sentence_names_nodes_as_people_do() {
 
 /// The variant names of a fact enum or of one of its reasons, read from the source so that no list can go out of date.
 fn variants(name: &str) -> Vec<String> {
-    let source = [
-        "crates/common/src/model/fact.rs",
-        "crates/common/src/model/event.rs",
-        "crates/common/src/model/config/limits.rs",
-    ]
-    .map(|path| fs::read_to_string(path).expect("the facts"))
-    .concat();
+    let source = ["crates/common/src/model/fact.rs", "crates/common/src/model/config/limits.rs"]
+        .map(|path| fs::read_to_string(path).expect("the facts"))
+        .concat();
     let (_, rest) = source.split_once(&format!("pub enum {name} {{")).expect("the enum");
     let (body, _) = rest.split_once("\n}").expect("its end");
     let variant = |line: &str| {
