@@ -13,6 +13,8 @@ pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
     let (title, text) = (&card.title, card.text.to_text());
     let is_short = text.matches(". ").count() < 2 && card.actions.len() <= 3;
     findings.require(is_short && !title.is_empty(), "card: form", title, (&text, &card.actions));
+    let denies_cluster = text.contains("not a cluster yet") && 0 < cluster.slots(Answer::Ok);
+    findings.require(!denies_cluster, "card: no cluster", &text, &cluster.answers);
     let run = tab.session.run.as_ref().expect("it runs");
     let first_word = title.split(' ').next().unwrap_or_default();
     let named = run.shown_servers().iter().copied().find(|ix| run.name_of(*ix) == first_word);

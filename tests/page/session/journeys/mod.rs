@@ -57,6 +57,11 @@ fn check(steps: &[Step]) -> Journey {
 }
 
 #[test]
+fn a_new_server_does_not_make_the_card_deny_the_cluster() {
+    check(&[Use(AddMaster), Wait(9700), Press("Add a node")]);
+}
+
+#[test]
 fn what_if_works_after_the_tour() {
     let mut journey = check(&[Tour, Wait(1000), Tour, Summary, WhatIf]);
     assert!(journey.tab.world().node(journey.tab.node("7001")).is_none(), "the tour kills 7001");

@@ -143,11 +143,19 @@ pub(super) fn removed_keys(source: &Source<'_>) -> Option<Rich> {
 pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {
     let title = log_sentence::of(source.lang, source.run, &source.run.log()[index])?;
     let state = match source.run.key_census().total().total() {
+        0 if is_partly_formed(source) => with_full_stop(&source.view.top.state),
         0 => describe_cluster(source.lang, source.run),
         _ => join(headline(source)),
     };
     let draft = Draft::new(CardKind::Change, title, Rich::of(&state));
     Some(Draft { has_live_counts: true, ..draft })
+}
+
+/// Whether there is a cluster, but a running server has not joined it or finds it down.
+fn is_partly_formed(source: &Source<'_>) -> bool {
+    let world = source.run.world();
+    let mut nodes = source.run.shown_servers().iter().filter_map(|&ix| world.node(ix));
+    !world.service().owners().is_empty() && nodes.any(|it| !it.cluster().state_ok())
 }
 
 pub(super) fn start(source: &Source<'_>) -> Draft {
