@@ -5,8 +5,11 @@ use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
 use crate::tab::Tab;
 use slotlab::primitives::Reply;
-use slotlab::protocol::msg::{PageMessage, PlaybackMessage, ShareMessage};
+use slotlab::protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage, ShareMessage};
+use slotlab::protocol::page::StageKind;
+use slotlab::protocol::view::bar::{BarMessage, ControlTab};
 use slotlab::protocol::view::card::{Card, CardKind};
+use slotlab::protocol::view::diagnosis::DiagnosisMessage;
 
 pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
     let Some(card) = tab.view().main_card else { return };
@@ -54,7 +57,7 @@ fn wording(card: Card) -> (CardKind, String, String) {
     (card.kind, card.title, card.text.to_text())
 }
 
-pub(super) fn check_link(tab: &mut Tab, findings: &mut Findings) {
+pub(super) fn check_link(tab: &mut Tab, has_asked_why: bool, findings: &mut Findings) {
     tab.send(PageMessage::Steps(false));
     tab.send(PlaybackMessage::Seek(tab.world().now()));
     // Until there is a cluster, only the owner of the files gets advice on them.
@@ -70,6 +73,18 @@ pub(super) fn check_link(tab: &mut Tab, findings: &mut Findings) {
     other.send(ShareMessage::Open(tab.session.recording().expect("it runs").to_link()));
     other.browser.settle(&mut other.session);
     other.send(PageMessage::Steps(false));
+    // A link does not say which panels its sender has opened, so the receiver opens them too.
+    if tab.view().navigation.view == StageKind::Requests {
+        other.navigate(Navigation::View(StageKind::Requests));
+    }
+    if other.view().main_card.is_some_and(|it| it.kind == CardKind::Editor) {
+        let is_failures = tab.view().failures_panel.is_some();
+        let panel = if is_failures { ControlTab::Failures } else { ControlTab::Keys };
+        other.send(Message::Bar(BarMessage::Open(panel)));
+    }
+    if has_asked_why && shown.0 == CardKind::Diagnosis {
+        other.send(Message::Diagnosis(DiagnosisMessage::Open));
+    }
     let opened = other.view().main_card.map(wording);
     findings.require(opened.as_ref() == Some(&shown), "card: shared link", shown, opened);
 }

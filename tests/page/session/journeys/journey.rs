@@ -5,7 +5,7 @@ use super::keys::KeyChecks;
 use super::probe::Cluster;
 use super::step::Step;
 use super::writes::{self, EverLost, Write};
-use super::{card, client, counts, screen, status};
+use super::{card, client, counts, offers, screen, status};
 use crate::tab::Tab;
 use crate::view;
 use crate::view::View;
@@ -51,7 +51,8 @@ impl Journey {
     pub(super) fn play_and_share(steps: &[Step]) -> Journey {
         let mut journey = Journey::play(steps);
         if journey.tab.view().figure.is_none() && journey.tab.view().class.is_none() {
-            card::check_link(&mut journey.tab, &mut journey.findings);
+            let has_asked_why = steps.iter().any(|it| it.presses("Why is it down?"));
+            card::check_link(&mut journey.tab, has_asked_why, &mut journey.findings);
         }
         screen::check_reopened(&mut journey.tab, Step::Share, &mut journey.findings);
         journey
@@ -96,7 +97,8 @@ impl Journey {
                 screen::check_console(shown, &tab.view(), findings);
                 screen::check_caption(tab, before, &tab.view(), findings);
                 if !matches!(step, Step::Use(_)) {
-                    screen::check_added(tab, before, findings);
+                    let restarts = step.presses("Again") && offers::find(shown, "Again").is_some();
+                    screen::check_added(tab, (!restarts).then_some(before), findings);
                 }
             }
             Step::Reload | Step::Share => screen::check_reopened(tab, step, findings),

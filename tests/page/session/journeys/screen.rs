@@ -11,7 +11,7 @@ use slotlab::app::simulation::run::Run;
 use slotlab::backend::session_access::drawn_client;
 use slotlab::primitives::Reply;
 use slotlab::protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};
-use slotlab::protocol::page::{Dialog, NarrationPace};
+use slotlab::protocol::page::{Dialog, NarrationPace, Topic};
 use slotlab::protocol::view::card::CardKind;
 use slotlab::protocol::view::diagram::Shape;
 use slotlab::sim::{Place, World};
@@ -130,8 +130,9 @@ pub(super) fn check_caption(tab: &Tab, before: &World, view: &View, findings: &m
     }
 }
 
-/// The number of keys that the card calls added is the number that a press has created.
-pub(super) fn check_added(tab: &Tab, before: &World, findings: &mut Findings) {
+/// The number of keys that the card calls added is the number that a press has created. `before` is `None` if the
+/// press has returned a figure to its start, whose card counts the keys of the setup.
+pub(super) fn check_added(tab: &Tab, before: Option<&World>, findings: &mut Findings) {
     let (run, card) = (tab.session.run.as_ref().expect("it runs"), tab.view().main_card);
     let title = card.map(|it| it.title.replace("No new key", "Added 0 keys")).unwrap_or_default();
     let Some(shown) = number_before(&title, "key").filter(|_| title.starts_with("Added ")) else {
@@ -140,7 +141,7 @@ pub(super) fn check_added(tab: &Tab, before: &World, findings: &mut Findings) {
     let stored = |world| -> BTreeSet<String> {
         FoundKeys::observe(world, &[], &Cluster::observe(world, run.shown_servers())).stored
     };
-    let created = (&stored(run.world()) - &stored(before)).len();
+    let created = (&stored(run.world()) - &before.map(stored).unwrap_or_default()).len();
     let is_only_writer = !tab.session.is_writing() && run.stories().all().next().is_none();
     findings.require(created == 0 || created == shown || !is_only_writer, "added", title, created);
 }
@@ -162,6 +163,11 @@ pub(super) fn check_reopened(tab: &mut Tab, step: Step, findings: &mut Findings)
     let is_own_run = view.replay.is_none() && view.hints.watching.is_none();
     if !is_own_run || view.figure.is_some() || tab.session.drawing.is_some() {
         return;
+    }
+    // The address of the Learn page does not name the topic that it covers.
+    if tab.session.page.dialog == Some(Dialog::Lessons) && view.navigation.topic != Topic::Failover
+    {
+        tab.send(PageMessage::Dialog(None));
     }
     tab.send(PlaybackMessage::Seek(tab.world().now()));
     let shown = appearance(tab);

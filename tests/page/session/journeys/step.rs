@@ -134,6 +134,10 @@ impl Step {
         }
     }
 
+    pub(super) fn presses(self, label: &str) -> bool {
+        matches!(self, Step::Press(it) | Step::DoublePress(it) if it == label)
+    }
+
     /// Returns to the cluster. The builder stops time, and What if would run a case in every frame.
     pub(super) fn close_tools(tab: &mut Tab) {
         let view = tab.view();
