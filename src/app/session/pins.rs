@@ -84,7 +84,10 @@ pub(super) fn follow(session: &mut Session) {
     let first = view.and_then(|it| it.followed_key.clone()).map(String::into_bytes);
     session.pins.enter(Scope { lab: Some(session.shelf.open().lab), part, preset, first });
     // Even where the reader cannot pin, the address may hold pins set by an embed's author or by the Cut off button.
-    let is_allowed = part.is_none() || session.can_pin() || session.has_tab(ControlTab::Failures);
+    let is_allowed = part.is_none()
+        || session.can_pin()
+        || session.has_tab(ControlTab::Failures)
+        || session.run.as_ref().and_then(client_side::partition).is_some();
     if let Some(keys) = session.pins.requested.take().filter(|_| is_allowed) {
         session.pins.set(keys);
     }

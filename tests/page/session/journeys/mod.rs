@@ -62,6 +62,22 @@ fn a_new_server_does_not_make_the_card_deny_the_cluster() {
 }
 
 #[test]
+fn a_new_server_gets_advice_after_an_earlier_change_of_the_layout() {
+    let journey = check(&[Use(AddMaster), Wait(9700), Press("Add a node")]);
+    assert_eq!(
+        journey.tab.view().main_card.expect("a card").title,
+        "A new server is not serving yet"
+    );
+}
+
+#[test]
+fn a_reload_keeps_the_pin_of_a_cut_off_master_in_the_course() {
+    let course =
+        [DoublePress("Learn it in an hour"), DoublePress("Skip for now"), Press("Previous step")];
+    check(&[&course[..], &[Use(Inject(FaultKind::CutOff, 2)), Reload]].concat());
+}
+
+#[test]
 fn what_if_works_after_the_tour() {
     let mut journey = check(&[Tour, Wait(1000), Tour, Summary, WhatIf]);
     assert!(journey.tab.world().node(journey.tab.node("7001")).is_none(), "the tour kills 7001");

@@ -37,12 +37,12 @@ enum JoinState {
 /// Returns advice for the first added server that has not finished joining.
 pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     let panel = &session.nodes_panel;
-    let has_panel =
-        panel.is_changing() || panel.change.is_some() && session.has_tab(ControlTab::Nodes);
-    let (run, lang) = (session.run.as_ref().filter(|_| !has_panel)?, session.page.lang);
+    let has_panel = panel.change.is_some() && session.has_tab(ControlTab::Nodes);
+    let (run, lang) = (session.run.as_ref().filter(|_| !panel.is_changing())?, session.page.lang);
     // The Nodes panel has its own button to rebalance, and the diagnosis covers open slots.
     let is_needed = |state: JoinState| match state {
-        JoinState::Alone | JoinState::Meeting => true,
+        JoinState::Alone => true,
+        JoinState::Meeting => !has_panel,
         JoinState::TooFewSlots { .. } => !session.has_tab(ControlTab::Nodes),
         JoinState::OpenSlot => false,
     };
