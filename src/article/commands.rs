@@ -6,7 +6,7 @@ use super::compare::{ANY_TEXT, is_inspection, is_omission, is_prose};
 use super::header::split_word;
 use super::wait::{Timing, WaitComment, final_comments};
 use super::{ReadError, plain_line};
-use crate::app::session::block_command::is_redis;
+use crate::app::session::block_command::{NOT_CONNECTED, is_redis};
 use crate::app::simulation::console::shell::command::is_for_a_shell;
 use crate::script::DIRECTIVES;
 use crate::shell::is_incomplete;
@@ -160,7 +160,7 @@ impl Command {
     fn keep_lost_server(&mut self, previous: Option<&Command>) {
         if let Some(previous) =
             previous.filter(|it| !it.is_shell() && !it.text.starts_with("connect "))
-            && self.prompt.trim() == "not connected>"
+            && self.prompt.trim() == NOT_CONNECTED
             && is_redis(split_word(&self.text).0)
         {
             self.target.clone_from(&previous.target);

@@ -11,6 +11,7 @@ mod later_log;
 mod pause;
 
 use crate::app::Session;
+use crate::app::session::block_command::NOT_CONNECTED;
 use crate::app::session::block_command::{is_redis, skip_narration};
 use crate::app::simulation::console::shell::command::is_for_a_shell;
 use crate::app::simulation::run::Run;
@@ -61,6 +62,9 @@ pub(super) struct BlockCommand {
     is_v1_table: bool,
     #[serde(skip)]
     ignores_redirects: bool,
+    /// Whether its prompt is `not connected>`.
+    #[serde(skip)]
+    is_unconnected: bool,
 }
 
 /// The result of a command.
@@ -137,6 +141,7 @@ impl BlockCommand {
             target: if is_shell { "shell".to_owned() } else { target.clone() },
             is_v1_table,
             ignores_redirects: command.ignores_redirects,
+            is_unconnected: command.prompt.trim() == NOT_CONNECTED,
             skip_reason: command.skip_reason,
             timing: command.timing,
             refusals,

@@ -6,13 +6,16 @@ use crate::app::simulation::console::pasted_lines::{Command, Reader};
 use crate::app::simulation::console::shell::command::{is_docker, is_for_a_shell};
 use crate::app::simulation::console::shell::{address, availability, suggest};
 use crate::app::simulation::console::terminal::Foreground;
-use crate::app::simulation::run::Run;
+use crate::app::simulation::run::{Run, host_access};
 use crate::compose::{HOME, stored_path};
 use crate::model::files::clean;
 use crate::model::spec::ContainerIx;
 use crate::node::commands;
 use crate::protocol::msg::ConsoleMessage;
-use crate::sim::{Action, EntryKind, Place};
+use crate::sim::{Action, EntryKind, Place, Who};
+
+/// The prompt of a redis-cli that has lost its server.
+pub(crate) const NOT_CONNECTED: &str = "not connected>";
 
 pub(crate) fn is_redis(name: &str) -> bool {
     commands::find(name.as_bytes()).is_some()
@@ -41,6 +44,27 @@ pub(crate) fn lost_server(run: &Run, text: &str) -> Option<String> {
         }
         (None, Foreground::Shell(_)) => None,
     }
+}
+
+/// The address that a `not connected>` prompt stands for: that of the console's redis-cli if it has lost its server, or
+/// else that of the server that has exited last. That server may be running again.
+pub(crate) fn unconnected_server(run: &Run, text: &str) -> Option<String> {
+    let (world, front) = (run.world(), run.foreground());
+    let own = || {
+        let client = world.clients().find(|it| front == Some(Foreground::Cli(it.id)))?;
+        let (host, port) = client.address?;
+        (client.prompt?.trim() == NOT_CONNECTED).then(|| format!("{host}:{port}"))
+    };
+    let last = || {
+        let mut exits = run.log().iter().rev().filter(|it| it.exit_code().is_some());
+        exits.find_map(|entry| match entry.source {
+            Who::Container(ix) if run.shown_servers().contains(&ix) => {
+                Some(host_access::address(world, ix))
+            }
+            _ => None,
+        })
+    };
+    lost_server(run, text).or_else(own).or_else(last).filter(|_| is_request(text))
 }
 
 /// The node of the redis-cli that received the last line, if that redis-cli has ended without `exit` or `quit`. A

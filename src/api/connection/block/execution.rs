@@ -8,7 +8,7 @@ use super::{BlockCommand, BlockReply, is_fault};
 use crate::app::Session;
 use crate::app::session::block_command::{
     connection_error, enforce_log_limit, enter, is_stopped_with_its_client, is_unknown_node,
-    lost_server, skip_narration, type_command,
+    lost_server, skip_narration, type_command, unconnected_server,
 };
 use crate::app::simulation::console::input::PromptKey;
 use crate::app::simulation::console::pasted_lines::{Command, Reader};
@@ -96,10 +96,15 @@ fn advance(
 }
 
 /// If the article starts its own servers, a prompt without an address keeps targeting a server that has stopped.
+/// The prompt `not connected>` does so in any article.
 fn with_lost_server(command: &BlockCommand, run: &Run) -> BlockCommand {
     let mut command = command.clone();
     if command.refusals.stopped_node && command.target.is_empty() {
         command.target = lost_server(run, &command.text).unwrap_or_default();
+    }
+    if command.is_unconnected && command.target.is_empty() {
+        let target = unconnected_server(run, &command.text);
+        command.target = target.filter(|it| !is_unknown_node(run, it)).unwrap_or_default();
     }
     command
 }

@@ -44,3 +44,24 @@ fn a_command_is_not_taken_for_the_answer_to_an_earlier_question() {
     let blocks = ["$ redis-cli --cluster reshard 127.0.0.1:7001", "> ping"];
     assert_eq!(printed(&blocks, &[0, 1]), r#"["PONG"]"#);
 }
+
+#[test]
+fn no_other_node_answers_a_later_prompt_that_is_not_connected() {
+    for stop in [
+        "$ redis-cli -p 7002 shutdown",
+        "$ docker stop redis-master-2",
+        "127.0.0.1:7003> ping\nPONG\n$ docker stop redis-master-2\n$ sleep 15",
+        "127.0.0.1:7002> shutdown",
+    ] {
+        // After `shutdown`, Docker restarts the server, which may then answer.
+        let printed = printed(&[stop, "not connected> config get port"], &[0, 1]);
+        assert!(printed.contains("7002"), "{stop}: {printed}");
+        assert!(printed.contains("Could not connect") || stop.contains("shutdown"), "{printed}");
+    }
+}
+
+#[test]
+fn a_prompt_that_is_not_connected_reaches_its_restarted_server() {
+    let restart = "$ docker stop redis-master-2\n$ docker start redis-master-2\n$ sleep 5";
+    assert_eq!(printed(&[restart, "not connected> ping"], &[0, 1]), r#"["PONG"]"#);
+}
