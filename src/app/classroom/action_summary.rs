@@ -10,6 +10,8 @@ use crate::sim::history::ClientKind;
 use crate::sim::{Action, Entry, Group, Place};
 use crate::workload::keys::spec::describe_traffic;
 
+const DELETE_KEYS: &str = "delete keys";
+
 /// Describes the timestamped actions in `acts`. A shell line counts as one action, whatever else it does at that
 /// moment.
 pub(crate) fn describe_actions(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
@@ -22,7 +24,10 @@ pub(crate) fn describe_actions(run: &Run, acts: &[(u64, Action)]) -> Vec<String>
         Action::Type { .. } => true,
         _ => shelled != Some(*at),
     };
-    acts.iter().filter(own).filter_map(|(_, action)| describe_action(run, action)).collect()
+    let mut all: Vec<_> =
+        acts.iter().filter(own).filter_map(|(_, action)| describe_action(run, action)).collect();
+    all.dedup_by(|one, other| one == other && one == DELETE_KEYS);
+    all
 }
 
 /// Describes one action, such as `start 7001` or `cluster failover`. `None` if the action changes nothing.
@@ -52,6 +57,12 @@ pub(crate) fn describe_action(run: &Run, action: &Action) -> Option<String> {
         Action::NewAddress(fault) => Some(fault.directive(|ix| run.name_of(ix))),
         Action::StartApplication { spec, .. } => Some(application(spec)),
         Action::AddKeys { spec, .. } => Some(format!("add keys {}", spec.short_text())),
+        // A lesson's `delete-keys` sends this to each master. What a student types is a `Shell` or a `Type`.
+        Action::RunJob { at: Place::Container(_), argv, .. }
+            if argv.last().is_some_and(|it| it == "flushall") =>
+        {
+            Some(DELETE_KEYS.into())
+        }
         Action::CancelAddKeys => Some("cancel adding keys".into()),
         Action::SetTraffic { spec, .. } => Some(describe_traffic(spec)),
         Action::StartWriter { .. } => Some("application".into()),

@@ -80,3 +80,16 @@ fn a_master_that_only_believes_it_is_one_solves_nothing() {
     }
     assert_eq!(stage(&session), PartPhase::Solved);
 }
+
+#[test]
+fn the_commands_with_which_a_form_deletes_keys_are_not_the_students() {
+    let (mut browser, mut session) = student("#exercise=challenge-checkout", "Ada", Lang::En);
+    let lesson = session.class.named("challenge-checkout").expect("it is known").clone();
+    let Task::Exercise(own) = &lesson.parts[0].task else { panic!("an exercise") };
+    browser.send(&mut session, Message::Class(ClassMsg::Do(own.solution[0].clone())));
+    browser.wait(&mut session, 2);
+    let hand = session.open_attempt().expect("it was handed out").hand.clone();
+    let grade = grade_for(&lesson, hand).expect("it can be played");
+    let way = &grade.tasks[0].way;
+    assert!(way[0] == "delete keys" && way[1].starts_with("add keys "), "{way:?}");
+}
