@@ -13,6 +13,7 @@ use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab::protocol::page::Dialog;
 use slotlab::protocol::view::class::PieceView;
+use slotlab::protocol::view::teacher::TeacherTab;
 use slotlab::teach::{HandIn, Handout, Homework, Lesson, parse_exercise};
 
 const FILE: &str = "---\ntitle: One key\n---\n## Write it\n```check\n- It is there => total_keys == 1\n```\n\
@@ -296,4 +297,21 @@ fn the_old_link_is_not_offered_while_edits_are_unsaved() {
     let new =
         teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Save)).link.expect("it is saved");
     assert_ne!(new, old);
+}
+
+#[test]
+fn the_summary_lists_the_exercises_in_the_order_that_students_get() {
+    let mut teacher = Tab::teacher(Browser::new());
+    teacher.0.wait(&mut teacher.1, 1);
+    teacher.send(Message::TeacherTab(TeacherTab::HandOut));
+    let steps = view::of(&teacher.1).desk.expect("it is open").groups[0].exercises[0].0.clone();
+    teacher.assign("challenge-checkout");
+    teacher.change(HandOutMsg::Toggle(steps));
+    let link = teacher.change(HandOutMsg::Toggle("crossslot".into()));
+    let (_, session) = student(&link, "Ada", Lang::En);
+    let list = slotlab::app::lessons::view::hand_in::offer(&session);
+    let rows = list.and_then(|it| it.list).expect("a list").exercises;
+    let titles: Vec<_> = rows.iter().zip(1..).map(|(it, n)| format!("{n}. {}", it.title)).collect();
+    let form = view::of(&teacher.1).desk.and_then(|it| it.assignment).expect("it is open");
+    assert_eq!((titles.len(), form.summary), (3, titles.join(" · ")));
 }

@@ -80,7 +80,7 @@ fn open_dialog(session: &Session) -> ClassroomView {
             Some(own) => graded_csv(lang, own, &classroom.marks, &classroom.grader),
             None => String::new(),
         },
-        assignment: classroom.state.assignment.map(|index| assignment_form(lang, classroom, index)),
+        assignment: classroom.state.assignment.map(|index| assignment_form(session, index)),
         last_assignment: classroom.grader.book.assignments.len().saturating_sub(1),
         editor: editor
             .map(|text| (text.clone(), parse_exercise(text).err().map(|why| why.says(lang)))),
@@ -232,16 +232,18 @@ fn assigned<'a>(classroom: &'a Classroom, assignment: &SavedAssignment) -> Vec<&
     assignment.exercises.iter().filter_map(|key| classroom.grader.catalog.find(key)).collect()
 }
 
-fn assignment_form(lang: Lang, classroom: &Classroom, index: usize) -> AssignmentForm {
+fn assignment_form(session: &Session, index: usize) -> AssignmentForm {
+    let (lang, classroom, course) = (session.page.lang, &session.desk, &session.class.course);
     let all = &classroom.grader.book.assignments;
     let open = all.get(index).cloned().unwrap_or_default();
     let assigned = assigned(classroom, &open);
-    let (excerpts, others): (Vec<&Lesson>, Vec<_>) =
-        assigned.iter().copied().partition(|it| it.is_excerpt());
-    let course = (!excerpts.is_empty()).then(|| word(lang, "teacher-course"));
-    let order = course
-        .into_iter()
-        .chain(others.iter().zip(1..).map(|(it, nth)| format!("{nth}. {}", it.title)));
+    let mut steps = course.chapters.iter().flat_map(|it| &it.steps);
+    let has_course = assigned.iter().any(|it| it.is_excerpt())
+        && steps.all(|step| assigned.iter().any(|it| it.id == course.excerpts[step.0].id));
+    // The whole course is one entry. Each other exercise has the number that students see.
+    let listed = assigned.iter().zip(1..).filter(|(it, _)| !has_course || !it.is_excerpt());
+    let order = has_course.then(|| word(lang, "teacher-course")).into_iter();
+    let order = order.chain(listed.map(|(it, nth)| format!("{nth}. {}", it.title)));
     AssignmentForm {
         saved: assignment_titles(lang, &classroom.grader),
         index: index.min(all.len()),
