@@ -125,3 +125,21 @@ fn the_last_branches_are_drawn_and_all_can_be_gone_to() {
     seen.dedup();
     assert_eq!(seen.len(), 6, "{seen:?}");
 }
+
+#[test]
+fn branches_that_begin_alike_are_named_after_what_differs() {
+    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    session.update(PlaybackMessage::TogglePlay);
+    let servers = session.run.as_ref().expect("it runs").servers().to_vec();
+    seek(&mut session, 8);
+    session.update(Message::Act(Action::KillProcess(servers[0])));
+    session.update(Message::Act(Action::Pause(servers[1])));
+    session.update(UndoMessage::Undo);
+    seek(&mut session, 7);
+    session.update(Message::Act(Action::Pause(servers[2])));
+    let names: Vec<_> =
+        view::of(&session).timeline.label.all.into_iter().map(|it| it.name).collect();
+    let mut actions: Vec<_> = names.iter().filter_map(|it| Some(it.split_once(": ")?.1)).collect();
+    actions.sort_unstable();
+    assert_eq!(actions, ["You froze 7002", "You froze 7003", "You killed 7001"], "{names:?}");
+}

@@ -25,7 +25,18 @@ impl<'a> Names<'a> {
     pub(super) fn new(lang: Lang, run: &'a Run) -> Names<'a> {
         let actions =
             run.branch_views().filter_map(|branch| Some((branch.id, action(lang, run, &branch)?)));
-        Names { lang, run, actions: actions.gather() }
+        let first: BTreeMap<BranchId, (String, Time)> = actions.gather();
+        // Of two branches that begin alike, the one that goes on differently is named after that.
+        let distinct = |(id, own): (&BranchId, &(String, Time))| {
+            let twins = first.iter().filter(|it| it.0 != id && it.1 == own);
+            let log = run.timeline().log_of(*id);
+            let common =
+                |other: &[Entry]| log.iter().zip(other).take_while(|it| it.0 == it.1).count();
+            let from = twins.map(|it| common(run.timeline().log_of(*it.0))).max();
+            let later = from.and_then(|from| first_action(lang, run, &log[from..]));
+            (*id, later.unwrap_or_else(|| own.clone()))
+        };
+        Names { lang, run, actions: first.iter().map(distinct).gather() }
     }
 
     /// The name of a branch. It includes the time if another branch had the same action at a different time.
@@ -45,12 +56,14 @@ impl<'a> Names<'a> {
 /// before those that it shares.
 fn action(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> {
     let log = run.timeline().log_of(branch.id);
+    first_action(lang, run, &log[shared(run, branch)..]).or_else(|| first_action(lang, run, log))
+}
+
+fn first_action(lang: Lang, run: &Run, entries: &[Entry]) -> Option<(String, Time)> {
     let is_user_action =
         |entry: &&Entry| entry.source == Who::Person && matches!(entry.kind, EntryKind::Action(_));
-    let mut actions = [&log[shared(run, branch)..], log].into_iter().flat_map(|entries| {
-        let all = entries.iter().filter(is_user_action);
-        all.clone().filter(|entry| Weight::Major <= weight(entry)).chain(all)
-    });
+    let all = entries.iter().filter(is_user_action);
+    let mut actions = all.clone().filter(|entry| Weight::Major <= weight(entry)).chain(all);
     actions.find_map(|entry| Some((log_sentence::of(lang, run, entry)?, entry.at)))
 }
 
