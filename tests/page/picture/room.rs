@@ -6,6 +6,7 @@ use slotlab::app::lessons::ClassMsg;
 use slotlab::protocol::msg::{Message, ProjectMessage};
 use slotlab::protocol::page::StageKind;
 use slotlab::protocol::view::bar::{BarMessage, ControlTab};
+use slotlab::protocol::view::nodes_panel::{NodesMessage, Role};
 use slotlab::teach::LessonLine;
 
 fn run(tab: &mut Tab, line: &str) {
@@ -91,4 +92,22 @@ fn a_finished_tour_does_not_return_in_the_next_lab() {
     tab.send(ProjectMessage::OpenLab("tutorial-6".into()));
     tab.play(5);
     assert!(!is_tour(&tab));
+}
+
+#[test]
+fn the_replica_of_a_master_without_slots_stands_beside_it() {
+    let mut tab = Tab::new();
+    for role in [Role::Master, Role::Replica(None)] {
+        tab.send(Message::Nodes(NodesMessage::Add(role)));
+        tab.play(15);
+    }
+    let run = tab.session.run.as_ref().expect("it runs");
+    assert_eq!(run.replica_of(tab.node("7007")), Some(tab.node("7008")));
+    for size in [(880.0, 560.0), (390.0, 360.0)] {
+        tab.session.page.stage = size;
+        let discs = tab.view().stage.discs;
+        let at = |name| discs.iter().find(|it| it.name == name).expect(name).at;
+        let (new, usual) = (at("7007").distance(at("7008")), at("7001").distance(at("7004")));
+        assert!(new < 2.0 * usual, "{size:?}: {new} and {usual}");
+    }
 }

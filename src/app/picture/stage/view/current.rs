@@ -37,7 +37,7 @@ pub(crate) fn draw(
     let mut layout = if session.figure.is_some() && session.pins.selected().is_none() {
         Layout::with_replicas_aside(size, parts, members.0.iter().map(|it| it.name.as_str()))
     } else {
-        Layout::new(size.0, size.1, parts, &[])
+        Layout::new(size.0, size.1, parts, &current_roles::slotless_pairs(members, parts))
     };
     let involved = client::request_nodes(session, run);
     let index = |ix: &_| members.0.iter().position(|it| it.ix == *ix);

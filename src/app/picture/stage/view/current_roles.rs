@@ -38,3 +38,10 @@ pub(crate) fn of(
     };
     (0..forecast.len()).map(role).collect()
 }
+
+/// Each replica of a master without slots, with that master. They have no arc, but belong side by side.
+pub(crate) fn slotless_pairs(members: &Members, parts: &[FutureRole]) -> Vec<(usize, usize)> {
+    let is_joined = |node: &usize| parts[*node] == FutureRole::Joined;
+    let pair = |node: usize| Some((node, members.master_of(&members.0[node]).filter(is_joined)?));
+    (0..parts.len()).filter(is_joined).filter_map(pair).collect()
+}
