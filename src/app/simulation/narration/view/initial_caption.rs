@@ -10,9 +10,15 @@ pub fn says(session: &Session) -> Option<String> {
     (run.world().now() == run.zero()).then(|| describe_cluster(session.page.lang, run))
 }
 
+/// Whether a running server has not joined a cluster, or finds it down.
+pub(crate) fn has_node_without_cluster(run: &Run) -> bool {
+    let mut nodes = run.shown_servers().iter().filter_map(|&ix| run.world().node(ix));
+    nodes.any(|it| !it.cluster().state_ok())
+}
+
 pub(crate) fn describe_cluster(lang: Lang, run: &Run) -> String {
     let nodes = || run.shown_servers().iter().filter_map(|&ix| run.world().node(ix));
-    let whole = 0 < nodes().count() && nodes().all(|node| node.cluster().state_ok());
+    let whole = 0 < nodes().count() && !has_node_without_cluster(run);
     let replicas = nodes().filter(|node| node.cluster().me().is_replica()).count();
     let (up, all) = (nodes().count(), run.shown_servers().len());
     let some_down = run.world().spec().containers.iter().any(|container| container.down);

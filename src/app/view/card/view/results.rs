@@ -7,7 +7,9 @@ use crate::app::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::app::controls::view::node_actions;
 use crate::app::session::screen::panel_placement;
 use crate::app::simulation::narration::view::change_text;
-use crate::app::simulation::narration::view::initial_caption::describe_cluster;
+use crate::app::simulation::narration::view::initial_caption::{
+    describe_cluster, has_node_without_cluster,
+};
 use crate::app::simulation::narration::view::log_sentence;
 use crate::app::simulation::run::changes::Change;
 use crate::app::simulation::run::view::next_step::Advice;
@@ -142,20 +144,16 @@ pub(super) fn removed_keys(source: &Source<'_>) -> Option<Rich> {
 
 pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {
     let title = log_sentence::of(source.lang, source.run, &source.run.log()[index])?;
+    let has_cluster = !source.run.world().service().owners().is_empty();
     let state = match source.run.key_census().total().total() {
-        0 if is_partly_formed(source) => with_full_stop(&source.view.top.state),
+        0 if has_cluster && has_node_without_cluster(source.run) => {
+            with_full_stop(&source.view.top.state)
+        }
         0 => describe_cluster(source.lang, source.run),
         _ => join(headline(source)),
     };
     let draft = Draft::new(CardKind::Change, title, Rich::of(&state));
     Some(Draft { has_live_counts: true, ..draft })
-}
-
-/// Whether there is a cluster, but a running server has not joined it or finds it down.
-fn is_partly_formed(source: &Source<'_>) -> bool {
-    let world = source.run.world();
-    let mut nodes = source.run.shown_servers().iter().filter_map(|&ix| world.node(ix));
-    !world.service().owners().is_empty() && nodes.any(|it| !it.cluster().state_ok())
 }
 
 pub(super) fn start(source: &Source<'_>) -> Draft {
