@@ -8,7 +8,7 @@ use crate::app::simulation::narration::current_story::NarrationState;
 use crate::app::simulation::playback::auto_speed::Next;
 use crate::app::simulation::playback::lookahead::Lookahead;
 use crate::app::simulation::playback::state::Playback;
-use crate::app::simulation::playback::zoom::TimelineZoom;
+use crate::app::simulation::playback::zoom::{TimelineZoom, Zoom};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::incident::{Downtime, Incident, RECOVERY_LIMIT};
 use crate::app::simulation::run::log_importance::Weight;
@@ -16,7 +16,6 @@ use crate::app::simulation::run::story_steps::{Beat, view_of};
 use crate::client::Library;
 use crate::model::action::ActionCategory;
 use crate::primitives::{Millis, Time};
-use crate::protocol::msg::PlaybackMessage;
 use crate::protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use crate::protocol::page::NarrationPace;
 use crate::sim::Action;
@@ -87,52 +86,32 @@ impl PlaybackHandler<'_> {
     }
 
     /// Records whether playback is paused at the end of the timeline, so that returning there restores that state.
-    fn note_pause(&mut self) {
+    pub(crate) fn note_pause(&mut self) {
         if self.cx.run.as_ref().is_none_or(|run| run.world().now() == run.timeline().horizon()) {
             self.cx.playback.was_paused_at_end = !self.cx.playback.playing;
         }
     }
 
-    pub(crate) fn handle(&mut self, msg: PlaybackMessage) {
-        self.note_pause();
-        match msg {
-            PlaybackMessage::Next => self.next_chapter_or_notice(),
-            PlaybackMessage::Continue => self.cx.playback.go_on(),
-            PlaybackMessage::Pace(pace) => {
-                self.cx.playback.set_pace(pace, self.cx.effects);
-                match pace {
-                    NarrationPace::Quick => self.cx.playback.go_on(),
-                    _ => self.cx.playback.play(),
-                }
-            }
-            PlaybackMessage::Back => self.previous_chapter(),
-            PlaybackMessage::Chapter(story, chapter) => self.go_to_chapter(story, chapter),
-            PlaybackMessage::Now => self.go_to_now(),
-            PlaybackMessage::Event(true) => self.next_event(),
-            PlaybackMessage::Event(false) => self.previous_event(),
-            PlaybackMessage::Watch(story) => self.watch(story),
-            PlaybackMessage::Hold(held) => self.cx.playback.held = held,
-            PlaybackMessage::Zoom(zoom) => {
-                self.cx.run.iter().for_each(|run| self.zoom.zoom(run, zoom))
-            }
-            PlaybackMessage::Start => self.back_to_start(),
-            PlaybackMessage::Seek(to) => self.seek(to),
-            PlaybackMessage::Nudge(micros) => self.nudge(micros),
-            PlaybackMessage::Tempo(tempo) => self.set_tempo(tempo),
-            PlaybackMessage::Faster(faster) => self.set_tempo(self.cx.playback.tempo.step(faster)),
-            // The session handles these, because they concern more than the cursor.
-            PlaybackMessage::TogglePlay | PlaybackMessage::Lane(_) => {}
+    pub(crate) fn set_pace(&mut self, pace: NarrationPace) {
+        self.cx.playback.set_pace(pace, self.cx.effects);
+        match pace {
+            NarrationPace::Quick => self.cx.playback.go_on(),
+            _ => self.cx.playback.play(),
         }
     }
 
-    fn back_to_start(&mut self) {
+    pub(crate) fn set_zoom(&mut self, zoom: Zoom) {
+        self.cx.run.iter().for_each(|run| self.zoom.zoom(run, zoom));
+    }
+
+    pub(crate) fn back_to_start(&mut self) {
         if let Some(run) = &self.cx.run {
             self.seek(run.zero());
         }
     }
 
     /// Sets the speed and saves it for the next visit.
-    fn set_tempo(&mut self, tempo: PlaybackSpeed) {
+    pub(crate) fn set_tempo(&mut self, tempo: PlaybackSpeed) {
         (self.cx.playback.tempo, self.cx.playback.carry, self.cx.playback.behind) = (tempo, 0, 0);
         self.cx.effects.persist("speed", tempo.to_stored());
     }
@@ -142,11 +121,11 @@ impl PlaybackHandler<'_> {
         const STEP_US: i64 = 1_000_000;
         self.note_pause();
         if !self.next_chapter() {
-            self.handle(PlaybackMessage::Nudge(STEP_US));
+            self.nudge(STEP_US);
         }
     }
 
-    fn next_chapter_or_notice(&mut self) {
+    pub(crate) fn next_chapter_or_notice(&mut self) {
         if self.next_chapter() {
             return;
         }
@@ -180,7 +159,7 @@ impl PlaybackHandler<'_> {
 
     /// Goes to the end of the simulated time, and resumes playback unless it was paused when the learner left from
     /// there.
-    fn go_to_now(&mut self) {
+    pub(crate) fn go_to_now(&mut self) {
         let horizon = self.cx.run.as_ref().map(|run| run.timeline().horizon());
         if let Some(horizon) = horizon {
             self.seek(horizon);
@@ -189,7 +168,7 @@ impl PlaybackHandler<'_> {
     }
 
     /// Goes to the beginning of the current chapter, from there to the previous one, and finally to the run's zero.
-    fn previous_chapter(&mut self) {
+    pub(crate) fn previous_chapter(&mut self) {
         self.cx.playback.pause();
         let Some(run) = &mut self.cx.run else { return };
         let (beats, now) = (run.all_beats(), run.world().now());
@@ -206,7 +185,7 @@ impl PlaybackHandler<'_> {
     }
 
     /// Goes to a chapter of a story, if it has been simulated.
-    fn go_to_chapter(&mut self, story: usize, chapter: usize) {
+    pub(crate) fn go_to_chapter(&mut self, story: usize, chapter: usize) {
         let Some(run) = &self.cx.run else { return };
         let place = run.all_beats().iter().rposition(|b| b.of.0 == story && b.of.1 <= chapter);
         if let Some(place) = place {
@@ -233,7 +212,7 @@ impl PlaybackHandler<'_> {
     }
 
     /// Plays the whole of a story again, at Auto.
-    fn watch(&mut self, story: usize) {
+    pub(crate) fn watch(&mut self, story: usize) {
         self.go_to_chapter(story, 0);
         self.card.again();
         self.cx.playback.tempo = PlaybackSpeed::Auto;
@@ -244,7 +223,7 @@ impl PlaybackHandler<'_> {
     }
 
     /// Goes to the next log entry.
-    fn next_event(&mut self) {
+    pub(crate) fn next_event(&mut self) {
         self.cx.playback.pause();
         let wall = self.cx.playback.wall;
         if let Some(run) = &mut self.cx.run {
@@ -254,7 +233,7 @@ impl PlaybackHandler<'_> {
     }
 
     /// Goes to the previous log entry, or to the start if there is none.
-    fn previous_event(&mut self) {
+    pub(crate) fn previous_event(&mut self) {
         self.cx.playback.pause();
         if let Some(run) = &mut self.cx.run {
             run.previous_event(Weight::Plain);
@@ -273,7 +252,7 @@ impl PlaybackHandler<'_> {
         }
     }
 
-    fn nudge(&mut self, micros: i64) {
+    pub(crate) fn nudge(&mut self, micros: i64) {
         self.cx.playback.pause();
         let wall = self.cx.playback.wall;
         let Some(run) = &mut self.cx.run else { return };
