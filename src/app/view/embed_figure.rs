@@ -10,8 +10,10 @@ use crate::app::labs::editor::SEED;
 use crate::app::labs::sharing::embed_options::{Embedding, FigureContent};
 use crate::app::labs::sharing::figure::{parse_buttons, sends_commands};
 use crate::app::session::figure::skip_to_end;
+use crate::app::simulation::console::shell::command::{self, ConsoleCommand};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::Members;
+use crate::cli::args;
 use crate::compose::labs;
 use crate::model::fault::FaultKind;
 use crate::model::spec::ContainerIx;
@@ -158,9 +160,7 @@ fn line(run: &Run, action: &Action) -> Option<String> {
         }
         Action::AddKeys { ref spec, .. } => format!("add-keys {}", spec.keys),
         // Unlike a typed line, this word waits until the slots have moved.
-        Action::Shell { ref line, .. } if line.ends_with("--cluster-use-empty-masters") => {
-            "rebalance".into()
-        }
+        Action::Shell { ref line, at, .. } if is_rebalance(run, line, at) => "rebalance".into(),
         Action::Type { ref line, .. } | Action::Shell { ref line, .. } => {
             if matches!(loose_line(line), LessonLine::Type(_)) {
                 line.clone()
@@ -171,6 +171,16 @@ fn line(run: &Run, action: &Action) -> Option<String> {
         // This is a guess, which the trial confirms or rejects.
         Action::AddServer { .. } => "add-master".into(),
         _ => return None,
+    })
+}
+
+/// Whether a line does what the button Rebalance does.
+fn is_rebalance(run: &Run, line: &str, at: Place) -> bool {
+    let command = command::read(line, run.world().spec(), at).map(|it| it.command);
+    let Some(ConsoleCommand::Cli { argv, .. }) = command else { return false };
+    args::parse(&argv).is_ok_and(|options| {
+        options.cluster_options.use_empty_masters
+            && options.cluster.is_some_and(|it| it.name == "rebalance")
     })
 }
 

@@ -2,6 +2,7 @@
 
 use super::View;
 use super::card::subject::{self, Candidate, Status, Subject};
+use super::card::view::sentences;
 use crate::app::Session;
 use crate::app::controls::pins::view::ring_labels;
 use crate::app::labs::sharing::figure::{Figure, Press};
@@ -20,6 +21,7 @@ use crate::i18n::{Lang, text, word};
 use crate::primitives::Millis;
 use crate::protocol::page::StageKind;
 use crate::protocol::view::figure::{FigureCaption, FigureView, Player};
+use crate::protocol::view::rich::{Rich, RichPiece};
 use crate::sim::client::application::traffic::traffic;
 use crate::teach::LessonLine;
 
@@ -27,6 +29,14 @@ use crate::teach::LessonLine;
 const MAX_DESCRIBED_NODES: usize = 12;
 /// The maximum length of a reply in the caption, in characters.
 const MAX_REPLY: usize = 100;
+
+/// A result, before it is fitted into the caption's lines.
+struct Caption {
+    title: String,
+    /// Whether the title is a sentence, which may be shown alone. A command needs its reply.
+    has_title: bool,
+    sentences: Vec<String>,
+}
 
 #[inline(never)]
 pub(super) fn draw(
@@ -41,7 +51,7 @@ pub(super) fn draw(
         session.run.as_ref().and_then(|run| result(session, figure, run, members, view, &task));
     let caption = match (error.or_else(|| super::notice(session)), result) {
         (Some(text), _) => FigureCaption { text, is_error: true, ..FigureCaption::default() },
-        (None, Some([title, text])) => fitted(title, &text, session.page.window.0),
+        (None, Some(result)) => fitted(result, session.page.window.0),
         (None, None) if figure.is_replay && task.is_empty() => {
             let text = word(session.page.lang, "figure-start");
             FigureCaption { text, ..FigureCaption::default() }
@@ -70,7 +80,7 @@ fn player(session: &Session) -> Option<Player> {
     })
 }
 
-/// The title and the text of the latest result. `None` while the caption is the task.
+/// The latest result. `None` while the caption is the task.
 fn result(
     session: &Session,
     figure: &Figure,
@@ -78,7 +88,7 @@ fn result(
     members: &Members,
     view: &View,
     task: &str,
-) -> Option<[String; 2]> {
+) -> Option<Caption> {
     let (now, latest) = (run.world().now(), subject::newest(session, run)[0]);
     let press = figure.last_press.as_ref().filter(|it| it.before.at <= now);
     let has_begun =
@@ -91,9 +101,14 @@ fn result(
     if let Some(diagram) = view.diagram.as_ref().filter(|it| it.steps().is_some())
         && request.is_some_and(|it| latest.at <= it.started_at)
     {
-        return Some([diagram.title.clone(), diagram.status.clone()]);
+        let (title, sentences) = (diagram.title.clone(), sentences_of(&diagram.status));
+        return Some(Caption { title, has_title: true, sentences });
     }
-    let card = view.main_card.as_ref().map(|it| [with_full_stop(&it.title), it.text.to_text()]);
+    let card = view.main_card.as_ref().map(|it| Caption {
+        title: with_full_stop(&it.title),
+        has_title: true,
+        sentences: sentences::split(it.text.clone()),
+    });
     let Some(press) = press.filter(|_| figure.end() == Some(now)) else {
         let is_setup = press.is_none() && matches!(latest.subject, Subject::Start | Subject::Keys);
         return card.filter(|_| !is_setup);
@@ -103,22 +118,29 @@ fn result(
         latest.at < press.before.at || !matches!(it, Change::Moved { .. } | Change::Deleted { .. })
     };
     let told = changes.iter().filter(is_told).map(|it| change_text::sentence(lang, run, it));
-    let told = told.collect::<Vec<_>>().join(" ");
-    let joined = |first: &str, rest: &str| format!("{first} {rest}").trim().to_owned();
+    let told: Vec<String> = told.flat_map(|it| sentences_of(&it)).collect();
+    let after =
+        |title: &str, sentences| Some(Caption { title: title.into(), has_title: false, sentences });
     match &press.reply {
         _ if press.before.at <= latest.at => {
-            card.map(|[title, text]| [title, joined(&told, &text)])
+            card.map(|it| Caption { sentences: [told, it.sentences].concat(), ..it })
         }
-        Some([line, reply]) if told.is_empty() => Some([line.clone(), shortened(reply)]),
+        Some([line, reply]) if told.is_empty() => after(line, sentences_of(&shortened(reply))),
         Some([line, reply]) => {
-            Some([line.clone(), joined(&with_full_stop(&shortened(reply)), &told)])
+            after(line, [sentences_of(&with_full_stop(&shortened(reply))), told].concat())
         }
-        None => match joined(&told, &longest_wait(lang, run, members).unwrap_or_default()) {
-            told if !told.is_empty() => Some([String::new(), told]),
+        None => match [told, sentences_of(&longest_wait(lang, run, members).unwrap_or_default())]
+            .concat()
+        {
+            told if !told.is_empty() => after("", told),
             _ if is_changing(session, run, latest, press) => card,
-            _ => Some([String::new(), word(lang, "figure-unchanged")]),
+            _ => after("", sentences_of(&word(lang, "figure-unchanged"))),
         },
     }
+}
+
+fn sentences_of(text: &str) -> Vec<String> {
+    sentences::split(Rich(vec![RichPiece::Text(text.into())]))
 }
 
 /// Whether something goes on, or the press has acted, although there is no newer result.
@@ -160,15 +182,17 @@ fn with_full_stop(title: &str) -> String {
     if title.ends_with(['.', '?', '…']) { title.to_owned() } else { format!("{title}.") }
 }
 
-/// The caption with as many whole sentences of `text` as its lines have room for. They are in `www/css/figure.css`.
-fn fitted(title: String, text: &str, window: f64) -> FigureCaption {
+/// The caption with as many whole sentences as its lines have room for. They are in `www/css/figure.css`.
+fn fitted(Caption { title, has_title, sentences }: Caption, window: f64) -> FigureCaption {
     // The caption's letters are larger than those that `width` measures, and its lines are not full.
     let room = (window - 24.0) * if window < 520.0 { 3.0 * 0.78 } else { 2.0 * 0.76 };
-    let fits = |it: &&str| width(&title, Typeface::SmallBold) + width(it, Typeface::Small) <= room;
-    let sentences = text.rmatch_indices(". ").map(|(at, _)| &text[..=at]);
-    let mut choices = [text].into_iter().chain(sentences);
-    let has_title = title.ends_with(['.', '?', '…']);
-    let text = choices.find(fits).unwrap_or(if has_title { "" } else { text }).to_owned();
+    let fits =
+        |it: &String| width(&title, Typeface::SmallBold) + width(it, Typeface::Small) <= room;
+    let mut choices = (1..=sentences.len()).rev().map(|count| sentences[..count].join(" "));
+    let text = choices
+        .find(fits)
+        .or_else(|| (!has_title).then(|| sentences.join(" ")))
+        .unwrap_or_default();
     FigureCaption { title, text, is_error: false }
 }
 

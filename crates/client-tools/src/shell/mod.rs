@@ -66,6 +66,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use tape::{ShellStop, ShellTape};
 
+/// The prompt for the next line of an incomplete command, which bash calls `PS2`.
+pub const CONTINUATION_PROMPT: &str = "> ";
+
 /// The reason why a script stopped running.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Pause {

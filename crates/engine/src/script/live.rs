@@ -20,6 +20,11 @@ pub enum ScriptRequest {
 }
 
 impl Directive {
+    /// The directive that `input` names, whether or not its arguments suit a world.
+    pub fn of(input: &str) -> Option<&'static Directive> {
+        named(input).ok().map(|(directive, _)| directive)
+    }
+
     /// Whether [`live()`] accepts this directive. The others need a [`Runner`](super::Runner), for
     /// example because they start a simulation or move through time.
     pub fn is_live(&self) -> bool {

@@ -30,6 +30,9 @@ use program::ClientProgram;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddrV4};
 
+/// The system's error for a host name that cannot be resolved.
+pub const UNKNOWN_HOST: &str = "Name or service not known";
+
 /// An event that a client receives on a connection.
 #[derive(Clone, Debug)]
 pub(in crate::sim) enum ClientEvent<'a> {
@@ -271,7 +274,7 @@ impl World {
             Some(ip) => Ok(SocketAddrV4::new(ip, port)),
             // No simulated server listens on IPv6.
             None if host.parse::<Ipv6Addr>().is_ok() => Err("Connection refused"),
-            None => Err("Name or service not known"),
+            None => Err(UNKNOWN_HOST),
         }
     }
 

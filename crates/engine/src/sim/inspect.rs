@@ -14,6 +14,7 @@ use crate::model::{Message, NodeLine, Spec};
 use crate::node::Node;
 use crate::primitives::order::Arrange;
 use crate::primitives::{NodeId, Time};
+use slotlab_tools::shell::CONTINUATION_PROMPT;
 use std::collections::VecDeque;
 
 /// The state of a container, as returned by [`World::state`].
@@ -50,6 +51,9 @@ pub struct ClientView<'a> {
     /// The prompt, if the client is waiting for input. It is empty if the client has already
     /// printed its question.
     pub prompt: Option<&'a str>,
+    /// Whether the input that it waits for is a command of `redis-cli` or the rest of a shell's
+    /// command, as opposed to the answer to a question.
+    pub awaits_command: bool,
     /// Whether the client is waiting for pushed messages, as after `SUBSCRIBE`.
     pub listens: bool,
     /// Whether the client writes continuously, as an [`Application`](super::Application) does.
@@ -211,6 +215,7 @@ impl World {
                 place: client.place,
                 is_program: matches!(client.kind, ClientKind::Program(_) | ClientKind::Script(_)),
                 prompt: None,
+                awaits_command: false,
                 listens: false,
                 writes: false,
                 cut: false,
@@ -223,7 +228,11 @@ impl World {
                     writes: !it.is_finished(),
                     ..view
                 }),
-                ClientKind::Script(job) => ClientView { prompt: job.prompt(), ..view },
+                ClientKind::Script(job) => ClientView {
+                    prompt: job.prompt(),
+                    awaits_command: job.prompt() == Some(CONTINUATION_PROMPT),
+                    ..view
+                },
                 ClientKind::Program(program) => ClientView {
                     prompt: match &program.waiting {
                         Some(Request::ReadLine { prompt }) => Some(prompt.as_str()),
@@ -231,6 +240,7 @@ impl World {
                         Some(Request::ReadBytes { .. }) => Some(""),
                         _ => None,
                     },
+                    awaits_command: program.awaits_command(),
                     listens: matches!(program.waiting, Some(Request::Listen { .. })),
                     cut: program.is_cut(),
                     address: program.address(),

@@ -18,7 +18,7 @@ use crate::model::fault::FaultKind;
 use crate::primitives::{Millis, Time};
 use crate::protocol::msg::OperationMessage;
 use crate::protocol::page::Topic;
-use crate::script::ScriptRequest;
+use crate::script::{Directive, ScriptRequest};
 use crate::sim::{Action, EntryKind};
 use crate::teach::LessonLine;
 use crate::teach::data_line::DataLine;
@@ -32,6 +32,15 @@ const GAP: Millis = Millis(1);
 const MIN_PLAYED: Millis = Millis(1000);
 /// How long a refusal interrupts the press that is playing, in wall microseconds.
 const BRIEF_REFUSAL_US: u64 = 2_000_000;
+
+/// What a line asks for in the present state of the run.
+enum ParsedLine {
+    Nodes(NodeLine),
+    Actions(Vec<Action>),
+    /// The actions of a line that starts or kills several nodes, of which some are in that state already.
+    Remaining(Vec<Action>),
+    Other,
+}
 
 pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
     let lines = session.figure.as_ref()?.buttons.get(index)?.lines.clone();
@@ -126,9 +135,8 @@ fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[Stri
     }
     let mut reply = None;
     for line in lines {
-        let remaining = session.run.as_ref().and_then(|run| for_remaining_nodes(run, line));
         let logged = session.run.as_ref().map_or(0, |run| run.log().len());
-        run_line(session, remaining.as_ref().unwrap_or(line))?;
+        run_line(session, line)?;
         if let (Some(DataLine::Send(request)), Some(run)) = (DataLine::of(line), &session.run) {
             reply =
                 request.commands.last().map(|it| [requests::line(it), printed_since(run, logged)]);
@@ -150,30 +158,49 @@ fn printed_since(run: &Run, logged: usize) -> String {
     outputs.collect::<String>().trim().lines().last().unwrap_or_default().to_owned()
 }
 
-/// A line that starts or kills several nodes, without those that are in that state already. `None` if none remains.
-fn for_remaining_nodes(run: &Run, line: &LessonLine) -> Option<LessonLine> {
-    let LessonLine::Do(directive) = line else { return None };
-    let (verb, names) = directive.split_once(' ').filter(|it| ["start", "kill"].contains(&it.0))?;
-    let is_done = |name: &str| {
-        let node = run.shown_servers().iter().find(|it| run.name_of(**it) == name);
-        node.is_some_and(|it| run.world().node(*it).is_some() == (verb == "start"))
+fn parse(run: &Run, line: &LessonLine) -> ParsedLine {
+    let LessonLine::Do(text) = line else { return ParsedLine::Other };
+    if let Ok(Some(line)) = NodeLine::parse(0, text) {
+        return ParsedLine::Nodes(line);
+    }
+    let Ok(ScriptRequest::Act(actions)) = run.directive(text) else { return ParsedLine::Other };
+    let remaining = for_remaining_nodes(run, &actions, injects(line, FaultKind::Kill));
+    if (1..actions.len()).contains(&remaining.len()) {
+        ParsedLine::Remaining(remaining)
+    } else {
+        ParsedLine::Actions(actions)
+    }
+}
+
+/// The actions without those that start a running node or, if `is_kill`, kill one that is down.
+fn for_remaining_nodes(run: &Run, actions: &[Action], is_kill: bool) -> Vec<Action> {
+    let is_running = |ix| run.shown_servers().contains(&ix).then(|| run.world().node(ix).is_some());
+    let is_done = |action: &Action| match *action {
+        Action::Start(ix) => is_running(ix) == Some(true),
+        Action::KillProcess(ix) | Action::Kill(ix) => is_kill && is_running(ix) == Some(false),
+        _ => false,
     };
-    let remaining: Vec<&str> = names.split_whitespace().filter(|it| !is_done(it)).collect();
-    (!remaining.is_empty()).then(|| LessonLine::Do(format!("{verb} {}", remaining.join(" "))))
+    actions.iter().filter(|it| !is_done(it)).cloned().collect()
 }
 
 fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), Notice> {
-    let directive = if let LessonLine::Do(text) = line { text.as_str() } else { "" };
-    if let Some(id) = session.run.as_ref().and_then(|run| needless(run, directive)) {
+    let parsed = session.run.as_ref().map_or(ParsedLine::Other, |run| parse(run, line));
+    if let Some(id) = session.run.as_ref().and_then(|run| needless(run, &parsed)) {
         return Err(Notice::Miscued(word(session.page.lang, id)));
     }
     // A typed line waits for its reply only while playback is paused.
     session.playback.pause();
     let mark = session.run.as_ref().map(Run::mark);
-    let error = match NodeLine::parse(0, directive) {
+    let error = match parsed {
         // A reader does not know the script's words, with which a lesson's errors begin.
-        Ok(Some(line)) => node_line::perform(session, line).err(),
-        _ => session.perform(line),
+        ParsedLine::Nodes(line) => node_line::perform(session, line).err(),
+        ParsedLine::Remaining(actions) => {
+            for action in actions {
+                session.context().act(action);
+            }
+            None
+        }
+        ParsedLine::Actions(_) | ParsedLine::Other => session.perform(line),
     };
     session.navigation.open(Topic::Failover);
     if let Some(why) = session.notice.take().or(error.map(Notice::Miscued)) {
@@ -192,20 +219,24 @@ pub(crate) fn place_client(session: &mut Session, line: &LessonLine, before: Opt
 }
 
 pub(super) fn cuts_off(line: &LessonLine) -> bool {
-    let name = Some(FaultKind::CutOff.names().name);
-    matches!(line, LessonLine::Do(it) if it.split_whitespace().next() == name)
+    injects(line, FaultKind::CutOff)
 }
 
-/// The id of the reason, if the simulation would accept this directive although it changes nothing.
-fn needless(run: &Run, directive: &str) -> Option<&'static str> {
+fn injects(line: &LessonLine, fault: FaultKind) -> bool {
+    let LessonLine::Do(text) = line else { return false };
+    Directive::of(text).is_some_and(|it| it.name == fault.names().name)
+}
+
+/// The id of the reason, if the simulation would accept this line although it changes nothing.
+fn needless(run: &Run, parsed: &ParsedLine) -> Option<&'static str> {
     let world = run.world();
-    if let Ok(Some(line)) = NodeLine::parse(0, directive) {
+    if let ParsedLine::Nodes(line) = parsed {
         return match line {
             NodeLine::Remove { node }
                 if run
                     .servers()
                     .iter()
-                    .any(|it| run.is_removed(*it) && run.name_of(*it) == node) =>
+                    .any(|it| run.is_removed(*it) && run.name_of(*it) == *node) =>
             {
                 Some("figure-removed")
             }
@@ -216,7 +247,7 @@ fn needless(run: &Run, directive: &str) -> Option<&'static str> {
             _ => None,
         };
     }
-    let Ok(ScriptRequest::Act(actions)) = run.directive(directive) else { return None };
+    let ParsedLine::Actions(actions) = parsed else { return None };
     match &actions[..] {
         [Action::Rule(rule)] if world.rules().any(|it| it == rule) => Some("figure-fault-exists"),
         [Action::Heal] if world.rules().next().is_none() => Some("figure-no-fault"),

@@ -6,7 +6,7 @@ use super::shell::direct::docker_call;
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
 use crate::primitives::quote;
-use crate::sim::history::{ClientKind, Outcome};
+use crate::sim::history::{ClientKind, History, Operation, Outcome};
 use crate::sim::{Action, Entry, EntryId, EntryKind};
 
 /// How a command has failed.
@@ -16,6 +16,74 @@ pub(crate) enum Failure<'a> {
     ExitStatus,
     /// One of its Redis commands got `ERR`, or the last one got the error with this code or no connection.
     Rejected(Option<&'a str>),
+}
+
+/// An error in a line of output. The line may come from a log or a file, which keep only text.
+/// If there are several, the first in this order is explained.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum PrintedError {
+    /// A server has rejected a line of its configuration that ends in a comment.
+    CommentAfterDirective,
+    MissingConfig,
+    ClusterDisabled,
+    SharedConfigFile,
+    SortPattern,
+    ScriptKeys,
+    /// A connection to this port was refused.
+    Refused(u16),
+}
+
+/// Redis gives these errors no code of their own, so each is identified by a part of its text.
+const ERRORS: [(&str, PrintedError); 6] = [
+    ("can't open config file", PrintedError::MissingConfig),
+    ("This instance has cluster support disabled", PrintedError::ClusterDisabled),
+    ("is not configured as a cluster node", PrintedError::ClusterDisabled),
+    ("is already used by a different", PrintedError::SharedConfigFile),
+    ("denied in Cluster mode", PrintedError::SortPattern),
+    ("Script attempted to access a non local key", PrintedError::ScriptKeys),
+];
+
+impl PrintedError {
+    pub(crate) fn parse(line: &str) -> Option<PrintedError> {
+        if line.starts_with(">>> '") && line.contains(" #") {
+            return Some(PrintedError::CommentAfterDirective);
+        }
+        if let Some((_, error)) = ERRORS.into_iter().find(|it| line.contains(it.0)) {
+            return Some(error);
+        }
+        let target = line
+            .strip_prefix("Could not connect to Redis at ")?
+            .strip_suffix(": Connection refused")?;
+        target.rsplit_once(':')?.1.parse().ok().map(PrintedError::Refused)
+    }
+}
+
+/// The number of the first operation that began after this entry.
+pub(crate) fn first_operation_after(history: &History, entry: EntryId) -> u64 {
+    let (mut first, mut end) = (0, history.end());
+    while first < end {
+        let middle = first.midpoint(end);
+        if history.numbered(middle).is_none_or(|it| it.after < entry) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    first
+}
+
+/// The first command that a `redis-cli` has sent for the line `typed`.
+pub(crate) fn first_command<'a>(run: &'a Run, typed: &Entry) -> Option<&'a Operation> {
+    let history = run.world().history();
+    let later = first_operation_after(history, typed.id)..history.end();
+    // The programs of a script are clients of their own, which start after it.
+    let is_own = |it: &Operation| match typed.kind {
+        EntryKind::Action(Action::Type { client, .. }) => client <= it.client,
+        _ => true,
+    };
+    later
+        .filter_map(|it| history.numbered(it))
+        .find(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary && is_own(it))
 }
 
 /// The lines that were typed from this index of the log on and have failed.

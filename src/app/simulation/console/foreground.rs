@@ -63,9 +63,7 @@ impl Run {
     }
     /// Whether a terminal waits for a command, not for the answer to a question.
     pub(crate) fn is_at_command(&self, client: ClientId) -> bool {
-        let mut clients = self.world().clients();
-        let view = clients.find(|view| view.id == client);
-        view.and_then(|view| view.prompt).is_some_and(|prompt| prompt.ends_with("> "))
+        self.world().clients().any(|view| view.id == client && view.awaits_command)
     }
 
     /// The place and the arguments for starting a new `redis-cli` for a node. If the user has entered a container

@@ -2,6 +2,7 @@
 //!
 //! A remark depends on the cluster at the time of its reply, so it cannot be found again from a later moment.
 
+use super::failure::PrintedError;
 use super::shell::ShellReply;
 use crate::app::simulation::explanation::surprise::Surprise;
 use crate::app::simulation::explanation::{command_before, typed_line};
@@ -36,7 +37,8 @@ impl Remark {
             printed.extend(text.lines().rev().take(MAX_SEARCHED).map(str::to_owned));
             at = at.max(entry.at);
         }
-        let surprise = Surprise::of(run, (typed, line), &printed, has_ended)?;
+        let errors: Vec<_> = printed.iter().filter_map(|it| PrintedError::parse(it)).collect();
+        let surprise = Surprise::of(run, (typed, line), &errors, has_ended)?;
         Some(Remark { line: line.into(), at, surprise })
     }
 }

@@ -1,5 +1,6 @@
 //! Finds the reason why the last typed line behaved differently than on a single server, or than its tutorial shows.
 
+use crate::app::simulation::console::failure::{PrintedError, first_operation_after};
 use crate::app::simulation::console::shell::address;
 use crate::app::simulation::console::shell::command::starts_redis_cli;
 use crate::app::simulation::run::Run;
@@ -42,16 +43,6 @@ const LOOKALIKES: [(char, &str); 11] = [
     ('｛', "{"),
     ('｝', "}"),
     ('＊', "*"),
-];
-
-/// The errors of Redis that a setup or the cluster causes, each identified by a part of its text.
-const ERRORS: [(&str, Surprise); 6] = [
-    ("can't open config file", Surprise::MissingConfig),
-    ("This instance has cluster support disabled", Surprise::ClusterDisabled),
-    ("is not configured as a cluster node", Surprise::ClusterDisabled),
-    ("is already used by a different", Surprise::SharedConfigFile),
-    ("denied in Cluster mode", Surprise::SortPattern),
-    ("Script attempted to access a non local key", Surprise::ScriptKeys),
 ];
 
 /// What a command covers that a single server would apply to all data.
@@ -102,23 +93,20 @@ pub(crate) enum Surprise {
 }
 
 impl Surprise {
-    /// The surprise in the last typed line, whose output so far is `printed`.
+    /// The surprise in the last typed line, whose output so far has these errors.
     #[inline(never)]
     pub(crate) fn of(
         run: &Run,
         (typed, line): (&Entry, &str),
-        printed: &[String],
+        errors: &[PrintedError],
         has_ended: bool,
     ) -> Option<Surprise> {
-        let has = |part: &str| printed.iter().any(|it| it.contains(part));
         if matches!(typed.kind, EntryKind::Action(Action::Type { .. })) && starts_redis_cli(line) {
             return Some(Surprise::ProgramAtPrompt);
         }
-        let is_comment = |it: &String| it.starts_with(">>> '") && it.contains(" #");
-        let comment = printed.iter().any(is_comment).then_some(Surprise::CommentAfterDirective);
-        let error = || ERRORS.into_iter().find(|it| has(it.0)).map(|it| it.1);
-        let no_server = || printed.iter().find_map(|it| unused_port(run, it));
-        punctuation(line).or(comment).or_else(error).or_else(no_server).or_else(|| {
+        let explained = errors.iter().filter_map(|it| Some((*it, of_error(run, *it)?)));
+        let error = explained.min_by_key(|it| it.0).map(|it| it.1);
+        punctuation(line).or(error).or_else(|| {
             let sent = operations_of(run, typed)?;
             let of_one_node = || one_node(run, &sent, has_ended);
             let [operation] = sent[..] else { return of_one_node() };
@@ -162,16 +150,25 @@ fn punctuation(line: &str) -> Option<Surprise> {
     Some(Surprise::Punctuation { found: found?, corrected })
 }
 
-fn unused_port(run: &Run, printed: &str) -> Option<Surprise> {
-    let target = printed
-        .strip_prefix("Could not connect to Redis at ")?
-        .strip_suffix(": Connection refused")?;
-    let (port, spec) = (target.rsplit_once(':')?.1.parse().ok(), run.world().spec());
+fn of_error(run: &Run, error: PrintedError) -> Option<Surprise> {
+    Some(match error {
+        PrintedError::CommentAfterDirective => Surprise::CommentAfterDirective,
+        PrintedError::MissingConfig => Surprise::MissingConfig,
+        PrintedError::ClusterDisabled => Surprise::ClusterDisabled,
+        PrintedError::SharedConfigFile => Surprise::SharedConfigFile,
+        PrintedError::SortPattern => Surprise::SortPattern,
+        PrintedError::ScriptKeys => Surprise::ScriptKeys,
+        PrintedError::Refused(port) => return unused_port(run, port),
+    })
+}
+
+fn unused_port(run: &Run, port: u16) -> Option<Surprise> {
+    let spec = run.world().spec();
     let has_port = |ix| {
         let bus = run.world().node(ix).map(|it| it.config().bus_port());
-        [address::port(spec, ix), address::published(spec, ix), bus].contains(&port)
+        [address::port(spec, ix), address::published(spec, ix), bus].contains(&Some(port))
     };
-    (port.is_some() && !spec.servers().any(|it| has_port(it.0))).then_some(Surprise::NoServer)
+    (!spec.servers().any(|it| has_port(it.0))).then_some(Surprise::NoServer)
 }
 
 /// Whether a background job was running at this line or began with it. The history does not tell their commands apart.
@@ -186,15 +183,7 @@ fn overlaps_job(run: &Run, typed: &Entry) -> bool {
 /// `redis-cli --cluster` are not.
 fn operations_of<'a>(run: &'a Run, typed: &Entry) -> Option<Vec<&'a Operation>> {
     let history = run.world().history();
-    let (mut first, mut end) = (0, history.end());
-    while first < end {
-        let middle = first.midpoint(end);
-        if history.numbered(middle).is_none_or(|it| it.after < typed.id) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
+    let first = first_operation_after(history, typed.id);
     let later = || (first..history.end()).filter_map(|it| history.numbered(it));
     if first + MAX_SENT < history.end()
         || overlaps_job(run, typed)

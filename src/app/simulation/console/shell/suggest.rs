@@ -4,13 +4,17 @@
 
 use super::availability::connected_server;
 use super::{address, availability};
+use crate::app::simulation::console::failure::first_command;
 use crate::app::simulation::console::terminal::{Foreground, announces_container_name, command};
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::forecast::FutureRole;
 use crate::app::simulation::run::log_index::until;
+use crate::cli::io::OutputStream;
 use crate::model::spec::{ContainerIx, Program};
 use crate::primitives::quote::for_shell;
 use crate::primitives::{Slot, Time};
+use crate::sim::client::UNKNOWN_HOST;
+use crate::sim::history::{Operation, Outcome, Response};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, ContainerState, EntryKind, Place, Who};
 
@@ -82,9 +86,7 @@ pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
 /// Whether a new line would be a command, not an answer to a question.
 fn may_type(run: &Run, front: Foreground) -> bool {
     let Foreground::Cli(client) = front else { return true };
-    let mut clients = run.world().clients();
-    clients
-        .any(|view| view.id == client && view.prompt.is_some_and(|prompt| prompt.ends_with("> ")))
+    run.is_at_command(client)
 }
 
 /// Whether a program is waiting for the user to confirm with "yes".
@@ -168,14 +170,16 @@ pub(crate) fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let (log, spec) = (run.log(), run.world().spec());
     let &typed = until(run.index().typed(), log.len()).last()?;
     let &shown = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
-    let (EntryKind::Action(Action::Type { .. }), EntryKind::Output(output)) =
+    let (EntryKind::Action(Action::Type { .. }), EntryKind::Output(_)) =
         (&log[typed].kind, &log[shown].kind)
     else {
         return None;
     };
-    let said = String::from_utf8_lossy(&output.bytes);
-    let is_lost = said.contains("Name or service not known") && !spec.is_plain();
-    if !is_lost && !said.starts_with("(error) NOAUTH") {
+    let sent = first_command(run, &log[typed])?;
+    let is_unknown =
+        matches!(last_response(sent), Some(Response::ConnectionFailed(why)) if why == UNKNOWN_HOST);
+    let is_lost = is_unknown && !spec.is_plain();
+    if !is_lost && sent.error_code() != Some("NOAUTH") {
         return None;
     }
     let node = default_server(run)?;
@@ -231,28 +235,36 @@ fn last_typed(run: &Run) -> Option<(&str, bool)> {
     let log = run.log();
     let &place = until(run.index().typed(), log.len()).last()?;
     let EntryKind::Action(Action::Type { line, .. }) = &log[place].kind else { return None };
-    let after = until(run.index().terminals(), log.len()).iter().rev();
-    let said = || after.clone().take_while(|&&at| place < at).map(|&at| &log[at].kind);
-    let begins = |kind: &EntryKind, with: &[u8]| match kind {
-        EntryKind::Output(output) => output.bytes.starts_with(with),
-        _ => false,
+    let is_silent = until(run.index().terminals(), log.len()).last() == Some(&place);
+    let is_unanswered = |sent: &Operation| {
+        sent.outcome == Outcome::Waiting && sent.was_redirected()
+            || matches!(last_response(sent), Some(Response::ConnectionFailed(_)))
     };
-    // If the line was only redirected, its answer is still outstanding.
-    let failed = said().any(|kind| begins(kind, b"Could not connect"))
-        || said().all(|kind| begins(kind, b"-> Redirected"));
-    Some((line, failed))
+    Some((line, is_silent || first_command(run, &log[place]).is_some_and(is_unanswered)))
+}
+
+fn last_response(operation: &Operation) -> Option<&Response> {
+    operation.attempts.last()?.response.as_ref().map(|(_, response)| response)
 }
 
 /// Whether the last line failed because the server had closed the prompt's connection.
 pub(crate) fn was_connection_closed(run: &Run) -> bool {
     let log = run.log();
-    let shown = until(run.index().terminals(), log.len());
-    shown.last().is_some_and(|&place| match &log[place].kind {
-        EntryKind::Output(output) => {
-            output.bytes.starts_with(b"Error: Server closed the connection")
-        }
-        _ => false,
-    })
+    let last = |places| until(places, log.len()).last().map(|&place| &log[place]);
+    let (Some(typed), Some(shown)) = (last(run.index().typed()), last(run.index().terminals()))
+    else {
+        return false;
+    };
+    // After `SHUTDOWN` or Ctrl-C, redis-cli reports no error.
+    let has_error =
+        matches!(&shown.kind, EntryKind::Output(it) if it.stream == OutputStream::Stderr);
+    // A subscriber has had its reply, and exits when it loses the connection.
+    let has_exited = matches!(typed.kind, EntryKind::Action(Action::Type { client, .. }) if run.index().ended(client, log.len()).is_some());
+    let is_closed = |sent: &Operation| {
+        last_response(sent) == Some(&Response::NoReply)
+            || has_exited && sent.outcome == Outcome::Acknowledged
+    };
+    has_error && first_command(run, typed).is_some_and(is_closed)
 }
 
 /// Suggests `--cluster check` and then `--cluster fix` if slots have no owner, or their owner failed before the run.

@@ -8,7 +8,7 @@ mod failure;
 mod operation;
 mod request;
 mod results;
-mod sentences;
+pub(crate) mod sentences;
 mod setup;
 mod source;
 mod step;

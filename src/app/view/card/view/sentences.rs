@@ -18,6 +18,17 @@ pub(super) fn split_off(text: &mut Rich, count: usize) -> Rich {
     Rich(rest)
 }
 
+/// The sentences of a text, without their markup.
+pub(crate) fn split(mut text: Rich) -> Vec<String> {
+    let mut all = Vec::new();
+    while !text.0.is_empty() {
+        let rest = split_off(&mut text, 1);
+        all.push(std::mem::replace(&mut text, rest).to_text());
+    }
+    all.retain(|it| !it.is_empty());
+    all
+}
+
 /// Joins the texts that are not empty with spaces.
 pub(super) fn join(texts: impl IntoIterator<Item = String>) -> String {
     texts.into_iter().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ")
@@ -34,11 +45,15 @@ pub(super) fn with_full_stop(title: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Rich, split_off};
+    use super::{Rich, split, split_off};
 
     #[test]
     fn numbers_and_code_end_no_sentence() {
         let mut text = Rich::marked("It took 8.7 s. Did `set a. b` work? It did. Good.");
+        assert_eq!(
+            split(text.clone()),
+            ["It took 8.7 s.", "Did set a. b work?", "It did.", "Good."]
+        );
         assert_eq!(split_off(&mut text, 2).to_text(), "It did. Good.");
         assert_eq!(text.to_text(), "It took 8.7 s. Did set a. b work?");
         assert_eq!(split_off(&mut text, 2), Rich::default());

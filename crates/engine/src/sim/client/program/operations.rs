@@ -69,6 +69,14 @@ impl ProgramKind {
     }
 }
 
+impl ClientProgram {
+    /// Whether it shows its prompt on a terminal. The only line that `--cluster` reads is a password.
+    pub(in crate::sim) fn awaits_command(&self) -> bool {
+        matches!(&self.waiting, Some(Request::ReadLine { prompt }) if !prompt.is_empty())
+            && self.run.client_kind() != ClientKind::ClusterManager
+    }
+}
+
 impl World {
     /// Updates the history after a program has run until its next request or its exit.
     pub(super) fn record_step(&mut self, client: ClientId, then: &StepOutcome) -> Option<()> {
