@@ -190,7 +190,7 @@ impl ArticleConnection {
                 self.work_before_request = session.embed_work();
                 follow_request(session);
             }
-            ApiCommand::Act { .. } | ApiCommand::Undo => _ = follow_request(session),
+            ApiCommand::Act { .. } | ApiCommand::Undo => follow_request(session),
             ApiCommand::Play | ApiCommand::Seek { .. } => release_time(session),
             _ => {}
         }

@@ -62,29 +62,35 @@ fn write_shown_file(session: &mut Session, project: &Project, command: &Command)
 }
 
 /// Names the project after the folder in `src`, as Compose does, unless the article shows the default name.
-pub(crate) fn name_project(session: &mut Session, project: &Project) -> Option<()> {
-    let mut parts = project.options.get("src").filter(|it| it.ends_with("ml"))?.rsplit('/');
-    let (name, folder) =
-        (parts.next()?, parts.next().filter(|it| !it.trim_matches('.').is_empty())?);
+pub(crate) fn name_project(session: &mut Session, project: &Project) {
+    let Some(src) = project.options.get("src").filter(|it| it.ends_with("ml")) else { return };
+    let mut parts = src.rsplit('/');
+    let (Some(name), Some(folder)) =
+        (parts.next(), parts.next().filter(|it| !it.trim_matches('.').is_empty()))
+    else {
+        return;
+    };
     let lines = project.commands().flat_map(|it| it.output.iter().chain([&it.text]));
     let mut files = session.bench.files().clone();
     let texts = lines.chain(project.options.values()).map(String::as_str);
     let has_default_name = |text: &str| text.replace("x-slotlab", "").contains("slotlab");
     if texts.chain(files.iter().map(|it| it.1)).any(has_default_name) {
-        return None;
+        return;
     }
     // Remove the lab's settings: opening the project chooses its server version again.
     files.remove(LAB_FILE);
     let has_own_settings = project.options.get("files").is_some_and(|it| it.contains(LAB_FILE));
-    let files = Some(with_project_name(files, Some(folder)))
-        .filter(|it| it.get(LAB_FILE).is_some() && !has_own_settings)?;
+    let Some(files) = Some(with_project_name(files, Some(folder)))
+        .filter(|it| it.get(LAB_FILE).is_some() && !has_own_settings)
+    else {
+        return;
+    };
     let option = |name: &str| project.options.get(name).cloned().unwrap_or_default();
     EmbedSource::Project { name: name.to_owned(), files }.open(
         session,
         option("script"),
         option("at"),
     );
-    Some(())
 }
 
 /// Resolves a file block's path against the working directory. After `cd 7000`, `7000/redis.conf` is still relative to

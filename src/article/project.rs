@@ -120,16 +120,18 @@ impl Project {
     }
 
     /// Inserts `docker compose up -d` if needed: many articles print a Compose file and say only in prose to start it.
-    fn add_implied_start(&mut self) -> Option<()> {
+    fn add_implied_start(&mut self) {
         let files = || self.blocks.iter().flat_map(|block| &block.files);
-        let path = &files().find(|file| is_compose(&file.text))?.path;
+        let Some(path) = files().find(|file| is_compose(&file.text)).map(|it| &it.path) else {
+            return;
+        };
         let has_up =
             |line: &str| line.contains("compose") && line.split([' ', ';']).any(|it| it == "up");
         let starts = |it: &Command| has_up(&it.text) || it.text.starts_with("redis-server ");
         let has_script =
             files().flat_map(|file| file.text.lines()).any(|it| !it.contains('#') && has_up(it));
         if !is_empty_lab(&self.options) || has_script || self.commands().any(starts) {
-            return None;
+            return;
         }
         let text = match Files::new().with(path, "").compose_file() {
             Some(_) => "docker compose up -d".to_owned(),
@@ -137,12 +139,14 @@ impl Project {
         };
         let needs_servers =
             |it: &Command| !PREPARATION.is_match(&it.text) || it.text.contains("-cli");
-        let (at, block) = self
+        let Some((at, block)) = self
             .blocks
             .iter_mut()
-            .find_map(|it| Some((it.commands.iter().position(needs_servers)?, it)))?;
+            .find_map(|it| Some((it.commands.iter().position(needs_servers)?, it)))
+        else {
+            return;
+        };
         block.commands.insert(at, unprinted_command(text, block.line));
-        Some(())
     }
 }
 

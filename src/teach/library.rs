@@ -87,15 +87,19 @@ impl LessonLibrary {
         self.retired.extend(earlier);
     }
 
-    fn add_retired_excerpt(&mut self, id: &str, chapter: usize, step: usize) -> Option<()> {
+    fn add_retired_excerpt(&mut self, id: &str, chapter: usize, step: usize) {
         if self.course.excerpts.iter().chain(&self.retired).any(|it| it.id == id) {
-            return None;
+            return;
         }
         let LessonRef { lesson, parts } = LessonRef::decode(id);
-        let lesson = self.lessons.iter().chain(&self.retired).find(|it| it.key() == lesson)?;
+        let Some(lesson) = self.lessons.iter().chain(&self.retired).find(|it| it.key() == lesson)
+        else {
+            return;
+        };
         let title = format!("{chapter}.{step} {}", lesson.title);
-        self.retired.push(Lesson { title, is_retired: true, ..lesson.excerpt(&parts?)? });
-        Some(())
+        if let Some(excerpt) = parts.and_then(|it| lesson.excerpt(&it)) {
+            self.retired.push(Lesson { title, is_retired: true, ..excerpt });
+        }
     }
 }
 

@@ -113,14 +113,13 @@ impl ExerciseRun {
 
     /// Runs the part's failure test, up to the first failure that is not survived, and reports the result to the
     /// lesson.
-    fn test_failures(&mut self) -> Option<()> {
-        let (candidate, run) =
-            (self.session.lesson_state().candidate(), self.session.run.as_ref()?);
-        let mut test = FailureTest::new(
-            run.world(),
-            &run.hosts(),
-            self.lesson.parts[self.part].failures.as_ref()?,
-        );
+    fn test_failures(&mut self) {
+        let candidate = self.session.lesson_state().candidate();
+        let Some(run) = &self.session.run else {
+            return;
+        };
+        let Some(failures) = self.lesson.parts[self.part].failures.as_ref() else { return };
+        let mut test = FailureTest::new(run.world(), &run.hosts(), failures);
         while !test.is_done() && test.first_failure().is_none() {
             test.advance(u32::MAX);
         }
@@ -129,7 +128,6 @@ impl ExerciseRun {
             Some(solution) => self.session.lessons().accept(solution),
             None => self.session.lessons().reject(),
         }
-        Some(())
     }
 
     /// Lets time pass in steps until the session has something to check, and returns how much has passed.

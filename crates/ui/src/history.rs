@@ -47,17 +47,15 @@ pub(crate) fn record(update: &HistoryUpdate, lab: u64, is_step: bool, is_embed: 
 }
 
 /// Puts the playground and the Learn page before the current entry.
-fn insert_before_step(playground: u64) -> Option<()> {
-    let window = web_sys::window()?;
-    let address = window.location().href().ok()?;
+fn insert_before_step(playground: u64) {
+    let Some(window) = web_sys::window() else { return };
+    let Ok(address) = window.location().href() else { return };
     for query in ["", LEARN_QUERY] {
         transfer::show_query(query);
         transfer::visit(&HistoryUpdate::Same, playground);
         transfer::visit(&HistoryUpdate::Step, playground);
     }
-    window
-        .history()
-        .ok()?
-        .replace_state_with_url(&(playground as f64).into(), "", Some(&address))
-        .ok()
+    if let Ok(history) = window.history() {
+        _ = history.replace_state_with_url(&(playground as f64).into(), "", Some(&address));
+    }
 }

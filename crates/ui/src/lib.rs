@@ -26,5 +26,5 @@ pub fn mount() {
         .expect("index.html has an element with the id app");
     slotlab_protocol::i18n::fetch_with(slotlab_ui_kit::connection::text);
     yew::Renderer::<app::App>::with_root(root).render();
-    gloo_timers::callback::Timeout::new(0, || _ = warm_up::render_recorded_update()).forget();
+    gloo_timers::callback::Timeout::new(0, warm_up::render_recorded_update).forget();
 }

@@ -17,18 +17,27 @@ use slotlab_ui_kit::view_parts::Parts;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-/// Renders each component of the recorded update once. Returns `None` if nothing was recorded.
-pub(super) fn render_recorded_update() -> Option<()> {
-    let recorded = Some(connection::text("rehearsal")).filter(|text| !text.is_empty())?;
+/// Renders each component of the recorded update once, if there is one.
+pub(super) fn render_recorded_update() {
+    let recorded = connection::text("rehearsal");
+    if recorded.is_empty() {
+        return;
+    }
     let bytes: Vec<u8> = recorded.chars().map(|letter| letter as u8).collect();
-    let mut parts = Parts::new(&Update::from_bytes(&bytes).changes)?;
-    let document = web_sys::window()?.document()?;
+    let Some(mut parts) = Parts::new(&Update::from_bytes(&bytes).changes) else { return };
+    let Some(document) = web_sys::window().and_then(|it| it.document()) else { return };
     // Use the user's language: no other is loaded yet.
-    let lang = Lang::of_tag(&document.document_element()?.get_attribute("lang")?);
+    let Some(tag) = document.document_element().and_then(|it| it.get_attribute("lang")) else {
+        return;
+    };
+    let lang = Lang::of_tag(&tag);
     parts.outline = Shared::new(Outline { lang, ..(*parts.outline).clone() });
     let props = yew::props!(ScreenProps { parts });
     for component in take_after(&mut layout::layout(&props, &Callback::noop()), &mut 0) {
-        let (unseen, document) = (document.create_element("div").ok()?, document.clone());
+        let Ok(unseen) = document.create_element("div") else {
+            return;
+        };
+        let document = document.clone();
         let piece = ChildrenProps { children: layout::with_glossary(&props, component) };
         let draw = move || {
             // Skip this if the real page is already rendered, as on a fast connection.
@@ -38,7 +47,6 @@ pub(super) fn render_recorded_update() -> Option<()> {
         };
         Timeout::new(0, draw).forget();
     }
-    Some(())
 }
 
 #[component]

@@ -186,11 +186,13 @@ impl RunningCommand {
                     self.phase = Phase::Waiting;
                 }
                 Phase::Waiting => {
-                    wait_until(
+                    if !wait_until(
                         session,
                         self.started..self.started + self.pause.length,
                         &mut budget,
-                    )?;
+                    ) {
+                        return None;
+                    }
                     if 0 < self.pause.length.0 {
                         skip_narration(session);
                     }

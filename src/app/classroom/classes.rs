@@ -77,7 +77,7 @@ impl ClassroomHandler<'_> {
                     self.cx.effects.push(Effect::Focus("teacher-tab-hand-out"));
                 }
             }
-            ClassesMsg::Editor(id, msg) => _ = self.edit_class(&id, msg),
+            ClassesMsg::Editor(id, msg) => self.edit_class(&id, msg),
             ClassesMsg::FindSteps(search) => self.classroom.state.classes.search = search,
             ClassesMsg::Delete(id) => {
                 if let Some(OwnClass { key, text, .. }) = self.classroom.drawer.class(&id).cloned()
@@ -152,8 +152,8 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    fn edit_class(&mut self, id: &str, msg: ExerciseEditorMsg) -> Option<()> {
-        let text = file(self.class, self.classroom, id)?.to_owned();
+    fn edit_class(&mut self, id: &str, msg: ExerciseEditorMsg) {
+        let Some(text) = file(self.class, self.classroom, id).map(str::to_owned) else { return };
         let is_own = self.classroom.drawer.class(id).is_some();
         match msg {
             ExerciseEditorMsg::Open if is_own => {
@@ -162,7 +162,9 @@ impl ClassroomHandler<'_> {
             }
             ExerciseEditorMsg::Text(text) if is_own => self.save_class(id, text),
             ExerciseEditorMsg::Save | ExerciseEditorMsg::Cancel => {
-                let (id, original) = self.classroom.state.classes.editor.take()?;
+                let Some((id, original)) = self.classroom.state.classes.editor.take() else {
+                    return;
+                };
                 if msg == ExerciseEditorMsg::Cancel {
                     self.save_class(&id, original);
                 }
@@ -172,8 +174,8 @@ impl ClassroomHandler<'_> {
                 let saved = self.classroom.drawer.classes.iter();
                 let taken: Vec<String> =
                     saved.filter_map(|it| Course::title_in(&it.text)).collect();
-                let title = Course::title_in(&text)?;
-                let new_title = copy_title(self.cx.page.lang, &title, &taken)?;
+                let Some(title) = Course::title_in(&text) else { return };
+                let Some(new_title) = copy_title(self.cx.page.lang, &title, &taken) else { return };
                 let id = self.add_class(text.replacen(&title, &new_title, 1));
                 self.edit_class(&id, ExerciseEditorMsg::Open);
             }
@@ -186,7 +188,6 @@ impl ClassroomHandler<'_> {
             }
             _ => {}
         }
-        Some(())
     }
 
     fn add_class(&mut self, text: String) -> String {

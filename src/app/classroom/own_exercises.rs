@@ -4,9 +4,10 @@
 //! differently cannot replay them, so it is saved beside the earlier one.
 
 use super::ExerciseEditorMsg;
+use crate::app::Notice;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Effect;
-use crate::i18n::{Lang, text};
+use crate::i18n::{Lang, text, word};
 use crate::protocol::storage::checksum;
 use crate::protocol::view::teacher::TeacherTab;
 use crate::teach::course::own_file_stem;
@@ -34,7 +35,7 @@ impl ClassroomHandler<'_> {
                 }
             }
             (ExerciseEditorMsg::Save, _) => self.save_edited_exercise(),
-            (ExerciseEditorMsg::Copy, _) => _ = self.copy_exercise(),
+            (ExerciseEditorMsg::Copy, _) => self.copy_exercise(),
             (ExerciseEditorMsg::Cancel, _) => {
                 self.classroom.state.editor = None;
                 self.cx.effects.push(Effect::Focus("exercise-edit"));
@@ -48,19 +49,26 @@ impl ClassroomHandler<'_> {
 
     /// The copy gets its own title and digest, so that editing it never regrades the original.
     #[inline(never)]
-    fn copy_exercise(&mut self) -> Option<()> {
+    fn copy_exercise(&mut self) {
         // An excerpt of the course has the text of its whole lesson.
-        let original = parse_exercise(&self.classroom.chosen.as_ref()?.text).ok()?;
+        let Some(original) =
+            self.classroom.chosen.as_ref().and_then(|it| parse_exercise(&it.text).ok())
+        else {
+            return;
+        };
         let saved = &self.classroom.drawer.exercises;
         let taken: Vec<String> = saved.iter().map(|it| it.title.clone()).collect();
-        let title = copy_title(self.cx.page.lang, &original.title, &taken)?;
+        let Some(title) = copy_title(self.cx.page.lang, &original.title, &taken) else { return };
         let digests: String = saved.iter().map(|it| it.digest.as_str()).collect();
         let id = checksum(&format!("{} {digests}", self.lab_store.date())) as u32;
-        let copy = parse_exercise(&copied_file(&original.text, &title, id)?).ok()?;
+        let Some(Ok(copy)) = copied_file(&original.text, &title, id).map(|it| parse_exercise(&it))
+        else {
+            *self.cx.notice = Some(Notice::Miscued(word(self.cx.page.lang, "editor-copy-failed")));
+            return;
+        };
         self.save_exercise(&copy, None);
         self.choose_exercise(copy.digest);
         self.on_exercise_editor(ExerciseEditorMsg::Open);
-        Some(())
     }
 
     fn save_edited_exercise(&mut self) {

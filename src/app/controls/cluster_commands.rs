@@ -126,19 +126,18 @@ pub(crate) fn start(cx: &mut Context<'_>, line: String) -> Option<ClientId> {
 }
 
 /// Runs a command line to its end.
-pub(crate) fn finish(cx: &mut Context<'_>, line: String) -> Option<()> {
-    let client = start(cx, line)?;
-    wait_until(cx, |world| !is_running(world, client))
+pub(crate) fn finish(cx: &mut Context<'_>, line: String) -> bool {
+    start(cx, line).is_some_and(|client| wait_until(cx, |world| !is_running(world, client)))
 }
 
 pub(crate) fn is_running(world: &World, client: ClientId) -> bool {
     world.clients().any(|it| it.id == client)
 }
 
-/// Advances time until a condition holds; None if it never does. Call it only at the end of a branch, as after an action.
-pub(crate) fn wait_until(cx: &mut Context<'_>, holds: impl Fn(&World) -> bool) -> Option<()> {
+/// Advances time until a condition holds; false if it never does. Call it only at the end of a branch, as after an action.
+pub(crate) fn wait_until(cx: &mut Context<'_>, holds: impl Fn(&World) -> bool) -> bool {
     const TIMEOUT: Millis = Millis::from_s(30);
-    let run = cx.run.as_mut()?;
+    let Some(run) = &mut cx.run else { return false };
     let (began, events) = (run.world().now(), run.world().events_handled());
     while !holds(run.world())
         && run.world().now() < began + TIMEOUT
@@ -148,7 +147,7 @@ pub(crate) fn wait_until(cx: &mut Context<'_>, holds: impl Fn(&World) -> bool) -
         run.advance(now.plus_micros(500 + now.micros_since(began) / 8), cx.playback.wall);
     }
     cx.playback.director.follow(0, run.beats());
-    holds(run.world()).then_some(())
+    holds(run.world())
 }
 
 /// Formats `text` as one `redis-cli` argument, quoting it if it is empty or contains spaces or quotes.

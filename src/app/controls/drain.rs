@@ -40,7 +40,9 @@ pub(crate) fn advance(cx: &mut Context<'_>, node: ContainerIx) -> Option<ClientI
     }
     let last = commands.pop()?;
     for command in commands {
-        cluster_commands::finish(cx, command)?;
+        if !cluster_commands::finish(cx, command) {
+            return None;
+        }
     }
     cluster_commands::start(cx, last)
 }

@@ -162,10 +162,15 @@ impl Lessons {
 impl LessonHandler<'_> {
     /// Saves the open step and its completion as soon as either changes, without waiting for Next.
     #[inline(never)]
-    pub(crate) fn record_step(&mut self) -> Option<()> {
-        self.visit.as_ref().filter(|visit| visit.is_self_study())?;
-        let (lesson, at) = self.class.open_lesson()?;
-        let (part, later) = lesson.parts.get(at.part..)?.split_first()?;
+    pub(crate) fn record_step(&mut self) {
+        if !self.visit.as_ref().is_some_and(|visit| visit.is_self_study()) {
+            return;
+        }
+        let Some((lesson, at)) = self.class.open_lesson() else { return };
+        let Some((part, later)) = lesson.parts.get(at.part..).and_then(|it| it.split_first())
+        else {
+            return;
+        };
         let is_complete = match at.stage {
             PartPhase::Solved => true,
             PartPhase::Read | PartPhase::Seen(_) => at.why.is_some() || !has_why(part),
@@ -175,7 +180,7 @@ impl LessonHandler<'_> {
         let (next, is_text) = (at.part + 1, asks_nothing(part));
         let (is_last, is_last_answer) = (later.is_empty(), later.iter().all(asks_nothing));
         if std::mem::replace(&mut self.class.course_state.recorded, state) == state {
-            return None;
+            return;
         }
         match self.class.course_step() {
             Some(step) if is_complete => {
@@ -188,13 +193,13 @@ impl LessonHandler<'_> {
             Some(step) => self.continue_at(step),
             None if is_text && is_last => self.note_progress(next),
             None if is_complete && is_last_answer => {
-                let id = self.class.at.as_ref()?.id.clone();
-                self.class.saved_progress.lessons.get_mut(&id)?.done = true;
+                let Some(id) = self.class.at.as_ref().map(|it| it.id.clone()) else { return };
+                let Some(saved) = self.class.saved_progress.lessons.get_mut(&id) else { return };
+                saved.done = true;
                 self.touch_progress(&id);
             }
             None => {}
         }
-        Some(())
     }
 
     /// Saves `step` as the one that Continue opens.
@@ -204,11 +209,14 @@ impl LessonHandler<'_> {
     }
 
     /// Marks a step as done, and its lesson too once every part of that was done as a step. Does not save.
-    pub(crate) fn complete_step(&mut self, step: CourseStep) -> Option<()> {
-        let date = self.visit_step(step, true)?;
+    pub(crate) fn complete_step(&mut self, step: CourseStep) {
+        let Some(date) = self.visit_step(step, true) else { return };
         self.class.refresh_progress();
         let class = &*self.class;
-        let lesson = class.named(class.course.part(step)?.0.source_id())?;
+        let Some(lesson) = class.course.part(step).and_then(|it| class.named(it.0.source_id()))
+        else {
+            return;
+        };
         let is_done = |part: &Part| {
             class
                 .saved_progress
@@ -221,7 +229,6 @@ impl LessonHandler<'_> {
             let done = LessonProgress { of, done: true, date, ..LessonProgress::default() };
             self.class.saved_progress.lessons.insert(id, SavedLesson::new(&done, &[]));
         }
-        Some(())
     }
 
     /// Makes `step` the one at which the course continues, and returns the date of that change.

@@ -90,19 +90,26 @@ impl LessonHandler<'_> {
     }
 
     /// Saves the work if its points have changed.
-    pub(super) fn follow_points(&mut self) -> Option<()> {
-        self.attempt_mut().filter(|it| it.log.has_points)?;
-        let work = self.lesson_state().current_work()?.ok();
-        let (part, points, _) = self.points_with(work.as_ref())?;
-        (self.attempt_mut()?.points.of(part) != points).then(|| self.save_attempt())
+    pub(super) fn follow_points(&mut self) {
+        if !self.attempt_mut().is_some_and(|it| it.log.has_points) {
+            return;
+        }
+        let Some(work) = self.lesson_state().current_work().map(Result::ok) else { return };
+        let Some((part, points, _)) = self.points_with(work.as_ref()) else { return };
+        if self.attempt_mut().is_some_and(|it| it.points.of(part) != points) {
+            self.save_attempt();
+        }
     }
 
     /// Notes that the work has passed its failure test, although it does not solve the task.
-    pub(crate) fn record_passed_test(&mut self) -> Option<()> {
+    pub(crate) fn record_passed_test(&mut self) {
         self.record_work();
-        let part = self.class.at.as_ref()?.part;
-        self.attempt_mut()?.points.parts.get_mut(&part)?.survives = true;
-        self.follow_points()
+        let Some(part) = self.class.at.as_ref().map(|it| it.part) else { return };
+        let Some(points) = self.attempt_mut().and_then(|it| it.points.parts.get_mut(&part)) else {
+            return;
+        };
+        points.survives = true;
+        self.follow_points();
     }
 
     /// The open part, its points, and whether they are those of `work`. Restarting a part keeps a better earlier try.

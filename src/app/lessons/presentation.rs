@@ -70,23 +70,22 @@ impl Presentation {
         }
     }
 
-    pub(crate) fn change_timer(
-        &mut self,
-        slide: usize,
-        action: TimerAction,
-        now_ms: u64,
-    ) -> Option<()> {
-        let SlideKind::YourTurn { minutes, .. } = self.deck.slides.get(slide)?.kind else {
-            return None;
+    pub(crate) fn change_timer(&mut self, slide: usize, action: TimerAction, now_ms: u64) {
+        let Some(&SlideKind::YourTurn { minutes, .. }) =
+            self.deck.slides.get(slide).map(|it| &it.kind)
+        else {
+            return;
         };
-        let (timer, new) = (self.saved.timers.get_mut(&slide)?, Countdown::of_minutes(minutes));
+        let Some(timer) = self.saved.timers.get_mut(&slide) else {
+            return;
+        };
+        let new = Countdown::of_minutes(minutes);
         let is_unused = new.left_ms(now_ms).abs_diff(timer.left_ms(now_ms)) < TIMER_GRACE_MS;
         *timer = if action == TimerAction::Leave && is_unused {
             new
         } else {
             timer.after(action, now_ms)
         };
-        Some(())
     }
 
     fn first_votes(&self) -> BTreeMap<(usize, usize), u32> {
@@ -112,9 +111,12 @@ impl Lessons {
         self.at.as_mut()?.presented.as_mut()
     }
 
-    pub(crate) fn derive_hands(&mut self) -> Option<()> {
-        self.presented_mut()?.hands = self.presentation.as_ref()?.first_votes();
-        Some(())
+    pub(crate) fn derive_hands(&mut self) {
+        if let Some(hands) = self.presentation.as_ref().map(|it| it.first_votes())
+            && let Some(presented) = self.presented_mut()
+        {
+            presented.hands = hands;
+        }
     }
 
     /// Opens the follow-up question. A class can be asked it again.

@@ -67,9 +67,10 @@ impl LessonState<'_> {
 
 impl LessonHandler<'_> {
     /// Notes the open part's [verdicts](LessonState::verdicts) in the attempt.
-    pub(crate) fn record_verdicts(&mut self) -> Option<()> {
-        let verdicts = self.lesson_state().verdicts(self.class.at.as_ref()?.part);
-        self.attempt_mut()?.add_verdicts(verdicts);
-        Some(())
+    pub(crate) fn record_verdicts(&mut self) {
+        let Some(at) = &self.class.at else { return };
+        let verdicts = self.lesson_state().verdicts(at.part);
+        let Some(attempt) = self.attempt_mut() else { return };
+        attempt.add_verdicts(verdicts);
     }
 }

@@ -201,7 +201,7 @@ impl LessonHandler<'_> {
         match state.candidate() {
             Some(solution) => self.accept(solution),
             None if state.has_changed_solution() => self.reopen(),
-            None => _ = self.follow_points(),
+            None => self.follow_points(),
         }
     }
 

@@ -48,12 +48,13 @@ impl LessonState<'_> {
 }
 
 impl LessonHandler<'_> {
-    /// Advances the run until the open task's work has taken effect. None if time did not pass.
+    /// Advances the run until the open task's work has taken effect. False if time did not pass.
     #[inline(never)]
-    pub(crate) fn settle(&mut self) -> Option<()> {
-        let moment = self.lesson_state().settled_at()?;
-        self.cx.run.as_mut()?.seek(moment);
+    pub(crate) fn settle(&mut self) -> bool {
+        let Some(moment) = self.lesson_state().settled_at() else { return false };
+        let Some(run) = &mut self.cx.run else { return false };
+        run.seek(moment);
         self.evaluate();
-        Some(())
+        true
     }
 }

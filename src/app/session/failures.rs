@@ -36,7 +36,7 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
         }
         FailuresMessage::Restore(actions) => {
             panel.lists_nodes = false;
-            let is_done = active::apply(&mut cx, actions).is_some();
+            let is_done = active::apply(&mut cx, actions);
             cx.playback.play_if(is_done);
             cx.effects.push(Effect::Focus(PANEL_ID));
         }

@@ -207,7 +207,7 @@ fn restore(session: &mut Session, state: &PageState, is_edit: bool) {
             let (builder, mut cx) = session.builder();
             builder.restore_layout(layout, &mut cx);
         }
-        Settings::Design(draft) => _ = design::set_draft(session, draft.clone()),
+        Settings::Design(draft) => design::set_draft(session, draft.clone()),
         Settings::WhatIf(snapshot) => {
             let (what_if, _, mut cx) = session.what_if();
             what_if.restore_snapshot(snapshot, &mut cx);

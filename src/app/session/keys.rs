@@ -55,7 +55,7 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
             session.shelf.schedule_save();
         }
         KeysMessage::TopologyRefresh(is_on) => {
-            _ = crate::app::learning::flow::topology_refresh::set(session, is_on)
+            crate::app::learning::flow::topology_refresh::set(session, is_on)
         }
     }
 }

@@ -221,8 +221,8 @@ fn remove(session: &mut Session, node: ContainerIx) {
     let Some(run) = &session.run else { return };
     let draining = removal::needs_drain(run.world(), node).then_some(node);
     if draining.is_none() && run.hides_removed() {
-        let result = removal::remove(&mut session.context(), node);
-        return record(session, None, result.is_some());
+        let is_done = removal::remove(&mut session.context(), node);
+        return record(session, None, is_done);
     }
     change(session, |cx| drain::advance(cx, node));
     session.nodes_panel.change.iter_mut().for_each(|it| it.draining = draining);
@@ -241,9 +241,9 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
     let is_key_by_key = session.has_tab(ControlTab::Nodes) && session.nodes_panel.is_key_by_key;
     let run = session.run.as_ref().filter(|_| is_key_by_key);
     if let Some(transfer) = run.and_then(|run| form.transfer(run).ok()) {
-        let result = open_slots::open(&mut session.context(), &transfer);
+        let is_done = open_slots::open(&mut session.context(), &transfer);
         session.effects.push(Effect::Focus(CARD_ID));
-        return record(session, None, result.is_some());
+        return record(session, None, is_done);
     }
     session.controls().move_slots(first, last, to);
     session.advance_migration();
@@ -289,36 +289,40 @@ fn change(session: &mut Session, start: impl FnOnce(&mut Context<'_>) -> Option<
 fn stop(session: &mut Session) {
     session.nodes_panel.queue.clear();
     let job = session.moving.take().and_then(|moving| moving.job);
-    let result = interrupt_and_close(&mut session.context(), job);
-    record(session, None, result.is_some());
+    let is_done = interrupt_and_close(&mut session.context(), job);
+    record(session, None, is_done);
     session.playback.play();
 }
 
-fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> Option<()> {
-    let world = cx.run.as_ref()?.world();
-    if let Some(client) = running_manager(world).or(job.filter(|it| is_running(world, *it))) {
-        cx.act(Action::Interrupt(client))?;
+fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> bool {
+    let Some(world) = cx.run.as_ref().map(|run| run.world()) else { return false };
+    if let Some(client) = running_manager(world).or(job.filter(|it| is_running(world, *it)))
+        && cx.act(Action::Interrupt(client)).is_none()
+    {
+        return false;
     }
-    let run = cx.run.as_ref()?;
+    let Some(run) = &cx.run else { return false };
     let now = run.world().now();
     if run.timeline().horizon() <= now {
         let is_busy =
             |world: &World, ix| world.answer_beside(ix) == SlotAnswer::Silent(Silence::Busy);
-        wait_until(cx, |it| {
+        if !wait_until(cx, |it| {
             now + IN_FLIGHT <= it.now() && !it.nodes().any(|(ix, _)| is_busy(it, ix))
-        })?;
+        }) {
+            return false;
+        }
     }
-    let world = cx.run.as_ref()?.world();
+    let Some(world) = cx.run.as_ref().map(|run| run.world()) else { return false };
     let mut ends = open_transfers(world).into_iter().flat_map(|it| [it.from, it.to]);
-    if ends.all(|ix| is_reachable(world, ix)) { open_slots::close_all(cx) } else { None }
+    ends.all(|ix| is_reachable(world, ix)) && open_slots::close_all(cx)
 }
 
 /// Applies `act` to the first unfinished transfer of open (migrating or importing) slots.
-fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()>) {
+fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> bool) {
     let run = session.run.as_ref().filter(|_| session.layout_blocker() == Some(Blocker::OpenSlots));
     if let Some(transfer) = run.and_then(|run| open_transfers(run.world()).into_iter().next()) {
-        let result = act(&mut session.context(), &transfer);
-        record(session, None, result.is_some());
+        let is_done = act(&mut session.context(), &transfer);
+        record(session, None, is_done);
         session.playback.play();
     }
 }

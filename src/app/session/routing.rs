@@ -150,7 +150,7 @@ impl Session {
             Message::LessonControls(msg) => controls::update(self, msg),
             Message::LessonInput(msg) => lesson_input::update(self, msg),
             Message::Challenges(msg) => challenges::update(self, msg),
-            Message::Design(msg) => _ = design::update(self, msg),
+            Message::Design(msg) => design::update(self, msg),
             Message::Application(msg) => replay::on_application(self, msg),
             Message::Replay(msg) => replay::on_replay(self, msg),
             Message::Lesson(msg) => screen::update(self, msg),

@@ -53,7 +53,10 @@ pub(crate) fn of_session(session: &Session, moves: bool) -> Option<PictureFrames
 /// The still of a figure that has not been pressed. That of a replay shows its last moment.
 #[inline(never)]
 pub(crate) fn still(session: &mut Session, file: String) -> Option<PictureFrames> {
-    skip_to_end(session)?;
+    if session.figure.is_none() || session.run.is_none() {
+        return None;
+    }
+    skip_to_end(session);
     session.navigation.requests.finish_drawing();
     session.page.still = true;
     let shots = STILL_SIZES

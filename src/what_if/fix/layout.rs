@@ -169,7 +169,9 @@ impl Layout {
         for change in moves {
             risks +=
                 usize::from(matches!(change, Move::Attach { node, .. } if layout.is_needed(*node)));
-            layout.make(*change)?;
+            if !layout.make(*change) {
+                return None;
+            }
         }
         Some((layout, risks))
     }
@@ -183,22 +185,25 @@ impl Layout {
         domains.any(|domain| self.missing(shard, *domain) < self.missing(&rest, *domain))
     }
 
-    fn make(&mut self, change: Move) -> Option<()> {
+    fn make(&mut self, change: Move) -> bool {
         match change {
             Move::AllowFailover(node) => self.no_failover.retain(|it| *it != node),
             Move::Promote(node) | Move::Attach { node, .. } if self.no_failover.contains(&node) => {
-                return None;
+                return false;
             }
             Move::Promote(node) => {
-                let (shard, position) = self.find_replica(node)?;
+                let Some((shard, position)) = self.find_replica(node) else { return false };
                 self.shards[shard].swap(0, position);
             }
             Move::Attach { node, shard } => {
                 match self.spares.iter().position(|spare| *spare == node) {
                     Some(position) => _ = self.spares.remove(position),
                     None => {
-                        let (from, position) =
-                            self.find_replica(node).filter(|(from, _)| *from != shard)?;
+                        let Some((from, position)) =
+                            self.find_replica(node).filter(|(from, _)| *from != shard)
+                        else {
+                            return false;
+                        };
                         self.shards[from].remove(position);
                     }
                 }
@@ -216,7 +221,7 @@ impl Layout {
                 self.zones.extend(site.zone.filter(|zone| !self.zones.contains(zone)));
             }
         }
-        Some(())
+        true
     }
 
     /// Short sequences of commands that change a shard.
@@ -362,7 +367,9 @@ fn to_steps(
                 host.servers.push(ix(node));
             }
         }
-        layout.make(change)?;
+        if !layout.make(change) {
+            return None;
+        }
     }
     if !nodes.is_empty() {
         steps.insert(0, Step::Set { nodes, setting: Setting::AllowFailover });

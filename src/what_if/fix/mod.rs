@@ -97,7 +97,7 @@ fn change(cluster: &Cluster, copy: &mut Simulation, steps: Vec<Step>) -> Result<
     start.planned_hosts = plan.new_nodes.iter().map(|node| node.host.clone()).collect();
     let script = apply::run(&plan, &plan.text, copy).map_err(failed)?;
     let mut changed = start.recapture(&copy.world)?;
-    plan.new_nodes.iter().for_each(|node| _ = restore_users(&mut changed, node));
+    plan.new_nodes.iter().for_each(|node| restore_users(&mut changed, node));
     // Make the settings survive a restart, since the report says that it assumes they are in the configuration file.
     for step in &plan.steps {
         if let Step::Set { setting, .. } = step {
@@ -113,13 +113,13 @@ fn is_user((name, _): &(String, String)) -> bool {
 
 /// Copies the model node's ACL users to a new node. The script gives it hashed passwords, but the simulated clients
 /// need the plain ones.
-fn restore_users(cluster: &mut Cluster, node: &NewNode) -> Option<()> {
-    let users = cluster.config(node.model)?.others.clone().into_iter().filter(is_user);
-    let container = cluster.spec.containers.get_mut(usize::from(node.ix.0))?;
-    let Program::Server(server) = &mut container.program else { return None };
+fn restore_users(cluster: &mut Cluster, node: &NewNode) {
+    let Some(model) = cluster.config(node.model) else { return };
+    let users = model.others.clone().into_iter().filter(is_user);
+    let Some(container) = cluster.spec.containers.get_mut(usize::from(node.ix.0)) else { return };
+    let Program::Server(server) = &mut container.program else { return };
     server.config.clear_users();
     server.config.others.extend(users);
-    Some(())
 }
 
 fn rejection(id: &str) -> Error {

@@ -97,14 +97,14 @@ impl Plan {
                 }
             }
             Step::Set(setting, nodes) => self.set(world, nodes, setting.directive()),
-            Step::MasterAuth(nodes) => nodes.iter().for_each(|ix| _ = self.master_auth(world, *ix)),
+            Step::MasterAuth(nodes) => nodes.iter().for_each(|ix| self.master_auth(world, *ix)),
             Step::Unpause(nodes) => self.send(world, nodes, &["CLIENT", "UNPAUSE"]),
             Step::ResetAddress(nodes) => self.reset_address(world, nodes),
             Step::Meet(nodes) => nodes.iter().for_each(|ix| self.meet(world, *ix, nodes)),
             Step::Fix => self.fix(world),
             Step::CloseSlots(nodes) => nodes.iter().for_each(|ix| self.close_slots(world, *ix)),
             Step::AddSlots => self.cover(world),
-            Step::Forget(masters) => masters.iter().for_each(|ix| _ = self.forget(world, *ix)),
+            Step::Forget(masters) => masters.iter().for_each(|ix| self.forget(world, *ix)),
         }
         before < self.actions.len()
     }
@@ -157,8 +157,11 @@ impl Plan {
         self.set(world, &nodes, [name, value]);
     }
 
-    fn master_auth(&mut self, world: &World, replica: ContainerIx) -> Option<()> {
-        let master = world.node(master_of(world, world.node(replica)?)?)?;
+    fn master_auth(&mut self, world: &World, replica: ContainerIx) {
+        let Some(master) = world.node(replica).and_then(|it| world.node(master_of(world, it)?))
+        else {
+            return;
+        };
         let mut login = credentials(master.config());
         let (password, user) = (login.pop(), login.pop().unwrap_or_default());
         self.change(world, &[replica], ["masteruser", &user]);
@@ -168,7 +171,6 @@ impl Plan {
             shown[3] = Word::Password;
         }
         self.send_as(world, &[replica], &words, shown);
-        Some(())
     }
 
     fn reset_address(&mut self, world: &World, nodes: &[ContainerIx]) {
@@ -268,19 +270,20 @@ impl Plan {
         added.iter().for_each(|(ix, slots)| self.add_slots(world, *ix, slots));
     }
 
-    fn forget(&mut self, world: &World, master: ContainerIx) -> Option<()> {
-        let new_owner = smallest_master(world)?;
+    fn forget(&mut self, world: &World, master: ContainerIx) {
+        let Some(new_owner) = smallest_master(world) else { return };
         let is_master = |id: NodeId| world.had_id(id) == Some(master);
         // A master that has joined since does not know the lost one.
         let views = [new_owner].into_iter().chain(masters(world)).filter_map(|ix| world.node(ix));
         let mut peers = views.flat_map(|node| node.cluster().peers()).map(|(_, peer)| peer);
-        let peer = peers.find(|peer| is_master(peer.id()) && peer.owns_slots())?;
+        let Some(peer) = peers.find(|peer| is_master(peer.id()) && peer.owns_slots()) else {
+            return;
+        };
         let knows = |ix| world.node(ix).is_some_and(|it| it.cluster().find(&peer.id()).is_some());
         let nodes = select(&running(world), &knows);
         self.send(world, &nodes, &["CLUSTER", "FORGET", &peer.id().to_string()]);
         self.end.0 += REPLY_TIME.0;
         self.add_slots(world, new_owner, peer.slots());
-        Some(())
     }
 
     /// Assigns slots to a master and bumps its epoch, so that nodes which still know an earlier owner accept the

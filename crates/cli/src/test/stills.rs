@@ -207,10 +207,7 @@ fn save(
         .try_for_each(|(file, svg)| output::write_named(file, svg))
         .map_err(Problem::new)?;
     if let Some(mut article) = article {
-        images
-            .iter()
-            .rev()
-            .for_each(|(element, image)| _ = put_image(&mut article, element, image));
+        images.iter().rev().for_each(|(element, image)| put_image(&mut article, element, image));
         output::update_named(path, &article)
             .map_err(|error| Problem::new(format!("not updated: {error}")))?;
     }
@@ -218,14 +215,15 @@ fn save(
 }
 
 /// Replaces the element's `<img>`, or adds one before its closing tag.
-fn put_image(article: &mut String, element: &Element, image: &str) -> Option<()> {
+fn put_image(article: &mut String, element: &Element, image: &str) {
     let mut start: usize = article.split_inclusive('\n').take(element.line).map(str::len).sum();
     for _ in 0..element.earlier_in_line {
-        start = CLOSING.find_at(article, start)?.end();
+        let Some(earlier) = CLOSING.find_at(article, start) else { return };
+        start = earlier.end();
     }
-    let end = CLOSING.find_at(article, start)?.start();
+    let Some(closing) = CLOSING.find_at(article, start) else { return };
+    let end = closing.start();
     let old = IMAGE.find_iter(&article[start..end]).last().filter(|_| element.image.is_some());
     let range = old.map_or(end..end, |it| start + it.start()..start + it.end());
     article.replace_range(range, image);
-    Some(())
 }

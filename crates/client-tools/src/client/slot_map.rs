@@ -27,7 +27,7 @@ impl SlotMap {
     pub(super) fn read(reply: &Reply, from: &NodeAddress, endpoints: Endpoints) -> Option<SlotMap> {
         let mut map = SlotMap::default();
         match reply {
-            Reply::Array(rows) => rows.iter().for_each(|it| _ = map.add_row(it, from, endpoints)),
+            Reply::Array(rows) => rows.iter().for_each(|it| map.add_row(it, from, endpoints)),
             Reply::Bulk(text) | Reply::Verbatim(text) => {
                 map.add_lines(str::from_utf8(text).ok()?, from)?;
             }
@@ -72,9 +72,9 @@ impl SlotMap {
         self.ranges.partition_point(|(_, last, _)| *last < slot)
     }
 
-    fn add_row(&mut self, row: &Reply, from: &NodeAddress, endpoints: Endpoints) -> Option<()> {
-        let Reply::Array(row) = row else { return None };
-        let [Reply::Int(first), Reply::Int(last), nodes @ ..] = &row[..] else { return None };
+    fn add_row(&mut self, row: &Reply, from: &NodeAddress, endpoints: Endpoints) {
+        let Reply::Array(row) = row else { return };
+        let [Reply::Int(first), Reply::Int(last), nodes @ ..] = &row[..] else { return };
         let address = |node: &Reply| {
             let Reply::Array(node) = node else { return None };
             let [host, Reply::Int(port), ..] = &node[..] else { return None };
@@ -83,10 +83,10 @@ impl SlotMap {
         };
         self.nodes.extend(nodes.iter().filter_map(address));
         let slot = |number: &i64| Slot::new(u16::try_from(*number).ok()?);
-        let master = address(nodes.first()?)?;
-        self.ranges.push((slot(first)?, slot(last)?, master.clone()));
+        let Some(master) = nodes.first().and_then(address) else { return };
+        let (Some(first), Some(last)) = (slot(first), slot(last)) else { return };
+        self.ranges.push((first, last, master.clone()));
         self.replicas.insert(master, nodes[1..].iter().filter_map(address).collect());
-        Some(())
     }
 
     #[inline(never)]

@@ -339,7 +339,7 @@ impl World {
         trace: &mut Trace<'_>,
     ) {
         match &event {
-            ClientEvent::Reply(reply, _) => _ = self.record_reply(conn, reply),
+            ClientEvent::Reply(reply, _) => self.record_reply(conn, reply),
             ClientEvent::Failed(error) => {
                 self.record_disconnect(conn, &Response::ConnectionFailed((*error).to_owned()));
             }
@@ -349,7 +349,7 @@ impl World {
         match self.clients.all.get(&client).map(|client| &client.kind) {
             Some(ClientKind::Program(_)) => self.handle_program_event(client, conn, event, trace),
             Some(ClientKind::Application(_)) => {
-                _ = self.handle_application_event(client, conn, event, trace)
+                self.handle_application_event(client, conn, event, trace)
             }
             Some(ClientKind::Plain(_)) => self.handle_direct_event(client, event, trace),
             Some(ClientKind::Outside(_)) => self.handle_external_event(client, event, trace),

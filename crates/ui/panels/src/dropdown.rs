@@ -33,9 +33,7 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
     let previews = use_context::<CommandPreviewState>().is_some_and(|it| it.is_on());
     use_effect_with(
         (*is_open, button.clone(), popup.clone(), props.opens_up),
-        |(_, button, popup, opens_up)| {
-            _ = show(button, popup, *opens_up);
-        },
+        |(_, button, popup, opens_up)| show(button, popup, *opens_up),
     );
     let set_open = {
         let is_open = is_open.setter();
@@ -82,17 +80,23 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
 }
 
 /// Places the open controls, and gives the focus to the first.
-fn show(button: &NodeRef, popup: &NodeRef, opens_up: bool) -> Option<()> {
-    let popup = popup.cast::<HtmlElement>()?;
+fn show(button: &NodeRef, popup: &NodeRef, opens_up: bool) {
+    let Some(popup) = popup.cast::<HtmlElement>() else { return };
     if !opens_up {
-        let anchor = button.cast::<Element>()?.get_bounding_client_rect();
+        let Some(button) = button.cast::<Element>() else { return };
+        let anchor = button.get_bounding_client_rect();
         let height = f64::from(popup.offset_height()) + GAP;
-        let window = f64::from(popup.owner_document()?.document_element()?.client_height());
+        let Some(root) = popup.owner_document().and_then(|it| it.document_element()) else {
+            return;
+        };
+        let window = f64::from(root.client_height());
         let fits_below = anchor.bottom() + height < window;
         let top = if fits_below { anchor.bottom() + GAP } else { anchor.top() - height };
         place_popup(&popup, (anchor.right() - f64::from(popup.offset_width()), top));
     }
-    let first = popup.first_element_child()?;
+    let Some(first) = popup.first_element_child() else { return };
     focus_element(first.clone().dyn_into().ok());
-    first.dyn_ref().map(HtmlInputElement::select)
+    if let Some(input) = first.dyn_ref::<HtmlInputElement>() {
+        input.select();
+    }
 }

@@ -33,7 +33,7 @@ enum Naming {
 pub(crate) fn FileTabs(FilesProps { rail, lang }: &FilesProps) -> Html {
     let dispatch = use_dispatch();
     let list = use_node_ref();
-    use_effect_with((list.clone(), rail.open.clone()), |(list, _)| _ = scroll_to_selected(list));
+    use_effect_with((list.clone(), rail.open.clone()), |(list, _)| scroll_to_selected(list));
     html! {
         <div class="files" ref={list} role="tablist" aria-label={word(*lang, "files")}>
             { for rail.files.iter().map(|file| tab(file, *lang, &dispatch)) }
@@ -42,14 +42,14 @@ pub(crate) fn FileTabs(FilesProps { rail, lang }: &FilesProps) -> Html {
 }
 
 /// Brings the open file's tab into view, without scrolling the page.
-fn scroll_to_selected(list: &NodeRef) -> Option<()> {
-    let list = list.cast::<web_sys::Element>()?;
-    let tab = list.query_selector("[aria-selected=true]").ok()??.get_bounding_client_rect();
+fn scroll_to_selected(list: &NodeRef) {
+    let Some(list) = list.cast::<web_sys::Element>() else { return };
+    let Ok(Some(tab)) = list.query_selector("[aria-selected=true]") else { return };
+    let tab = tab.get_bounding_client_rect();
     let shown = list.get_bounding_client_rect();
     let below = (tab.bottom() - shown.bottom()).max(0.0) + (tab.top() - shown.top()).min(0.0);
     let beside = (tab.right() - shown.right()).max(0.0) + (tab.left() - shown.left()).min(0.0);
     list.scroll_by_with_x_and_y(beside, below);
-    Some(())
 }
 
 /// The toolbar that creates, uploads, renames and deletes files.

@@ -71,7 +71,7 @@ pub(super) fn key_handler(body: &NodeRef) -> Callback<KeyboardEvent> {
             _ => return,
         };
         event.stop_propagation();
-        if down.and_then(|down| focus_adjacent_line(&body, down)).is_some() {
+        if down.is_some_and(|down| focus_adjacent_line(&body, down)) {
             event.prevent_default();
         }
     })
@@ -88,23 +88,23 @@ pub(super) fn focus_last_line(body: &NodeRef) {
     }
 }
 
-/// Focuses the next or the previous log line, or the last if none has the focus. Returns `None` if no line is focused.
-fn focus_adjacent_line(body: &NodeRef, down: bool) -> Option<()> {
-    let body = body.cast::<HtmlElement>()?;
-    let lines = body.query_selector_all("button.row").ok()?;
-    let active = body.owner_document()?.active_element();
+/// Focuses the next or the previous log line, or the last if none has the focus. Returns false if no line is focused.
+fn focus_adjacent_line(body: &NodeRef, down: bool) -> bool {
+    let Some(body) = body.cast::<HtmlElement>() else { return false };
+    let Ok(lines) = body.query_selector_all("button.row") else { return false };
+    let active = body.owner_document().and_then(|it| it.active_element());
     let line = |nth: u32| lines.item(nth)?.dyn_into::<HtmlElement>().ok();
     let is_active = |nth: &u32| {
         line(*nth)
             .is_some_and(|line| active.as_ref().is_some_and(|own| line.is_same_node(Some(own))))
     };
-    let last = lines.length().checked_sub(1)?;
+    let Some(last) = lines.length().checked_sub(1) else { return false };
     let next = match ((0..=last).find(is_active), down) {
         (None, _) => last,
         (Some(nth), true) => (nth + 1).min(last),
         (Some(nth), false) => nth.saturating_sub(1),
     };
-    line(next)?.focus().ok()
+    line(next).is_some_and(|it| it.focus().is_ok())
 }
 
 /// Renders one line. A log line is a button that seeks to its time.

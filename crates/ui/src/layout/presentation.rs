@@ -25,7 +25,7 @@ pub(super) fn has_text_slide(parts: &Parts) -> bool {
 #[component]
 pub(super) fn Presentation(PresentationProps { parts }: &PresentationProps) -> Html {
     let dispatch = use_dispatch();
-    use_effect(|| _ = remote::fit_text());
+    use_effect(remote::fit_text);
     let text = (*parts.presentation).as_ref().zip((*parts.class).as_ref());
     html! {
         <>

@@ -40,7 +40,9 @@ impl Delay {
     pub(in crate::api::connection) fn poll(&mut self, session: &mut Session) -> Option<Millis> {
         let mut budget = EVENTS_PER_POLL;
         loop {
-            wait_until(session, self.started..self.started + self.length, &mut budget)?;
+            if !wait_until(session, self.started..self.started + self.length, &mut budget) {
+                return None;
+            }
             let run =
                 session.run.as_ref().filter(|_| self.awaits_join && self.length < JOIN_TIMEOUT);
             if run.is_none_or(|it| JOIN_STEP <= self.length && has_settled(it.world())) {

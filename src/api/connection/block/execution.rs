@@ -70,10 +70,14 @@ pub(super) fn check_wait_limit(span_us: u64) -> Result<(), String> {
     Ok(())
 }
 
-/// Advances the simulation to the end of `span`. Returns `None` if `budget` runs out first.
-pub(super) fn wait_until(session: &mut Session, span: Range<Time>, budget: &mut u64) -> Option<()> {
-    while advance(session, &span, SLEEP_STEP, budget)? {}
-    Some(())
+/// Advances the simulation to the end of `span`. Returns false if `budget` runs out first.
+pub(super) fn wait_until(session: &mut Session, span: Range<Time>, budget: &mut u64) -> bool {
+    while let Some(has_advanced) = advance(session, &span, SLEEP_STEP, budget) {
+        if !has_advanced {
+            return true;
+        }
+    }
+    false
 }
 
 /// Advances the simulation by one step within `span`, and returns whether it could. `None` if `budget` is spent.

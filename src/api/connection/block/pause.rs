@@ -91,7 +91,13 @@ impl PauseSearch {
     fn step(&mut self, command: &BlockCommand, budget: &mut u64) -> Option<bool> {
         let uncut_command = self.uncut_command.as_ref().filter(|_| !self.has_uncut);
         let Some((session, execution)) = &mut self.trial else {
-            wait_until(&mut self.waiting, self.started..self.started + self.pause.length, budget)?;
+            if !wait_until(
+                &mut self.waiting,
+                self.started..self.started + self.pause.length,
+                budget,
+            ) {
+                return None;
+            }
             let mut session = copy(&self.waiting);
             let execution = Execution::start(uncut_command.unwrap_or(command), &mut session);
             self.trial = execution.ok().map(|it| (session, it));

@@ -1,10 +1,11 @@
 //! Finds the faults that are active at the cursor, whatever caused them, and the actions that end them.
 
+use crate::app::Notice;
 use crate::app::context::Context;
 use crate::app::controls::cluster_commands::wait_until;
 use crate::app::simulation::run::Run;
 use crate::model::spec::ContainerIx;
-use crate::sim::{Action, ClockChange, ContainerState, Rule};
+use crate::sim::{Action, ClockChange, ContainerState, Refusal, Rule};
 
 #[derive(Debug)]
 pub(crate) enum ActiveFault {
@@ -98,14 +99,18 @@ pub(crate) fn missing_owner(run: &Run, server: ContainerIx) -> Option<ContainerI
 
 /// Applies actions until one is refused. Before starting a container it waits for the owner of its network, since a
 /// container cannot join a network whose owner is still starting.
-pub(crate) fn apply(cx: &mut Context<'_>, actions: Vec<Action>) -> Option<()> {
+pub(crate) fn apply(cx: &mut Context<'_>, actions: Vec<Action>) -> bool {
     for (index, action) in actions.into_iter().enumerate() {
         if let (1.., Action::Start(ix) | Action::Restart(ix)) = (index, &action)
-            && let Some(owner) = cx.run.as_ref()?.network_owner(*ix)
+            && let Some(owner) = cx.run.as_ref().and_then(|it| it.network_owner(*ix))
+            && !wait_until(cx, |world| world.state(owner) != ContainerState::Starting)
         {
-            wait_until(cx, |world| world.state(owner) != ContainerState::Starting)?;
+            *cx.notice = Some(Notice::Refused(Refusal::NotRunning(owner)));
+            return false;
         }
-        cx.act(action)?;
+        if cx.act(action).is_none() {
+            return false;
+        }
     }
-    Some(())
+    true
 }

@@ -55,18 +55,23 @@ pub(crate) fn set_traffic(context: &mut Context<'_>, wanted: Option<Traffic>) {
 }
 
 /// Restarts the traffic beside the node that the client is cut off with, or back where workloads usually run.
-pub(crate) fn move_traffic(context: &mut Context<'_>, beside: Option<ContainerIx>) -> Option<()> {
-    let run = context.run.as_ref()?;
-    let (now_at, (usual, mut access)) =
-        (crate::sim::client::application::traffic::traffic_client(run.world())?.0, access(run));
+pub(crate) fn move_traffic(context: &mut Context<'_>, beside: Option<ContainerIx>) {
+    let Some(run) = &context.run else { return };
+    let Some(now_at) =
+        crate::sim::client::application::traffic::traffic_client(run.world()).map(|it| it.0)
+    else {
+        return;
+    };
+    let (usual, mut access) = access(run);
     // Where the host reaches no server, the traffic stays in whichever container it has started in.
     let is_cut_off = matches!(now_at, Place::Container(ix) if client_side::is_cut_off(run, ix));
     let at = beside
         .map_or(if usual == Place::Host || is_cut_off { usual } else { now_at }, Place::Container);
     access.seeds.splice(..0, beside);
-    let action =
-        (at != now_at).then(|| SetTraffic { traffic: traffic(run).cloned(), access }.action(at))?;
-    context.act(action).map(drop)
+    if at != now_at {
+        let action = SetTraffic { traffic: traffic(run).cloned(), access }.action(at);
+        context.act(action);
+    }
 }
 
 pub(crate) fn add_action(run: &Run, keys: KeySet) -> Action {

@@ -15,7 +15,9 @@ pub(crate) fn add(cx: &mut Context<'_>, role: Role) -> Option<ClientId> {
     let like = cluster::contact(cx.run.as_ref()?.world(), role)?;
     cx.act(Action::AddServer { like })?;
     let node = *cx.run.as_ref()?.shown_servers().last()?;
-    wait_until(cx, |world| !matches!(world.answer_beside(node), SlotAnswer::Silent(_)))?;
+    if !wait_until(cx, |world| !matches!(world.answer_beside(node), SlotAnswer::Silent(_))) {
+        return None;
+    }
     join(cx, node, role)
 }
 
@@ -29,7 +31,9 @@ pub(crate) fn join(cx: &mut Context<'_>, node: ContainerIx, role: Role) -> Optio
         // Unlike `add-node`, a single command does not hold up the next one until the nodes have met.
         if is_direct {
             let has_met = |it: &Node| it.cluster().find(&contact).is_some();
-            wait_until(cx, |it| !is_running(it, client) && it.node(node).is_some_and(has_met))?;
+            if !wait_until(cx, |it| !is_running(it, client) && it.node(node).is_some_and(has_met)) {
+                return None;
+            }
         }
     }
     program

@@ -71,17 +71,19 @@ pub(super) fn stop(run: &Run, node: ContainerIx) -> Option<Action> {
 }
 
 /// Removes a node that needs no drain. It is one step, so a reload or a link never has only a part of it.
-pub(crate) fn remove(cx: &mut Context<'_>, node: ContainerIx) -> Option<()> {
-    for command in commands(cx.run.as_ref()?, node)? {
-        cluster_commands::finish(cx, command)?;
+pub(crate) fn remove(cx: &mut Context<'_>, node: ContainerIx) -> bool {
+    let Some(commands) = cx.run.as_ref().and_then(|run| commands(run, node)) else { return false };
+    if !commands.into_iter().all(|command| cluster_commands::finish(cx, command)) {
+        return false;
     }
-    let run = cx.run.as_ref().filter(|run| is_forgotten(run, node))?;
+    let Some(run) = cx.run.as_ref().filter(|run| is_forgotten(run, node)) else { return false };
     let alone = Group::of([node]);
     let rules = run.world().rules().filter(|it| it.from == alone || it.to == alone);
     let rules: Vec<_> = rules.cloned().collect();
-    if let Some(action) = stop(run, node) {
-        cx.act(action)?;
-        wait_until(cx, |world| !world.is_up(node))?;
+    if let Some(action) = stop(run, node)
+        && (cx.act(action).is_none() || !wait_until(cx, |world| !world.is_up(node)))
+    {
+        return false;
     }
-    rules.into_iter().try_for_each(|rule| cx.act(Action::Lift(rule)).map(drop))
+    rules.into_iter().all(|rule| cx.act(Action::Lift(rule)).is_some())
 }

@@ -97,27 +97,30 @@ impl Request {
     }
 
     /// Types the request into the console and waits briefly for the reply. If none arrives, playback starts.
-    pub(crate) fn send(self, cx: &mut Context<'_>, front: Option<Foreground>) -> Option<()> {
-        let run = cx.run.as_ref()?;
+    pub(crate) fn send(self, cx: &mut Context<'_>, front: Option<Foreground>) {
+        let Some(run) = &cx.run else { return };
         let at = run.world().now();
         let client = match front {
-            Some(Foreground::Cli(client)) if self.can_use(run, client) => client,
+            Some(Foreground::Cli(client)) if self.can_use(run, client) => Some(client),
             _ => {
                 let argv = requests::options(run, self.place, self.node, true);
-                cx.act(Action::OpenClient { at: self.place, argv })?.client?
+                cx.act(Action::OpenClient { at: self.place, argv }).and_then(|it| it.client)
             }
         };
+        let Some(client) = client else { return };
         let is_busy =
             |world: &World| world.clients().any(|it| it.id == client && it.prompt.is_none());
         for command in &self.commands {
             wait_until(cx, |world| !is_busy(world) || at + self.timeout <= world.now());
-            cx.act(Action::Type { client, line: requests::line(command) })?;
+            if cx.act(Action::Type { client, line: requests::line(command) }).is_none() {
+                return;
+            }
         }
         wait_until(cx, |world| {
             at + if is_busy(world) { self.timeout } else { REPLICATION_TIME } <= world.now()
         });
-        cx.playback.play_if(self.resumes_time || is_busy(cx.run.as_ref()?.world()));
-        Some(())
+        cx.playback
+            .play_if(self.resumes_time || cx.run.as_ref().is_some_and(|run| is_busy(run.world())));
     }
 
     /// Whether a running `redis-cli` would treat the request as a new one does.

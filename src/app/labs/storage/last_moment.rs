@@ -29,12 +29,17 @@ pub(crate) fn note(run: &Run, spot: RunRef) -> Effect {
     Effect::Note { key: KEY.into(), value: serde_json::to_string(&shown).ok() }
 }
 
-/// Makes the saved run open at the noted time. Returns `None` if there is no valid note for it.
-pub(crate) fn restore(lab_store: &mut LabStore, kept: &BrowserState) -> Option<()> {
-    let ShownMoment { spot, acts, at } = from_json(kept.noted.get(KEY)?).ok()?;
-    let mut runs = lab_store.get_mut(spot.lab)?.runs.iter_mut();
-    let run = runs.find(|run| (run.nth, run.acts) == (spot.run, acts))?;
-    run.clock = run.clock.checked_add_unsigned(at.checked_sub(run.at)?)?;
-    run.at = at;
-    Some(())
+/// Makes the saved run open at the noted time, if there is a valid note for it.
+pub(crate) fn restore(lab_store: &mut LabStore, kept: &BrowserState) {
+    let Some(ShownMoment { spot, acts, at }) =
+        kept.noted.get(KEY).and_then(|it| from_json(it).ok())
+    else {
+        return;
+    };
+    let Some(lab) = lab_store.get_mut(spot.lab) else { return };
+    let mut runs = lab.runs.iter_mut();
+    let Some(run) = runs.find(|run| (run.nth, run.acts) == (spot.run, acts)) else { return };
+    if let Some(clock) = at.checked_sub(run.at).and_then(|it| run.clock.checked_add_unsigned(it)) {
+        (run.clock, run.at) = (clock, at);
+    }
 }

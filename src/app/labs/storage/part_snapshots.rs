@@ -34,19 +34,22 @@ impl PartSnapshots {
     }
 
     /// Replaces the snapshot of the lab's part, and removes the oldest ones that no longer fit.
-    pub(crate) fn save(&mut self, lab: &Lab, effects: &mut Effects) -> Option<()> {
-        let key = position(lab).map(|(lesson, part)| key(lesson, part))?;
+    pub(crate) fn save(&mut self, lab: &Lab, effects: &mut Effects) {
+        let Some(key) = position(lab).map(|(lesson, part)| key(lesson, part)) else { return };
         let value = serde_json::to_string(lab).ok().filter(|it| it.len() <= MAX_BYTES);
         self.0.remove(&key);
         while MAX_BYTES < self.0.values().chain(&value).map(String::len).sum::<usize>() {
             let date = |text: &str| from_json(text).map_or(0, |lab: Lab| lab.date);
-            let oldest = self.0.iter().min_by_key(|(_, text)| date(text))?.0.clone();
+            let Some(oldest) =
+                self.0.iter().min_by_key(|(_, text)| date(text)).map(|it| it.0.clone())
+            else {
+                return;
+            };
             self.0.remove(&oldest);
             effects.push(Effect::Note { key: oldest, value: None });
         }
         self.0.extend(value.clone().map(|text| (key.clone(), text)));
         effects.push(Effect::Note { key, value });
-        Some(())
     }
 }
 

@@ -69,14 +69,17 @@ impl Received {
     }
 
     /// Replays a piece of the solution, if there is one that is not scored yet.
-    pub(crate) fn advance(&mut self, class: &Lessons) -> Option<()> {
+    pub(crate) fn advance(&mut self, class: &Lessons) {
         if self.replay.is_none() && self.replayed.is_none() {
-            let solution = self.link.as_ref().ok()?.solution.clone()?;
-            self.replay = Some(ScoreReplay::new(self.challenge(class).ok()?, solution));
+            let Some(solution) = self.link.as_ref().ok().and_then(|it| it.solution.clone()) else {
+                return;
+            };
+            let Ok(challenge) = self.challenge(class) else { return };
+            self.replay = Some(ScoreReplay::new(challenge, solution));
         }
-        self.replayed = Some(self.replay.as_mut()?.advance(EVENTS_PER_FRAME)?);
-        self.replay = None;
-        Some(())
+        if let Some(result) = self.replay.as_mut().and_then(|it| it.advance(EVENTS_PER_FRAME)) {
+            (self.replayed, self.replay) = (Some(result), None);
+        }
     }
 
     /// The score to beat. A replayed score overrides the claimed one, and a solution that fails gives `None`.

@@ -87,9 +87,15 @@ impl LessonHandler<'_> {
     }
 
     /// Saves a mistake in the open step of the course. Without one, a right answer clears the saved mistake.
-    pub(crate) fn save_mistake(&mut self, text: Option<String>) -> Option<()> {
-        let step = self.class.course.name_of(self.class.course_step()?)?;
-        let (at, saved) = (self.class.at.as_ref()?, self.class.results().mistake(&step));
+    pub(crate) fn save_mistake(&mut self, text: Option<String>) {
+        let Some(step) = self.class.course_step().and_then(|it| self.class.course.name_of(it))
+        else {
+            return;
+        };
+        let Some(at) = &self.class.at else {
+            return;
+        };
+        let saved = self.class.results().mistake(&step);
         let is_answered = match at.stage {
             PartPhase::Seen(seeing) => seeing.guess.is_some(),
             phase => phase.is_over(),
@@ -103,6 +109,5 @@ impl LessonHandler<'_> {
             self.class.results_mut().mistakes.insert(step, SavedMistake { text, lang, run, date });
             self.persist_progress();
         }
-        Some(())
     }
 }

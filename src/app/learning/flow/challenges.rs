@@ -36,8 +36,8 @@ pub(crate) fn update(session: &mut Session, message: ChallengesMessage) {
         ChallengesMessage::ShowReceived => {
             course_steps::request(session, Destination::Screen(ChallengeScreen::Received));
         }
-        ChallengesMessage::Accept => _ = accept(session),
-        ChallengesMessage::Watch => _ = watch(session),
+        ChallengesMessage::Accept => accept(session),
+        ChallengesMessage::Watch => watch(session),
     }
 }
 
@@ -52,25 +52,27 @@ pub(crate) fn open_link(session: &mut Session, text: &str) {
 
 /// Opens the received challenge and continues any unfinished work on it. A challenge that a teacher wrote opens like
 /// any other handed-out exercise.
-fn accept(session: &mut Session) -> Option<()> {
-    let received = session.challenges.received.as_mut()?;
+fn accept(session: &mut Session) {
+    let Some(received) = &mut session.challenges.received else { return };
     received.saved.target = received.target();
     session.effects.push(received.save());
-    let lesson = received.challenge(&session.class).ok()?;
+    let Ok(lesson) = received.challenge(&session.class) else { return };
     let (id, text) = (lesson.id.clone(), lesson.text.clone());
     if id == OWN {
         session.open_handout(Handout::File(text));
     } else {
         course_steps::on_course(session, CourseMsg::Lesson(id, Some(0)));
     }
-    Some(())
 }
 
 /// Plays the solution in the received challenge link, and records that the learner has seen it.
-fn watch(session: &mut Session) -> Option<()> {
-    let received = session.challenges.received.as_mut()?;
-    let (link, lesson) =
-        (received.run_link()?.to_owned(), received.challenge(&session.class).ok()?);
+fn watch(session: &mut Session) {
+    let Some(received) = &mut session.challenges.received else { return };
+    let (Some(link), Ok(lesson)) =
+        (received.run_link().map(str::to_owned), received.challenge(&session.class))
+    else {
+        return;
+    };
     let (id, title) = (lesson.id.clone(), lesson.title.clone());
     received.is_opening = true;
     if id != OWN && received.target().is_some() {
@@ -80,7 +82,6 @@ fn watch(session: &mut Session) -> Option<()> {
     }
     session.watch_hand_in(&link);
     session.desk.watched_student = Some((title, Vec::new()));
-    Some(())
 }
 
 /// Runs after every message. Updates the challenge screens and saves new results.

@@ -124,41 +124,49 @@ impl Session {
 
     /// Moves the work in the open lab to the current version of its lesson, which a reload may have brought.
     #[inline(never)] // Keeps the grader out of the page's first download.
-    pub(crate) fn migrate_open_lesson(&mut self) -> Option<()> {
+    pub(crate) fn migrate_open_lesson(&mut self) {
         super::course_steps::migrate_retired_steps(self);
-        let visit = self.shelf.get_mut(self.shelf.open().lab)?.lesson.as_mut()?;
+        let Some(visit) =
+            self.shelf.get_mut(self.shelf.open().lab).and_then(|it| it.lesson.as_mut())
+        else {
+            return;
+        };
         if let Some(given) = visit.given.as_ref().filter(|_| visit.id != OWN) {
             // Assigned work stays in the edition in which it began.
             let is_begun = |it: &&Lesson| it.versions().any(|it| it == given.hand.exercise);
-            visit.id.clone_from(&self.class.built_in().find(is_begun)?.id);
+            let Some(begun) = self.class.built_in().find(is_begun) else { return };
+            visit.id.clone_from(&begun.id);
             visit.bookmark.iter_mut().for_each(|it| it.at.id.clone_from(&visit.id));
         }
-        let lesson = self.class.named(&visit.id)?;
+        let Some(lesson) = self.class.named(&visit.id) else { return };
         let is_earlier = |digest: &str| lesson.replaces().any(|it| it == digest);
         if let Some(given) = visit.given.as_deref_mut().filter(|it| is_earlier(&it.hand.exercise)) {
-            *given = regraded(given.clone(), lesson)?;
+            let Some(regraded) = regraded(given.clone(), lesson) else { return };
+            *given = regraded;
         }
-        let bookmark = visit
+        let Some(bookmark) = visit
             .bookmark
             .as_mut()
             .filter(|it| is_earlier(&it.digest) && lesson.continues_run(&it.digest, it.at.part))
             // Corrected questions get their answers when the part begins again.
-            .filter(|it| lesson.questions(it.at.part).is_empty())?;
+            .filter(|it| lesson.questions(it.at.part).is_empty())
+        else {
+            return;
+        };
         bookmark.digest.clone_from(&lesson.digest);
         let is_unsolved = visit.given.as_ref().is_some_and(|it| !it.has_solved(bookmark.at.part));
         if is_unsolved && bookmark.at.stage == PartPhase::Solved {
             bookmark.at.stage = PartPhase::Work;
         }
-        Some(())
     }
 
     /// Replays the student's saved work in the part that has just begun.
-    pub(super) fn resume_part(&mut self, work: &Work) -> Option<()> {
-        let at = self.class.at.as_mut().filter(|at| at.part == work.part)?;
+    pub(super) fn resume_part(&mut self, work: &Work) {
+        let Some(at) = self.class.at.as_mut().filter(|at| at.part == work.part) else { return };
         at.hints = work.hints;
-        let (begin, run) = (at.begin()?, self.run.as_mut()?);
+        let (Some(begin), Some(run)) = (at.begin(), &mut self.run) else { return };
         if work.acts.is_empty() || work.validate(run.world().spec(), 0).is_err() {
-            return None;
+            return;
         }
         for (at, action) in &work.acts {
             run.seek(begin.at.plus_micros(*at));
@@ -169,7 +177,6 @@ impl Session {
         run.seek(begin.at.plus_micros(work.at));
         run.finish_replay();
         self.playback_handler().follow_cursor();
-        Some(())
     }
 
     /// Resets the learner's console and node selection and pauses, so that neither affects a lesson's scripted lines.
@@ -249,7 +256,7 @@ impl Session {
                 self.show_assignment();
                 self.class.assignment.iter_mut().for_each(|it| it.asks_name = true);
             }
-            AssignmentMsg::Begin(nth) => _ = self.begin_assigned(nth),
+            AssignmentMsg::Begin(nth) => self.begin_assigned(nth),
             AssignmentMsg::HandIn => self.show_hand_in_of(true),
             AssignmentMsg::Leave => self.leave_assignment(),
         }
@@ -307,11 +314,17 @@ impl Session {
         self.show_dialog(None);
     }
 
-    pub(crate) fn begin_assigned(&mut self, nth: usize) -> Option<()> {
-        let assignment = self.class.assignment.as_ref()?;
-        let (assigned, name) = (assignment.exercises.get(nth)?, assignment.student.clone()?);
-        let (lesson, handout) =
-            (assigned.lesson(&self.class).ok()?.clone(), assigned.handout.clone());
+    pub(crate) fn begin_assigned(&mut self, nth: usize) {
+        let Some(assignment) = &self.class.assignment else { return };
+        let (Some(assigned), Some(name)) =
+            (assignment.exercises.get(nth), assignment.student.clone())
+        else {
+            return;
+        };
+        let Some(lesson) = assigned.lesson(&self.class).ok().cloned() else {
+            return;
+        };
+        let handout = assigned.handout.clone();
         let variant = assignment.variant(&lesson);
         let options = (assignment.withholds_solutions, assignment.has_points);
         if self.open_attempt().is_some_and(|it| it.is_by(&name) && assignment.matches(&lesson, it))
@@ -322,28 +335,40 @@ impl Session {
         }
         let is_begun = |it: &&mut StudentAttempt| it.hand.exercise == lesson.digest;
         let mut lessons = self.lessons();
-        let given = lessons.attempt_mut().filter(is_begun)?;
+        let Some(given) = lessons.attempt_mut().filter(is_begun) else { return };
         (given.withholds_solutions, given.log.has_points) = options;
-        self.class.assignment.as_mut()?.has_attempts = false;
-        self.resume_skipped_task(&lesson)
+        let Some(assignment) = &mut self.class.assignment else { return };
+        assignment.has_attempts = false;
+        self.resume_skipped_task(&lesson);
     }
 
     /// A student who was at the end continues at the first unsolved task, unless the open part is one.
-    fn resume_skipped_task(&mut self, lesson: &Lesson) -> Option<()> {
-        let given = self.open_attempt().filter(|given| given.was_at_end)?;
+    fn resume_skipped_task(&mut self, lesson: &Lesson) {
+        let Some(given) = self.open_attempt().filter(|given| given.was_at_end) else { return };
         let unsolved: Vec<usize> = tasks(lesson).filter(|part| !given.has_solved(*part)).collect();
-        let part = *unsolved.first().filter(|_| !unsolved.contains(&given.part))?;
+        let Some(&part) = unsolved.first().filter(|_| !unsolved.contains(&given.part)) else {
+            return;
+        };
         let work = given.hand.works.iter().find(|work| work.part == part).cloned();
         self.go_to_part(part);
-        self.resume_part(&work?)
+        if let Some(work) = work {
+            self.resume_part(&work);
+        }
     }
 
     /// Reads the student's attempts when they are missing, and while a dialog shows them: another tab may add work.
-    pub(crate) fn refresh_assignment(&mut self) -> Option<()> {
+    pub(crate) fn refresh_assignment(&mut self) {
         let is_shown = matches!(self.page.dialog, Some(Dialog::Exercise | Dialog::HandIn));
-        let assignment =
-            self.class.assignment.as_ref().filter(|it| is_shown || !it.has_attempts)?;
-        let name = assignment.student.clone().filter(|_| !self.class.assignment_lacks_lessons())?;
+        let Some(assignment) =
+            self.class.assignment.as_ref().filter(|it| is_shown || !it.has_attempts)
+        else {
+            return;
+        };
+        let Some(name) =
+            assignment.student.clone().filter(|_| !self.class.assignment_lacks_lessons())
+        else {
+            return;
+        };
         let lesson = |it: &AssignedExercise| it.lesson(&self.class).ok().cloned();
         let lessons: Vec<Option<Lesson>> = assignment.exercises.iter().map(lesson).collect();
         for (nth, lesson) in lessons.into_iter().enumerate() {
@@ -351,10 +376,11 @@ impl Session {
                 let variant = self.class.assignment.as_ref()?.variant(&lesson);
                 self.saved_attempt(&name, &lesson, &variant)
             });
-            self.class.assignment.as_mut()?.exercises[nth].attempt = attempt;
+            let Some(assignment) = &mut self.class.assignment else { return };
+            assignment.exercises[nth].attempt = attempt;
         }
-        self.class.assignment.as_mut()?.has_attempts = true;
-        Some(())
+        let Some(assignment) = &mut self.class.assignment else { return };
+        assignment.has_attempts = true;
     }
 
     pub(crate) fn update_classroom(&mut self, step: ClassroomMsg) {

@@ -162,8 +162,8 @@ fn go(session: &mut Session, target: Destination) {
         Destination::LessonAddress(id, step) => {
             let part = step.as_ref().and_then(|it| part_of_address(session.class.named(&id)?, it));
             session.navigation.needs_update |= step.is_some() && part.is_none();
-            let restored = part.and_then(|part| lab::return_to(session, &id, part));
-            restored.or_else(|| open_lesson(session, &id, part))
+            let restored = part.is_some_and(|part| lab::return_to(session, &id, part));
+            restored || open_lesson(session, &id, part)
         }
     };
     // The step may have been open behind the list, which keeps its entry in the history.
@@ -172,7 +172,7 @@ fn go(session: &mut Session, target: Destination) {
     {
         push_history(session);
     }
-    if opened.is_none() {
+    if !opened {
         session.navigation.needs_update |= is_address;
         session.show_dialog(Some(Dialog::Lessons));
         session.notice = Some(Notice::Miscued(word(session.page.lang, "course-no-step")));
@@ -180,24 +180,31 @@ fn go(session: &mut Session, target: Destination) {
 }
 
 /// Opens the course step in an address. `step` is its name, or its numbers in the first edition of the course.
-fn open_course_address(session: &mut Session, step: &str) -> Option<()> {
+fn open_course_address(session: &mut Session, step: &str) -> bool {
     let (chapter, number) = step.split_once('.').unwrap_or((step, "1"));
     let name = match index_of(chapter).zip(index_of(number)) {
-        Some((chapter, step)) => editions::first_step_at(CourseStep { chapter, step })?,
-        None => step.to_owned(),
+        Some((chapter, step)) => editions::first_step_at(CourseStep { chapter, step }),
+        None => Some(step.to_owned()),
     };
+    let Some(name) = name else { return false };
     let course = &session.class.course;
     let find = |name| course.steps().find(|at| course.name_of(*at).as_deref() == Some(name));
     let found = find(&name).or_else(|| find(editions::newest(&name)));
     if let Some(step) = found {
-        let (id, part) = course.part(step).map(|(it, part)| (it.id.clone(), part))?;
-        return lab::return_to(session, &id, part).or_else(|| open_step(session, step));
+        let Some((id, part)) = course.part(step).map(|(it, part)| (it.id.clone(), part)) else {
+            return false;
+        };
+        return lab::return_to(session, &id, part) || open_step(session, step);
     }
     // A step that has left the course opens in the library, unlocked as it was in the course.
-    let (id, part) = editions::newest(&name).split_once('.')?;
-    let part = session.class.named(id)?.part_named(part)?;
-    open_lesson(session, id, None)?;
-    let at = session.class.at.as_mut()?;
+    let Some((id, part)) = editions::newest(&name).split_once('.') else { return false };
+    let Some(part) = session.class.named(id).and_then(|it| it.part_named(part)) else {
+        return false;
+    };
+    if !open_lesson(session, id, None) {
+        return false;
+    }
+    let Some(at) = &mut session.class.at else { return false };
     at.passed = at.passed.max(part);
     open_lesson(session, id, Some(part))
 }
@@ -207,8 +214,12 @@ fn part_of_address(lesson: &Lesson, step: &str) -> Option<usize> {
     lesson.part_named(step).or_else(numbered)
 }
 
-fn open_lesson(session: &mut Session, id: &str, part: Option<usize>) -> Option<()> {
-    let parts = session.class.library().iter().find(|lesson| lesson.id == id)?.parts.len();
+fn open_lesson(session: &mut Session, id: &str, part: Option<usize>) -> bool {
+    let Some(parts) =
+        session.class.library().iter().find(|lesson| lesson.id == id).map(|it| it.parts.len())
+    else {
+        return false;
+    };
     if session.lesson_visit().is_none_or(|visit| visit.id != id || !visit.is_self_study()) {
         lab::open(session, id);
     }
@@ -220,18 +231,24 @@ fn open_lesson(session: &mut Session, id: &str, part: Option<usize>) -> Option<(
         at.passed = if is_done { parts } else { at.passed };
         session.go_to_part(part);
     }
-    Some(())
+    true
 }
 
-fn open_next_lesson(session: &mut Session) -> Option<()> {
-    let at = session.class.at.as_ref()?;
-    let (passed, next) = (at.part + 1, session.class.lesson_after(&at.id)?.id.clone());
+fn open_next_lesson(session: &mut Session) -> bool {
+    let Some(at) = &session.class.at else { return false };
+    let passed = at.part + 1;
+    let Some(next) = session.class.lesson_after(&at.id).map(|it| it.id.clone()) else {
+        return false;
+    };
     session.lessons().note_progress(passed);
     open_lesson(session, &next, None)
 }
 
-fn open_step(session: &mut Session, step: CourseStep) -> Option<()> {
-    let (id, part) = session.class.course.part(step).map(|(it, part)| (it.id.clone(), part))?;
+fn open_step(session: &mut Session, step: CourseStep) -> bool {
+    let Some((id, part)) = session.class.course.part(step).map(|(it, part)| (it.id.clone(), part))
+    else {
+        return false;
+    };
     session.class.wanted.clear();
     if session.class.course_step() == Some(step) {
         session.show_dialog(None);
@@ -256,7 +273,7 @@ fn open_step(session: &mut Session, step: CourseStep) -> Option<()> {
             lab::open(session, &id)
         }
     }
-    Some(())
+    true
 }
 
 /// Leaves `step` for the next one. After the last comes the course's end, or the hand-in.
@@ -303,15 +320,21 @@ pub(crate) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usiz
 
 /// Before a line of the revealed solution runs, skips the rest of the wait that precedes it, because a lesson shows no
 /// clock.
-pub(crate) fn finish_wait(session: &mut Session, line: &LessonLine) -> Option<()> {
-    let (lesson, at) = session.class.open_lesson()?;
-    let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
+pub(crate) fn finish_wait(session: &mut Session, line: &LessonLine) {
+    let Some((lesson, at)) = session.class.open_lesson() else { return };
+    let Some(Task::Exercise(exercise)) = lesson.parts.get(at.part).map(|it| &it.task) else {
+        return;
+    };
     let is_revealed = exercise.hints_before_solution() < at.hints;
-    let pair = exercise.solution.windows(2).find(|pair| is_revealed && pair[1] == *line)?;
-    let (LessonLine::Wait(span), Some(run)) = (&pair[0], &mut session.run) else { return None };
-    let end = run.timeline().actions_played().last()?.0.plus_micros(*span);
+    let Some(pair) = exercise.solution.windows(2).find(|pair| is_revealed && pair[1] == *line)
+    else {
+        return;
+    };
+    let (LessonLine::Wait(span), Some(run)) = (&pair[0], &mut session.run) else { return };
+    let Some(end) = run.timeline().actions_played().last().map(|it| it.0.plus_micros(*span)) else {
+        return;
+    };
     run.seek(end.max(run.world().now()));
-    Some(())
 }
 
 /// Gives the part that has just opened its own entry in the browser's history.

@@ -27,7 +27,7 @@ const BUILD_DELAY_US: u64 = 300_000;
 const EVENTS_PER_FRAME: u32 = 10_000;
 
 #[inline(never)]
-pub(crate) fn update(session: &mut Session, message: DesignMessage) -> Option<()> {
+pub(crate) fn update(session: &mut Session, message: DesignMessage) {
     let is_builder = session.navigation.topic == Topic::Build;
     match message {
         DesignMessage::Select(port) if is_builder => session.builder.select(Item::Node(port)),
@@ -37,48 +37,63 @@ pub(crate) fn update(session: &mut Session, message: DesignMessage) -> Option<()
             builder.drop_item(item, target, &mut cx);
         }
         DesignMessage::Drop(item, target) => {
-            if !spec(session)?.is_fixed
-                || matches!((item, target), (Item::Node(_), Target::Master(_)))
+            let is_pairing = matches!((item, target), (Item::Node(_), Target::Master(_)));
+            if spec(session).is_some_and(|it| !it.is_fixed || is_pairing)
+                && let Some(design) =
+                    draft(session).and_then(|it| design_edit::dropped(it, item, target))
             {
-                set_draft(session, design_edit::dropped(draft(session)?, item, target)?);
+                set_draft(session, design);
             }
         }
         DesignMessage::Set(index, value) => {
-            let mut design = draft(session)?.clone();
-            design.set(spec(session)?.settings.get(index)?.0, value);
+            let Some(mut design) = draft(session).cloned() else { return };
+            let Some(setting) = spec(session).and_then(|it| it.settings.get(index)) else { return };
+            design.set(setting.0, value);
             set_draft(session, design);
         }
-        DesignMessage::Test => start_test(session)?,
-        DesignMessage::Play(index) => play(session, index)?,
-        DesignMessage::Step(step) => session.design.test_mut()?.playback.as_mut()?.pause_at(step),
-        DesignMessage::TogglePlay => session.design.test_mut()?.playback.as_mut()?.toggle(),
+        DesignMessage::Test => start_test(session),
+        DesignMessage::Play(index) => play(session, index),
+        DesignMessage::Step(step) => {
+            if let Some(playback) = session.design.test_mut().and_then(|it| it.playback.as_mut()) {
+                playback.pause_at(step);
+            }
+        }
+        DesignMessage::TogglePlay => {
+            if let Some(playback) = session.design.test_mut().and_then(|it| it.playback.as_mut()) {
+                playback.toggle();
+            }
+        }
         DesignMessage::Close => {
-            session.design.test_mut()?.playback = None;
+            let Some(test) = session.design.test_mut() else { return };
+            test.playback = None;
             session.effects.push(Effect::Focus("design-results"));
         }
-        DesignMessage::OpenSaved => open_saved(session)?,
+        DesignMessage::OpenSaved => open_saved(session),
         DesignMessage::ExportSaved => {
-            let files = session.class.results().design()?.files(session.page.lang);
+            let Some(design) = session.class.results().design() else { return };
+            let files = design.files(session.page.lang);
             let files = files.iter().map(|(path, text)| (path.to_owned(), text.to_owned()));
             session.effects.push(Effect::Pack { name: ARCHIVE.into(), files: files.collect() });
         }
     }
-    Some(())
 }
 
 /// Runs after every message. Keeps the design task in step with the open lesson part.
 pub(crate) fn follow(session: &mut Session) {
-    if session.class.at.is_none() || session.class.is_headless || follow_task(session).is_none() {
+    if session.class.at.is_none() || session.class.is_headless || !follow_task(session) {
         session.design.task = None;
     }
 }
 
-/// Resets the design task if the part or its run has changed. `None` if the part has neither an editor nor failures.
+/// Resets the design task if the part or its run has changed. False if the part has neither an editor nor failures.
 #[inline(never)]
-fn follow_task(session: &mut Session) -> Option<()> {
-    let part =
-        session.lesson_state().part().filter(|it| it.design.is_some() || it.failures.is_some())?;
-    let (run, at) = (session.run.as_ref()?, session.class.at.as_ref()?);
+fn follow_task(session: &mut Session) -> bool {
+    let Some(part) =
+        session.lesson_state().part().filter(|it| it.design.is_some() || it.failures.is_some())
+    else {
+        return false;
+    };
+    let (Some(run), Some(at)) = (&session.run, &session.class.at) else { return false };
     let (subject, position) = ((run.instance_id(), at.part), Some(position(run)));
     let has_restarted = part.design.is_some() && at.design.is_none();
     match session.design.task.as_ref().filter(|it| it.subject == subject && !has_restarted) {
@@ -93,17 +108,18 @@ fn follow_task(session: &mut Session) -> Option<()> {
     if draft(session).is_some() {
         session.playback.pause();
     }
-    Some(())
+    true
 }
 
 /// Derives the draft from the run after a part opens, or (`is_changed`) after something other than the editor changed
 /// the run.
-fn adopt_run(session: &mut Session, is_changed: bool) -> Option<()> {
-    if is_changed && session.lesson_state().part()?.failures.is_some() {
+fn adopt_run(session: &mut Session, is_changed: bool) {
+    if is_changed && session.lesson_state().part().is_some_and(|it| it.failures.is_some()) {
         session.lessons().reopen();
     }
-    let (run, at) = (session.run.as_ref()?, session.class.at.as_ref()?);
-    let (begin, is_solved) = (at.begin()?, at.stage == PartPhase::Solved);
+    let (Some(run), Some(at)) = (&session.run, &session.class.at) else { return };
+    let Some(begin) = at.begin() else { return };
+    let is_solved = at.stage == PartPhase::Solved;
     if let Some(spec) = spec(session) {
         let mut built = Design::of(run.world());
         built.iter_mut().for_each(|it| it.hosts = it.hosts.max(spec.hosts));
@@ -113,11 +129,15 @@ fn adopt_run(session: &mut Session, is_changed: bool) -> Option<()> {
         let design = known.unwrap_or_else(|| spec.first_draft(run.world()));
         let is_outdated =
             !is_solved && !is_changed && built.map_or(!design.nodes.is_empty(), |it| it != design);
-        session.design.task.as_mut()?.build_in_us = is_outdated.then_some(BUILD_DELAY_US);
-        session.class.at.as_mut()?.design = Some(design);
+        let Some(task) = &mut session.design.task else { return };
+        task.build_in_us = is_outdated.then_some(BUILD_DELAY_US);
+        let Some(at) = &mut session.class.at else { return };
+        at.design = Some(design);
     }
     // Results are not stored, so a reload computes them again.
-    if is_solved { start_test(session) } else { None }
+    if is_solved {
+        start_test(session);
+    }
 }
 
 fn position(run: &Run) -> (BranchId, usize) {
@@ -139,23 +159,27 @@ pub(crate) fn draft(session: &Session) -> Option<&Design> {
 
 /// Stores an edited draft, unless it exceeds the task's limits.
 #[inline(never)]
-pub(crate) fn set_draft(session: &mut Session, design: Design) -> Option<()> {
-    let error = spec(session)?.check_limits(&design).err();
-    let (task, at) = (session.design.task.as_mut()?, session.class.at.as_mut()?);
+pub(crate) fn set_draft(session: &mut Session, design: Design) {
+    let Some(spec) = spec(session) else { return };
+    let error = spec.check_limits(&design).err();
+    let (Some(task), Some(at)) = (&mut session.design.task, &mut session.class.at) else { return };
     task.error = error;
     if task.error.is_none() && at.design.as_ref() != Some(&design) {
         (at.design, task.test, task.build_in_us) = (Some(design), None, Some(BUILD_DELAY_US));
         session.lessons().reopen();
         session.shelf.schedule_save();
     }
-    Some(())
 }
 
 /// Replaces the work in the open part by the actions that build the draft.
-fn build(session: &mut Session) -> Option<()> {
-    let (design, keys) = (draft(session)?.clone(), spec(session)?.keys.clone());
-    let begin = session.class.at.as_ref()?.begin()?;
-    let (task, run) = (session.design.task.as_mut()?, session.run.as_mut()?);
+fn build(session: &mut Session) {
+    let (Some(design), Some(keys)) =
+        (draft(session).cloned(), spec(session).map(|it| it.keys.clone()))
+    else {
+        return;
+    };
+    let Some(begin) = session.class.at.as_ref().and_then(|it| it.begin()) else { return };
+    let (Some(task), Some(run)) = (&mut session.design.task, &mut session.run) else { return };
     let start = task.start.get_or_insert_with(|| {
         run.rewind_to_mark(&begin.mark);
         run.refresh_derived_state();
@@ -170,7 +194,8 @@ fn build(session: &mut Session) -> Option<()> {
         task.error = Some(error);
     }
     (task.position, task.build_in_us) = (Some(position(run)), None);
-    session.class.at.as_mut()?.looked = (BranchId(0), 0, 0);
+    let Some(at) = &mut session.class.at else { return };
+    at.looked = (BranchId(0), 0, 0);
     session.design.has_replaced_run = true;
     session.design.revision += 1;
     session.past.done.clear();
@@ -178,24 +203,24 @@ fn build(session: &mut Session) -> Option<()> {
     session.lessons().reopen();
     session.playback_handler().follow_cursor();
     session.shelf.schedule_save();
-    Some(())
 }
 
-fn start_test(session: &mut Session) -> Option<()> {
-    let task = session.design.task.as_mut()?;
+fn start_test(session: &mut Session) {
+    let Some(task) = &mut session.design.task else { return };
     if task.error.take().is_some() || task.build_in_us.is_some() {
         build(session);
     }
-    let (state, run) = (session.lesson_state(), session.run.as_ref()?);
-    let failures = FailureTest::new(run.world(), &run.hosts(), state.part()?.failures.as_ref()?);
+    let state = session.lesson_state();
+    let Some(run) = &session.run else { return };
+    let Some(cases) = state.part().and_then(|it| it.failures.as_ref()) else { return };
+    let failures = FailureTest::new(run.world(), &run.hosts(), cases);
     let test = Test { failures, solution: state.candidate(), playback: None };
     let checked = spec(session).zip(draft(session));
     let error = checked
         .and_then(|(spec, it)| spec.check(it).and_then(|()| spec.check_world(run.world())).err());
-    let task = session.design.task.as_mut()?;
+    let Some(task) = &mut session.design.task else { return };
     task.error = task.error.take().or(error);
     task.test = task.error.is_none().then_some(test);
-    Some(())
 }
 
 /// Runs the lesson line `test`, and returns only when the results are complete.
@@ -210,12 +235,16 @@ pub(crate) fn run_test(session: &mut Session) {
 
 /// Does one frame's work: builds an edited draft, simulates one slice of a test, or advances a test's playback.
 #[inline(never)]
-pub(crate) fn advance_frame(session: &mut Session, elapsed_us: u64) -> Option<()> {
-    if let Some(left) = &mut session.design.task.as_mut()?.build_in_us {
+pub(crate) fn advance_frame(session: &mut Session, elapsed_us: u64) {
+    let Some(task) = &mut session.design.task else { return };
+    if let Some(left) = &mut task.build_in_us {
         *left = left.saturating_sub(elapsed_us);
-        return if *left == 0 { build(session) } else { None };
+        if *left == 0 {
+            build(session);
+        }
+        return;
     }
-    let test = session.design.test_mut()?;
+    let Some(test) = session.design.test_mut() else { return };
     match &mut test.playback {
         Some(playback) if !playback.is_ready() => {
             playback.advance(EVENTS_PER_FRAME);
@@ -235,11 +264,10 @@ pub(crate) fn advance_frame(session: &mut Session, elapsed_us: u64) -> Option<()
         }
         None => {}
     }
-    Some(())
 }
 
-fn finish_test(session: &mut Session) -> Option<()> {
-    let test = session.design.test()?;
+fn finish_test(session: &mut Session) {
+    let Some(test) = session.design.test() else { return };
     if let Some(index) = test.failures.first_failure() {
         session.lessons().reject();
         session.effects.push(Effect::See("design-played"));
@@ -250,21 +278,24 @@ fn finish_test(session: &mut Session) -> Option<()> {
     };
     session.lessons().accept(solution);
     session.shelf.schedule_save();
-    if session.class.course_step().is_some() && !spec(session)?.is_fixed {
-        let (design, previous) = (draft(session)?.clone(), session.class.results().design());
+    if session.class.course_step().is_some() && spec(session).is_some_and(|it| !it.is_fixed) {
+        let Some(design) = draft(session).cloned() else {
+            return;
+        };
+        let previous = session.class.results().design();
         let lab = saved::store(&mut session.shelf, &design, previous.as_ref(), session.page.lang);
         session.persist_lab(lab);
         session.class.results_mut().set_design(&design, session.shelf.date());
         session.lessons().persist_progress();
     }
-    Some(())
 }
 
-fn play(session: &mut Session, index: usize) -> Option<()> {
-    let test = session.design.test_mut()?;
-    let result = test.failures.results().get(index)?.1.as_ref()?;
+fn play(session: &mut Session, index: usize) {
+    let Some(test) = session.design.test_mut() else { return };
+    let Some(result) = test.failures.results().get(index).and_then(|it| it.1.as_ref()) else {
+        return;
+    };
     test.playback = Some(FailurePlayback::new(index, result, test.failures.world()));
-    Some(())
 }
 
 fn saved_lab(session: &Session) -> Option<LabId> {
@@ -286,12 +317,11 @@ pub(crate) fn prepare_saved(session: &mut Session, lab: LabId) {
     }
 }
 
-fn open_saved(session: &mut Session) -> Option<()> {
-    let lab = saved_lab(session)?;
+fn open_saved(session: &mut Session) {
+    let Some(lab) = saved_lab(session) else { return };
     session.leave_lesson();
     session.play_at_once();
     session.show_dialog(None);
     session.on_lab_store_message(LabStoreMsg::Go(lab));
     session.navigation.show_cluster(StageKind::Hosts);
-    Some(())
 }

@@ -46,27 +46,35 @@ fn checked(session: &Session, lesson: &Lesson, given: &StudentAttempt) -> Option
 
 /// Checks what was entered in the open exercise. A selected prediction is recorded too.
 #[inline(never)]
-pub(super) fn check_open_exercise(session: &mut Session) -> Option<()> {
-    let at = session.class.at.as_ref()?;
+pub(super) fn check_open_exercise(session: &mut Session) {
+    let Some(at) = &session.class.at else { return };
     if let (part, PartPhase::Ask { guess: Some(choice) }) = (at.part, at.stage) {
         session.lessons().record_prediction(part, choice);
     }
     // Another tab may have used tries.
     session.lessons().save_attempt();
-    let checked = checked(session, session.class.open_lesson()?.0, session.open_attempt()?)?;
-    *session.lessons().attempt_mut()? = checked;
+    let (Some((lesson, _)), Some(given)) = (session.class.open_lesson(), session.open_attempt())
+    else {
+        return;
+    };
+    let Some(checked) = checked(session, lesson, given) else { return };
+    let mut lessons = session.lessons();
+    let Some(attempt) = lessons.attempt_mut() else { return };
+    *attempt = checked;
     session.class.screen.submitted = None;
-    session.class.at.as_mut()?.looked = (BranchId(0), 0, 0);
-    Some(())
+    let Some(at) = &mut session.class.at else { return };
+    at.looked = (BranchId(0), 0, 0);
 }
 
 /// Checks what was entered in the exercises of the assignment that are not open.
 #[inline(never)]
-pub(super) fn check_other_exercises(session: &mut Session) -> Option<()> {
-    session.class.assignment.as_mut()?.has_attempts = false;
+pub(super) fn check_other_exercises(session: &mut Session) {
+    let Some(assignment) = &mut session.class.assignment else { return };
+    assignment.has_attempts = false;
     session.refresh_assignment();
     let open = session.open_attempt().map(StudentAttempt::id);
-    let exercises = session.class.assignment.as_ref()?.exercises.iter();
+    let Some(assignment) = &session.class.assignment else { return };
+    let exercises = assignment.exercises.iter();
     let checked = exercises.filter_map(|assigned| {
         let given = assigned.attempt.as_ref().filter(|it| Some(it.id()) != open)?;
         checked(session, assigned.lesson(&session.class).ok()?, given)
@@ -74,5 +82,4 @@ pub(super) fn check_other_exercises(session: &mut Session) -> Option<()> {
     for given in checked.collect::<Vec<_>>() {
         session.records().save_record(&given.id(), &given);
     }
-    Some(())
 }

@@ -46,15 +46,18 @@ pub(crate) fn follow(session: &mut Session) {
 
 /// Resets the choices of a replay's form after an action, an Undo or a reload. Until then they keep what was chosen.
 #[inline(never)]
-fn show_settings_in_force(session: &mut Session) -> Option<()> {
-    let timeline = session.run.as_ref()?.timeline();
+fn show_settings_in_force(session: &mut Session) {
+    let Some(run) = &session.run else { return };
+    let timeline = run.timeline();
     let now = Some((timeline.current_branch(), timeline.actions_played().len()));
     if std::mem::replace(&mut session.lesson_input.checked_at, now) != now {
-        for (field, text) in open(session).ok()?.outdated_choices() {
-            set_text(session, field, text).ok()?;
+        let Ok(form) = open(session) else { return };
+        for (field, text) in form.outdated_choices() {
+            if set_text(session, field, text).is_err() {
+                return;
+            }
         }
     }
-    Some(())
 }
 
 #[inline(never)]

@@ -37,10 +37,10 @@ pub(crate) fn save_snapshot(session: &mut Session) {
     }
 }
 
-/// Opens a part as it was left in this tab; None if it is open, is saved as unfinished, or has no usable snapshot.
-pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> Option<()> {
+/// Opens a part as it was left in this tab; false if it is open, is saved as unfinished, or has no usable snapshot.
+pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> bool {
     session.update_lab_store();
-    let lesson = session.class.named(id)?;
+    let Some(lesson) = session.class.named(id) else { return false };
     let is_library = !lesson.is_excerpt();
     let open = session.class.at.as_ref().filter(|at| at.id == id && at.presented.is_none());
     let is_open = open.is_some_and(|at| at.part == part);
@@ -49,13 +49,16 @@ pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> Option<
     // An open lesson of the library does not switch to another tab's lab.
     let prefers_saved = is_saved && (!is_library || open.is_none());
     if is_open || prefers_saved || (!is_library && session.open_attempt().is_some()) {
-        return None;
+        return false;
     }
-    let mut lab = session.shelf.snapshots.get(id, part)?;
-    let run = lab.runs.last().filter(|run| !run.stopped)?;
-    let (nth, bookmark) = (run.nth, lab.lesson.as_mut()?.bookmark.as_mut()?);
+    let Some(mut lab) = session.shelf.snapshots.get(id, part) else { return false };
+    let Some(run) = lab.runs.last().filter(|run| !run.stopped) else { return false };
+    let nth = run.nth;
+    let Some(bookmark) = lab.lesson.as_mut().and_then(|it| it.bookmark.as_mut()) else {
+        return false;
+    };
     if bookmark.digest != lesson.digest || bookmark.at.life != run.life {
-        return None;
+        return false;
     }
     if is_library {
         // Parts that were reached since stay unlocked.
@@ -70,7 +73,7 @@ pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> Option<
     }
     let lab = add_snapshot(session, lab, original);
     resume(session, RunRef { lab, run: nth }, back);
-    Some(())
+    true
 }
 
 /// Removes this browser tab's unfinished lab for a library lesson, because a tab has only one. Forward can still

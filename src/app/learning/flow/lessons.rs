@@ -33,7 +33,7 @@ impl Session {
             step,
             ClassMsg::Next | ClassMsg::HandIn | ClassMsg::Assignment(_)
         ) || matches!((&step, &self.class.at), (ClassMsg::Part(part), Some(at)) if *part != at.part);
-        if leaves_task && self.open_attempt().is_some() && self.lessons().settle().is_some() {
+        if leaves_task && self.open_attempt().is_some() && self.lessons().settle() {
             self.playback_handler().follow_cursor();
         }
         match step {
@@ -56,11 +56,9 @@ impl Session {
             }
             ClassMsg::Lock => self.run_prediction(),
             ClassMsg::End => self.finish_prediction(),
-            ClassMsg::Next if self.class.presentation.is_some() => {
-                _ = presentation::next_slide(self)
-            }
+            ClassMsg::Next if self.class.presentation.is_some() => presentation::next_slide(self),
             ClassMsg::Part(part) if self.class.presentation.is_some() => {
-                _ = presentation::go_to_part(self, part)
+                presentation::go_to_part(self, part)
             }
             ClassMsg::Next => self.go_to_next_part(),
             ClassMsg::Part(part) => self.go_to_part(part),
@@ -75,7 +73,7 @@ impl Session {
                 self.effects.push(Effect::See("why-says"));
             }
             ClassMsg::Do(line) => lines::press(self, &line),
-            ClassMsg::Present(id) => _ = self.present(&id),
+            ClassMsg::Present(id) => self.present(&id),
             ClassMsg::Hands(choice, hands) => {
                 self.class.presentation.iter_mut().for_each(|it| it.count(choice, hands))
             }
@@ -352,7 +350,7 @@ impl Session {
                 if let Some(given) = given.as_ref().filter(|_| id == OWN) {
                     self.class.set_custom_exercise(&Handout::File(given.text.clone()));
                 }
-                if self.class.named(&id).is_some() && self.open_at_bookmark().is_none() {
+                if self.class.named(&id).is_some() && !self.open_at_bookmark() {
                     self.start_lesson(&id, given.map(|given| *given), None);
                 }
             }
@@ -365,11 +363,14 @@ impl Session {
         }
     }
 
-    /// Resumes the lesson at its bookmark. `None` if there is no bookmark for this run and lesson version.
-    fn open_at_bookmark(&mut self) -> Option<()> {
-        let Bookmark { digest, mut at, asked, screen } = *self.lesson_visit()?.bookmark.clone()?;
-        let run = self.run.as_ref().filter(|run| run.instance_id() == at.life)?;
-        self.class.named(&at.id).filter(|lesson| lesson.digest == digest)?;
+    /// Resumes the lesson at its bookmark. False if there is no bookmark for this run and lesson version.
+    fn open_at_bookmark(&mut self) -> bool {
+        let bookmark = self.lesson_visit().and_then(|it| it.bookmark.clone());
+        let Some(bookmark) = bookmark else { return false };
+        let Bookmark { digest, mut at, asked, screen } = *bookmark;
+        let is_current = self.class.named(&at.id).is_some_and(|lesson| lesson.digest == digest);
+        let run = self.run.as_ref().filter(|run| is_current && run.instance_id() == at.life);
+        let Some(run) = run else { return false };
         // Earlier parts began in other branches, so wait until those have been replayed.
         if run.pending_branch_count() == 0 {
             // Earlier versions saved no names, and may have refused an answer that is right.
@@ -382,9 +383,9 @@ impl Session {
             self.asked = asked;
             self.class.at = Some(ActiveLesson { lab: self.shelf.open().lab, ..at });
             self.class.reinstantiate();
-            super::screen::restore(self, screen)?;
+            return super::screen::restore(self, screen);
         }
-        Some(())
+        true
     }
 
     /// Runs one scripted lesson line. Returns the error message if it fails.
@@ -489,9 +490,11 @@ impl Session {
         }
     }
 
-    fn present(&mut self, id: &str) -> Option<()> {
+    fn present(&mut self, id: &str) {
         let own = self.desk.chosen.as_ref().filter(|own| own.id == OWN && id == OWN);
-        let lesson = own.or_else(|| self.class.named(id))?.clone();
-        presentation::present_lesson(self, &lesson, 0)
+        let lesson = own.or_else(|| self.class.named(id)).cloned();
+        if !lesson.is_some_and(|it| presentation::present_lesson(self, &it, 0)) {
+            presentation::report(self, "present-unavailable");
+        }
     }
 }

@@ -60,19 +60,19 @@ pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), Strin
                     open_slots::open(&mut session.context(), &transfer)
                 }
                 Ok(transfer) => open_slots::finish(&mut session.context(), &transfer),
-                Err(FormError::SameMaster(_)) => Some(()),
+                Err(FormError::SameMaster(_)) => true,
                 Err(error) => return Err(error_text(session.page.lang, run, error)),
             }
         }
         NodeLine::MoveNextKey => {
             let moved = step(session, open_slots::move_next_key);
-            return moved.ok_or_else(|| word(session.page.lang, "nodes-no-key-left"));
+            return moved.then_some(()).ok_or_else(|| word(session.page.lang, "nodes-no-key-left"));
         }
         NodeLine::FinishMove => step(session, open_slots::finish),
     };
     // A figure has no console to refer to.
     let id = if session.figure.is_some() { "figure-failed" } else { "nodes-failed" };
-    done.ok_or_else(|| word(session.page.lang, id))
+    done.then_some(()).ok_or_else(|| word(session.page.lang, id))
 }
 
 fn find(session: &Session, name: &str) -> Result<ContainerIx, String> {
@@ -87,10 +87,12 @@ fn is_only_forgotten(session: &Session, node: ContainerIx) -> bool {
     session.run.iter().any(applies)
 }
 
-fn remove(session: &mut Session, node: ContainerIx) -> Option<()> {
-    if !is_only_forgotten(session, node) && drain::has_slots(session.run.as_ref()?.world(), node) {
+fn remove(session: &mut Session, node: ContainerIx) -> bool {
+    if !is_only_forgotten(session, node)
+        && session.run.iter().any(|run| drain::has_slots(run.world(), node))
+    {
         let moved = program(session, |cx| drain::advance(cx, node));
-        if !drain::is_drained(session.run.as_ref()?.world(), node) {
+        if !session.run.iter().any(|run| drain::is_drained(run.world(), node)) {
             return moved;
         }
     }
@@ -101,30 +103,30 @@ fn remove(session: &mut Session, node: ContainerIx) -> Option<()> {
     }
 }
 
-fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()>) -> Option<()> {
-    let transfer = open_transfers(session.run.as_ref()?.world()).into_iter().next()?;
+fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> bool) -> bool {
+    let Some(run) = &session.run else { return false };
+    let Some(transfer) = open_transfers(run.world()).into_iter().next() else { return false };
     act(&mut session.context(), &transfer)
 }
 
 /// `redis-cli` exits with 0 after an error reply, so the result is read from the node.
-fn replicate(session: &mut Session, node: ContainerIx, master: ContainerIx) -> Option<()> {
-    command(session, |run| cluster_commands::replicate(run.world(), node, master))?;
-    drain::replicas(session.run.as_ref()?.world(), master).any(|it| it == node).then_some(())
+fn replicate(session: &mut Session, node: ContainerIx, master: ContainerIx) -> bool {
+    command(session, |run| cluster_commands::replicate(run.world(), node, master))
+        && session.run.iter().any(|run| drain::replicas(run.world(), master).any(|it| it == node))
 }
 
-fn command(session: &mut Session, line: impl FnOnce(&Run) -> Option<String>) -> Option<()> {
-    let line = line(session.run.as_ref()?)?;
+fn command(session: &mut Session, line: impl FnOnce(&Run) -> Option<String>) -> bool {
+    let Some(line) = session.run.as_ref().and_then(line) else { return false };
     program(session, |cx| cluster_commands::start(cx, line))
 }
 
 fn program(
     session: &mut Session,
     start: impl FnOnce(&mut Context<'_>) -> Option<ClientId>,
-) -> Option<()> {
-    let client = start(&mut session.context())?;
+) -> bool {
+    let Some(client) = start(&mut session.context()) else { return false };
     settle(session, Some(client));
-    let run = session.run.as_ref()?;
-    (run.index().ended(client, run.log().len()) == Some(0)).then_some(())
+    session.run.iter().any(|run| run.index().ended(client, run.log().len()) == Some(0))
 }
 
 /// Advances the run until the program has ended and the layout can change again.

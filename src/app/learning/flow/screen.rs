@@ -21,8 +21,8 @@ pub(crate) fn update(session: &mut Session, msg: LessonMsg) {
         LessonMsg::OpenInPlayground if session.article.is_some() => session.open_in_new_window(),
         LessonMsg::OpenInPlayground => open_in_playground(session),
         LessonMsg::Return => return_to_lesson(session, HistoryUpdate::Step),
-        LessonMsg::PresentNext => _ = super::presentation::next(session),
-        LessonMsg::PresentBack => _ = super::presentation::back(session),
+        LessonMsg::PresentNext => super::presentation::next(session),
+        LessonMsg::PresentBack => super::presentation::back(session),
     }
 }
 
@@ -57,14 +57,17 @@ pub(crate) fn save(session: &Session) -> SavedScreen {
 }
 
 /// Restores the screen of the open part as it was left. Every way of returning to a part calls this.
-pub(crate) fn restore(session: &mut Session, saved: Option<SavedScreen>) -> Option<()> {
+pub(crate) fn restore(session: &mut Session, saved: Option<SavedScreen>) -> bool {
     let state = &session.navigation;
     let requested = state.overrides_bookmark.then(|| (state.topic, state.view()));
     begin_part(session);
-    let (view, at) = (session.class.part_view()?, session.class.at.as_ref()?);
+    let (Some(view), Some(at)) = (session.class.part_view(), &session.class.at) else {
+        return false;
+    };
     session.navigation.show_cluster(view.kind);
     session.navigation.requests.follow_key(view.followed_key.as_deref());
-    let last_action = session.run.as_ref()?.timeline().actions_played().last().map(|it| it.0);
+    let Some(run) = &session.run else { return false };
+    let last_action = run.timeline().actions_played().last().map(|it| it.0);
     let has_acted = at.begin().map(|it| it.at) < last_action;
     let clock = match (at.stage, saved) {
         (PartPhase::Watch(_), _) => {
@@ -93,7 +96,7 @@ pub(crate) fn restore(session: &mut Session, saved: Option<SavedScreen>) -> Opti
         session.navigation.open(topic);
         session.navigation.set_view(view);
     }
-    Some(())
+    true
 }
 
 /// Closes the panels, except in an article or a teacher's exercise, which may have chosen its own.

@@ -15,12 +15,18 @@ const START_TIME: Millis = Millis::from_s(1);
 /// Turns the periodic refresh on or off. A restarted application loads a new slot map anyway, so this restarts the part
 /// and repeats the learner's faults.
 #[inline(never)]
-pub(crate) fn set(session: &mut Session, is_on: bool) -> Option<()> {
-    let (begin, run) = (session.class.at.as_ref()?.begin()?, session.run.as_mut()?);
-    let mut config = run.world().applications().last()?.config;
+pub(crate) fn set(session: &mut Session, is_on: bool) {
+    let (Some(begin), Some(run)) =
+        (session.class.at.as_ref().and_then(|it| it.begin()), &mut session.run)
+    else {
+        return;
+    };
+    let Some(mut config) = run.world().applications().last().map(|it| it.config) else { return };
     let mut options = config.preset().options.iter();
-    let option = options.find(|it| it.meaning == OptionKind::RefreshPeriod)?;
-    config.set(option.name, if is_on { PERIOD } else { "off" }).ok()?;
+    let Some(option) = options.find(|it| it.meaning == OptionKind::RefreshPeriod) else { return };
+    if config.set(option.name, if is_on { PERIOD } else { "off" }).is_err() {
+        return;
+    }
     let fault = |entry: &Entry| match &entry.kind {
         EntryKind::Action(action) if injects_fault(action) => Some(action.clone()),
         _ => None,
@@ -35,5 +41,4 @@ pub(crate) fn set(session: &mut Session, is_on: bool) -> Option<()> {
     faults.into_iter().for_each(|fault| _ = cx.act(fault));
     session.playback_handler().follow_cursor();
     session.playback.play();
-    Some(())
 }

@@ -91,20 +91,20 @@ pub(super) fn prepare(session: &mut Session) {
 }
 
 #[inline(never)]
-fn begin(session: &mut Session) -> Option<()> {
+fn begin(session: &mut Session) {
     let is_adding = |run: &Run| actions::progress(run).is_some_and(|it| it.is_running());
     // A replay's keys were written before its script, and its cursor may be back among them.
-    let is_replay = session.figure.as_ref()?.is_replay;
-    if !is_replay && is_adding(session.run.as_ref()?) {
-        let before = session.run.as_ref()?.world().now();
+    let Some(is_replay) = session.figure.as_ref().map(|it| it.is_replay) else { return };
+    if let Some(run) = session.run.as_ref().filter(|run| !is_replay && is_adding(run)) {
+        let before = run.world().now();
         keys::write_awaited(session);
-        let run = session.run.as_ref()?;
+        let Some(run) = &session.run else { return };
         if is_adding(run) && before < run.world().now() {
             session.playback.play();
-            return None;
+            return;
         }
     }
-    let run = session.run.as_mut()?;
+    let Some(run) = &mut session.run else { return };
     let (mut at, mut end) = (run.world().now(), run.timeline().horizon());
     if is_replay {
         let first = run.all_beats().first().map(|it| Time(it.at.0.saturating_sub(1)));
@@ -116,13 +116,13 @@ fn begin(session: &mut Session) -> Option<()> {
         end = at;
     }
     run.seek(end);
-    session.figure.as_mut()?.start = Some(Start { at, end, mark: run.mark() });
+    let Some(figure) = &mut session.figure else { return };
+    figure.start = Some(Start { at, end, mark: run.mark() });
     (session.waits, session.steps.shown, session.page.open) = (false, false, Panels::default());
     let notice = session.notice.take();
     press::rewind(session);
     restore(session);
     session.notice = notice;
-    Some(())
 }
 
 /// Repeats the presses and the position that the address names, or else starts a replay.
@@ -134,9 +134,9 @@ fn restore(session: &mut Session) {
     }
     skip_to_end(session);
     match address::value(&pairs, POSITION).and_then(|it| it.parse().ok()) {
-        Some(position) => _ = seek(session, position),
+        Some(position) => seek(session, position),
         None if session.page.still => {}
-        None => _ = play_from_start(session),
+        None => play_from_start(session),
     }
 }
 
@@ -166,15 +166,15 @@ pub(super) fn update(session: &mut Session, message: FigureMessage) {
         .zip(session.run.as_ref())
         .is_some_and(|(it, run)| it.end().is_some_and(|end| end <= run.world().now()));
     match message {
-        FigureMessage::Press(index) => _ = press::press(session, index),
+        FigureMessage::Press(index) => press::press(session, index),
         FigureMessage::Again => {
             press::rewind(session);
             play_from_start(session);
         }
         FigureMessage::TogglePlay if session.playback.playing => session.playback.pause(),
-        FigureMessage::TogglePlay if is_at_end => _ = play_from_start(session),
+        FigureMessage::TogglePlay if is_at_end => play_from_start(session),
         FigureMessage::TogglePlay => session.playback.play(),
-        FigureMessage::Seek(position) => _ = seek(session, position),
+        FigureMessage::Seek(position) => seek(session, position),
     }
 }
 
@@ -185,44 +185,44 @@ pub(crate) fn scrubber(session: &Session) -> Option<Scrubber> {
     Some(Scrubber::new(run, figure.start?.at..figure.end().unwrap_or(run.timeline().horizon())))
 }
 
-fn seek(session: &mut Session, position: u32) -> Option<()> {
-    let moment = scrubber(session)?.moment(position);
-    session.playback_handler().seek(moment);
-    Some(())
+fn seek(session: &mut Session, position: u32) {
+    if let Some(scrubber) = scrubber(session) {
+        session.playback_handler().seek(scrubber.moment(position));
+    }
 }
 
 /// Plays a replay from its first moment. Other figures stay as they are.
-fn play_from_start(session: &mut Session) -> Option<()> {
-    seek(session, 0)?;
-    session.figure.as_mut()?.holds_until = session.playback.wall + FIRST_MOMENT_US;
+fn play_from_start(session: &mut Session) {
+    let Some(scrubber) = scrubber(session) else { return };
+    session.playback_handler().seek(scrubber.moment(0));
+    let Some(figure) = &mut session.figure else { return };
+    figure.holds_until = session.playback.wall + FIRST_MOMENT_US;
     session.card.again();
     session.playback.play();
-    Some(())
 }
 
 /// Shows the end of what is playing at once.
-pub(crate) fn skip_to_end(session: &mut Session) -> Option<()> {
-    let figure = session.figure.as_mut()?;
+pub(crate) fn skip_to_end(session: &mut Session) {
+    let Some(figure) = &mut session.figure else { return };
     figure.holds_until = 0;
-    let end = figure.end().unwrap_or(session.run.as_ref()?.world().now());
+    let Some(run) = &session.run else { return };
+    let end = figure.end().unwrap_or(run.world().now());
     end_brief_refusal(session);
     session.playback_handler().seek(end);
-    Some(())
 }
 
 /// Runs before and after a request of the article's script that changes the run.
-pub(crate) fn follow_request(session: &mut Session) -> Option<()> {
-    if session.figure.as_ref()?.end().is_some() {
+pub(crate) fn follow_request(session: &mut Session) {
+    if session.figure.iter().any(|it| it.end().is_some()) {
         skip_to_end(session);
     }
-    let (figure, now) = (session.figure.as_mut()?, session.run.as_ref()?.world().now());
+    let (Some(figure), Some(run)) = (&mut session.figure, &session.run) else { return };
     (figure.is_driven, figure.last_press) = (true, None);
     if figure.timing != Timing::Free {
-        figure.timing = Timing::WhileEventful(now + AFTER_REQUEST);
+        figure.timing = Timing::WhileEventful(run.world().now() + AFTER_REQUEST);
         session.playback.play();
     }
     session.playback.limit = None;
-    Some(())
 }
 
 /// Leaves time to the article's script, which has asked to play or to seek.

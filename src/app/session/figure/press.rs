@@ -42,8 +42,9 @@ enum ParsedLine {
     Other,
 }
 
-pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
-    let lines = session.figure.as_ref()?.buttons.get(index)?.lines.clone();
+pub(super) fn press(session: &mut Session, index: usize) {
+    let Some(button) = session.figure.as_ref().and_then(|it| it.buttons.get(index)) else { return };
+    let lines = button.lines.clone();
     let interrupted = playing_at(session, index);
     skip_to_end(session);
     start_after_requests(session);
@@ -55,14 +56,14 @@ pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
     if lines.is_empty() {
         return super::play_from_start(session);
     }
-    let run = session.run.as_mut()?;
+    let Some(run) = &mut session.run else { return };
     let (mark, at) = (run.mark(), run.world().now() + GAP);
     run.seek(at);
     let before = Baseline::of(run.world());
     let reply = match run_lines(session, lines) {
         Ok(reply) => reply,
         Err(why) => {
-            let run = session.run.as_mut()?;
+            let Some(run) = &mut session.run else { return };
             run.rewind_to_mark(&mark);
             run.refresh_derived_state();
             skip_to_end(session);
@@ -71,17 +72,18 @@ pub(super) fn press(session: &mut Session, index: usize) -> Option<()> {
             if let Some(moment) = interrupted.filter(|_| again.is_none()) {
                 session.playback_handler().seek(moment);
                 session.playback.play();
-                let figure = session.figure.as_mut()?;
+                let Some(figure) = &mut session.figure else { return };
                 figure.holds_until = session.playback.wall + BRIEF_REFUSAL_US;
                 figure.is_refusal_brief = true;
             }
-            return None;
+            return;
         }
     };
-    let (figure, end) = (session.figure.as_mut()?, session.run.as_ref()?.world().now());
+    let (Some(figure), Some(run)) = (&mut session.figure, &session.run) else { return };
+    let end = run.world().now();
     figure.presses.push(index);
     (figure.timing, figure.last_press) = (Timing::Until(end), Some(Press { before, reply }));
-    show(session, at, end)
+    show(session, at, end);
 }
 
 /// The moment that is shown, if the last press was of this button and has not been played to its end.
@@ -91,32 +93,35 @@ fn playing_at(session: &Session, index: usize) -> Option<Time> {
 }
 
 /// Returns to the end of the figure's script, and takes back every press.
-pub(super) fn rewind(session: &mut Session) -> Option<()> {
+pub(super) fn rewind(session: &mut Session) {
     start_after_requests(session);
-    let (figure, run) = (session.figure.as_mut()?, session.run.as_mut()?);
-    let start = figure.start?;
+    let (Some(figure), Some(run)) = (&mut session.figure, &mut session.run) else { return };
+    let Some(start) = figure.start else { return };
     if !std::mem::take(&mut figure.presses).is_empty() {
         run.rewind_to_mark(&start.mark);
         run.refresh_derived_state();
     }
     (figure.timing, figure.last_press, session.asked) = (Timing::Until(start.end), None, None);
-    skip_to_end(session)
+    skip_to_end(session);
 }
 
 /// Makes the result of the article's requests, such as its code blocks, the state to which Again returns.
-fn start_after_requests(session: &mut Session) -> Option<()> {
-    let figure = session.figure.as_mut().filter(|it| it.is_driven && it.end().is_none())?;
-    let run = session.run.as_ref()?;
+fn start_after_requests(session: &mut Session) {
+    let Some(figure) = session.figure.as_mut().filter(|it| it.is_driven && it.end().is_none())
+    else {
+        return;
+    };
+    let Some(run) = &session.run else { return };
     let end = run.world().now();
-    figure.start = Some(Start { at: figure.start?.at.min(end), end, mark: run.mark() });
+    let Some(start) = figure.start else { return };
+    figure.start = Some(Start { at: start.at.min(end), end, mark: run.mark() });
     figure.timing = Timing::Until(end);
     figure.presses.clear();
-    Some(())
 }
 
 /// Plays what a press has done between these moments.
-fn show(session: &mut Session, at: Time, end: Time) -> Option<()> {
-    let run = session.run.as_ref()?;
+fn show(session: &mut Session, at: Time, end: Time) {
+    let Some(run) = &session.run else { return };
     let has_beats = run.beats().last().is_some_and(|it| at < it.at);
     let is_played = (has_beats || at + MIN_PLAYED < end) && !session.page.still;
     // The hops of a write hide the election that loses it, so the press begins at the loss.
@@ -124,7 +129,6 @@ fn show(session: &mut Session, at: Time, end: Time) -> Option<()> {
     let first = drawn.and_then(|it| it.lost_at()).unwrap_or(at).max(at);
     session.playback_handler().seek(if is_played { first } else { end });
     session.playback.play();
-    Some(())
 }
 
 /// Returns the last command with its reply, or the reason why a line was refused.

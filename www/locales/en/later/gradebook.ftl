@@ -16,6 +16,7 @@ hand-out-withhold = Withhold solutions
 hand-out-withheld = Students get hints, but no solutions.
 hand-out-not-withheld = Students can open a solution, and the gradebook shows who did.
 editor-copy = Copy as my exercise
+editor-copy-failed = This exercise could not be copied. Download its file and edit that instead.
 editor-duplicate = Duplicate
 editor-copy-title = { $nth ->
     [1] { $title } (copy)

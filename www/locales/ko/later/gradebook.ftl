@@ -16,6 +16,7 @@ hand-out-withhold = 정답 숨기기
 hand-out-withheld = 학생은 힌트만 볼 수 있고 정답은 볼 수 없습니다.
 hand-out-not-withheld = 학생이 정답을 열어 볼 수 있고, 누가 열었는지 성적부에 표시됩니다.
 editor-copy = 내 과제로 복사
+editor-copy-failed = 과제를 복사하지 못했습니다. 파일을 내려받아 직접 수정하세요.
 editor-duplicate = 사본 만들기
 editor-copy-title = { $nth ->
     [1] { $title } (사본)

@@ -138,10 +138,13 @@ impl World {
     }
 
     /// Makes an application see the end of this connection as a reset.
-    pub(super) fn reset_socket(&mut self, client: ClientId, conn: ConnId) -> Option<()> {
-        let mut sockets = self.application_mut(client)?.sockets.iter_mut();
-        sockets.find(|it| it.conn.connection() == conn.connection())?.is_reset = true;
-        Some(())
+    pub(super) fn reset_socket(&mut self, client: ClientId, conn: ConnId) {
+        let socket = self.application_mut(client).and_then(|it| {
+            it.sockets.iter_mut().find(|it| it.conn.connection() == conn.connection())
+        });
+        if let Some(socket) = socket {
+            socket.is_reset = true;
+        }
     }
 
     #[inline(never)]
@@ -151,15 +154,17 @@ impl World {
         conn: ConnId,
         event: ClientEvent<'_>,
         trace: &mut Trace<'_>,
-    ) -> Option<()> {
+    ) {
         let node = self.accepting_node(conn);
         let is_gone = self.connections.get(conn).is_none();
-        let ApplicationClient { sockets, nodes, .. } = self.application_mut(client)?;
-        let index = sockets.iter().position(|socket| socket.conn == conn)?;
+        let Some(ApplicationClient { sockets, nodes, .. }) = self.application_mut(client) else {
+            return;
+        };
+        let Some(index) = sockets.iter().position(|socket| socket.conn == conn) else { return };
         let socket = &mut sockets[index];
         let link = socket.link;
         let input = match event {
-            ClientEvent::Stream => return None,
+            ClientEvent::Stream => return,
             ClientEvent::Connected => {
                 socket.node = node;
                 nodes.extend(node.map(|node| (socket.address.clone(), node)));
@@ -186,7 +191,7 @@ impl World {
                 if is_reset { ClientInput::Reset(link) } else { ClientInput::Closed(link) }
             }
         };
-        self.step_application(client, input, trace)
+        self.step_application(client, input, trace);
     }
 
     /// Passes an input to an application and performs its effects. `None` if the client is not an application, or has
@@ -197,15 +202,16 @@ impl World {
         client: ClientId,
         input: ClientInput,
         trace: &mut Trace<'_>,
-    ) -> Option<()> {
+    ) {
         let now = self.now;
         self.update_traffic_keys(client);
-        self.application_mut(client)?.process.handle(now, input);
-        while let Some(effect) = self.application_mut(client)?.process.next_effect() {
+        let Some(application) = self.application_mut(client) else { return };
+        application.process.handle(now, input);
+        while let Some(effect) =
+            self.application_mut(client).and_then(|it| it.process.next_effect())
+        {
             match effect {
-                ApplicationEffect::Client(effect) => {
-                    _ = self.perform_for_client(client, effect, trace)
-                }
+                ApplicationEffect::Client(effect) => self.perform_for_client(client, effect, trace),
                 ApplicationEffect::Called(call, command, _)
                     if self.key_process_mut(client).is_some() =>
                 {
@@ -213,12 +219,13 @@ impl World {
                 }
                 ApplicationEffect::Called(call, command, nth) => {
                     let id = self.begin_call(client, command, nth);
-                    let application = self.application_mut(client)?;
+                    let Some(application) = self.application_mut(client) else { return };
                     application.operations.extend(id.map(|id| (call, id)));
                     application.current = id;
                 }
                 ApplicationEffect::Returned(write, error) => {
-                    if let Some(id) = self.application_mut(client)?.current.take() {
+                    let Some(application) = self.application_mut(client) else { return };
+                    if let Some(id) = application.current.take() {
                         self.end_call(id, write.as_ref().map(outcome), error);
                     }
                     if let Some(write) = write {
@@ -232,11 +239,13 @@ impl World {
             }
         }
         self.end_pipelined_calls(client, trace.log);
-        let ApplicationClient { process, operations, .. } = self.application_mut(client)?;
+        let Some(ApplicationClient { process, operations, .. }) = self.application_mut(client)
+        else {
+            return;
+        };
         while operations.front().is_some_and(|(call, _)| !process.has_call(*call)) {
             operations.pop_front();
         }
-        Some(())
     }
 
     fn perform_for_client(
@@ -244,18 +253,18 @@ impl World {
         client: ClientId,
         effect: ClientEffect,
         trace: &mut Trace<'_>,
-    ) -> Option<()> {
+    ) {
         match effect {
-            ClientEffect::Connect(link, address) => {
-                self.open_socket(client, link, address, trace)?
-            }
+            ClientEffect::Connect(link, address) => self.open_socket(client, link, address, trace),
             ClientEffect::Send(link, argv, purpose) => {
-                let conn = self.record_send(client, link, &argv, purpose)?;
+                let Some(conn) = self.record_send(client, link, &argv, purpose) else { return };
                 self.transmit_request(conn, argv, trace.because(), trace.log);
             }
             ClientEffect::Close(link) => {
-                let sockets = &mut self.application_mut(client)?.sockets;
-                let socket = sockets.remove(sockets.iter().position(|it| it.link == link)?);
+                let Some(application) = self.application_mut(client) else { return };
+                let sockets = &mut application.sockets;
+                let Some(index) = sockets.iter().position(|it| it.link == link) else { return };
+                let socket = sockets.remove(index);
                 self.record_no_reply(socket.unanswered);
                 self.close(socket.conn, trace.because(), trace.log);
             }
@@ -264,15 +273,22 @@ impl World {
             }
             ClientEffect::Routed(call, address) => {
                 self.sample_request(client, call, &address);
-                let operation = self.application_mut(client)?.operation(call)?;
+                let Some(operation) =
+                    self.application_mut(client).and_then(|it| it.operation(call))
+                else {
+                    return;
+                };
                 self.record_mapped_node(operation, self.node_at(client, &address));
             }
             ClientEffect::NotSent { call, address, since, error } => {
-                let operation = self.application_mut(client)?.operation(call)?;
-                self.record_unsent(operation, self.node_at(client, &address), since, error)?;
+                let Some(operation) =
+                    self.application_mut(client).and_then(|it| it.operation(call))
+                else {
+                    return;
+                };
+                self.record_unsent(operation, self.node_at(client, &address), since, error);
             }
         }
-        Some(())
     }
 
     fn open_socket(
@@ -281,12 +297,15 @@ impl World {
         link: LinkId,
         address: NodeAddress,
         trace: &mut Trace<'_>,
-    ) -> Option<()> {
-        let (now, place) = (self.now, self.clients.all.get(&client)?.place);
+    ) {
+        let Some(place) = self.clients.all.get(&client).map(|it| it.place) else { return };
+        let now = self.now;
         let dialed = self
             .resolve_for_client(place, &address.host(), address.port())
             .map(|to| self.dial_for_client(client, place, to, trace.because(), trace.log));
-        let ApplicationClient { process, sockets, .. } = self.application_mut(client)?;
+        let Some(ApplicationClient { process, sockets, .. }) = self.application_mut(client) else {
+            return;
+        };
         sockets.retain(|socket| socket.link != link);
         match dialed {
             Ok(conn) => {
@@ -302,7 +321,6 @@ impl World {
             }
             Err(error) => process.handle(now, ClientInput::ConnectFailed(link, error.into())),
         }
-        Some(())
     }
 
     /// Records a command in the history, and returns the connection to send it on.
@@ -335,12 +353,16 @@ impl World {
         node: Option<ContainerIx>,
         since: Time,
         error: Option<String>,
-    ) -> Option<()> {
-        let operation =
-            self.history.get(id).filter(|it| it.attempts.len() < MAX_RECORDED_ATTEMPTS)?;
-        let attempt = self.begin_attempt(id, node, since.max(operation.started_at))?;
+    ) {
+        let Some(operation) =
+            self.history.get(id).filter(|it| it.attempts.len() < MAX_RECORDED_ATTEMPTS)
+        else {
+            return;
+        };
+        let Some(attempt) = self.begin_attempt(id, node, since.max(operation.started_at)) else {
+            return;
+        };
         self.end_attempt(attempt, error.map_or(Response::NoReply, Response::ConnectionFailed));
-        Some(())
     }
 
     fn record_response(&mut self, purpose: SendPurpose, attempt: AttemptId, response: Response) {
@@ -361,18 +383,17 @@ impl World {
     }
 
     /// Records the end of an application, which may be stopped in the middle of a call.
-    pub(super) fn record_application_end(
-        &mut self,
-        client: ClientId,
-        log: &mut dyn Log,
-    ) -> Option<()> {
-        for socket in std::mem::take(&mut self.application_mut(client)?.sockets) {
+    pub(super) fn record_application_end(&mut self, client: ClientId, log: &mut dyn Log) {
+        let Some(application) = self.application_mut(client) else { return };
+        for socket in std::mem::take(&mut application.sockets) {
             self.record_no_reply(socket.unanswered);
         }
         self.clients.traffic.take_if(|traffic| traffic.client == client);
         self.record_key_writer_end(client, log);
-        let id = self.application_mut(client)?.current.take()?;
-        self.end_interrupted(id)
+        let Some(id) = self.application_mut(client).and_then(|it| it.current.take()) else {
+            return;
+        };
+        self.end_interrupted(id);
     }
 
     /// The server that an address refers to for this application, even if it is not running.

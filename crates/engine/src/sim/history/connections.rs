@@ -98,30 +98,38 @@ impl World {
         (client, conn): (ClientId, ConnId),
         node: ContainerIx,
         argv: Argv,
-    ) -> Option<()> {
-        let operation = self.begin_operation((client, ClientKind::Direct), argv, false)?;
-        let attempt = self.begin_attempt(operation, Some(node), self.now)?;
-        let connection = self.client_connections.get_mut(conn)?;
+    ) {
+        let Some(operation) = self.begin_operation((client, ClientKind::Direct), argv, false)
+        else {
+            return;
+        };
+        let Some(attempt) = self.begin_attempt(operation, Some(node), self.now) else { return };
+        let Some(connection) = self.client_connections.get_mut(conn) else { return };
         connection.unread.push_back(Some(attempt));
         connection.unanswered.push_back(attempt);
-        Some(())
     }
 
     /// Records a reply or push message that has arrived at a client.
-    pub(in crate::sim) fn record_reply(&mut self, conn: ConnId, reply: &Reply) -> Option<()> {
-        let connection = self.client_connections.get_mut(conn)?;
+    pub(in crate::sim) fn record_reply(&mut self, conn: ConnId, reply: &Reply) {
+        let Some(connection) = self.client_connections.get_mut(conn) else { return };
         let (client, oldest) = (connection.client, connection.unanswered.front().copied());
         if let Reply::Push(items) = reply {
             self.record_push(client, self.accepting_node(conn), items);
             // `SUBSCRIBE` and similar commands are answered by a push that begins with the command's name.
-            let name = &self.history.get(oldest?.operation)?.command[0];
+            let Some(operation) = oldest.and_then(|it| self.history.get(it.operation)) else {
+                return;
+            };
+            let name = &operation.command[0];
             if !matches!(items.first(), Some(Reply::Bulk(kind)) if kind.eq_ignore_ascii_case(name))
             {
-                return None;
+                return;
             }
         }
-        self.end_only_attempt(oldest?, Response::of(reply));
-        self.client_connections.get_mut(conn)?.unanswered.pop_front().map(drop)
+        let Some(oldest) = oldest else { return };
+        self.end_only_attempt(oldest, Response::of(reply));
+        if let Some(connection) = self.client_connections.get_mut(conn) {
+            connection.unanswered.pop_front();
+        }
     }
 
     /// Ends all unanswered requests of a closed connection with `response`.
@@ -148,30 +156,39 @@ impl World {
             && !process.node.journal.events.is_empty()
         {
             let mut events = take(&mut process.node_mut().journal.events);
-            events.drain(..).for_each(|event| _ = self.record_event(pid.ix, event));
+            events.drain(..).for_each(|event| self.record_event(pid.ix, event));
             if let Some(process) = self.process_mut(pid) {
                 process.node_mut().journal.events = events;
             }
         }
     }
 
-    fn read_key_changes(&mut self, pid: Pid) -> Option<()> {
-        let changes = self.process_mut(pid)?.node_mut().key_changes().replace(Vec::new())?;
+    fn read_key_changes(&mut self, pid: Pid) {
+        let Some(changes) =
+            self.process_mut(pid).and_then(|it| it.node_mut().key_changes().replace(Vec::new()))
+        else {
+            return;
+        };
         self.tracker.follow_owners();
         changes.into_iter().for_each(|change| self.track_key_change(pid.ix, change));
-        Some(())
     }
 
-    fn record_event(&mut self, node: ContainerIx, event: JournalEvent) -> Option<()> {
+    fn record_event(&mut self, node: ContainerIx, event: JournalEvent) {
         match event {
             JournalEvent::Request { conn, argv, transaction } => {
-                let attempt = self.record_read(node, conn.other(), argv)?;
-                self.record_in_transaction(attempt.operation, transaction?);
+                let Some(attempt) = self.record_read(node, conn.other(), argv) else { return };
+                let Some(transaction) = transaction else { return };
+                self.record_in_transaction(attempt.operation, transaction);
             }
             JournalEvent::ReplySuppressed { conn } => {
-                let connection = self.client_connections.get_mut(conn.other())?;
-                let executing = connection.executing?;
-                let index = connection.unanswered.iter().rposition(|it| *it == executing)?;
+                let Some(connection) = self.client_connections.get_mut(conn.other()) else {
+                    return;
+                };
+                let Some(executing) = connection.executing else { return };
+                let Some(index) = connection.unanswered.iter().rposition(|it| *it == executing)
+                else {
+                    return;
+                };
                 connection.unanswered.remove(index);
                 self.end_only_attempt(executing, Response::NoReply);
             }
@@ -179,15 +196,15 @@ impl World {
                 let Some(connection) = self.client_connections.get_mut(conn.other()) else {
                     // The only writes that servers send to each other are those of MIGRATE.
                     self.track_restore(conn, id, &commands);
-                    return None;
+                    return;
                 };
-                let attempt = connection.executing?;
+                let Some(attempt) = connection.executing else { return };
                 if self.record_applied(attempt, id, commands) {
                     self.track_write(node, attempt);
                 }
             }
             JournalEvent::KeysMigrated { keys } => {
-                keys.iter().for_each(|key| _ = self.expected_keys.mark_moved(self.now, key, node));
+                keys.iter().for_each(|key| self.expected_keys.mark_moved(self.now, key, node));
                 self.history.record_key_moves(self.now, keys.len());
                 self.track_migration(&keys);
             }
@@ -196,7 +213,6 @@ impl World {
                 self.track_import(&slots, id);
             }
         }
-        Some(())
     }
 
     /// Finds the attempt for a request that a node begins to process. An external client's operation is created here,

@@ -79,27 +79,32 @@ impl ExpectedKeys {
         }
     }
 
-    fn remove(&mut self, slot: Slot, key: &[u8]) -> Option<()> {
-        let removed = *self.get(slot, key)?;
-        Arc::make_mut(self.keys.get_mut(slot).as_mut()?).remove(key);
+    fn remove(&mut self, slot: Slot, key: &[u8]) {
+        let Some(&removed) = self.get(slot, key) else { return };
+        let Some(keys) = self.keys.get_mut(slot).as_mut() else { return };
+        Arc::make_mut(keys).remove(key);
         self.summaries.get_mut(slot).remove(key, removed.expires);
-        if self.moves.value(slot)?.includes(&removed) {
-            self.moves.get_mut(slot).as_mut()?.keys -= 1;
+        if self.moves.value(slot).is_some_and(|it| it.includes(&removed))
+            && let Some(latest) = self.moves.get_mut(slot)
+        {
+            latest.keys -= 1;
         }
-        Some(())
     }
 
     /// Records that a key has migrated from `from` to the node that stored it last.
-    pub(super) fn mark_moved(&mut self, at: Time, key: &[u8], from: ContainerIx) -> Option<()> {
+    pub(super) fn mark_moved(&mut self, at: Time, key: &[u8], from: ContainerIx) {
         let slot = Slot::of(key);
-        let key = Arc::make_mut(self.keys.get_mut(slot).as_mut()?).get_mut(key)?;
+        let Some(key) =
+            self.keys.get_mut(slot).as_mut().and_then(|it| Arc::make_mut(it).get_mut(key))
+        else {
+            return;
+        };
         let latest = self.moves.get_mut(slot);
         let number = latest.map_or(1, |it| it.number + 1);
         latest.take_if(|it| it.to != key.node);
         let latest = latest.get_or_insert(SlotMove { from, to: key.node, at, keys: 0, number });
         latest.keys += u32::from(!latest.includes(key));
         (latest.at, key.move_number) = (at, latest.number);
-        Some(())
     }
 
     /// Adds the keys that a node serves in a slot to the expected ones. It may have keys whose deletion never reached
@@ -156,7 +161,7 @@ impl World {
                 flushed.extend((!is_elsewhere).then(|| (slot, name.clone())));
             }
         }
-        flushed.iter().for_each(|(slot, name)| _ = self.expected_keys.remove(*slot, name));
+        flushed.iter().for_each(|(slot, name)| self.expected_keys.remove(*slot, name));
     }
 
     /// Records that the target of an atomic migration has stored the keys of these slots.

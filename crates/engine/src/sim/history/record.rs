@@ -134,14 +134,14 @@ impl World {
     }
 
     /// Ends the operation of a client that was stopped.
-    pub(in crate::sim) fn end_interrupted(&mut self, id: OperationId) -> Option<()> {
+    pub(in crate::sim) fn end_interrupted(&mut self, id: OperationId) {
         let is_rejected = |attempt: &Attempt| {
             attempt.error_code().is_some()
                 || matches!(attempt.response, Some((_, Response::ConnectionFailed(_))))
         };
-        let is_unsent = self.history.get(id)?.attempts.iter().all(is_rejected);
+        let Some(operation) = self.history.get(id) else { return };
+        let is_unsent = operation.attempts.iter().all(is_rejected);
         self.end_operation(id, Some(if is_unsent { Outcome::Cancelled } else { Outcome::Unknown }));
-        Some(())
     }
 
     pub(in crate::sim) fn begin_attempt(

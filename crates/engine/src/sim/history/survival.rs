@@ -294,15 +294,12 @@ impl World {
 
     /// Updates the survival of all writes to a key, or only of those from `new` on. A new write counts as lost even if
     /// the owner has an equal value, since the owner has never seen it.
-    fn check_key(
-        &mut self,
-        index: &mut KeyIndex,
-        key: &Bytes,
-        new: Option<AttemptId>,
-    ) -> Option<()> {
+    fn check_key(&mut self, index: &mut KeyIndex, key: &Bytes, new: Option<AttemptId>) {
         let slot = Slot::of(key);
-        let (writes, owner) = (index.writes_mut(key)?, self.tracker.owner(slot)?);
-        let owner_node = self.node(owner)?;
+        let (Some(writes), Some(owner)) = (index.writes_mut(key), self.tracker.owner(slot)) else {
+            return;
+        };
+        let Some(owner_node) = self.node(owner) else { return };
         let dataset = owner_node.keyspace();
         let first = new.and_then(|new| writes.iter().rposition(|write| write.attempt == new));
         let (mut equal, mut changed) = (None, Vec::new());
@@ -347,8 +344,7 @@ impl World {
         if is_undecided {
             self.tracker.undecided.insert(slot);
         }
-        changed.iter().for_each(|write| _ = self.record_survival(write, owner));
-        Some(())
+        changed.iter().for_each(|write| self.record_survival(write, owner));
     }
 
     /// Whether a master that only gave up the slot had deleted the key by then, as after `MIGRATE ... COPY`.
@@ -375,11 +371,14 @@ impl World {
     }
 
     /// Records that a write was lost or recovered for one of its keys.
-    fn record_survival(&mut self, write: &KeyWrite, owner: ContainerIx) -> Option<()> {
-        let operation = self.history.operations.get_mut(write.attempt.operation.0, 0)?;
+    fn record_survival(&mut self, write: &KeyWrite, owner: ContainerIx) {
+        let Some(operation) = self.history.operations.get_mut(write.attempt.operation.0, 0) else {
+            return;
+        };
         let lost_before = operation.lost_at();
         let attempt = &mut operation.attempts[write.attempt.index];
-        let (node, applied) = (write.holder, attempt.applied.as_mut()?);
+        let node = write.holder;
+        let Some(applied) = &mut attempt.applied else { return };
         applied.lost_keys =
             if write.is_lost { applied.lost_keys + 1 } else { applied.lost_keys - 1 };
         let loss = applied.loss.unwrap_or(Loss { at: self.now, node, owner });
@@ -389,7 +388,6 @@ impl World {
                 lost_before.map_or(ChangeKind::Lost, |lost_at| ChangeKind::Recovered { lost_at });
             self.record_change(write.attempt.operation, kind);
         }
-        Some(())
     }
 }
 

@@ -331,14 +331,14 @@ impl World {
     }
 
     /// Lets a running script see the `nodes.conf` files as they are now.
-    pub(super) fn refresh_data_files(&mut self, client: ClientId) -> Option<()> {
-        let mut before = self.job(client)?.before.clone();
+    pub(super) fn refresh_data_files(&mut self, client: ClientId) {
+        let Some(job) = self.job(client) else { return };
+        let mut before = job.before.clone();
         let files = self.show_data_files(Place::Host, &mut before);
-        let job = self.job_mut(client)?;
+        let Some(job) = self.job_mut(client) else { return };
         job.run.side_effects().files =
             files.iter().map(|it| (it.path.clone(), it.text.clone())).collect();
         (job.before, job.data_files) = (before, files);
-        Some(())
     }
 
     /// Applies a script's changes to `nodes.conf` files. A stopped server's file can be edited, and deleting it deletes
@@ -356,9 +356,7 @@ impl World {
         }
         for (text, file) in changed {
             let is_applied = match text {
-                Some(text) => {
-                    self.edit_data_file(client, DataFile { text, ..file.clone() }).is_some()
-                }
+                Some(text) => self.edit_data_file(client, DataFile { text, ..file.clone() }),
                 None => self.apply_for_script(&Action::LoseDisk(file.server), trace.log).is_ok(),
             };
             if !is_applied {
@@ -391,14 +389,18 @@ impl World {
         }
     }
 
-    fn edit_data_file(&mut self, client: ClientId, file: DataFile) -> Option<()> {
-        let disk = self.server(file.server).filter(|_| !self.is_up(file.server))?.disk.clone();
-        self.disks.get_mut(&disk)?.nodes_conf = Some(file.text.clone());
-        let job = self.job_mut(client)?;
+    fn edit_data_file(&mut self, client: ClientId, file: DataFile) -> bool {
+        let Some(server) = self.server(file.server).filter(|_| !self.is_up(file.server)) else {
+            return false;
+        };
+        let disk = server.disk.clone();
+        let Some(disk) = self.disks.get_mut(&disk) else { return false };
+        disk.nodes_conf = Some(file.text.clone());
+        let Some(job) = self.job_mut(client) else { return false };
         // The text belongs to the server's disk, so it is not kept among the host's files.
         job.before.set_file(&file.path, Some(file.text.clone()));
         job.data_files.push(file);
-        Some(())
+        true
     }
 
     /// Saves a finished line's file changes in its session and, if it was typed, also its variables and directory.

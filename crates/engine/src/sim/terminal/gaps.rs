@@ -37,28 +37,38 @@ impl World {
     /// Stops the procedure if a container that has started with stored files has a setup that is not simulated on
     /// restart.
     #[inline(never)]
-    pub(in crate::sim) fn check_start(&mut self, ix: ContainerIx) -> Option<()> {
-        let container = self.spec.container(ix).filter(|_| self.has_stored_files(ix))?;
-        self.stop_at_gap(&describe(container, &AT_RESTART)?)
+    pub(in crate::sim) fn check_start(&mut self, ix: ContainerIx) {
+        let Some(container) = self.spec.container(ix).filter(|_| self.has_stored_files(ix)) else {
+            return;
+        };
+        if let Some(what) = describe(container, &AT_RESTART) {
+            self.stop_at_gap(&what);
+        }
     }
 
     /// Stops the procedure if a server that exited by itself runs under a supervisor that is not simulated.
     #[inline(never)]
-    pub(in crate::sim) fn check_shutdown(&mut self, ix: ContainerIx) -> Option<()> {
-        self.stop_at_gap(&describe(self.spec.container(ix)?, &[GapKind::Supervised])?)
+    pub(in crate::sim) fn check_shutdown(&mut self, ix: ContainerIx) {
+        if let Some(what) =
+            self.spec.container(ix).and_then(|it| describe(it, &[GapKind::Supervised]))
+        {
+            self.stop_at_gap(&what);
+        }
     }
 
     /// Stops the procedure if restarting a container with its current mounted files is not simulated.
     #[inline(never)]
-    pub(super) fn check_reload(&mut self, ix: ContainerIx, reading: &Reading) -> Option<()> {
+    pub(super) fn check_reload(&mut self, ix: ContainerIx, reading: &Reading) {
         let what = self.inside(ix).into_iter().chain([ix]).find_map(|ix| {
             let old = self.server(ix).filter(|_| self.is_up(ix) || self.has_stored_files(ix))?;
             let name = &self.spec.container(ix)?.name;
             let new = reading.spec.as_ref()?.containers.iter().find(|it| it.name == *name)?;
             describe(new, &AT_RESTART)
                 .or_else(|| unsimulated_change(old, &self.reloaded_server(ix, reading)?))
-        })?;
-        self.stop_at_gap(&what)
+        });
+        if let Some(what) = what {
+            self.stop_at_gap(&what);
+        }
     }
 
     #[inline(never)]
@@ -77,11 +87,7 @@ impl World {
     /// Stops the procedure if the containers in `created`, which are about to start, mix releases or reuse files in a
     /// way that is not simulated.
     #[inline(never)]
-    pub(super) fn check_deployment(
-        &mut self,
-        before: &PreviousServers,
-        created: &[ContainerIx],
-    ) -> Option<()> {
+    pub(super) fn check_deployment(&mut self, before: &PreviousServers, created: &[ContainerIx]) {
         let programs: Vec<ContainerIx> =
             created.iter().flat_map(|ix| self.inside(*ix).into_iter().chain([*ix])).collect();
         let releases: Vec<_> = programs.iter().filter_map(|ix| self.node_release(*ix)).collect();
@@ -95,7 +101,9 @@ impl World {
             let new = self.spec.container(*ix)?;
             before.removed.iter().find_map(|old| lost_files(old, new))
         });
-        self.stop_at_gap(&mixed.or(lost)?)
+        if let Some(what) = mixed.or(lost) {
+            self.stop_at_gap(&what);
+        }
     }
 
     fn has_stored_files(&self, ix: ContainerIx) -> bool {
@@ -109,9 +117,9 @@ impl World {
         Some((self.image_tag(outer)?.clone(), server.config.profile()))
     }
 
-    fn stop_at_gap(&mut self, what: &str) -> Option<()> {
-        self.note_unsupported(self.procedure()?.client, what);
-        Some(())
+    fn stop_at_gap(&mut self, what: &str) {
+        let Some(procedure) = self.procedure() else { return };
+        self.note_unsupported(procedure.client, what);
     }
 }
 

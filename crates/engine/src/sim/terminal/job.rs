@@ -265,8 +265,9 @@ impl World {
                 ["nc", "-z", &host, &port.to_string()].map(str::to_owned)
             }
         };
-        self.await_child(client, Child { is_probe: true, ..Child::default() })?;
-        self.start_probe(place, probe.into(), trace.log);
+        if self.await_child(client, Child { is_probe: true, ..Child::default() }) {
+            self.start_probe(place, probe.into(), trace.log);
+        }
         None
     }
 
@@ -296,7 +297,9 @@ impl World {
                 if let Some((Place::Container(ix), _)) = ends {
                     self.terminal_mut().one_offs.insert(ix);
                 }
-                self.await_child(client, Child { shown, ends, ..Child::default() })?;
+                if !self.await_child(client, Child { shown, ends, ..Child::default() }) {
+                    return None;
+                }
                 if program(&spawn.argv[0]) == "redis-cli" {
                     self.record_cli_call(client, &spawn);
                     self.start_cli(&spawn, trace.because(), trace.log);
@@ -310,11 +313,12 @@ impl World {
     }
 
     /// Suspends a script until the next client to be created, which becomes its child, exits.
-    fn await_child(&mut self, client: ClientId, child: Child) -> Option<()> {
+    fn await_child(&mut self, client: ClientId, child: Child) -> bool {
         let since = self.now;
-        self.job_mut(client)?.waiting = Waiting::Child(Child { since, ..child });
+        let Some(job) = self.job_mut(client) else { return false };
+        job.waiting = Waiting::Child(Child { since, ..child });
         self.clients.parents.insert(ClientId(self.clients.next_id()), client);
-        Some(())
+        true
     }
 
     fn wait(&mut self, client: ClientId, waiting: Waiting, span: Millis) {

@@ -211,21 +211,21 @@ impl World {
     }
 
     /// Records a step whose real effect may differ from the simulated one. The procedure continues.
-    pub(super) fn note_unmodelled(&mut self, what: Unmodelled) -> Option<()> {
-        let procedure = self.running_procedure(self.procedure()?.client)?;
+    pub(super) fn note_unmodelled(&mut self, what: Unmodelled) {
+        let Some(client) = self.procedure().map(|it| it.client) else { return };
+        let Some(procedure) = self.running_procedure(client) else { return };
         procedure.unmodelled.get_or_insert((procedure.position.line, what));
-        Some(())
     }
 
     /// Ends a client's procedure because it changed a file in a way that no simulated server sees.
-    pub(super) fn note_unsupported_write(&mut self, client: ClientId, path: &str) -> Option<()> {
-        let position = self.job(client)?.run.observation().last_write;
-        let procedure = self.running_procedure(client)?;
+    pub(super) fn note_unsupported_write(&mut self, client: ClientId, path: &str) {
+        let Some(job) = self.job(client) else { return };
+        let position = job.run.observation().last_write;
+        let Some(procedure) = self.running_procedure(client) else { return };
         if procedure.client == client {
             procedure.position = position;
         }
         self.note_unsupported(client, &format!("> {path}"));
-        Some(())
     }
 
     /// Whether one of these scripts tests the status of the program that it waits for.
@@ -235,16 +235,17 @@ impl World {
 
     /// Records a script's position and errors each time it pauses for a call or exits.
     #[inline(never)]
-    pub(super) fn observe_script(&mut self, client: ClientId) -> Option<()> {
+    pub(super) fn observe_script(&mut self, client: ClientId) {
+        let Some(job) = self.job(client) else { return };
         let Observation { position, last_write, unsupported, errors, .. } =
-            self.job(client)?.run.observation().clone();
+            job.run.observation().clone();
         let is_tested = self.is_tested(self.ancestors(client).skip(1));
         for (_, error) in errors.iter().filter(|_| !is_tested) {
             self.record_script_error(client, 1, last_part(slice::from_ref(error)));
         }
-        let is_top = self.procedure_of(client)?.client == client;
-        let pattern = data_pattern(&self.job(client)?.run);
-        let procedure = self.running_procedure(client)?;
+        let Some(is_top) = self.procedure_of(client).map(|it| it.client == client) else { return };
+        let Some(pattern) = self.job(client).map(|it| data_pattern(&it.run)) else { return };
+        let Some(procedure) = self.running_procedure(client) else { return };
         if let Some((line, path)) = pattern {
             let line = if is_top { line } else { procedure.position.line };
             procedure.unmodelled.get_or_insert((line, Unmodelled::File(path)));
@@ -259,35 +260,34 @@ impl World {
                 || last_part(slice::from_ref(error)).unwrap_or(OutputPart::Text(String::new()));
             procedure.warnings.entry(line).or_insert_with(text);
         }
-        self.note_unsupported(client, &unsupported?.1);
-        Some(())
+        if let Some((_, what)) = unsupported {
+            self.note_unsupported(client, &what);
+        }
     }
 
     /// Records the failure, if any, of the program that a script waited for.
     #[inline(never)]
-    pub(super) fn observe_result(
-        &mut self,
-        client: ClientId,
-        result: Option<&SyscallResult>,
-    ) -> Option<()> {
-        let SyscallResult::Ended { code, err, .. } = result? else { return None };
+    pub(super) fn observe_result(&mut self, client: ClientId, result: Option<&SyscallResult>) {
+        let Some(SyscallResult::Ended { code, err, .. }) = result else { return };
         let (code, is_tested) = (*code, self.is_tested(self.ancestors(client)));
         if code != 0 && !is_tested {
             self.record_script_error(client, code, last_part(err));
         }
-        let procedure = self.running_procedure(client)?;
+        let Some(procedure) = self.running_procedure(client) else { return };
         let refusal = procedure.error.take().or(procedure.redirection.take()).map(OutputPart::Text);
         let failure = || last_part(err).or_else(|| procedure.last_message());
-        let text = (code != 0).then(failure).flatten().or(refusal).filter(|_| !is_tested)?;
+        let Some(text) = (code != 0).then(failure).flatten().or(refusal).filter(|_| !is_tested)
+        else {
+            return;
+        };
         procedure.warnings.entry(procedure.position.line).or_insert(text);
-        Some(())
     }
 
     #[inline(never)]
-    pub(super) fn observe_output(&mut self, client: ClientId, output: &Output) -> Option<()> {
+    pub(super) fn observe_output(&mut self, client: ClientId, output: &Output) {
         let (is_error, is_cli) = (output.stream == OutputStream::Stderr, !self.is_script(client));
-        let procedure = self.running_procedure(client)?;
-        let last = last_part(&output.parts())?;
+        let Some(procedure) = self.running_procedure(client) else { return };
+        let Some(last) = last_part(&output.parts()) else { return };
         if is_error
             && is_cli
             && let OutputPart::Text(line) = &last
@@ -296,7 +296,6 @@ impl World {
             procedure.end = Some(ProcedureEnd::NotSimulated(subject(line)));
         }
         procedure.output[usize::from(is_error)] = Some(last);
-        Some(())
     }
 
     /// Records a server's response to a program. `is_command` is true if it answers one of the script's own commands.
@@ -306,8 +305,8 @@ impl World {
         client: ClientId,
         answer: &CliAnswer,
         is_command: bool,
-    ) -> Option<()> {
-        let procedure = self.running_procedure(client)?;
+    ) {
+        let Some(procedure) = self.running_procedure(client) else { return };
         procedure.has_connected = true;
         procedure.answers += 1;
         match answer {
@@ -327,27 +326,29 @@ impl World {
             CliAnswer::NotConnected(why) if is_command => procedure.error = last_line(why),
             _ => {}
         }
-        Some(())
     }
 
     #[inline(never)]
-    pub(super) fn observe_exit(&mut self, client: ClientId, code: i32) -> Option<()> {
-        if self.procedure_of(client)?.client != client {
+    pub(super) fn observe_exit(&mut self, client: ClientId, code: i32) {
+        let Some(procedure) = self.procedure_of(client) else { return };
+        if procedure.client != client {
             // A server does not read what a shell writes into its container.
-            let job = self.job(client)?;
+            let Some(job) = self.job(client) else { return };
             let (before, after) = (job.before.files(), job.run.session().files());
             let mut paths =
                 before.keys().chain(after.keys()).filter(|path| !path.starts_with("/tmp/"));
-            let path = paths.find(|path| before.get(*path) != after.get(*path))?.clone();
+            let Some(path) = paths.find(|path| before.get(*path) != after.get(*path)).cloned()
+            else {
+                return;
+            };
             return self.note_unsupported_write(client, &path);
         }
-        let procedure = self.running_procedure(client)?;
+        let Some(procedure) = self.running_procedure(client) else { return };
         // The error that ended the script is its exit message, not a warning.
         let error =
             (code != 0).then(|| procedure.warnings.remove(&procedure.position.line)).flatten();
         let message = procedure.output[1].clone().or(error).or_else(|| procedure.last_message());
         procedure.end = Some(ProcedureEnd::Exited(code, message));
-        Some(())
     }
 }
 

@@ -20,21 +20,23 @@ impl World {
     /// container gets the address in the spec, and containers that start together do so in one random order; Docker
     /// guarantees neither.
     #[inline(never)]
-    pub(in crate::sim) fn check_address_order(&mut self, ix: ContainerIx) -> Option<()> {
+    pub(in crate::sim) fn check_address_order(&mut self, ix: ContainerIx) {
         let nodes = || self.spec.servers().filter_map(|(node, _)| self.dynamic_address(node));
-        let (node, own) = nodes().find(|it| it.1.owner == Some(ix))?;
+        let Some((node, own)) = nodes().find(|it| it.1.owner == Some(ix)) else { return };
         let is_new = |ix| !self.runtime(ix).has_run();
         let competes = |other: ContainerIx| {
             other != ix
                 && !self.runtime(other).is_up()
                 && (is_new(ix) || is_new(other) || self.state(other) == ContainerState::Starting)
         };
-        let (other, _) = nodes().find(|(other, space)| {
+        let Some((other, _)) = nodes().find(|(other, space)| {
             self.runtime(*other).node_id.is_some()
                 && space.owner.is_some_and(competes)
                 && space.drawn.iter().any(|it| own.drawn.contains(it))
-        })?;
-        self.note_unmodelled(Unmodelled::AddressOrder(node, other))
+        }) else {
+            return;
+        };
+        self.note_unmodelled(Unmodelled::AddressOrder(node, other));
     }
 
     /// A cluster node with its network, if its peers know it by an address that Docker chooses.

@@ -85,7 +85,7 @@ fn editor(editor: &ClassEditor, lang: Lang, dispatch: &Callback<Message>) -> Htm
                 <p class="row-of">
                     { buttons(&editor.buttons, true) }
                     if let Some((label, start, end)) = editor.error_line.clone() {
-                        <button class="btn" onclick={move |_| _ = select(start, end)}>{ label }</button>
+                        <button class="btn" onclick={move |_| select(start, end)}>{ label }</button>
                     }
                 </p>
                 <p class="sec">{ &editor.help }</p>
@@ -102,13 +102,14 @@ fn editor(editor: &ClassEditor, lang: Lang, dispatch: &Callback<Message>) -> Htm
     }
 }
 
-fn select(start: u32, end: u32) -> Option<()> {
-    let field = web_sys::window()?.document()?.get_element_by_id("exercise-text")?;
-    let field: HtmlTextAreaElement = field.dyn_into().ok()?;
-    // Focusing scrolls to a caret, but not to a selection.
-    field.set_selection_range(start, start).ok()?;
-    field.focus().ok()?;
-    field.set_selection_range(start, end).ok()
+fn select(start: u32, end: u32) {
+    let field = web_sys::window().and_then(|it| it.document()?.get_element_by_id("exercise-text"));
+    let Some(field) = field.and_then(|it| it.dyn_into::<HtmlTextAreaElement>().ok()) else {
+        return;
+    };
+    _ = field.set_selection_range(start, start);
+    _ = field.focus();
+    _ = field.set_selection_range(start, end);
 }
 
 fn buttons(buttons: &[Button], has_main: bool) -> Html {

@@ -159,8 +159,8 @@ impl Gestures {
     pub(super) fn key(&self, event: KeyboardEvent) {
         let Some(item) = self.held() else { return step_among(&event, ".design-node", true) };
         match event.key().as_str() {
-            "ArrowRight" | "ArrowDown" => _ = self.focus_next_target(1),
-            "ArrowLeft" | "ArrowUp" => _ = self.focus_next_target(-1),
+            "ArrowRight" | "ArrowDown" => self.focus_next_target(1),
+            "ArrowLeft" | "ArrowUp" => self.focus_next_target(-1),
             "Escape" => {
                 self.focus_item(item);
                 self.cancel();
@@ -170,14 +170,19 @@ impl Gestures {
         event.prevent_default();
     }
 
-    fn focus_next_target(&self, step: i32) -> Option<()> {
-        let all = self.root.cast::<Element>()?.query_selector_all(".is-target").ok()?;
+    fn focus_next_target(&self, step: i32) {
+        let Some(all) =
+            self.root.cast::<Element>().and_then(|it| it.query_selector_all(".is-target").ok())
+        else {
+            return;
+        };
         let all: Vec<Element> =
             (0..all.length()).filter_map(|it| all.item(it)?.dyn_into().ok()).collect();
         let current = all.iter().position(|it| it.matches(":focus").unwrap_or(false)).unwrap_or(0);
-        let next = (current as i32 + step).checked_rem_euclid(all.len() as i32)?;
+        let Some(next) = (current as i32 + step).checked_rem_euclid(all.len() as i32) else {
+            return;
+        };
         focus_element(Some(all[next as usize].clone().unchecked_into()));
-        Some(())
     }
 
     fn focus_item(&self, item: Item) {

@@ -72,22 +72,30 @@ pub(crate) fn language() -> Option<Lang> {
 }
 
 /// Updates the URL's `lang` parameter, if it has one, so that a reload does not undo the visitor's choice of language.
-pub(crate) fn show_language(lang: Lang) -> Option<()> {
-    language().filter(|it| *it != lang)?;
-    let url = Url::new(&location()?.href().ok()?).ok()?;
-    url.search_params().set("lang", lang.tag());
-    let history = web_sys::window()?.history().ok()?;
-    history.replace_state_with_url(&history.state().ok()?, "", Some(&url.href())).ok()
+pub(crate) fn show_language(lang: Lang) {
+    if language().is_some_and(|it| it != lang)
+        && let Some(url) = location().and_then(|it| Url::new(&it.href().ok()?).ok())
+    {
+        url.search_params().set("lang", lang.tag());
+        replace_url(&url.href());
+    }
 }
 
 /// Replaces the URL's query, keeping the language parameter.
-pub fn show_query(query: &str) -> Option<()> {
-    let history = web_sys::window()?.history().ok()?;
+pub fn show_query(query: &str) {
     let separator = if query.is_empty() { '?' } else { '&' };
     let lang = language().map(|it| format!("{separator}lang={}", it.tag())).unwrap_or_default();
     let url =
         with_short_query(&(address() + query + &lang + &split_fragment(&query_and_fragment().1).1));
-    history.replace_state_with_url(&history.state().ok()?, "", Some(&url)).ok()
+    replace_url(&url);
+}
+
+fn replace_url(url: &str) {
+    if let Some(history) = web_sys::window().and_then(|it| it.history().ok())
+        && let Ok(state) = history.state()
+    {
+        _ = history.replace_state_with_url(&state, "", Some(url));
+    }
 }
 
 /// The part of the address's query that names the topic and the view, with its `?`.

@@ -22,7 +22,7 @@ pub(super) fn Remote() -> Html {
         let dispatch = dispatch.clone();
         let listener = Closure::<dyn Fn(Event)>::new(move |event: Event| match event.dyn_ref() {
             Some(key) => on_key(key, &dispatch),
-            None => _ = fit_text(),
+            None => fit_text(),
         });
         for name in EVENTS {
             _ = web_sys::window().map(|it| {
@@ -86,13 +86,16 @@ fn find(selector: &str) -> Option<Element> {
 }
 
 /// Chooses the largest size at which the text needs no scrolling.
-pub(super) fn fit_text() -> Option<()> {
-    let text: HtmlElement = find(".on-wall :is(.lesson-text, .slide-text)")?.dyn_into().ok()?;
+pub(super) fn fit_text() {
+    let Some(text) = find(".on-wall :is(.lesson-text, .slide-text)")
+        .and_then(|it| it.dyn_into::<HtmlElement>().ok())
+    else {
+        return;
+    };
     for percent in (MIN_TEXT_PERCENT..=100).rev().step_by(5) {
-        text.style().set_property("--fit", &percent.to_string()).ok()?;
+        _ = text.style().set_property("--fit", &percent.to_string());
         if text.scroll_height() <= text.client_height() {
             break;
         }
     }
-    Some(())
 }

@@ -57,8 +57,8 @@ struct Canvas {
 
 impl Painter {
     /// Brings the canvas up to date. A browser without canvas support shows packets only while paused.
-    pub fn paint(&mut self, canvas: &NodeRef, parts: &Parts) -> Option<()> {
-        self.paint_traffic(canvas, &parts.traffic, &parts.stage, &parts.outline)
+    pub fn paint(&mut self, canvas: &NodeRef, parts: &Parts) {
+        self.paint_traffic(canvas, &parts.traffic, &parts.stage, &parts.outline);
     }
 
     fn paint_traffic(
@@ -67,25 +67,28 @@ impl Painter {
         traffic: &Shared<Traffic>,
         stage: &Stage,
         outline: &Outline,
-    ) -> Option<()> {
-        let now = browser::wall_clock_micros()?;
+    ) {
+        let Some(now) = browser::wall_clock_micros() else { return };
         if !self.is_due(traffic, now) {
-            return None;
+            return;
         }
         // The projector layout scales the stage up.
         let zoom = if outline.on_wall { 1.5 } else { 1.0 };
-        let scale = (web_sys::window()?.device_pixel_ratio() * zoom).min(2.0);
+        let Some(window) = web_sys::window() else { return };
+        let scale = (window.device_pixel_ratio() * zoom).min(2.0);
         let fit = (stage.width, stage.height, scale, outline.theme);
         if self.surface.as_ref().is_none_or(|surface| surface.fit != fit) {
-            (self.surface, self.trails) = (Canvas::new(&canvas.cast()?, fit), Vec::new());
+            let Some(canvas) = canvas.cast() else { return };
+            (self.surface, self.trails) = (Canvas::new(&canvas, fit), Vec::new());
         }
         let trails = traffic.ghosts.iter().map(|ghost| self.trail(ghost, now));
-        self.trails = trails.collect::<Option<_>>()?;
+        let Some(trails) = trails.collect::<Option<_>>() else { return };
+        self.trails = trails;
         self.painted = (!is_empty(traffic)).then(|| (traffic.clone(), now));
-        let surface = self.surface.as_mut()?;
-        surface.draw_paths(traffic, &self.trails, now)?;
-        surface.erase_nodes_and_labels(stage)?;
-        surface.glyphs(traffic, &self.trails, now)
+        let Some(surface) = &mut self.surface else { return };
+        surface.draw_paths(traffic, &self.trails, now);
+        surface.erase_nodes_and_labels(stage);
+        surface.glyphs(traffic, &self.trails, now);
     }
 
     fn is_due(&self, traffic: &Traffic, now: u64) -> bool {
@@ -112,8 +115,8 @@ impl Canvas {
         Some(Canvas { fit, pens, shapes: Vec::new() })
     }
 
-    fn draw_paths(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) -> Option<()> {
-        self.set_transform(Point::default(), 0.0)?;
+    fn draw_paths(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) {
+        self.set_transform(Point::default(), 0.0);
         self.pens.context.clear_rect(0.0, 0.0, self.fit.0, self.fit.1);
         for (ghost, trail) in traffic.ghosts.iter().zip(trails) {
             self.pens.draw(("", ghost.trail_class), &trail.path, strength(ghost, trail, now));
@@ -122,43 +125,43 @@ impl Canvas {
             let quiet = flight.glyph.is_routine();
             let ahead = if quiet { "ch ahead quiet" } else { "ch ahead live" };
             let behind = if quiet { "ch quiet" } else { "ch live" };
-            self.pens.draw(("", ahead), &path(&flight.ahead)?, 1.0);
-            self.pens.draw(("", behind), &path(&flight.behind)?, 1.0);
+            if let (Some(to_come), Some(passed)) = (path(&flight.ahead), path(&flight.behind)) {
+                self.pens.draw(("", ahead), &to_come, 1.0);
+                self.pens.draw(("", behind), &passed, 1.0);
+            }
         }
-        Some(())
     }
 
     /// Erases the areas of nodes and labels, so that the paths appear to pass below them.
-    fn erase_nodes_and_labels(&self, stage: &Stage) -> Option<()> {
+    fn erase_nodes_and_labels(&self, stage: &Stage) {
         let context = &self.pens.context;
-        context.set_global_composite_operation("destination-out").ok()?;
+        _ = context.set_global_composite_operation("destination-out");
         context.set_global_alpha(1.0);
         for disc in &stage.discs {
             context.begin_path();
-            context.arc(disc.at.x, disc.at.y, disc.radius + 2.0, 0.0, TAU).ok()?;
+            _ = context.arc(disc.at.x, disc.at.y, disc.radius + 2.0, 0.0, TAU);
             context.fill();
         }
         for area in stage.labels.iter().map(|label| label.area) {
             context.clear_rect(area.x, area.y, area.width, area.height);
         }
-        context.set_global_composite_operation("source-over").ok()
+        _ = context.set_global_composite_operation("source-over");
     }
 
-    fn glyphs(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) -> Option<()> {
+    fn glyphs(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) {
         for (ghost, trail) in traffic.ghosts.iter().zip(trails) {
-            self.set_transform(ghost.at, ghost.turn)?;
+            self.set_transform(ghost.at, ghost.turn);
             let around = if ghost.glyph.is_important() { "ghost loud" } else { "ghost" };
             for &(class, outline) in shape(ghost.glyph).iter().chain(ghost.held.then_some(&LOST)) {
-                self.draw_glyph((around, class), outline, strength(ghost, trail, now))?;
+                self.draw_glyph((around, class), outline, strength(ghost, trail, now));
             }
         }
         for flight in &traffic.flights {
-            self.set_transform(flight.at, flight.turn)?;
+            self.set_transform(flight.at, flight.turn);
             for &(class, outline) in shape(flight.glyph) {
-                self.draw_glyph(("", class), outline, 1.0)?;
+                self.draw_glyph(("", class), outline, 1.0);
             }
         }
-        Some(())
     }
 
     fn draw_glyph(
@@ -166,20 +169,20 @@ impl Canvas {
         look: canvas_styles::PenClasses,
         outline: &'static str,
         strength: f64,
-    ) -> Option<()> {
+    ) {
         let known = self.shapes.iter().position(|(own, _)| *own == outline);
         let nth = known.unwrap_or(self.shapes.len());
         if known.is_none() {
-            self.shapes.push((outline, path(outline)?));
+            let Some(path) = path(outline) else { return };
+            self.shapes.push((outline, path));
         }
         self.pens.draw(look, &self.shapes[nth].1, strength);
-        Some(())
     }
 
-    fn set_transform(&self, at: Point, degrees: f64) -> Option<()> {
+    fn set_transform(&self, at: Point, degrees: f64) {
         let (scale, context) = (self.fit.2, &self.pens.context);
-        context.set_transform(scale, 0.0, 0.0, scale, at.x * scale, at.y * scale).ok()?;
-        context.rotate(degrees.to_radians()).ok()
+        _ = context.set_transform(scale, 0.0, 0.0, scale, at.x * scale, at.y * scale);
+        _ = context.rotate(degrees.to_radians());
     }
 }
 

@@ -21,7 +21,7 @@ pub(super) fn InputForm(props: &InputFormProps) -> Html {
     let part = &*props.view;
     let (result, shown) =
         (use_node_ref(), part.clone().map(|it| (it.errors, it.note, it.exchanges)));
-    use_effect_with((result.clone(), shown), |(result, _)| _ = reveal(result));
+    use_effect_with((result.clone(), shown), |(result, _)| reveal(result));
     let Some(view) = part else { return Html::from("") };
     html! {
         <div class="input-form" id="lesson-input" role="group" aria-labelledby="lesson-title">
@@ -41,17 +41,19 @@ pub(super) fn InputForm(props: &InputFormProps) -> Html {
 }
 
 /// Scrolls a pressed button's result into view, and no further, so that the fields stay in view too.
-fn reveal(result: &NodeRef) -> Option<()> {
+fn reveal(result: &NodeRef) {
     let result =
-        result.cast::<web_sys::Element>().filter(|_| browser::focus_matches("#lesson-input *"))?;
-    result.first_element_child()?;
-    let column = result.closest(".lesson-text").ok()??;
-    // A mistake stays at the top of the column, where it would cover the fields.
-    column.query_selector(".mistake p").ok()?.is_none().then_some(())?;
+        result.cast::<web_sys::Element>().filter(|_| browser::focus_matches("#lesson-input *"));
+    let Some(result) = result else { return };
+    let Ok(Some(column)) = result.closest(".lesson-text") else { return };
+    if result.first_element_child().is_none()
+        || !matches!(column.query_selector(".mistake p"), Ok(None))
+    {
+        return;
+    }
     let hidden =
         result.get_bounding_client_rect().bottom() - column.get_bounding_client_rect().bottom();
     column.scroll_by_with_x_and_y(0.0, hidden.max(0.0));
-    Some(())
 }
 
 /// Enter in a field clicks the row's first button. Safari focuses a pressed button only if it has a tabindex.

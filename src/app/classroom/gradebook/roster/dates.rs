@@ -21,15 +21,21 @@ impl ClassRoster {
     }
 
     /// Dates a row so that Moodle applies it unless its record has changed since the download.
-    pub(super) fn date_row(&self, cells: &mut [String]) -> Option<()> {
-        let cell = cells.get_mut(self.system.worksheet()?.graded_at?)?;
-        let seconds = i64::try_from(self.options.modified? / 1000).ok()? - TOLERANCE_SECONDS;
-        let utc = OffsetDateTime::from_unix_timestamp(seconds).ok()?;
+    pub(super) fn date_row(&self, cells: &mut [String]) {
+        let Some(cell) = self.system.worksheet().and_then(|it| cells.get_mut(it.graded_at?)) else {
+            return;
+        };
+        let Some(seconds) = self.options.modified.and_then(|it| i64::try_from(it / 1000).ok())
+        else {
+            return;
+        };
+        let Ok(utc) = OffsetDateTime::from_unix_timestamp(seconds - TOLERANCE_SECONDS) else {
+            return;
+        };
         if !is_english(cell) && !is_iso(cell) {
             let (hour, minute, second) = utc.to_hms();
             *cell = format!("{}T{hour:02}:{minute:02}:{second:02}Z", utc.date());
         }
-        Some(())
     }
 }
 

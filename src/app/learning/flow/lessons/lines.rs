@@ -91,15 +91,20 @@ fn build(session: &mut Session, design: &Design) -> Result<(), String> {
 
 /// In a part with the editor, a `design` line replaces what the learner has built.
 #[inline(never)]
-fn replace_draft(session: &mut Session, line: &LessonLine) -> Option<()> {
-    let LessonLine::Do(text) = line else { return None };
-    session.lesson_state().part()?.design.as_ref()?;
-    let (run, at) = (session.run.as_mut()?, session.class.at.as_mut()?);
-    let (begin, design) = (at.begin()?, design_blocks::stated(text, run.world())??);
+fn replace_draft(session: &mut Session, line: &LessonLine) {
+    let LessonLine::Do(text) = line else { return };
+    if session.lesson_state().part().is_none_or(|it| it.design.is_none()) {
+        return;
+    }
+    let (Some(run), Some(at)) = (&mut session.run, &mut session.class.at) else { return };
+    let (Some(begin), Some(design)) =
+        (at.begin(), design_blocks::stated(text, run.world()).flatten())
+    else {
+        return;
+    };
     at.design = Some(design);
     run.rewind_to_mark(&begin.mark);
     run.refresh_derived_state();
     run.seek(begin.at + PART_START_GAP);
     session.lessons().reopen();
-    Some(())
 }

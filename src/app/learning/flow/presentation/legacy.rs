@@ -6,14 +6,21 @@ use crate::app::lessons::LessonVisit;
 use crate::app::lessons::presentation::Presentation;
 use crate::app::lessons::presentation::saved::{Ballot, Round};
 
-pub(super) fn restore(session: &mut Session, visit: &LessonVisit) -> Option<()> {
-    let lesson = session.class.named(&visit.id)?.clone();
-    present_lesson(session, &lesson, visit.presents?)?;
-    let Presentation { deck, saved } = session.class.presentation.as_deref_mut()?;
+pub(super) fn restore(session: &mut Session, visit: &LessonVisit) -> bool {
+    let (Some(lesson), Some(part)) = (session.class.named(&visit.id).cloned(), visit.presents)
+    else {
+        return false;
+    };
+    if !present_lesson(session, &lesson, part) {
+        return false;
+    }
+    let Some(Presentation { deck, saved }) = session.class.presentation.as_deref_mut() else {
+        return false;
+    };
     for &((part, choice), hands) in &visit.hands {
         saved.votes.extend(deck.step_of(0, part).map(|slide| {
             (Ballot { slide, is_follow_up: false, round: Round::First, choice }, hands)
         }));
     }
-    Some(())
+    true
 }

@@ -44,17 +44,12 @@ impl HostLayout {
     }
 
     /// Places a shard below everything already placed on its hosts and on the hosts between them.
-    fn place_shard(
-        self,
-        places: &mut [Place],
-        cells: &[Vec<usize>],
-        used_rows: &mut [usize],
-    ) -> Option<()> {
-        let first = cells.iter().position(|it| !it.is_empty())?;
-        let last = cells.iter().rposition(|it| !it.is_empty())?;
+    fn place_shard(self, places: &mut [Place], cells: &[Vec<usize>], used_rows: &mut [usize]) {
+        let Some(first) = cells.iter().position(|it| !it.is_empty()) else { return };
+        let Some(last) = cells.iter().rposition(|it| !it.is_empty()) else { return };
         let per_row = self.per_row;
-        let height = cells.iter().map(|it| it.len().div_ceil(per_row)).max()?;
-        let top = *used_rows[first..=last].iter().max()?;
+        let Some(height) = cells.iter().map(|it| it.len().div_ceil(per_row)).max() else { return };
+        let Some(&top) = used_rows[first..=last].iter().max() else { return };
         used_rows[first..=last].fill(top + height);
         for (host, cell) in cells.iter().enumerate() {
             let margin = (height - cell.len().div_ceil(per_row)) as f64 / 2.0;
@@ -71,6 +66,5 @@ impl HostLayout {
                 places[*index] = Place { at: Point { x: host as f64 + x, y }, label, in_row };
             }
         }
-        Some(())
     }
 }

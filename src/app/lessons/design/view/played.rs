@@ -10,16 +10,11 @@ use crate::protocol::view::design::{Board, BoardHost, BoardNode, DesignView, Pla
 use crate::what_if::failure_test::{FailureCase, FailureResult};
 
 /// Adds the current playback step to `view`. Nodes keep their positions from the design, so that it stays editable.
-pub(super) fn add(
-    view: &mut DesignView,
-    lang: Lang,
-    run: &Run,
-    test: &Test,
-    width: f64,
-) -> Option<()> {
-    let playback = test.playback.as_ref().filter(|it| it.is_ready())?;
+pub(super) fn add(view: &mut DesignView, lang: Lang, run: &Run, test: &Test, width: f64) {
+    let Some(playback) = test.playback.as_ref().filter(|it| it.is_ready()) else { return };
     let (case, result) = &test.failures.results()[playback.result];
-    let (result, step) = (result.as_ref()?, &playback.steps[playback.step]);
+    let Some(result) = result.as_ref() else { return };
+    let step = &playback.steps[playback.step];
     let board = view.board.get_or_insert_with(|| of_run(run, &playback.before, width));
     show_states(board, lang, run, step, case);
     let wording = Wording { lang, name: &|ix| run.name_of(ix) };
@@ -32,7 +27,6 @@ pub(super) fn add(
     let steps = playback.steps.iter().map(|it| texts(it).0).collect();
     view.playback =
         Some(PlaybackView { steps, step: playback.step, is_playing: playback.is_playing() });
-    Some(())
 }
 
 /// Builds a board from the run, for a task that has no editor.

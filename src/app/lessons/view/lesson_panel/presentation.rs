@@ -35,10 +35,12 @@ pub fn turn(session: &Session, forward: bool) -> Option<Message> {
 impl PanelBuilder<'_> {
     /// Reduces a learner's screen to what the class sees now.
     #[inline(never)]
-    pub(super) fn present(&self, presentation: &Presentation, view: &mut ClassView) -> Option<()> {
+    pub(super) fn present(&self, presentation: &Presentation, view: &mut ClassView) {
         let state = self.session.lesson_state();
-        let (cursor, index, is_step) =
-            (state.cursor()?, presentation.saved.slide, presentation.is_at_step());
+        let Some(cursor) = state.cursor() else {
+            return;
+        };
+        let (index, is_step) = (presentation.saved.slide, presentation.is_at_step());
         let next = match presentation.deck.slides.get(index + 1) {
             Some(slide) => text(
                 self.lang,
@@ -69,7 +71,6 @@ impl PanelBuilder<'_> {
                 *solution = Vec::from_iter(self.solution_line(exercise));
             }
         }
-        Some(())
     }
 
     fn explanation(&self) -> Option<Vec<PieceView>> {

@@ -104,13 +104,18 @@ fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft
 
 /// Describes a master that is cut off from its replicas together with the client. It accepts writes until its node
 /// timeout ends.
-fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft) -> Option<()> {
+fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft) {
     let (run, lang) = (source.run, source.lang);
-    let cut = client_side::partition(run).filter(|it| it.behind == [story.of])?;
-    let (master, replica) = (run.world().node(story.of)?, run.replica_of(story.of)?);
+    let Some(cut) = client_side::partition(run).filter(|it| it.behind == [story.of]) else {
+        return;
+    };
+    let (Some(master), Some(replica)) = (run.world().node(story.of), run.replica_of(story.of))
+    else {
+        return;
+    };
     let accepts_writes = master.cluster().state_ok() && master.config().min_replicas_to_write == 0;
     if story.fault != Fault::CutOff || story.slots.is_empty() || !accepts_writes {
-        return None;
+        return;
     }
     let recent =
         run.world().history().operations().rev().take_while(|it| story.began <= it.started_at);
@@ -134,7 +139,6 @@ fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft
     ];
     draft.card.title = text(lang, "card-still-writes", &args);
     draft.paragraphs.push(std::mem::replace(&mut draft.card.text, rich::text(lang, id, &args)));
-    Some(())
 }
 
 #[inline(never)]

@@ -79,25 +79,20 @@ impl World {
         }
     }
 
-    pub(super) fn begin_pipelined_call(
-        &mut self,
-        client: ClientId,
-        call: CallId,
-        command: Argv,
-    ) -> Option<()> {
-        let id = self.begin_operation((client, history::ClientKind::Load), command, false)?;
-        self.application_mut(client)?.operations.push_back((call, id));
-        Some(())
+    pub(super) fn begin_pipelined_call(&mut self, client: ClientId, call: CallId, command: Argv) {
+        let Some(id) = self.begin_operation((client, history::ClientKind::Load), command, false)
+        else {
+            return;
+        };
+        let Some(application) = self.application_mut(client) else { return };
+        application.operations.push_back((call, id));
     }
 
     /// Records the calls that have ended, and ends the client after its last.
-    pub(super) fn end_pipelined_calls(
-        &mut self,
-        client: ClientId,
-        log: &mut dyn Log,
-    ) -> Option<()> {
-        for (call, end) in self.key_process_mut(client)?.take_ended() {
-            let application = self.application_mut(client)?;
+    pub(super) fn end_pipelined_calls(&mut self, client: ClientId, log: &mut dyn Log) {
+        let Some(process) = self.key_process_mut(client) else { return };
+        for (call, end) in process.take_ended() {
+            let Some(application) = self.application_mut(client) else { return };
             let (outcome, node) = match &end {
                 Ok((address, _)) => {
                     (Outcome::Acknowledged, application.nodes.get(address).copied())
@@ -110,32 +105,28 @@ impl World {
             }
             self.count_request(client, call, node);
         }
-        if self.key_process_mut(client)?.is_finished() {
+        if self.key_process_mut(client).is_some_and(|it| it.is_finished()) {
             self.end_client(client, log);
         }
-        Some(())
     }
 
     /// Logs and keeps the result of a client that added keys, which may have been killed with open calls.
-    pub(super) fn record_key_writer_end(
-        &mut self,
-        client: ClientId,
-        log: &mut dyn Log,
-    ) -> Option<()> {
-        let process = self.key_process_mut(client)?;
+    pub(super) fn record_key_writer_end(&mut self, client: ClientId, log: &mut dyn Log) {
+        let Some(process) = self.key_process_mut(client) else { return };
         process.cancel();
-        let progress = process.progress()?.clone();
+        let Some(progress) = process.progress().cloned() else { return };
         let event = EntryKind::KeysAdded { written: progress.written, total: progress.total };
         self.note(Who::Client(client), event, &mut Trace::of(None, log));
         self.clients.key_writers.result = Some(progress);
         self.clients.key_writers.is_refused = false;
         self.clients.key_writers.running.retain(|it| *it != client);
-        for (call, id) in std::mem::take(&mut self.application_mut(client)?.operations) {
-            if self.key_process_mut(client)?.has_call(call) {
+        let Some(application) = self.application_mut(client) else { return };
+        for (call, id) in std::mem::take(&mut application.operations) {
+            let Some(process) = self.key_process_mut(client) else { return };
+            if process.has_call(call) {
                 self.end_interrupted(id);
             }
         }
-        Some(())
     }
 
     /// The keys and bytes on all masters once this set and the running ones are written.

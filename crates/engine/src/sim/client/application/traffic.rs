@@ -137,18 +137,16 @@ impl World {
     }
 
     /// Adds a request to the sample, if `client` sends the traffic.
-    pub(super) fn sample_request(
-        &mut self,
-        client: ClientId,
-        call: CallId,
-        address: &NodeAddress,
-    ) -> Option<()> {
-        self.clients.traffic.as_ref().filter(|it| it.client == client)?;
-        let (at, node) = (self.now, self.node_at(client, address)?);
-        let recent = &mut self.clients.traffic.as_mut()?.recent;
+    pub(super) fn sample_request(&mut self, client: ClientId, call: CallId, address: &NodeAddress) {
+        if self.clients.traffic.as_ref().is_none_or(|it| it.client != client) {
+            return;
+        }
+        let at = self.now;
+        let Some(node) = self.node_at(client, address) else { return };
+        let Some(traffic) = &mut self.clients.traffic else { return };
+        let recent = &mut traffic.recent;
         recent.drain(..recent.partition_point(|it| it.at + SAMPLE_PERIOD <= at));
         recent.push_back(SampledRequest { call, at, node, end: None });
-        Some(())
     }
 
     /// Counts a request that `node` has served, or that has failed.
@@ -168,17 +166,25 @@ impl World {
     }
 
     /// Gives the traffic new keys once it has used its sample, or the number of keys has changed.
-    pub(super) fn update_traffic_keys(&mut self, client: ClientId) -> Option<()> {
-        let generator = self.key_process_mut(client)?.generator()?;
-        let is_used = generator.take_check().then(|| generator.is_sample_used())?;
+    pub(super) fn update_traffic_keys(&mut self, client: ClientId) {
+        let Some(generator) = self.key_process_mut(client).and_then(|it| it.generator()) else {
+            return;
+        };
+        if !generator.take_check() {
+            return;
+        }
+        let is_used = generator.is_sample_used();
         let count = self.nodes().map(|(_, node)| node.keyspace().len()).sum();
-        let traffic = self.clients.traffic.as_mut()?;
+        let Some(traffic) = &mut self.clients.traffic else { return };
         if traffic.key_count.replace(count) != Some(count) || is_used {
             traffic.samples += 1;
-            let (hot_key, sample) = self.sample_keys(self.clients.traffic.as_ref()?);
-            self.key_process_mut(client)?.generator()?.set_keys(hot_key, sample);
+            let Some(traffic) = &self.clients.traffic else { return };
+            let (hot_key, sample) = self.sample_keys(traffic);
+            let Some(generator) = self.key_process_mut(client).and_then(|it| it.generator()) else {
+                return;
+            };
+            generator.set_keys(hot_key, sample);
         }
-        Some(())
     }
 
     /// Returns the hot key, and an evenly spaced sample of the other keys.

@@ -79,8 +79,10 @@ impl ClientProgram {
 
 impl World {
     /// Updates the history after a program has run until its next request or its exit.
-    pub(super) fn record_step(&mut self, client: ClientId, then: &StepOutcome) -> Option<()> {
-        let ClientProgram { run, operations, links, .. } = self.program_mut(client)?;
+    pub(super) fn record_step(&mut self, client: ClientId, then: &StepOutcome) {
+        let Some(ClientProgram { run, operations, links, .. }) = self.program_mut(client) else {
+            return;
+        };
         let request = if let StepOutcome::Ask(request) = then { Some(request) } else { None };
         let (sender, command) = ((client, run.client_kind()), request.and_then(|_| run.command()));
         let ended = operations.current.take_if(|(_, current)| {
@@ -104,12 +106,14 @@ impl World {
             && let Some(Request::Call { .. } | Request::Connect { .. }) = request
         {
             current = self.begin_operation(sender, argv.clone(), false);
-            let operations = &mut self.program_mut(client)?.operations;
+            let Some(program) = self.program_mut(client) else { return };
+            let operations = &mut program.operations;
             (operations.current, operations.was_sent) = (current.zip(Some(argv.clone())), false);
         }
-        let (link, argv) = call?;
+        let Some((link, argv)) = call else { return };
         let current = current.filter(|_| command.is_some_and(|(command, _)| command == *argv));
-        let is_called = self.program_mut(client)?.run.called().is_some_and(|words| {
+        let Some(program) = self.program_mut(client) else { return };
+        let is_called = program.run.called().is_some_and(|words| {
             words.iter().map(String::as_bytes).eq(argv.iter().map(|it| &it[..]))
         });
         // Most `--cluster` commands are skipped, because one reshard would push everything else out of the history.
@@ -122,48 +126,55 @@ impl World {
         };
         let node = link.and_then(|(_, node)| node);
         let attempt = operation.and_then(|id| self.begin_attempt(id, node, self.now));
-        let operations = &mut self.program_mut(client)?.operations;
+        let Some(program) = self.program_mut(client) else { return };
+        let operations = &mut program.operations;
         operations.call = attempt;
         operations.was_sent |= current.is_some();
-        self.client_connections.set_executing(link?.0, attempt);
-        Some(())
+        if let Some((conn, _)) = link {
+            self.client_connections.set_executing(conn, attempt);
+        }
     }
 
     /// Records the answer to a program's request.
-    pub(super) fn record_answer(&mut self, client: ClientId, answer: &CliAnswer) -> Option<()> {
+    pub(super) fn record_answer(&mut self, client: ClientId, answer: &CliAnswer) {
         if !matches!(answer, CliAnswer::Reply(_) | CliAnswer::Closed | CliAnswer::NotConnected(_)) {
-            return None;
+            return;
         }
         if self.clients.parents.contains_key(&client) {
-            let is_command = self.program_mut(client)?.run.is_own_answer(answer);
+            let Some(program) = self.program_mut(client) else { return };
+            let is_command = program.run.is_own_answer(answer);
             self.observe_answer(client, answer, is_command);
         }
-        let operations = &mut self.program_mut(client)?.operations;
+        let Some(program) = self.program_mut(client) else { return };
+        let operations = &mut program.operations;
         let (call, (dialed_at, address)) = (operations.call.take(), operations.dialed);
         let current = operations.current.as_ref().map(|(id, _)| *id);
         let (attempt, response) = match answer {
             CliAnswer::NotConnected(error) => {
-                let place = self.clients.all.get(&client)?.place;
+                let Some(place) = self.clients.all.get(&client).map(|it| it.place) else { return };
                 let node = address.and_then(|address| self.server_at(place, address));
-                let attempt = self.begin_attempt(current?, node, dialed_at)?;
+                let attempt = current.and_then(|id| self.begin_attempt(id, node, dialed_at));
                 (attempt, Response::ConnectionFailed(error.clone()))
             }
-            CliAnswer::Reply(reply) => (call?, Response::of(reply)),
-            _ => (call?, Response::NoReply),
+            CliAnswer::Reply(reply) => (call, Response::of(reply)),
+            _ => (call, Response::NoReply),
         };
+        let Some(attempt) = attempt else { return };
         if Some(attempt.operation) == current {
             self.end_attempt(attempt, response);
         } else {
             self.end_only_attempt(attempt, response);
         }
-        Some(())
     }
 
     /// Records the end of a program that is killed or interrupted, possibly in the middle of an operation.
-    pub(in crate::sim) fn record_program_end(&mut self, client: ClientId) -> Option<()> {
+    pub(in crate::sim) fn record_program_end(&mut self, client: ClientId) {
         self.record_answer(client, &CliAnswer::Closed);
-        let (id, _) = self.program_mut(client)?.operations.current.take()?;
-        self.end_interrupted(id)
+        let Some((id, _)) = self.program_mut(client).and_then(|it| it.operations.current.take())
+        else {
+            return;
+        };
+        self.end_interrupted(id);
     }
 
     /// The server that an address refers to for a client at `place`, even if it is not running.

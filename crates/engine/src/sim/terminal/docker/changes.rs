@@ -27,13 +27,10 @@ pub(super) fn is_limit(code: DiagnosticCode) -> bool {
 
 impl World {
     /// Ends a procedure that has added something to its project that is not simulated.
-    pub(super) fn check_new_diagnostics(
-        &mut self,
-        client: ClientId,
-        reading: &Reading,
-    ) -> Option<()> {
-        self.note_unsupported(client, &self.new_limit(client, reading)?);
-        Some(())
+    pub(super) fn check_new_diagnostics(&mut self, client: ClientId, reading: &Reading) {
+        if let Some(limit) = self.new_limit(client, reading) {
+            self.note_unsupported(client, &limit);
+        }
     }
 
     /// Describes the first unsimulated feature that a procedure has added to its project, if any.

@@ -63,30 +63,34 @@ impl World {
     }
 
     #[inline(never)]
-    fn reload_if_edited(&mut self, ix: ContainerIx) -> Option<()> {
-        let (files, client) = (self.host_files()?, self.terminal.latest_procedure);
-        let nodes_conf = self.server(ix)?.config.cluster_config_file.as_str();
+    fn reload_if_edited(&mut self, ix: ContainerIx) {
+        let Some(files) = self.host_files() else {
+            return;
+        };
+        let client = self.terminal.latest_procedure;
+        let Some(old) = self.server(ix) else { return };
+        let nodes_conf = old.config.cluster_config_file.as_str();
         let is_edited = |(path, text): (&String, &Arc<str>)| {
             files.0.files().get(path) != Some(text)
                 && !is_definition(path)
                 && !path.ends_with(nodes_conf)
         };
         if !self.terminal.has_edits && !self.terminal.copied.iter().any(is_edited) {
-            return None;
+            return;
         }
-        let (_, reading) = self.readings(&[ix], client, files).pop()?;
+        let Some((_, reading)) = self.readings(&[ix], client, files).pop() else { return };
         self.terminal_mut().has_edits = true;
         // Only a procedure knows the Compose file that the container was created from.
         let server = match client {
-            Some(_) => self.server_in(ix, &reading)?.1,
-            None => self.reloaded_server(ix, &reading)?,
+            Some(_) => self.server_in(ix, &reading).map(|it| it.1),
+            None => self.reloaded_server(ix, &reading),
         };
+        let Some(server) = server else { return };
         if Some(&server) != self.server(ix) {
             let mut spec = Spec::clone(&self.spec);
             spec.containers[usize::from(ix.0)].program = Program::Server(Box::new(server));
             self.replace_spec(spec);
         }
-        Some(())
     }
 
     /// The host's shell session, including a running procedure's writes, and which of its files are servers' data.

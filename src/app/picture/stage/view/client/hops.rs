@@ -35,13 +35,9 @@ struct Arrows {
 }
 
 #[inline(never)]
-pub(super) fn draw(
-    source: &Source<'_>,
-    drawing: &mut ClientDrawing,
-    layout: &mut LabelLayout,
-) -> Option<()> {
+pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mut LabelLayout) {
     let (run, requests) = (source.run, &source.session.navigation.requests);
-    let request = RequestText::of(source.scene.lang, run, requests)?;
+    let Some(request) = RequestText::of(source.scene.lang, run, requests) else { return };
     let hops = &request.hops;
     let arrows: Vec<Arrows> =
         (0..hops.len()).map(|index| arrows(source, &request, index, layout)).collect();
@@ -84,7 +80,6 @@ pub(super) fn draw(
     }
     drawing.hops.truncate(requests.position().map_or(hops.len(), |it| it.0 + 1));
     drawing.spoken = request.sentences();
-    Some(())
 }
 
 /// A long and a short text. They name the node if its disc does not.

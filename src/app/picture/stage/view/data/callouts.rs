@@ -198,10 +198,9 @@ impl Callouts<'_> {
         // Hops may fill the inside, and a pin's value matters more than a short line to it.
         let is_crowded = pin.is_some() && 1 < lines.len() && !self.ring.client.hops.is_empty();
         let turns: &[f64] = if is_crowded { &[0.0, 36.0, -36.0] } else { &[0.0] };
-        let is_placed = turns
-            .iter()
-            .any(|it| self.place_outside((target, *it), gap, &lines, is_button).is_some())
-            || is_only_place && self.place_whole(target, gap, &lines).is_some();
+        let is_placed =
+            turns.iter().any(|it| self.place_outside((target, *it), gap, &lines, is_button))
+                || is_only_place && self.place_whole(target, gap, &lines);
         if !is_placed {
             self.place(target, gap, lines, true);
         }
@@ -250,7 +249,7 @@ impl Callouts<'_> {
         gap: f64,
         lines: &[LabelLine],
         is_button: bool,
-    ) -> Option<()> {
+    ) -> bool {
         let ring = self.source.scene.layout.ring;
         let angle = (target.x - ring.center.x).atan2(ring.center.y - target.y).to_degrees();
         let spots = outside_slot(&ring, angle + turn);
@@ -259,25 +258,28 @@ impl Callouts<'_> {
         let free = self.layout.clone();
         let fits = |area: &Area| free.is_free(&with_arrow(area));
         let words = LabelWords::new(lines.to_vec()).off_ring();
-        let placed = self.layout.place_where(&words, &spots, &fits)?;
+        let Some(placed) = self.layout.place_where(&words, &spots, &fits) else { return false };
         self.layout.keep(with_arrow(&placed.area));
         self.add(target, gap, placed);
-        Some(())
+        true
     }
 
     /// Places all lines anywhere inside the ring, as near to `target` as possible. They may cover keys.
-    fn place_whole(&mut self, target: Point, gap: f64, lines: &[LabelLine]) -> Option<()> {
+    fn place_whole(&mut self, target: Point, gap: f64, lines: &[LabelLine]) -> bool {
         let (center, radius) = (self.ring.center, self.ring.radii.1);
         let sides = [0.0, 90.0, 180.0, 270.0].map(|it| center.polar(it, radius / 2.0));
         let mut spots: Vec<_> = sides.into_iter().flat_map(|it| self.spots_near(it)).collect();
         spots.arrange_by(|it| it.at.distance(target) as u32);
         let words = LabelWords::new(lines.to_vec());
-        let placed = self
+        let Some(placed) = self
             .layout
             .place(&words.off_ring(), &spots)
-            .or_else(|| self.layout.place(&words, &spots))?;
+            .or_else(|| self.layout.place(&words, &spots))
+        else {
+            return false;
+        };
         self.add(target, gap, placed);
-        Some(())
+        true
     }
 
     /// Adds a label with a line that ends `gap` before `target`.
