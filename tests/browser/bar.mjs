@@ -1,7 +1,7 @@
 // The playground's layout: the bar, the size of the stage, and what scrolls.
 
 import { expect as baseExpect } from '@playwright/test';
-import { laptop, patience, phone, test } from './harness.mjs';
+import { laptop, patience, phone, screenshot, test } from './harness.mjs';
 import { button, card, controlTab, panel, press, ready, speed, told, topic, writePinned } from './learner.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -120,3 +120,42 @@ test('the status leads to the remedies, which are chosen by keyboard, watched an
   await speed(page, '5×');
   await expect(status).toContainText('Cluster ok');
 });
+
+/**
+ * Runs in the page. The parts of the status that are cut off, or leave the header.
+ * @param {Element} status
+ */
+function cutParts(status) {
+  const header = status.closest('.top')?.getBoundingClientRect() ?? new DOMRect();
+  return [...status.querySelectorAll('span, i')].filter((part) => {
+    const { top, right, bottom } = part.getBoundingClientRect();
+    const isOutside = top < header.top || header.bottom < bottom || status.getBoundingClientRect().right < right;
+    return part.checkVisibility() && (isOutside || part.clientWidth < part.scrollWidth);
+  }).map((part) => part.textContent);
+}
+
+for (const locale of ['en-US', 'ko-KR']) {
+  test(`a phone's header has the whole status, the clock and Redo: ${locale}`, async ({ open }) => {
+    const page = await open({ realTime: true, viewport: phone, locale, hasTouch: true, isMobile: true, pace: 'step', path: '?keys=user:1..300' });
+    const [status, redo] = [page.locator('#app .state'), page.locator('#app .redo')];
+    /** @param {string[]} parts */
+    const expectHeader = async (parts) => {
+      for (const viewport of [{ width: 844, height: 390 }, { width: 360, height: 640 }, phone]) {
+        await page.setViewportSize(viewport);
+        const soft = expect.configure({ soft: true });
+        await soft.poll(() => status.evaluate(cutParts), `the status at ${viewport.width}`).toEqual([]);
+        for (const part of parts) await soft(page.locator(`#app ${part}`)).toBeInViewport({ ratio: 0.99 });
+      }
+    };
+    await expect(status).toContainText('300');
+    for (const name of ['7001', '7004', '7003']) await press(page, name, 'k');
+    await expect(status).toContainText('10922');
+    await expectHeader(['#labs', '.to-timeline', '.undo', '.to-more']);
+    await page.locator('#app .undo').tap();
+    await expect(status).toContainText('5461');
+    await expectHeader(['#labs', '.to-timeline', '.redo', '.undo', '.to-more']);
+    await screenshot(page, `header-redo-${locale}`);
+    await redo.tap();
+    await expect(status).toContainText('10922');
+  });
+}
