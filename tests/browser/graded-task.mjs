@@ -46,15 +46,29 @@ test('the three slot ranges and the question about them are in view together', a
   await expect.poll(() => outOfView(page, `${TASK}, #app .answer p`)).toEqual([]);
 });
 
-test('after a wrong try, its message and the button for the next one are in view', async ({ open }) => {
-  const page = await begin(open, 'challenge-checkout', 'ko-KR');
-  const fields = page.locator('#app .input-form input');
-  await fields.first().fill('{shop}cart:1..100');
-  await fields.last().fill('{shop}order:1..100');
-  await page.locator('#app .input-form .btn').click();
-  await page.locator('#app .mistake p').waitFor();
-  await expect.poll(() => outOfView(page, '#app :is(.checks li, .mistake p, .input-form .btn)')).toEqual([]);
-});
+for (const locale of ['en-US', 'ko-KR']) {
+  test(`after a wrong try, its message and the form are in view, and no hint is covered: ${locale}`, async ({ open }) => {
+    const page = await begin(open, 'challenge-checkout', locale);
+    const fields = page.locator('#app .input-form input');
+    const nextTry = '#app :is(.checks li, .mistake p, .input-form :is(input, .btn), #lesson-main)';
+    await fields.first().fill('{shop}cart:1..100');
+    await fields.last().fill('{shop}order:1..100');
+    await page.locator('#app .input-form .btn').click();
+    await page.locator('#app .mistake p').waitFor();
+    await expect.poll(() => outOfView(page, nextTry)).toEqual([]);
+
+    const hints = page.locator('#app .hints > li');
+    for (const count of [1, 2]) {
+      await page.locator('#lesson-main').click();
+      await expect(hints).toHaveCount(count);
+      await expect.configure({ soft: true }).poll(() => outOfView(page, '#app :is(.hints > li, #lesson-main)'), `hint ${count}`).toEqual([]);
+    }
+    await page.reload();
+    await expect(hints).toHaveCount(2);
+    await page.locator('#app .mistake p').waitFor();
+    await expect.poll(() => outOfView(page, nextTry), 'after a reload').toEqual([]);
+  });
+}
 
 test('a closed console gives its room back after a redirection', async ({ open }) => {
   const page = await open({ viewport: phone, path: '?keys=user:1..30&pin=order:hat' });
