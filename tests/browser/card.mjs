@@ -89,3 +89,23 @@ test("one node's view of an outage gets the collecting command and no remedy, al
   await button(card(embed), 'Details').click();
   await expect(embed.locator('.diagnosis > pre')).toContainText('cluster nodes');
 });
+
+for (const locale of ['en-US', 'ko-KR']) {
+  test(`the notice of a shared lab takes no room from a chapter: ${locale}`, async ({ open }) => {
+    const options = { viewport: { width: 1366, height: 768 }, locale, pace: 'step', reducedMotion: 'reduce', realTime: true };
+    const page = await open({ ...options, path: '?keys=user:1..10' });
+    await controlTab(page, 'failures');
+    await page.locator('.tab-buttons > button').nth(1).click();
+    await page.locator('.quick-cuts button').first().click();
+    await shows(page, '.is-chapter:has(.client-side)');
+    await page.locator('#app .to-share').click();
+    const { search, hash } = new URL(await page.locator('.share .field').first().inputValue());
+    await page.close();
+
+    const guest = await open({ ...options, path: search + hash });
+    await guest.locator('#app .greeting').waitFor();
+    await guest.locator('#card.is-chapter .client-side').waitFor();
+    await screenshot(guest, `card-shared-${locale}`);
+    await expect.poll(async () => (await guest.evaluate(inspect)).scrolling).toEqual([]);
+  });
+}
