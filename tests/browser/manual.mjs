@@ -2,8 +2,10 @@
 
 import { expect as strictExpect } from '@playwright/test';
 import { home } from './elsewhere.mjs';
+import { cached } from './entrances.mjs';
 import { patience, test } from './harness.mjs';
 import { ready } from './learner.mjs';
+import { startServer, underTest } from './server.mjs';
 
 const expect = strictExpect.configure({ timeout: patience });
 const address = (path) => new URL(`manual/${path}`, home).href;
@@ -41,6 +43,36 @@ test('Help leads to the manual, where blocks, search and both languages work at 
 
 test('the service worker does not download the manual @published', async () => {
   const script = await (await fetch(new URL('keeper.js', home))).text();
-  expect(script).toContain('const FILES');
-  expect(script).not.toMatch(/manual\/|slotlab-source/);
+  const files = script.split('\n').find((line) => line.startsWith('const FILES'));
+  expect(files).not.toMatch(/manual\/|slotlab-source/);
+});
+
+test('offline, the pages that were read open, and the others say why they do not @published', async ({ open }) => {
+  const server = await startServer();
+  const page = await open({ path: server.address, installs: true, realTime: true, reducedMotion: 'reduce', expected: /net::ERR_|status of 503|Failed to fetch/ });
+  await cached(page);
+  expect(server.requests(/^(manual|hash)\//)).toEqual([]);
+  const read = async (key, slot) => {
+    await page.goto(`${server.address}hash/?key=${key}`);
+    await expect(page.locator('#slot')).toContainText(slot);
+    await page.goto(`${server.address}manual/ko/index.html`);
+    await page.locator('.slotlab-block .run').click();
+    await expect(page.locator('.slotlab-block .results')).toContainText('Redirected to slot [10778]');
+  };
+  await read('foo', '12182');
+  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
+  server.offline = true;
+  await read('bar', '5061');
+
+  for (const [path, title] of [['ko/teach/grades.html', /^오프라인/], ['teach/grades.html', /not available offline/]]) {
+    await page.goto(`${server.address}manual/${path}`);
+    await expect(page.getByRole('heading')).toHaveText(title);
+  }
+  await page.getByRole('link', { name: 'Open the playground' }).click();
+  await ready(page);
+
+  server.offline = false;
+  server.site = (path) => (path === 'hash/index.html' ? '<link rel="icon" href="data:,"><h1>Newer</h1>' : underTest(path));
+  await page.goto(`${server.address}hash/`);
+  await expect(page.getByRole('heading')).toHaveText('Newer');
 });
