@@ -10,6 +10,7 @@ fn check(name: &str, compose: &str) -> (i32, String) {
     let path = temporary_file(&format!("startup/{name}/compose.yaml"), compose);
     temporary_file(&format!("startup/{name}/password.txt"), "secret\n");
     temporary_file(&format!("startup/{name}/job.sh"), "#!/bin/bash\necho done\n");
+    temporary_file(&format!("startup/{name}/conf/other.conf"), "port 6379\n");
     let (code, out, err) = slotlab(&["check", &path, "--seeds", "1", "--no-fix", "--no-isolate"]);
     (code, out + &err)
 }
@@ -203,6 +204,7 @@ fn services_that_may_start_get_no_error() {
         service("redis", "secrets: [a], profiles: [other]"),
         service("redis", "command: --loadmodule /usr/local/lib/redis/modules/rejson.so"),
         service("redis", "command: --loadmodule /m/a.so, volumes: ['./m:/m']"),
+        service("redis", "command: --loadmodule /app/target/a.so, volumes: ['.:/app']"),
         service("redis", TLS),
         service("redis", "command: --tls-cert-file /unused"),
         service("redis", "command: --rename-command hgetex a"),
@@ -226,7 +228,113 @@ fn a_range_of_host_ports_is_published_twice_only_if_it_runs_out() {
     let publishing = |name| format!("  {name}: {{image: redis, ports: ['7000-7001:6379']}}\n");
     for (names, is_twice) in [(&["g", "h"][..], false), (&["g", "h", "i"], true)] {
         let more: String = names.iter().map(publishing).collect();
-        let (_, printed) = check("range", &bitnami("redis", OPEN, OPEN, &more));
-        assert_eq!(printed.contains("published twice"), is_twice, "{printed}");
+        let (code, printed) = check("range", &bitnami("redis", OPEN, OPEN, &more));
+        assert_eq!(
+            (code != 0, printed.contains("published twice")),
+            (is_twice, is_twice),
+            "{printed}"
+        );
+    }
+    let more = publishing(&"g") + "  h: {image: redis, ports: ['7000:6379']}\n";
+    let (code, printed) = check("range", &bitnami("redis", OPEN, OPEN, &more));
+    assert_eq!(code, 0, "{printed}");
+}
+
+/// A project that is quicker to check than a cluster.
+fn beside_one_server(more: &str) -> String {
+    format!("services:\n  a: {{image: redis}}\n{more}")
+}
+
+/// Compose 5.5.1 refuses each of these.
+#[test]
+fn keys_and_types_that_compose_refuses_are_reported() {
+    for (settings, cause) in [
+        ("ports: ", "“ports”; expected: list"),
+        ("volumes: ", "“volumes”; expected: list"),
+        ("environment: ", "“environment”; expected: mapping"),
+        ("restart: ", "“restart”; expected: text"),
+        ("cap_add: NET_ADMIN", "“cap_add”; expected: list"),
+        ("command: [redis-server, --port, 7001]", "value of “command”"),
+        ("healthcheck: {test: redis-cli ping, start-period: 5s}", "know “start-period”"),
+        ("deploy: {resources: {memory: 1g}}", "know “memory”"),
+        ("ports: [{target: 6379, publish: 7000}]", "know “publish”"),
+        ("tty: true}\nnetworks: {n: {subnet: 10.1.0.0/16}", "know “subnet”"),
+        ("depends_on: {a: {restart: true}}", "has no “condition”"),
+        ("depends_on: {a: }", "“a”; expected: mapping"),
+        ("depends_on: [h]}\n  h: {image: redis, profiles: [other]", "no service h"),
+        ("ulimits: {nofile: {soft: 65535}}", "has no “hard”"),
+        ("network_mode: host, networks: [default]", "cannot be combined"),
+    ] {
+        assert_exits("schema", &beside_one_server(&service("redis", settings)), cause);
+    }
+}
+
+#[test]
+fn bad_names_hidden_directives_and_files_that_a_folder_lacks_are_reported() {
+    let mounting =
+        |command| service("redis", &format!("command: {command}, volumes: ['./conf:/c:ro']"));
+    for (more, cause) in [
+        (service("", ""), "value of “image”"),
+        (service("redis:${UNSET_TAG}", ""), "value of “image”"),
+        (service("Redis:7", ""), "value of “image”"),
+        (service("redis", "volumes: ['./conf:conf']"), "value of “volumes”"),
+        (service("docker.io/library/redis", "command: redis-sever"), "needs redis-sever"),
+        (service("redis", "command: /start.sh"), "/start.sh"),
+        (service("redis:7.0", "command: --watchdog-period 500ms"), "parsed into an"),
+        (service("redis:7.0", "command: --watchdog-period -1"), "must be between 0"),
+        (service("redis:7.0", "command: --use-exit-on-panic true"), "must be 'yes'"),
+        (service("redis:7.0", "command: --key-load-delay 1 2"), "wrong number"),
+        (service("redis", "command: /a.sh, volumes: ['./lost.sh:/a.sh']"), "/a.sh"),
+        (mounting("/c/start.sh"), "/c/start.sh"),
+        (mounting("--loadmodule /c/a.so"), "/c/a.so: No such file"),
+        (mounting("sh -c 'tune; exec redis-server /c/redis.conf'"), "/c/redis.conf"),
+    ] {
+        assert_exits("lacking", &beside_one_server(&more), cause);
+    }
+}
+
+#[test]
+fn a_working_cluster_passes_beside_unusual_services_that_start() {
+    let waiting = |image, wait| {
+        service(image, "") + &format!("  h: {{image: redis, depends_on: {{g: {{{wait}}}}}}}\n")
+    };
+    for more in [
+        service("redis", "command: , deploy: , networks: {default: }, healthcheck: {x-a: 1}"),
+        service("redis", "volumes: ['undeclared:/data'], profiles: [other]"),
+        service("redis", "pre_start: [{command: 'true'}]"),
+        service("redis:7.0", "command: --key-load-delay -5 --use-exit-on-panic YES"),
+        service("acme/cache", "command: redis-server /etc/in-the-image.conf"),
+        service("redis", "command: /c/other.conf, volumes_from: [h]")
+            + "  h: {image: busybox, volumes: ['./conf:/c']}\n",
+        service("redis", "volumes: ['./d:/data']")
+            + "  h: {image: redis, volumes: ['./d:/data']}\n",
+        service(
+            "redis",
+            "command: /c/made.conf, volumes: ['./conf:/c'], \
+            depends_on: {h: {condition: service_completed_successfully}}",
+        ) + "  h: {image: busybox, volumes: ['./conf:/c'], command: touch /c/made.conf}\n",
+        waiting("acme/app", "condition: service_healthy"),
+        waiting("redis", "condition: service_healthy, required: false"),
+    ] {
+        let (code, printed) = check("unusual", &bitnami("redis", OPEN, OPEN, &more));
+        assert_eq!(code, 0, "{more}{printed}");
+    }
+}
+
+#[test]
+fn nodes_with_an_unknown_image_or_configuration_get_no_verdict() {
+    const SERVER: &str = "command: redis-server --cluster-enabled yes";
+    const READER: &str = "command: redis-server /c/redis.conf --cluster-enabled yes";
+    for (node, what) in [
+        (format!("image: acme/cache, {SERVER}"), "“image: acme/cache”"),
+        (format!(r#"build: {{dockerfile_inline: "FROM redis\nRUN tune"}}, {SERVER}"#), "“build”"),
+        (format!("image: redis, volumes: ['/srv/elsewhere:/c'], {READER}"), "“redis.conf”"),
+        (format!("image: acme/redis, {READER}"), "“redis.conf”"),
+    ] {
+        let nodes = ["a", "b", "c"].map(|name| format!("  {name}: {{{node}}}\n")).concat();
+        let job = "image: redis, depends_on: [a, b, c], \
+            command: 'redis-cli --cluster create a:6379 b:6379 c:6379 --cluster-yes'";
+        let (code, printed) = check("unknown", &format!("services:\n{nodes}  job: {{{job}}}\n"));
+        assert!(code == 2 && printed.contains(what), "{node}: {printed}");
     }
 }

@@ -208,6 +208,7 @@ impl LoadedConfig {
             self.directives.insert(known.name.to_owned(), at.clone());
             return Ok(());
         }
+        newer::check_hidden(name, args)?;
         let translated = newer::translate(self.version, name, args);
         for (since, what) in translated.ignored {
             let is_hidden = since == ServerVersion::Redis70;

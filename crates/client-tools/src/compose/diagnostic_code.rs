@@ -272,8 +272,10 @@ codes! {
     ProgramMissing = Error "program-missing";
     /// Another service waits for `{service}` to be healthy, but its check always fails with `{reason}`.
     HealthcheckFails = Error "healthcheck-fails";
-    /// Docker would pick a free host port of a range, but the simulation takes `{port}` twice.
-    HostPortRange = Warning "host-port-range";
+    /// The mapping under `{key}` lacks the required key `{name}`.
+    KeyMissing = Error "key-missing";
+    /// A service has both `{key}` and `{other}`, which exclude each other.
+    KeyConflict = Error "key-conflict";
     /// The containers of `{service}` exit at the start with `{code}`, after printing `{text}`.
     ContainerExits = Error "container-exits";
     /// The server of `{service}` never starts, although no container has exited.

@@ -88,15 +88,13 @@ fn check_port_conflicts(
     }
 }
 
-/// Reports a host port that is published twice. Docker forwards it to only one container, but picks another port of a
-/// range while one is left.
+/// Reports a host port that is published twice. Docker forwards it to only one container.
 fn check_host_port_conflicts(
     planned: &[PlannedContainer],
     spaces: &Namespaces,
     diagnostics: &mut Diagnostics,
 ) {
     let mut taken: BTreeMap<(u16, Ipv4Addr), &PublishedPort> = BTreeMap::new();
-    let mut requests: Vec<(u16, u16, Ipv4Addr)> = Vec::new();
     for (ix, it) in planned.iter().enumerate() {
         if spaces.of(ix).owner.map(|owner| usize::from(owner.0)) != Some(ix) {
             continue;
@@ -104,20 +102,7 @@ fn check_host_port_conflicts(
         let ports = it.service.ports.iter().zip(&spaces.of(ix).published);
         for (port, publish) in ports.filter(|(port, _)| port.publish.host_port != 0) {
             let key = (publish.host_port, publish.host_ip);
-            let (low, high) = (port.publish.host_port, port.last_host_port);
-            requests.push((low, high, key.1));
-            let Some(first) = taken.insert(key, port) else { continue };
-            let is_range = low < high || first.publish.host_port < first.last_host_port;
-            let is_within =
-                |it: &&(u16, u16, Ipv4Addr)| low <= it.0 && it.1 <= high && it.2 == key.1;
-            if is_range && requests.iter().filter(is_within).count() <= usize::from(high - low) + 1
-            {
-                diagnostics.add_once(
-                    &port.at,
-                    DiagnosticCode::HostPortRange,
-                    [("port", key.0.to_string())],
-                );
-            } else {
+            if let Some(first) = taken.insert(key, port) {
                 let line = first.at.line.to_string();
                 let args = [("port", key.0.to_string()), ("first", line)];
                 diagnostics.add(&port.at, DiagnosticCode::HostPortTwice, args);
@@ -297,7 +282,9 @@ fn check_shared_resources(servers: &[ServerContainer], diagnostics: &mut Diagnos
         let config = &built.server.config;
         let name = it.name.as_str();
         // Duplicate container names are reported elsewhere, and only one such container is created.
-        if let Some(first) = files.insert(&built.server.disk, name).filter(|first| *first != name) {
+        let first =
+            config.cluster_enabled.then(|| files.insert(&built.server.disk, name)).flatten();
+        if let Some(first) = first.filter(|first| *first != name) {
             let args = [("file", config.cluster_config_file.clone()), ("first", first.into())];
             diagnostics.add(
                 built.place("cluster-config-file"),

@@ -48,6 +48,7 @@ pub(super) fn record(
             read_only_mount(it, built),
             it.service.file_limit.as_ref().map(|it| gap_at(GapKind::Setting, &it.at, &it.value)),
             unread_config(it, built),
+            unseen_setup(it, built),
             mixed_versions(it, &releases),
             tmpfs(it, built, project),
             storage(it, built),
@@ -105,6 +106,24 @@ fn unread_config(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap
     let mount = it.service.mounts.iter().find(|mount| is_config(&mount.target))?;
     let is_unread = built.file.is_none() && built.loaded.place("include").is_none();
     is_unread.then(|| gap_at(GapKind::Setting, &mount.at, &mount.target))
+}
+
+/// A server whose image or configuration file is unknown may not start, or may have any settings.
+fn unseen_setup(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap> {
+    let (service, image) = (it.service, &it.recipe.image);
+    if built.lacks_config_file && it.unclear {
+        return Some(gap_at(GapKind::Setting, command_place(service), "redis.conf"));
+    }
+    // A Dockerfile may install Redis in one of Docker's official base images.
+    let is_pulled =
+        service.build.is_none() && service.image.iter().any(|it| it.value == image.name);
+    let is_unknown =
+        image.has_unknown_changes || !image.has_redis && (is_pulled || image.name.contains('/'));
+    let (at, what) = match (&service.build, &service.image) {
+        (None, Some(name)) => (&name.at, format!("image: {}", name.value)),
+        (build, _) => (&build.as_ref()?.at, "build".into()),
+    };
+    is_unknown.then(|| gap_at(GapKind::Setting, at, &what))
 }
 
 fn is_inside(path: &str, folder: &str) -> bool {

@@ -8,7 +8,7 @@ use crate::cli::args::parse;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::model::{ComposeService, Condition};
-use crate::compose::split;
+use crate::compose::{image_contents, split};
 use crate::shell::program;
 
 pub(super) fn check(
@@ -18,14 +18,16 @@ pub(super) fn check(
     diagnostics: &mut Diagnostics,
 ) {
     let waits = services.iter().flat_map(|service| &service.depends_on);
-    for wait in waits.filter(|it| it.condition == Condition::Healthy) {
+    for wait in waits.filter(|it| it.condition == Condition::Healthy && it.is_required) {
         let name = &wait.service.value;
         let Some(target) = services.iter().find(|it| it.name == *name) else { continue };
         let mut args = vec![("service", name.clone())];
-        let test = target.health_test.as_ref().filter(|_| wait.is_required);
-        // An image that is built may bring a check of its own.
-        if target.health.is_none() && target.build.is_none()
-            || test.is_some_and(|it| it.words == ["NONE"])
+        let test = target.health_test.as_ref();
+        // An image may bring a check of its own, unless it is simulated or one of Docker's official images.
+        let is_known = |name: &str| !name.contains('/') || image_contents::of(name).has_redis;
+        let may_have_check =
+            target.build.is_some() || target.image.iter().any(|it| !is_known(&it.value));
+        if target.health.is_none() && !may_have_check || test.is_some_and(|it| it.words == ["NONE"])
         {
             diagnostics.report(&wait.service.at, DiagnosticCode::HealthcheckMissing, args);
         } else if let Some(test) = test

@@ -110,9 +110,9 @@ pub(super) fn build(
         );
     }
     name_programs(&mut planned);
-    start_errors::check(&planned, diagnostics);
+    start_errors::check(&planned, around, diagnostics);
     start_errors::check_definitions(project, &services, around, diagnostics);
-    programs::check(&planned, files, project, diagnostics);
+    programs::check(&planned, around, project, diagnostics);
     limits::report(&mut planned, diagnostics);
     let mut host = host_addresses(&planned, &networks, diagnostics);
     let earlier = running.iter().flat_map(|spec| &spec.host);

@@ -7,6 +7,7 @@ use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::model::fields::PlacedText;
+use crate::compose::model::ports::PublishedPort;
 use crate::compose::model::{ComposeService, NetworkDef, Project};
 use crate::model::Spec;
 use crate::model::files::clean;
@@ -23,6 +24,8 @@ pub(super) struct Networks<'a> {
     taken: Vec<BTreeMap<Ipv4Addr, String>>,
     /// The next host port that Docker assigns automatically.
     free_port: u16,
+    /// The host ports that are taken or reserved, with their addresses.
+    host_ports: Vec<Publish>,
     /// The containers that are already running.
     running: Option<&'a Spec>,
 }
@@ -71,6 +74,7 @@ impl<'a> Networks<'a> {
             by_key: BTreeMap::new(),
             taken: Vec::new(),
             free_port,
+            host_ports: Vec::new(),
             running,
         };
         let name =
@@ -133,8 +137,10 @@ impl<'a> Networks<'a> {
         self.list.iter().any(|own| ip.to_bits() & mask(own.prefix) == own.subnet.to_bits())
     }
 
-    /// Keeps the fixed addresses of `service` free for it.
+    /// Keeps the fixed addresses and host ports of `service` free for it.
     pub(super) fn reserve(&mut self, service: &ComposeService, diagnostics: &mut Diagnostics) {
+        let fixed = service.ports.iter().filter(|it| it.publish.host_port == it.last_host_port);
+        self.host_ports.extend(fixed.filter(|_| !keys(service).is_empty()).map(|it| it.publish));
         for attachment in &service.networks {
             let Some(address) = &attachment.address else { continue };
             let Some(&ix) = self.by_key.get(&attachment.network.value) else { continue };
@@ -211,11 +217,26 @@ impl<'a> Networks<'a> {
                     let next = self.free_port.checked_add(1).unwrap_or(FIRST_EPHEMERAL_PORT);
                     std::mem::replace(&mut self.free_port, next)
                 }
-                (first, _) => first.saturating_add(number).min(port.last_host_port),
+                (first, _) if first == port.last_host_port => first,
+                _ => self.allocate_host_port(port, number),
             };
             published.push(Publish { host_port, ..port.publish });
         }
         published
+    }
+
+    /// A free host port of a range, preferably the one at the container's `number`. If none is left, it is that one.
+    fn allocate_host_port(&mut self, port: &PublishedPort, number: u16) -> u16 {
+        let Publish { host_ip, host_port: first, .. } = port.publish;
+        let usual = first.saturating_add(number).min(port.last_host_port);
+        let overlaps =
+            |ip: Ipv4Addr| ip == host_ip || ip.is_unspecified() || host_ip.is_unspecified();
+        let taken = self.host_ports.iter().filter(|it| overlaps(it.host_ip));
+        let taken: BTreeSet<u16> = taken.map(|it| it.host_port).gather();
+        let mut candidates = (usual..=port.last_host_port).chain(first..usual);
+        let host_port = candidates.find(|it| !taken.contains(it)).unwrap_or(usual);
+        self.host_ports.push(Publish { host_port, ..port.publish });
+        host_port
     }
 
     /// The address that a container has in a network already, or else the next free one.

@@ -31,7 +31,7 @@ pub(super) fn order(
         for wait in &service.depends_on {
             match index.get(&wait.service.value) {
                 Some(&ix) => before.push(ix),
-                None if is_service(project, &wait.service.value) => {}
+                None if !wait.is_required && is_service(project, &wait.service.value) => {}
                 None => {
                     let name = [("name", wait.service.value.clone())];
                     diagnostics.add(&wait.service.at, DiagnosticCode::ServiceMissing, name);

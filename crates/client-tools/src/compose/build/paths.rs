@@ -2,7 +2,7 @@
 
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::model::mounts::{Mount, MountSource};
-use crate::compose::model::{ComposeService, ConfigDef};
+use crate::compose::model::{ComposeService, Condition, ConfigDef};
 use crate::model::files::{Files, clean};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -39,6 +39,15 @@ pub(super) fn covering<'a, 'p>(
     };
     let covering = service.mounts.iter().filter_map(|mount| Some((mount, rest(mount)?)));
     covering.min_by_key(|(_, rest)| rest.len())
+}
+
+/// Whether another container may provide `path`: through `volumes_from`, or as a job that runs before the service.
+pub(super) fn may_be_provided(service: &ComposeService, path: &str) -> bool {
+    let waits_for_job = service.depends_on.iter().any(|it| it.condition == Condition::Completed);
+    let is_shared =
+        |mount: &Mount| matches!(mount.source, MountSource::Host(_) | MountSource::Volume(_));
+    service.lifecycle_key.iter().any(|it| ["volumes_from", "pre_start"].contains(&&*it.value))
+        || waits_for_job && covering(service, path).is_some_and(|it| is_shared(it.0))
 }
 
 /// Looks up `path` in the mounts of `service`.

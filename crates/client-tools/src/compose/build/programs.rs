@@ -4,19 +4,20 @@
 
 use super::launch::command_place;
 use super::paths::{self, PathContents};
-use super::{PlannedContainer, start_errors};
+use super::{BuildInputs, PlannedContainer, start_errors};
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::image_contents::split;
 use crate::compose::model::Project;
-use crate::model::files::Files;
 use std::path::Path;
 
 const FOLDERS: [&str; 5] = ["/bin", "/sbin", "/usr/bin", "/usr/sbin", "/usr/local/bin"];
+const REDIS_PROGRAMS: [&str; 6] =
+    ["server", "cli", "sentinel", "benchmark", "check-aof", "check-rdb"];
 
 pub(super) fn check(
     planned: &[PlannedContainer],
-    files: &Files,
+    around: &BuildInputs,
     project: &Project,
     diagnostics: &mut Diagnostics,
 ) {
@@ -24,11 +25,16 @@ pub(super) fn check(
         let (service, recipe) = (container.service, &container.recipe);
         let Some(first) = recipe.first_program() else { continue };
         let path = paths::absolute(service, None, first);
-        let program = match paths::look_up(files, &project.configs, service, &path) {
+        let program = match paths::look_up(around.files, &project.configs, service, &path) {
             PathContents::File { text, .. } if first.contains('/') => interpreter(text),
             _ => Some(first),
         };
-        if let Some(program) = program.filter(|it| is_missing(container, it)) {
+        let lacks_script = first.contains('/')
+            && first.ends_with(".sh")
+            && !first.ends_with("/docker-entrypoint.sh")
+            && start_errors::is_unchanged_official_image(container)
+            && start_errors::lacks_file(service, around, &path);
+        if let Some(program) = program.filter(|it| lacks_script || is_missing(container, it)) {
             let args = vec![
                 ("service", service.name.clone()),
                 ("program", program.to_owned()),
@@ -53,7 +59,10 @@ pub(super) fn is_missing(container: &PlannedContainer, program: &str) -> bool {
         "curl" | "python" | "python3" | "ruby" => true,
         "bash" => tag.contains("alpine"),
         "valkey-server" | "valkey-cli" => image == "redis",
-        _ => false,
+        // A misspelt program. The image's entrypoint passes a configuration file to the server.
+        _ => name
+            .strip_prefix("redis-")
+            .is_some_and(|rest| !REDIS_PROGRAMS.contains(&rest) && !rest.ends_with(".conf")),
     };
     let may_provide = |target: &str| {
         Path::new(target).ends_with(name)

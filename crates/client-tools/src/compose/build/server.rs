@@ -1,9 +1,9 @@
 //! Builds a container's `redis-server`: its configuration from file and flags, its storage and its node ID.
 
-use super::PlannedContainer;
 use super::launch::{Launch, command_place};
 use super::paths::{self, PathContents};
 use super::server_files::ServerFiles;
+use super::{PlannedContainer, start_errors};
 use crate::compose::conf::{IncludeResolver, LoadedConfig, cannot_read};
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
@@ -11,6 +11,7 @@ use crate::compose::diagnostics::Diagnostics;
 use crate::compose::image::ServerVersion;
 use crate::compose::lab::LabFile;
 use crate::compose::model::ConfigDef;
+use crate::compose::model::mounts::MountSource;
 use crate::compose::server_choice::ServerChoice;
 use crate::model::Profile;
 use crate::model::config::ConfigFile;
@@ -109,7 +110,11 @@ impl PlannedContainer<'_> {
                         lacks_config_file = true;
                     }
                     // An unknown program may have written the file.
-                    PathContents::Nothing if self.unclear => return,
+                    PathContents::Nothing if self.unclear && !self.is_sealed(&path) => return,
+                    PathContents::Nothing if self.may_have_unseen_file(&path) => {
+                        diagnostics.add(command, DiagnosticCode::PathOutside, [("path", path)]);
+                        (lacks_config_file, self.unclear) = (true, true);
+                    }
                     PathContents::Nothing => {
                         diagnostics.add(
                             command,
@@ -147,6 +152,22 @@ impl PlannedContainer<'_> {
         let folder = paths::disk(self.service, &self.name, &folder).to_string();
         self.server =
             Some(BuiltServer { server, loaded, at, file: read, folder, paths, lacks_config_file });
+    }
+
+    /// Whether `path` is in a folder of the host that the container cannot write to.
+    fn is_sealed(&self, path: &str) -> bool {
+        let mount = paths::covering(self.service, path).map(|it| it.0);
+        mount.is_some_and(|it| it.is_read_only && matches!(it.source, MountSource::Host(_)))
+    }
+
+    /// Whether a custom image or another container may provide a file that the project lacks.
+    fn may_have_unseen_file(&self, path: &str) -> bool {
+        let image = &self.recipe.image;
+        let is_custom = !image.name.is_empty()
+            && !image.name.contains("bitnami")
+            && !start_errors::is_official_image(self);
+        paths::may_be_provided(self.service, path)
+            || is_custom && paths::covering(self.service, path).is_none()
     }
 }
 

@@ -25,7 +25,11 @@ const UNLISTED: [&str; 3] = ["/usr", "/proc", "/dev"];
 const TLS_FILES: &str = "tls-cert-file tls-key-file tls-ca-cert-file tls-client-cert-file tls-client-key-file \
     tls-dh-params-file";
 
-pub(super) fn check(planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
+pub(super) fn check(
+    planned: &[PlannedContainer],
+    around: &BuildInputs,
+    diagnostics: &mut Diagnostics,
+) {
     for container in planned.iter().filter(|it| !it.unclear) {
         let Some(built) = &container.server else { continue };
         if built.server.fatal.is_some() || built.lacks_config_file {
@@ -33,30 +37,52 @@ pub(super) fn check(planned: &[PlannedContainer], diagnostics: &mut Diagnostics)
         }
         let setting = first_error(container, built)
             .or_else(|| out_of_range(built))
-            .or_else(|| tls_error(container, built))
+            .or_else(|| tls_error(container, built, around))
             .map(|(directive, reason)| (built.place(directive), directive, reason));
-        if let Some((at, directive, reason)) = setting.or_else(|| command_error(container, built)) {
+        if let Some((at, directive, reason)) =
+            setting.or_else(|| command_error(container, built, around))
+        {
             let args = vec![("directive", directive.to_owned()), ("reason", reason)];
             diagnostics.report(at, DiagnosticCode::StartFails, args);
         }
     }
 }
 
-/// Reports the `configs:` and `secrets:` of active services that are not declared, or whose file is missing.
+/// Reports what Compose or Docker refuses in the active services, such as a volume or a secret that is not declared.
 pub(super) fn check_definitions(
     project: &Project,
     services: &[&ComposeService],
     around: &BuildInputs,
     diagnostics: &mut Diagnostics,
 ) {
-    // Only a folder on disk is complete. A link leaves out the files that its run does not read.
-    let is_on_disk = around.env.get(ROOT_VARIABLE).is_some_and(|root| !root.starts_with(HOME));
-    let is_missing = |path: &str| {
-        let exists =
-            |path: String| around.files.iter().any(|it| Path::new(it.0).starts_with(&path));
-        is_on_disk && !is_absolute(path) && clean(path).is_some_and(|it| !exists(it))
-    };
+    for service in services {
+        if let Some(mode) = service.network_mode.as_ref().filter(|_| !service.networks.is_empty()) {
+            let args = vec![("key", "network_mode".to_owned()), ("other", "networks".to_owned())];
+            diagnostics.report(&mode.at, DiagnosticCode::KeyConflict, args);
+        }
+        let is_cut = |name: &str| name.ends_with(':') || name.is_empty() && service.build.is_none();
+        if let Some(image) =
+            service.image.as_ref().filter(|it| is_on_disk(around) && is_cut(&it.value))
+        {
+            let args = vec![("key", "image".to_owned()), ("example", "redis:7.4".to_owned())];
+            diagnostics.report(&image.at, DiagnosticCode::ValueInvalid, args);
+        }
+    }
     for mount in services.iter().flat_map(|it| &it.mounts) {
+        if let MountSource::Volume(name) = &mount.source
+            && !project.volumes.contains(name)
+        {
+            let args = vec![("volume", name.clone())];
+            diagnostics.report(&mount.at, DiagnosticCode::VolumeUndefined, args);
+        }
+        // A single letter is the drive of a Windows container.
+        if matches!(mount.source, MountSource::Host(_) | MountSource::Volume(_))
+            && 1 < mount.target.len()
+            && !is_absolute(&mount.target)
+        {
+            let args = vec![("key", "volumes".to_owned()), ("example", "./data:/data".to_owned())];
+            diagnostics.report(&mount.at, DiagnosticCode::ValueInvalid, args);
+        }
         let MountSource::Config(key) = &mount.source else { continue };
         let Some((section, name)) = key.split_once('/') else { continue };
         let Some(definition) = project.configs.iter().find(|it| it.key == *key) else {
@@ -64,11 +90,22 @@ pub(super) fn check_definitions(
             diagnostics.report(&mount.at, DiagnosticCode::DefinitionMissing, args);
             continue;
         };
-        if let Some(file) = definition.file.as_ref().filter(|it| is_missing(&it.value)) {
+        if let Some(file) = definition.file.as_ref().filter(|it| is_missing(around, &it.value)) {
             let args = vec![("key", section.to_owned()), ("file", file.value.clone())];
             diagnostics.report(&file.at, DiagnosticCode::SourceMissing, args);
         }
     }
+}
+
+/// Only a folder on disk is complete. A link leaves out the files and variables that its run does not read.
+fn is_on_disk(around: &BuildInputs) -> bool {
+    around.env.get(ROOT_VARIABLE).is_some_and(|root| !root.starts_with(HOME))
+}
+
+/// Whether the project certainly has no file or folder at this path of the host.
+fn is_missing(around: &BuildInputs, path: &str) -> bool {
+    let exists = |path: String| around.files.iter().any(|it| Path::new(it.0).starts_with(&path));
+    is_on_disk(around) && !is_absolute(path) && clean(path).is_some_and(|it| !exists(it))
 }
 
 /// The directive at which the server exits, and what it prints.
@@ -120,7 +157,11 @@ fn out_of_range(built: &BuiltServer) -> Option<(&'static str, String)> {
 }
 
 /// A certificate or key that TLS needs, and that is not configured or cannot exist.
-fn tls_error(container: &PlannedContainer, built: &BuiltServer) -> Option<(&'static str, String)> {
+fn tls_error(
+    container: &PlannedContainer,
+    built: &BuiltServer,
+    around: &BuildInputs,
+) -> Option<(&'static str, String)> {
     let value = |name: &str| {
         built.server.config.get(name).filter(|it| !["", "0", "no"].contains(&it.as_str()))
     };
@@ -137,13 +178,14 @@ fn tls_error(container: &PlannedContainer, built: &BuiltServer) -> Option<(&'sta
     }
     TLS_FILES
         .split(' ')
-        .find_map(|name| Some((name, missing_file(container, built, &value(name)?)?)))
+        .find_map(|name| Some((name, missing_file(container, built, around, &value(name)?)?)))
 }
 
 /// A `rename-command` or `loadmodule` at which the server exits.
 fn command_error<'a>(
     container: &PlannedContainer,
     built: &'a BuiltServer,
+    around: &BuildInputs,
 ) -> Option<(&'a FilePlace, &'static str, String)> {
     if let Some((at, reason)) =
         built.loaded.refused_rename().filter(|_| is_official_image(container))
@@ -152,27 +194,45 @@ fn command_error<'a>(
     }
     // A name without a folder is looked up among the system's libraries.
     let mut modules = built.loaded.modules.iter().filter(|it| it.0.contains('/'));
-    modules.find_map(|(file, at)| Some((at, "loadmodule", missing_file(container, built, file)?)))
+    modules.find_map(|(file, at)| {
+        Some((at, "loadmodule", missing_file(container, built, around, file)?))
+    })
 }
 
 /// The error for a certificate, key or module that neither the image nor a mount can have.
-fn missing_file(container: &PlannedContainer, built: &BuiltServer, file: &str) -> Option<String> {
-    const IN_IMAGE: &str = "/usr/local/lib /usr/lib/ssl /usr/share /etc/ssl/certs \
-        /etc/ssl/cert.pem /proc /dev /var/run";
+fn missing_file(
+    container: &PlannedContainer,
+    built: &BuiltServer,
+    around: &BuildInputs,
+    file: &str,
+) -> Option<String> {
     let path = paths::absolute(container.service, Some(&built.paths[0]), file);
-    let targets = container.service.mounts.iter().map(|it| it.target.as_str());
-    // `/var/run` is a link to `/run`.
-    let mut places = IN_IMAGE
-        .split(' ')
-        .chain(targets.map(|it| if it.starts_with("/var/run") { "/run" } else { it }));
-    (starts_on_official_files(container) && !places.any(|it| Path::new(&path).starts_with(it)))
+    (starts_on_official_files(container) && lacks_file(container.service, around, &path))
         .then(|| format!("{path}: No such file or directory"))
 }
 
+/// Whether neither an official image nor a mount of the service can have a certificate, module or script at `path`.
+pub(super) fn lacks_file(service: &ComposeService, around: &BuildInputs, path: &str) -> bool {
+    const IN_IMAGE: &str = "/usr/local/lib /usr/lib/ssl /usr/share /etc/ssl/certs \
+        /etc/ssl/cert.pem /proc /dev /var/run";
+    if let Some((mount, rest)) = paths::covering(service, path) {
+        let MountSource::Host(source) = &mount.source else { return false };
+        let file = format!("{source}{rest}");
+        // A folder without known files may be generated before the start, or be one that is not read, like `target`.
+        return file.rsplit_once('/').is_some_and(|(folder, _)| !is_missing(around, folder))
+            && is_missing(around, &file)
+            && !paths::may_be_provided(service, path);
+    }
+    // `/var/run` is a link to `/run`.
+    let run = service.mounts.iter().any(|it| it.target.starts_with("/var/run")).then_some("/run");
+    !IN_IMAGE.split(' ').chain(run).any(|it| Path::new(path).starts_with(it))
+}
+
 /// Whether the container has the server of an official image, with its commands and directives.
-fn is_official_image(container: &PlannedContainer) -> bool {
+pub(super) fn is_official_image(container: &PlannedContainer) -> bool {
     let image = &container.recipe.image;
-    ["redis", "valkey/valkey"].contains(&split(&image.name).0) && !image.has_unknown_changes
+    let name = split(&image.name).0.trim_start_matches("docker.io/").trim_start_matches("library/");
+    ["redis", "valkey/valkey"].contains(&name) && !image.has_unknown_changes
 }
 
 /// Whether the container has only the files of an official image and of its own mounts.

@@ -1,9 +1,11 @@
 //! Directives that servers accept beyond Slotlab's table for Redis 7.0.15, by version.
 //!
 //! The names are those that CONFIG GET returns in Redis 7.0.15, 7.2.11, 7.4.7 and 8.8.0 and in Valkey 9.1.0, including
-//! hidden ones. Any minor version of Redis 8 or Valkey gets the list of its whole family. Values are not validated.
+//! hidden ones. Any minor version of Redis 8 or Valkey gets the list of its whole family. Only the values of 7.0.15
+//! are validated.
 
 use crate::compose::image::ServerVersion::{self, Redis8, Redis70, Redis72, Redis74, Valkey};
+use crate::model::config::Complaint;
 
 /// Deprecated directives that every version silently ignores.
 const DEPRECATED: &str = "list-max-ziplist-entries list-max-ziplist-value lua-replicate-commands";
@@ -60,6 +62,27 @@ const ADDED: [(ServerVersion, &str); 5] = [
          unixsocketgroup",
     ),
 ];
+
+/// Checks the value of a directive that 7.0.15 hides. Any other directive passes.
+pub(super) fn check_hidden(name: &str, args: &[String]) -> Result<(), Complaint> {
+    let min = match name {
+        "key-load-delay" | "rdb-key-save-delay" => Some(i32::MIN.into()),
+        "loading-process-events-interval-bytes" => Some(1024),
+        "watchdog-period" => Some(0),
+        "lua-enable-deprecated-api" | "use-exit-on-panic" => None,
+        _ => return Ok(()),
+    };
+    let ([value], max) = (args, i32::MAX.into()) else { return Err(Complaint::WrongCount) };
+    let Some(min) = min else {
+        let is_bool = ["yes", "no"].iter().any(|it| it.eq_ignore_ascii_case(value));
+        return is_bool.then_some(()).ok_or(Complaint::NotBool);
+    };
+    match value.parse::<i64>().ok().filter(|it| it.to_string() == *value) {
+        None => Err(Complaint::NotInteger),
+        Some(number) if (min..=max).contains(&number) => Ok(()),
+        Some(_) => Err(Complaint::OutOfRange { min, max }),
+    }
+}
 
 /// Letters of `notify-keyspace-events` that Redis 8 added.
 const EVENT_CLASSES: [char; 7] = ['a', 'c', 'o', 'I', 'S', 'T', 'V'];

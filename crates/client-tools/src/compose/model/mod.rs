@@ -5,6 +5,7 @@
 pub(super) mod fields;
 pub(super) mod mounts;
 pub(super) mod ports;
+mod schema;
 mod service;
 mod values;
 
@@ -24,6 +25,8 @@ pub(super) struct Project {
     pub(super) services: Vec<ComposeService>,
     pub(super) networks: Vec<NetworkDef>,
     pub(super) configs: Vec<ConfigDef>,
+    /// The keys of the top-level `volumes:`.
+    pub(super) volumes: Vec<String>,
     /// The named volumes of type `tmpfs`.
     pub(super) tmpfs_volumes: Vec<String>,
     /// The path in [`CREATE_OUTPUT`].
@@ -61,25 +64,14 @@ pub(super) struct ConfigDef {
 /// The top-level key that names a file with the output of `--cluster create`.
 pub(super) const CREATE_OUTPUT: &str = "x-slotlab-create-output";
 
-/// Top-level keys of the compose specification.
-const TOP_LEVEL: [&str; 9] = [
-    "version", "name", "include", "services", "networks", "volumes", "configs", "secrets", "models",
-];
-
 /// Reads the tree of a compose file.
 pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -> Option<Project> {
     let Some(entries) = root.map() else {
         report_wrong_type(&root.at, "docker-compose.yml", "mapping", diagnostics);
         return None;
     };
-    for entry in entries {
-        let key = &*entry.key;
-        if !TOP_LEVEL.contains(&key) && !key.starts_with("x-") {
-            diagnostics.add(&entry.at, DiagnosticCode::UnknownKey, [("key", key.into())]);
-        }
-        if key == "version" {
-            diagnostics.add(&entry.at, DiagnosticCode::VersionObsolete, []);
-        }
+    if let Some(entry) = entries.iter().find(|entry| &*entry.key == "version") {
+        diagnostics.add(&entry.at, DiagnosticCode::VersionObsolete, []);
     }
     let name = field(root, "name", diagnostics).map(|text| text.value);
     let networks = named(root, "networks", diagnostics)
@@ -99,27 +91,23 @@ pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -
         diagnostics.add(&at, DiagnosticCode::NoServices, [("format", "compose".into())]);
     }
     let volumes = root.get("volumes").and_then(YamlValue::map).into_iter().flatten();
-    for mount in services.iter().flat_map(|it| &it.mounts) {
-        if let mounts::MountSource::Volume(name) = &mount.source
-            && volumes.clone().all(|it| *it.key != **name)
-        {
-            let args = vec![("volume", name.clone())];
-            diagnostics.report(&mount.at, DiagnosticCode::VolumeUndefined, args);
-        }
-    }
     let tmpfs_volumes = volumes
+        .clone()
         .filter_map(|entry| {
             let kind = entry.value.get("driver_opts")?.get("type")?.text()?;
             (kind == "tmpfs").then(|| entry.key.to_string())
         })
         .collect();
+    let create_output = field(root, CREATE_OUTPUT, diagnostics);
+    schema::check(root, diagnostics);
     Some(Project {
         name,
         services,
         networks,
         configs,
+        volumes: volumes.map(|entry| entry.key.to_string()).collect(),
         tmpfs_volumes,
-        create_output: field(root, CREATE_OUTPUT, diagnostics),
+        create_output,
         at: at.unwrap_or_else(|| root.at.clone()),
     })
 }

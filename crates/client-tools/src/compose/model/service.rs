@@ -106,25 +106,6 @@ pub(in crate::compose) enum Condition {
 /// The default interval of a health check.
 const HEALTH_INTERVAL: Millis = Millis(30_000);
 
-/// Keys of a service in the compose specification, in alphabetical order.
-#[rustfmt::skip]
-const KEYS: [&str; 92] = [
-    "annotations", "attach", "blkio_config", "build", "cap_add", "cap_drop", "cgroup",
-    "cgroup_parent", "command", "configs", "container_name", "cpu_count", "cpu_percent",
-    "cpu_period", "cpu_quota", "cpu_rt_period", "cpu_rt_runtime", "cpu_shares", "cpus", "cpuset",
-    "credential_spec", "depends_on", "deploy", "develop", "device_cgroup_rules", "devices", "dns",
-    "dns_opt", "dns_search", "domainname", "entrypoint", "env_file", "environment", "expose",
-    "extends", "external_links", "extra_hosts", "gpus", "group_add", "healthcheck", "hostname",
-    "image", "init", "ipc", "isolation", "label_file", "labels", "links", "logging", "mac_address",
-    "mem_limit", "mem_reservation", "mem_swappiness", "memswap_limit", "models", "network_mode",
-    "networks", "oom_kill_disable", "oom_score_adj", "pid", "pids_limit", "platform", "ports",
-    "post_start", "pre_stop", "privileged", "profiles", "provider", "pull_policy",
-    "pull_refresh_after", "read_only", "restart", "runtime", "scale", "secrets", "security_opt",
-    "shm_size", "stdin_open", "stop_grace_period", "stop_signal", "storage_opt", "sysctls", "tmpfs",
-    "tty", "ulimits", "use_api_socket", "user", "userns_mode", "uts", "volumes", "volumes_from",
-    "working_dir",
-];
-
 /// Keys that would change what runs, and are not simulated.
 const IGNORED: [&str; 2] = ["provider", "volumes_from"];
 
@@ -139,8 +120,6 @@ impl ComposeService {
         for YamlEntry { key, at, .. } in entries {
             if IGNORED.contains(&&**key) {
                 diagnostics.add(at, DiagnosticCode::KeyIgnored, [("key", key.to_string())]);
-            } else if KEYS.binary_search(&&**key).is_err() && !key.starts_with("x-") {
-                diagnostics.add(at, DiagnosticCode::UnknownKey, [("key", key.to_string())]);
             }
         }
         super::values::check(value, diagnostics);
@@ -344,7 +323,7 @@ fn low_file_limit(entry: &YamlEntry) -> Option<PlacedText> {
 fn lifecycle_key(entry: &YamlEntry) -> Option<PlacedText> {
     let matters = match &*entry.key {
         "stop_signal" => !matches!(entry.value.text()?.trim_start_matches("SIG"), "TERM" | "INT"),
-        key => ["post_start", "pre_stop", "volumes_from"].contains(&key),
+        key => ["post_start", "pre_start", "pre_stop", "volumes_from"].contains(&key),
     };
     matters.then(|| PlacedText { value: entry.key.to_string(), at: entry.at.clone() })
 }
@@ -405,7 +384,11 @@ fn health(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Millis> {
 }
 
 fn health_test(service: &YamlValue) -> Option<CommandWords> {
-    let test = service.get("healthcheck")?.get("test")?;
+    let check = service.get("healthcheck")?;
+    if let Some(flag) = check.get("disable").filter(|it| it.text() == Some("true")) {
+        return Some(CommandWords { at: flag.at.clone(), words: vec!["NONE".into()] });
+    }
+    let test = check.get("test")?;
     let shell = test.text().map(|_| "CMD-SHELL".to_owned());
     let words = texts(test, "test", &mut Diagnostics::default()).into_iter().map(|it| it.value);
     Some(CommandWords { at: test.at.clone(), words: shell.into_iter().chain(words).collect() })

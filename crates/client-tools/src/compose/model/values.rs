@@ -4,12 +4,13 @@
 
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
+use crate::compose::image_contents::split;
 use crate::compose::yaml::{YamlKind, YamlValue};
 
 /// Paths below a service, a test that every valid value passes, and an example of one.
 type Rule = (&'static str, fn(&str) -> bool, &'static str);
 
-const RULES: [Rule; 5] = [
+const RULES: [Rule; 6] = [
     (
         "stop_grace_period healthcheck.interval healthcheck.timeout healthcheck.start_period \
          healthcheck.start_interval deploy.restart_policy.delay deploy.restart_policy.window",
@@ -25,6 +26,7 @@ const RULES: [Rule; 5] = [
     ("cpus deploy.resources.limits.cpus deploy.resources.reservations.cpus", is_number, "0.5"),
     ("healthcheck.retries", is_number, "3"),
     ("init privileged read_only stdin_open tty healthcheck.disable", is_boolean, "true"),
+    ("image", is_image, "redis:7.4"),
 ];
 
 pub(super) fn check(service: &YamlValue, diagnostics: &mut Diagnostics) {
@@ -48,6 +50,12 @@ pub(super) fn check(service: &YamlValue, diagnostics: &mut Diagnostics) {
     {
         report(test, "healthcheck.test", "[CMD, redis-cli, ping]");
     }
+}
+
+/// Only a registry and a tag may have capitals, and a name has no spaces.
+fn is_image(text: &str) -> bool {
+    let name = split(text).0.rsplit('/').next().unwrap_or_default();
+    !name.contains(|it: char| it.is_ascii_uppercase() || it == ' ')
 }
 
 fn is_digit_or_point(letter: char) -> bool {
