@@ -80,7 +80,7 @@ pub use slotlab_engine::{client, compose, model, node, primitives, script, sim};
 // The protocol between page and engine is a separate crate too. Its messages and views are also re-exported where they
 // are handled and built.
 #[doc(hidden)]
-pub use slotlab_protocol as protocol;
+pub use slotlab_ui_protocol as protocol;
 
 #[doc(hidden)]
 pub mod api;

@@ -68,7 +68,7 @@ jobs:
       - run: git config --global core.autocrlf false
       - uses: actions/checkout@v6
       - uses: ./.github/actions/rust
-      - run: cargo build --release --locked --package slotlab-serve
+      - run: cargo build --release --locked --package slotlab-cli
       - run: .ci/check-binary target/release/${{ matrix.binary }}
       - name: Check that glibc 2.35 is enough
         if: runner.os == 'Linux'

@@ -11,7 +11,7 @@ mod help;
 mod source;
 mod state;
 
-pub use slotlab_protocol::article::VERSION;
+pub use slotlab_ui_protocol::article::VERSION;
 
 pub(crate) use crate::article::wait::sleep_us;
 pub use connection::{ApiRequest, ArticleConnection};

@@ -1,6 +1,6 @@
 //! Truncates text to fit a width in pixels.
 
-pub use slotlab_protocol::view::width::{Typeface, width};
+pub use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// `text`, or its beginning and an ellipsis, so that it is no wider than `most`.
 pub fn fit(text: &str, face: Typeface, most: f64) -> String {

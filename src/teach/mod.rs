@@ -66,7 +66,7 @@ mod topology;
 pub(crate) mod values;
 pub(crate) mod whitespace;
 
-pub use slotlab_protocol::msg::class::LessonLine;
+pub use slotlab_ui_protocol::msg::class::LessonLine;
 
 pub use answer_log::{AnswerLog, AnswerValue, RecordedAnswer};
 pub use ask::Expression;

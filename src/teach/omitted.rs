@@ -2,7 +2,7 @@
 //! part of the hand-in format.
 
 use serde::{Deserialize, Serialize};
-use slotlab_protocol::storage::checksum;
+use slotlab_ui_protocol::storage::checksum;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]

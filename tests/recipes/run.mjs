@@ -15,7 +15,7 @@ if (unknown || !findBrowser()) {
   process.exit(2);
 }
 if (!env.SLOTLAB_BIN) {
-  execSync('cargo build --locked --package slotlab-serve --bin slotlab', { stdio: 'inherit' });
+  execSync('cargo build --locked --package slotlab-cli --bin slotlab', { stdio: 'inherit' });
   const metadata = JSON.parse(execSync('cargo metadata --no-deps --format-version=1'));
   env.SLOTLAB_BIN = resolve(metadata.target_directory, 'debug/slotlab');
 }

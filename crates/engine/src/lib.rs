@@ -18,17 +18,17 @@ pub use slotlab_common::{model, primitives};
 // Client programs, and the readers that turn text into a spec.
 #[doc(hidden)]
 pub mod diagnosis;
-pub use slotlab_tools::client;
-pub use slotlab_tools::compose;
-use slotlab_tools::recording;
+pub use slotlab_client_tools::client;
+pub use slotlab_client_tools::compose;
+use slotlab_client_tools::recording;
 #[doc(hidden)]
-pub use slotlab_tools::{cli, manager};
+pub use slotlab_client_tools::{cli, manager};
 #[doc(hidden)]
-pub use slotlab_tools::{key_set, paste, pins, shell, workload};
+pub use slotlab_client_tools::{key_set, paste, pins, shell, workload};
 
 // The data that a server stores.
 #[doc(hidden)]
-pub use slotlab_data as data;
+pub use slotlab_keyspace as data;
 
 // One server.
 pub mod node;

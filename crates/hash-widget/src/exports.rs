@@ -2,9 +2,9 @@
 
 #![expect(unsafe_code, reason = "the script calls by name; no other symbol has one of these")]
 
+use slotlab_client_tools::manager::allocate::slot_ranges;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::slot::{checksum, hash_tag};
-use slotlab_tools::manager::allocate::slot_ranges;
 use std::cell::RefCell;
 
 thread_local! {

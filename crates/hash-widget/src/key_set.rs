@@ -3,8 +3,8 @@
 #![expect(unsafe_code, reason = "the script calls by name; no other symbol has one of these")]
 
 use crate::exports::KEY;
+use slotlab_client_tools::key_set::{KeySet, keys_per_slot};
 use slotlab_common::primitives::Slot;
-use slotlab_tools::key_set::{KeySet, keys_per_slot};
 use std::cell::RefCell;
 
 thread_local! {

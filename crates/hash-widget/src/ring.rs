@@ -4,7 +4,7 @@
 
 use crate::key_set::SLOTS;
 use slotlab_common::primitives::Slot;
-use slotlab_protocol::view::key_layout::{
+use slotlab_ui_protocol::view::key_layout::{
     KeyArea, MAX_DOTS, MIN_SEGMENT, column_angle, crowded_slots,
 };
 use std::cell::RefCell;

@@ -4,21 +4,21 @@ use crate::events::{self, PageEvent};
 use crate::layout::{COMPONENT_COUNT, Screen, ScreenRefs};
 use crate::port::{ArticleListener, ArticlePort};
 use gloo_timers::callback::Timeout;
-use slotlab_protocol::effect::{BrowserState, Effect};
-use slotlab_protocol::msg::storage::StorageMsg;
-use slotlab_protocol::msg::{
-    BrowserMessage, ConsoleMessage, Message, Navigation, Request, ShareMessage,
-};
-use slotlab_protocol::page::NarrationPace;
-use slotlab_protocol::update::{EmbedWork, Update};
-use slotlab_protocol::view::bar::{ControlTab, Section};
-use slotlab_protocol::view::keys_panel::KeysMessage;
-use slotlab_protocol::{Hello, UnloadEffects};
 use slotlab_ui_kit::command_preview::CommandPreviewProvider;
 use slotlab_ui_kit::connection::Connection;
 use slotlab_ui_kit::resume;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_kit::{browser, keyboard, transfer};
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
+use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::{
+    BrowserMessage, ConsoleMessage, Message, Navigation, Request, ShareMessage,
+};
+use slotlab_ui_protocol::page::NarrationPace;
+use slotlab_ui_protocol::update::{EmbedWork, Update};
+use slotlab_ui_protocol::view::bar::{ControlTab, Section};
+use slotlab_ui_protocol::view::keys_panel::KeysMessage;
+use slotlab_ui_protocol::{Hello, UnloadEffects};
 use slotlab_ui_stage::traffic::Painter;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 //!
 //! All steps that a learner takes in a row share one entry. The card has its own button for the previous step.
 
-use slotlab_protocol::effect::HistoryUpdate;
 use slotlab_ui_kit::transfer;
+use slotlab_ui_protocol::effect::HistoryUpdate;
 
 const LEARN_QUERY: &str = "?course";
 

@@ -4,7 +4,7 @@
 //! Replies from any other window are ignored.
 
 use js_sys::{Object, Reflect};
-use slotlab_protocol::article::VERSION;
+use slotlab_ui_protocol::article::VERSION;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, MessagePort, Window};

@@ -1,6 +1,6 @@
 //! The `.xlsx` reader as a program of its own, which the page downloads when a workbook is chosen (`www/workbook.js`).
 
-use slotlab_protocol::{pack, workbook};
+use slotlab_ui_protocol::{pack, workbook};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The serialized result of [`workbook::read_sheets`].

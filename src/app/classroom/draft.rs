@@ -4,7 +4,7 @@
 //! author's later actions should make it true, or the exercise may be impossible. The suggested checks are in
 //! `classroom::view::draft`.
 
-pub use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
+pub use slotlab_ui_protocol::msg::author::{AuthorMsg, DraftCheck};
 
 use crate::app::effects::{Effect, Effects};
 use crate::app::labs::sharing::recording::SharedMoment;

@@ -14,7 +14,7 @@ use crate::model::files::Upload;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::teacher::TeacherTab;
 use crate::teach::{Lesson, OWN, parse_exercise};
-use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
 pub(crate) struct ClassroomHandler<'a> {

@@ -31,7 +31,7 @@ mod staged;
 pub mod teacher_storage;
 pub mod view;
 
-pub use slotlab_protocol::msg::classroom::{
+pub use slotlab_ui_protocol::msg::classroom::{
     ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg,
 };
 

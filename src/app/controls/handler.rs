@@ -13,8 +13,8 @@ use crate::primitives::Slot;
 use crate::primitives::order::Gather;
 use crate::protocol::msg::OperationMessage;
 use crate::sim::{Action, Group, Rule};
-use slotlab_protocol::msg::partition::PartitionMsg;
-use slotlab_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
 
 /// The open context menu of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]

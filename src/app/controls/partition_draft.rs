@@ -3,7 +3,7 @@
 //! Playback is suspended during drawing. The finished partition is stored only as a network rule, so it can be changed,
 //! moved and healed like one that was created in any other way.
 
-pub use slotlab_protocol::msg::partition::PartitionMsg;
+pub use slotlab_ui_protocol::msg::partition::PartitionMsg;
 
 use super::slot_selection;
 use crate::app::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};

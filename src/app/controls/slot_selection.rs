@@ -3,7 +3,7 @@
 //! The user drags them to the target or picks the target in a card. Playback is suspended meanwhile. The migration
 //! itself is in `slot_migration`.
 
-pub use slotlab_protocol::msg::slot_selection::SlotsMsg;
+pub use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
 
 use crate::app::simulation::run::Run;
 use crate::model::spec::ContainerIx;

@@ -1,7 +1,7 @@
 //! State of the dialog for pasting a cluster's description: what was recognised in the text, and the lab generated from
 //! it.
 
-pub use slotlab_protocol::msg::paste::PasteMsg;
+pub use slotlab_ui_protocol::msg::paste::PasteMsg;
 
 use crate::i18n::Lang;
 use crate::paste::lab::PastedProject;

@@ -5,7 +5,7 @@
 //!
 //! Invariants: opening, booting or reloading never loses or replaces a lab, and two windows never write the same lab.
 
-pub use slotlab_protocol::msg::lab_store::LabStoreMsg;
+pub use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
 
 use super::editor::Workbench;
 use crate::app::effects::{BrowserState, Effects};

@@ -1,6 +1,6 @@
 //! State and message handling for drills: an endless series of generated multiple-choice questions.
 
-pub use slotlab_protocol::msg::drill::DrillMsg;
+pub use slotlab_ui_protocol::msg::drill::DrillMsg;
 
 use crate::primitives::Seed;
 use crate::teach::drill::{Drill, Topic};

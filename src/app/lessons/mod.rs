@@ -35,7 +35,7 @@ pub(crate) mod screen;
 mod settling;
 pub mod view;
 
-pub use slotlab_protocol::msg::class::ClassMsg;
+pub use slotlab_ui_protocol::msg::class::ClassMsg;
 
 pub use attempt::StudentAttempt;
 pub use presentation::Presented;

@@ -41,8 +41,8 @@ use crate::teach::hand_in::HAND_IN;
 use crate::teach::{Handout, Homework};
 use crate::timeline::Recording;
 use crate::{compose, paste};
-use slotlab_protocol::msg::lab::FileChange;
-use slotlab_protocol::msg::paste::PasteMsg;
+use slotlab_ui_protocol::msg::lab::FileChange;
+use slotlab_ui_protocol::msg::paste::PasteMsg;
 
 /// The most servers that are started within one frame. Larger pasted clusters start over several frames.
 const MAX_SERVERS_PER_FRAME: usize = 100;

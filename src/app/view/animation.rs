@@ -4,7 +4,9 @@
 //! The recording is played in an off-screen session, whose playback director sets the length of each chapter.
 //! The module `still` in `crates/ui/stage` draws the frames.
 
-pub(crate) use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
+pub(crate) use slotlab_ui_protocol::view::reel::{
+    PictureFrame, PictureFrames, PictureOptions, STAGE,
+};
 
 use crate::app::effects::BrowserState;
 use crate::app::session::figure::skip_to_end;

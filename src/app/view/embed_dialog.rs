@@ -1,6 +1,6 @@
 //! Builds the view data of the embed dialog: the options, the preview and the code to paste.
 
-pub use slotlab_protocol::view::embed::EmbedView;
+pub use slotlab_ui_protocol::view::embed::EmbedView;
 
 use super::embed_snippets;
 use super::embed_snippets::{EmbedKind, Embedded};

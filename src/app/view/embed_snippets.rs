@@ -1,7 +1,7 @@
 //! Generates the code that an author pastes to embed a lab. Publishing platforms allow different kinds of content, so
 //! each gets its own snippet and a sentence of instructions.
 
-pub use slotlab_protocol::view::article::{PICTURE, Snippet, SnippetPreparation};
+pub use slotlab_ui_protocol::view::article::{PICTURE, Snippet, SnippetPreparation};
 
 use super::embed_figure;
 use crate::app::Session;

@@ -1,6 +1,6 @@
 //! Builds the view data that changes with every frame: the clock, the playhead and the packets.
 
-pub(crate) use slotlab_protocol::view::moment::Moment;
+pub(crate) use slotlab_ui_protocol::view::moment::Moment;
 
 use super::card::subject::promotion_in_caption;
 use crate::app::Session;

@@ -3,7 +3,7 @@
 //! The page receives the whole table in advance, because a key handler must decide at once whether to leave a key to
 //! the browser.
 
-pub use slotlab_protocol::view::keymap::Keymap;
+pub use slotlab_ui_protocol::view::keymap::Keymap;
 
 use crate::app::classroom::ClassroomMsg;
 use crate::app::controls::diagnosis::view::leave_copy;

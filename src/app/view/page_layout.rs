@@ -1,6 +1,6 @@
 //! Builds the page-wide view data: language, theme, open panels and dialog.
 
-pub use slotlab_protocol::view::outline::Outline;
+pub use slotlab_ui_protocol::view::outline::Outline;
 
 use crate::app::Session;
 use crate::compose::Severity;

@@ -2,7 +2,7 @@
 //! and losses. Clicking a number seeks to its moment and keeps the card open. The headline always describes the moment
 //! on the screen.
 
-pub use slotlab_protocol::view::story_card::{FigureRow, StoryCard};
+pub use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
 
 use crate::app::Session;
 use crate::app::picture::stage::view::last_command::{

@@ -1,6 +1,6 @@
 //! The top bar: the state of the cluster.
 
-pub use slotlab_protocol::view::top::Top;
+pub use slotlab_ui_protocol::view::top::Top;
 
 use crate::app::Session;
 use crate::app::picture::stage::view::data::wording::counted;

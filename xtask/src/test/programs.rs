@@ -118,7 +118,7 @@ mod tests {
         let packages = packages(&CONFORMANCE);
         let has = |name| packages.iter().any(|line| line.split(' ').next() == Some(name));
         assert!(
-            has("slotlab-engine") && !has("slotlab") && !has("slotlab-protocol"),
+            has("slotlab-engine") && !has("slotlab") && !has("slotlab-ui-protocol"),
             "{packages:#?}"
         );
     }

@@ -87,7 +87,7 @@ const MAX_FILE_BYTES: usize = 1 << 20;
 /// [`ServerChoice`](server_choice::ServerChoice).
 ///
 /// ```
-/// # use slotlab_tools as slotlab;
+/// # use slotlab_client_tools as slotlab;
 /// use slotlab::compose::{self, Files};
 ///
 /// let yaml = "

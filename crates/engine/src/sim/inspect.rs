@@ -14,7 +14,7 @@ use crate::model::{Message, NodeLine, Spec};
 use crate::node::Node;
 use crate::primitives::order::Arrange;
 use crate::primitives::{NodeId, Time};
-use slotlab_tools::shell::CONTINUATION_PROMPT;
+use slotlab_client_tools::shell::CONTINUATION_PROMPT;
 use std::collections::VecDeque;
 
 /// The state of a container, as returned by [`World::state`].

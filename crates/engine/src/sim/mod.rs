@@ -80,7 +80,7 @@ pub use entry::{
 pub use ids::{ClientId, Done, EntryId, PacketId};
 pub use log_cause::why;
 pub use service::Service;
-pub use slotlab_tools::workload;
+pub use slotlab_client_tools::workload;
 pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
 pub use inspect::{ClientView, ContainerState};

@@ -31,7 +31,7 @@ pub use transaction::Transaction;
 
 use slotlab_common::{model, primitives};
 use slotlab_context as context;
-use slotlab_data as data;
+use slotlab_keyspace as data;
 
 use crate::context::io::ConnId;
 use crate::context::replica_links::ReplicaLinks;

@@ -76,7 +76,7 @@ pub use stamp::Stamp;
 
 use slotlab_common::{model, primitives};
 use slotlab_context as context;
-use slotlab_data as data;
+use slotlab_keyspace as data;
 
 use crate::model::Epoch;
 use crate::model::profile::Rules;

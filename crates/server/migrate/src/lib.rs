@@ -6,7 +6,7 @@
 
 use slotlab_common::{model, primitives};
 use slotlab_context as context;
-use slotlab_data as data;
+use slotlab_keyspace as data;
 
 use crate::context::io::{ConnId, Outbox, Port};
 use crate::context::step::StepContext;

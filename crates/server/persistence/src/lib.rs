@@ -19,7 +19,7 @@ mod stats;
 
 use slotlab_common::{model, primitives};
 use slotlab_context as context;
-use slotlab_data as data;
+use slotlab_keyspace as data;
 
 use crate::context::dataset::History;
 use crate::context::io::Outbox;

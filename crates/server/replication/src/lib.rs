@@ -35,7 +35,7 @@ pub use upstream::FromMaster;
 
 use slotlab_common::{model, primitives};
 use slotlab_context as context;
-use slotlab_data as data;
+use slotlab_keyspace as data;
 
 use crate::context::dataset::{CACHED_MYSELF, Former, History};
 use crate::context::io::ConnId;

@@ -1,16 +1,16 @@
 //! The dialog that lists the exercises of an assignment, each with its state and a button that opens it.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_protocol::view::exercise::{ExerciseList, ExerciseRow};
-use slotlab_protocol::view::scorm_package::ScormView;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_ui_protocol::view::exercise::{ExerciseList, ExerciseRow};
+use slotlab_ui_protocol::view::scorm_package::ScormView;
 use yew::prelude::*;
 
 /// Properties of [`AssignmentDialog`].

@@ -1,16 +1,16 @@
 //! The dialog that turns the current moment of a run into an exercise.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
-use slotlab_protocol::view::author::AuthorView;
-use slotlab_protocol::view::classroom::HandOutView;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::author::{AuthorMsg, DraftCheck};
+use slotlab_ui_protocol::view::author::AuthorView;
+use slotlab_ui_protocol::view::classroom::HandOutView;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

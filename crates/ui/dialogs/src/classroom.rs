@@ -12,15 +12,6 @@ mod teach;
 mod wrong_answers;
 
 use crate::downloads::Downloads;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::classroom::ClassroomMsg;
-use slotlab_protocol::view::classes::ClassesView;
-use slotlab_protocol::view::classroom::{ClassroomView, HandOutView};
-use slotlab_protocol::view::feedback::FeedbackView;
-use slotlab_protocol::view::roster::RosterView;
-use slotlab_protocol::view::scorm_package::ScormView;
-use slotlab_protocol::view::teacher::TeacherTab;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dialog::DialogFrame;
@@ -29,6 +20,15 @@ use slotlab_ui_kit::focus::{use_focus, use_refocus_on_change};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::tab_keys::next_tab;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
+use slotlab_ui_protocol::view::classes::ClassesView;
+use slotlab_ui_protocol::view::classroom::{ClassroomView, HandOutView};
+use slotlab_ui_protocol::view::feedback::FeedbackView;
+use slotlab_ui_protocol::view::roster::RosterView;
+use slotlab_ui_protocol::view::scorm_package::ScormView;
+use slotlab_ui_protocol::view::teacher::TeacherTab;
 use yew::prelude::*;
 
 /// Each tab with the id of its element and of its label.

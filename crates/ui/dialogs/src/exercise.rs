@@ -1,17 +1,17 @@
 //! A student's dialogs for an exercise that was handed out: one asks for their name, and one shows their hand-in.
 
 use crate::assignment::{AssignmentDialog, exercises, hosted_note, send, warnings};
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
-use slotlab_protocol::view::scorm_package::ScormView;
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
+use slotlab_ui_protocol::view::scorm_package::ScormView;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,14 +1,14 @@
 //! The dialog that explains a line of output, opened by its "Why?" button.
 
-use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::{Message, PageMessage};
-use slotlab_protocol::view::explanation::Explanation;
-use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::choice::buttons;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::term::RichText;
+use slotlab_ui_protocol::i18n::Lang;
+use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::view::explanation::Explanation;
+use slotlab_ui_protocol::view::rich::Rich;
 use yew::prelude::*;
 
 /// Properties of [`ExplanationDialog`].

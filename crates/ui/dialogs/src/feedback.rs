@@ -1,12 +1,5 @@
 //! One student's feedback. The teacher sees it with fields for the comment and the scores, and with its link.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::classroom::ClassroomMsg;
-use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
-use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::feedback::{
-    ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView,
-};
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -14,6 +7,13 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
+use slotlab_ui_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
+use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::view::feedback::{
+    ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView,
+};
 use yew::prelude::*;
 
 /// Properties of [`FeedbackDialog`].

@@ -1,12 +1,12 @@
 //! The question whether to save a change that lowers grades. It opens above any other dialog.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::classroom::ClassroomMsg;
-use slotlab_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{trap_focus, use_focus};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
+use slotlab_ui_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 use yew::prelude::*;
 
 /// Properties of [`GradeChangesDialog`].

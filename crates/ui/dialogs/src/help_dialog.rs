@@ -1,10 +1,6 @@
 //! The help: the legend, the glossary and the keyboard shortcuts.
 
 use crate::legend::Legend;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, PageMessage};
-use slotlab_protocol::page::Dialog;
-use slotlab_protocol::view::terms;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -12,6 +8,10 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::keyboard::SHORTCUTS;
 use slotlab_ui_kit::term::Term;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::terms;
 use yew::prelude::*;
 
 /// Properties of [`HelpDialog`].

@@ -5,17 +5,6 @@ pub(crate) mod practice;
 
 use crate::challenge_link::{ReceivedDialog, ShareChallengeDialog};
 use chapter::Chapter;
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::class::ClassMsg;
-use slotlab_protocol::msg::course::CourseMsg;
-use slotlab_protocol::msg::drill::DrillMsg;
-use slotlab_protocol::msg::{Message, PageMessage};
-use slotlab_protocol::page::Dialog;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView};
-use slotlab_protocol::view::design::DesignMessage;
-use slotlab_protocol::view::drill::DrillView;
-use slotlab_protocol::view::learn::{CourseEnding, LearnView};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::design_editor;
@@ -25,6 +14,17 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::drill::DrillMsg;
+use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView};
+use slotlab_ui_protocol::view::design::DesignMessage;
+use slotlab_ui_protocol::view::drill::DrillView;
+use slotlab_ui_protocol::view::learn::{CourseEnding, LearnView};
 use yew::prelude::*;
 
 /// Properties of [`LearnPage`].

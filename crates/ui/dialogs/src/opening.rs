@@ -1,10 +1,10 @@
 //! The dialog that shows the progress of opening a recording, or the error if it cannot be opened.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::share::OpeningView;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{trap_focus, use_focus};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::view::share::OpeningView;
 use yew::prelude::*;
 
 /// Properties of [`OpeningDialog`].

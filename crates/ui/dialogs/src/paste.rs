@@ -1,13 +1,13 @@
 //! The dialog that builds a lab from the pasted output of a real cluster.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::paste::PasteMsg;
-use slotlab_protocol::msg::{Message, ProjectMessage};
-use slotlab_protocol::view::paste::Paste;
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::paste::PasteMsg;
+use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::view::paste::Paste;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The controls that download an exercise or an assignment as a SCORM package for Moodle and Canvas.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::view::scorm_package::ScormView;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::view::scorm_package::ScormView;
 use yew::prelude::*;
 
 /// Properties of [`ScormDownload`].

@@ -4,7 +4,7 @@ use super::command_preview::{CommandPreviewState, Preview};
 use crate::dispatch::use_dispatch;
 use crate::icon::{Icon, IconView};
 use crate::transfer;
-use slotlab_protocol::view::button::Button;
+use slotlab_ui_protocol::view::button::Button;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;

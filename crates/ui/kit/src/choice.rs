@@ -2,8 +2,8 @@
 
 use crate::dispatch::use_dispatch;
 use crate::input::{filter_messages, on_press, value};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::button::Button;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::button::Button;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -5,10 +5,10 @@
 
 use crate::browser;
 use js_sys::Promise;
-use slotlab_protocol::msg::class::ClassMsg;
-use slotlab_protocol::msg::{BrowserMessage, Message, Request};
-use slotlab_protocol::update::Update;
-use slotlab_protocol::{FrameCadence, Hello, WireFormat};
+use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::{BrowserMessage, Message, Request};
+use slotlab_ui_protocol::update::Update;
+use slotlab_ui_protocol::{FrameCadence, Hello, WireFormat};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;

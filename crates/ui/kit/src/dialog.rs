@@ -4,8 +4,8 @@ use crate::dispatch::use_dispatch;
 use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
 use crate::manual::ManualPage;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, PageMessage};
 use yew::prelude::*;
 
 /// Properties of [`DialogFrame`].

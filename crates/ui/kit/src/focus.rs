@@ -3,7 +3,7 @@
 //! The focus moves into a dialog when it opens, stays inside, and returns to where it was when the dialog closes.
 
 use crate::browser;
-use slotlab_protocol::effect::Effect;
+use slotlab_ui_protocol::effect::Effect;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusEvent, HtmlElement, KeyboardEvent, Node};
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! The SVG symbols of packets, centred on the origin.
 
-use slotlab_protocol::view::packets::Glyph;
+use slotlab_ui_protocol::view::packets::Glyph;
 use yew::prelude::*;
 
 const DIAMOND: &str = "M0-11 11 0 0 11-11 0Z";

@@ -1,7 +1,7 @@
 //! Helpers that turn browser events into messages.
 
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::button::Button;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::button::Button;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, EventTarget, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::Callback;

@@ -5,9 +5,9 @@
 //! does.
 
 use crate::browser;
-use slotlab_protocol::msg::{ConsoleMessage, Message, Request, UndoMessage};
-use slotlab_protocol::view::actions;
-use slotlab_protocol::view::keymap::Keymap;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Request, UndoMessage};
+use slotlab_ui_protocol::view::actions;
+use slotlab_ui_protocol::view::keymap::Keymap;
 use web_sys::KeyboardEvent;
 
 /// The shortcuts that the help lists: the keys, and the message ID of their description.

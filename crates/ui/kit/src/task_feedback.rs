@@ -3,11 +3,11 @@
 use crate::icon::{Icon, IconView};
 use crate::input::on_press;
 use crate::term::RichText;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::feedback::TaskFeedback;
-use slotlab_protocol::view::rich::Rich;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::feedback::TaskFeedback;
+use slotlab_ui_protocol::view::rich::Rich;
 use yew::prelude::*;
 
 /// The task.

@@ -1,8 +1,8 @@
 //! Holds the page's copy of the view as separately shared parts, each kept until the engine sends a new one.
 
 use crate::shared::Shared;
-use slotlab_protocol::update::ViewChanges;
-use slotlab_protocol::view;
+use slotlab_ui_protocol::update::ViewChanges;
+use slotlab_ui_protocol::view;
 
 macro_rules! define_parts {
     ($($($name:ident: $part:ty),*);*) => {
@@ -26,4 +26,4 @@ macro_rules! define_parts {
     };
 }
 
-slotlab_protocol::with_view_parts!(define_parts);
+slotlab_ui_protocol::with_view_parts!(define_parts);

@@ -5,15 +5,15 @@
 //! `indent`), so Esc is the key that leaves the field.
 
 use crate::indent::{self, TextEdit};
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::lab::FileChange;
-use slotlab_protocol::msg::{Message, ProjectMessage};
-use slotlab_protocol::view::files_panel::{FilesPanelView, SourceLine};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::lab::FileChange;
+use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::view::files_panel::{FilesPanelView, SourceLine};
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

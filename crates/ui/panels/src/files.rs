@@ -1,14 +1,14 @@
 //! The project's files as tabs, and the toolbar that creates, uploads, renames and deletes files.
 
 use crate::name_field::NameField;
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::lab::FileChange;
-use slotlab_protocol::msg::{Message, ProjectMessage};
-use slotlab_protocol::view::files_panel::{FileTab, FilesPanelView};
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::lab::FileChange;
+use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::view::files_panel::{FileTab, FilesPanelView};
 use yew::prelude::*;
 
 /// Properties of [`FileTabs`] and [`FileTools`].

@@ -3,16 +3,16 @@
 use crate::more::Languages;
 use crate::toast::UndoButton;
 use crate::top::Logo;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, PageMessage, ShareMessage};
-use slotlab_protocol::page::Dialog;
-use slotlab_protocol::view::diagnosis::{DiagnosisMessage, DiagnosisView};
-use slotlab_protocol::view::screen::ScreenOptions;
-use slotlab_protocol::view::top::Top;
-use slotlab_protocol::view::undo::Undo;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::diagnosis::{DiagnosisMessage, DiagnosisView};
+use slotlab_ui_protocol::view::screen::ScreenOptions;
+use slotlab_ui_protocol::view::top::Top;
+use slotlab_ui_protocol::view::undo::Undo;
 use yew::prelude::*;
 
 /// Properties of [`Header`].

@@ -2,18 +2,18 @@
 
 use super::node_keys;
 use crate::why::WhyButton;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::why::Question;
-use slotlab_protocol::msg::{Message, PageMessage, SelectionMessage};
-use slotlab_protocol::page::{InspectorTab, Panel};
-use slotlab_protocol::view::disc::Disc;
-use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{use_overlay_focus, use_refocus_on_change};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::details_toggle;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::why::Question;
+use slotlab_ui_protocol::msg::{Message, PageMessage, SelectionMessage};
+use slotlab_ui_protocol::page::{InspectorTab, Panel};
+use slotlab_ui_protocol::view::disc::Disc;
+use slotlab_ui_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 use yew::prelude::*;
 
 /// The role, the state and the replication link come first. The epochs and the offset are under Details.

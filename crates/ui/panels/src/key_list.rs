@@ -1,15 +1,15 @@
 //! The panel with a list of keys: how they are distributed, and how many move when a master joins.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::hashing::HashMsg;
-use slotlab_protocol::view::hashing::{
-    FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
-};
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::view::hashing::{
+    FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
+};
 use yew::prelude::*;
 
 /// Properties of [`KeyListPanel`].

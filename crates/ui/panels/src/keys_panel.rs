@@ -1,16 +1,16 @@
 //! The Keys panel: adds and finds keys, and controls the client's traffic.
 
 use super::dropdown::Dropdown;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::bar::{Section, Sections};
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::keys_panel::{AddKeysView, KeysMessage, KeysPanelView, TrafficView};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::bar::{Section, Sections};
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::keys_panel::{AddKeysView, KeysMessage, KeysPanelView, TrafficView};
 use yew::prelude::*;
 
 /// Properties of [`KeysPanel`].

@@ -5,18 +5,18 @@
 
 use crate::name_field::NameField;
 use gloo_timers::callback::Timeout;
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::lab_store::LabStoreMsg;
-use slotlab_protocol::msg::storage::StorageMsg;
-use slotlab_protocol::msg::{Message, PageMessage, ProjectMessage};
-use slotlab_protocol::page::Dialog;
-use slotlab_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{trap_focus, use_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
+use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 use yew::prelude::*;
 
 /// Properties of [`LabButton`].

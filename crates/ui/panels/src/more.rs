@@ -1,12 +1,12 @@
 //! Controls shared by the More menu and the header: the server version, the theme and the language.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, PageMessage};
-use slotlab_protocol::page::Theme;
-use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::Icon;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::page::Theme;
+use slotlab_ui_protocol::view::button::Button;
 use yew::prelude::*;
 
 /// Shows the running server version, as a selector if there are several.

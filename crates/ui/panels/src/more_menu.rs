@@ -2,15 +2,6 @@
 //! language.
 
 use crate::more::{Languages, close_and_send, server, theme_switch};
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::course::CourseMsg;
-use slotlab_protocol::msg::speed::PlaybackSpeed;
-use slotlab_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, PlaybackMessage};
-use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::navigation::NavigationView;
-use slotlab_protocol::view::screen::ScreenOptions;
-use slotlab_protocol::view::transport;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::command_preview::ShowCommands;
 use slotlab_ui_kit::dialog::DialogFrame;
@@ -19,6 +10,15 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::navigation::NavigationView;
+use slotlab_ui_protocol::view::screen::ScreenOptions;
+use slotlab_ui_protocol::view::transport;
 use yew::prelude::*;
 
 /// Properties of [`MoreMenu`].

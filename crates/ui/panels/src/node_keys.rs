@@ -1,10 +1,10 @@
 //! The Node panel's Keys tab: lists a node's keys and shows the value of the selected one.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::hashing::HashMsg;
-use slotlab_protocol::msg::keys::KeysMsg;
-use slotlab_protocol::msg::{Message, OperationMessage};
-use slotlab_protocol::view::keys::{KeyRow, KeysListing, ValueView};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::keys::KeysMsg;
+use slotlab_ui_protocol::msg::{Message, OperationMessage};
+use slotlab_ui_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 
 pub(crate) fn view(keys: &KeysListing, lang: Lang, dispatch: &Callback<Message>) -> Html {

@@ -6,13 +6,13 @@ mod move_form;
 pub use charts::comparison;
 pub use move_form::move_fields;
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::bar::{Section, Sections};
-use slotlab_protocol::view::nodes_panel::NodesPanelView;
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::icon::Icon;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::bar::{Section, Sections};
+use slotlab_ui_protocol::view::nodes_panel::NodesPanelView;
 use yew::prelude::*;
 
 /// Properties of [`NodesPanel`].

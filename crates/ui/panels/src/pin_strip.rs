@@ -2,16 +2,16 @@
 
 use super::dropdown::Dropdown;
 use super::keys_panel::on_enter;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::pins::{
-    CopyNode, CopyRow, PinnedKeyView, PinsMessage, PinsView, SELECTED_KEY_ID,
-};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::pins::{
+    CopyNode, CopyRow, PinnedKeyView, PinsMessage, PinsView, SELECTED_KEY_ID,
+};
 use yew::prelude::*;
 
 /// Properties of [`PinStrip`].

@@ -7,15 +7,6 @@
 use crate::lines::text;
 use crate::why;
 use gloo_timers::callback::Timeout;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::console::{PromptKey, edit};
-use slotlab_protocol::msg::why::error_of;
-use slotlab_protocol::msg::{
-    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
-};
-use slotlab_protocol::page::{ConsoleTab, Panel};
-use slotlab_protocol::view::console::{Console, PromptSuggestion, PromptView};
-use slotlab_protocol::view::remark::REMARK_CLASS;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState};
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -23,6 +14,15 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::console::{PromptKey, edit};
+use slotlab_ui_protocol::msg::why::error_of;
+use slotlab_ui_protocol::msg::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+};
+use slotlab_ui_protocol::page::{ConsoleTab, Panel};
+use slotlab_ui_protocol::view::console::{Console, PromptSuggestion, PromptView};
+use slotlab_ui_protocol::view::remark::REMARK_CLASS;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;

@@ -1,11 +1,11 @@
 //! The buttons Undo and Redo.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, UndoMessage};
-use slotlab_protocol::view::undo::Undo;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, UndoMessage};
+use slotlab_ui_protocol::view::undo::Undo;
 use yew::prelude::*;
 
 /// Properties of [`UndoButton`].

@@ -1,12 +1,12 @@
 //! The button "Why?" beside a line of output or a row of the Node panel.
 
-use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::why::{Question, has_explanation};
-use slotlab_protocol::view::console::ConsoleLine;
-use slotlab_protocol::view::remark::REMARK_CLASS;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::term::Glossary;
+use slotlab_ui_protocol::i18n::word;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::why::{Question, has_explanation};
+use slotlab_ui_protocol::view::console::ConsoleLine;
+use slotlab_ui_protocol::view::remark::REMARK_CLASS;
 use yew::prelude::*;
 
 /// The number of characters of the line in the button's label, so that a screen reader can distinguish the buttons.

@@ -1,12 +1,12 @@
 //! The bar with the tabs Nodes, Keys and Failures.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::bar::{BarMessage, ControlTab, Tabs};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::tab_keys::next_tab;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, Tabs};
 use yew::prelude::*;
 
 /// The id of the open tab's panel.

@@ -2,12 +2,6 @@
 
 mod details;
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, PageMessage, SelectionMessage};
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::card::{
-    ActionStyle, Block, CARD_ID, Card, CardAction, CardKind, CardMessage,
-};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -16,6 +10,12 @@ use slotlab_ui_kit::partition;
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::{failures_panel, nodes_panel};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, PageMessage, SelectionMessage};
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::card::{
+    ActionStyle, Block, CARD_ID, Card, CardAction, CardKind, CardMessage,
+};
 use slotlab_ui_story::{diagnosis, hints, voters};
 use yew::prelude::*;
 

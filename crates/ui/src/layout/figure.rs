@@ -1,13 +1,13 @@
 //! Lays out a figure: the picture, its caption, and the author's buttons or the controls of a replay.
 
 use super::{ScreenProps, stage};
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::figure::FigureMessage;
-use slotlab_protocol::view::figure::{BUTTON_IDS, FigureView, PLAY_ID, Player};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::figure::FigureMessage;
+use slotlab_ui_protocol::view::figure::{BUTTON_IDS, FigureView, PLAY_ID, Player};
 use slotlab_ui_stage::controls::RingControls;
 use yew::prelude::*;
 

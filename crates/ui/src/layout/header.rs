@@ -1,14 +1,6 @@
 //! Builds the contents of the header and the More menu for the open lab, lesson or presentation.
 
 use super::{ScreenProps, has_board, presentation};
-use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_protocol::msg::lesson::LessonMsg;
-use slotlab_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};
-use slotlab_protocol::page::{Dialog, Topic};
-use slotlab_protocol::view::bar::BarMessage;
-use slotlab_protocol::view::class::{ClassView, PartMark};
-use slotlab_protocol::view::outline::Outline;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
@@ -17,6 +9,14 @@ use slotlab_ui_panels::header::Header;
 use slotlab_ui_panels::lab_store::LabButton;
 use slotlab_ui_panels::more::server;
 use slotlab_ui_panels::more_menu::{MoreMenu, more_entry};
+use slotlab_ui_protocol::i18n::word;
+use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::page::{Dialog, Topic};
+use slotlab_ui_protocol::view::bar::BarMessage;
+use slotlab_ui_protocol::view::class::{ClassView, PartMark};
+use slotlab_ui_protocol::view::outline::Outline;
 use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts, dispatch: &Callback<Message>) -> Html {

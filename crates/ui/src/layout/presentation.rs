@@ -3,12 +3,14 @@
 mod remote;
 mod slide;
 
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::class::ClassMsg;
-use slotlab_protocol::view::presentation::{PresentationMessage, PresentationView, SlideContent};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::view::presentation::{
+    PresentationMessage, PresentationView, SlideContent,
+};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

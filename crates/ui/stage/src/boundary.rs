@@ -1,15 +1,15 @@
 //! Keyboard sliders for the boundaries between masters' slot ranges. Arrow keys select slots as a drag does, and Enter
 //! moves them.
 
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::slot_selection::SlotsMsg;
-use slotlab_protocol::primitives::Slot;
-use slotlab_protocol::view::data::{Boundary, DataView};
-use slotlab_protocol::view::nodes_panel::NodesMessage;
-use slotlab_protocol::view::slot_selection::Grip;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_ui_protocol::primitives::Slot;
+use slotlab_ui_protocol::view::data::{Boundary, DataView};
+use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
+use slotlab_ui_protocol::view::slot_selection::Grip;
 use yew::prelude::*;
 
 /// The index of the focused boundary, and the number of slots by which the keys have moved it.

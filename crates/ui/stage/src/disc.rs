@@ -2,12 +2,12 @@
 
 use crate::long_press;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
-use slotlab_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
-use slotlab_protocol::view::disc::{Disc, DiscMark};
-use slotlab_protocol::view::width::{Typeface, width};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::term::has_moved;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
+use slotlab_ui_protocol::view::disc::{Disc, DiscMark};
+use slotlab_ui_protocol::view::width::{Typeface, width};
 use web_sys::{KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Marks the slots of the hashed keys and of the key list on the ring. The text beside the stage gives the same
 //! information.
 
-use slotlab_protocol::view::hashing::RingMarks;
+use slotlab_ui_protocol::view::hashing::RingMarks;
 use yew::prelude::*;
 
 /// A layer over the stage. Not inlined, so that it stays out of the code that the first screen needs.

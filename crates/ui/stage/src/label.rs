@@ -1,6 +1,6 @@
 //! Draws a text label on the stage, with an optional pill background and leader line.
 
-use slotlab_protocol::view::labels::Label;
+use slotlab_ui_protocol::view::labels::Label;
 use yew::prelude::*;
 
 /// Renders a label at the position that the view computed.

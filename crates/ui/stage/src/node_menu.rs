@@ -1,9 +1,6 @@
 //! A node's context menu. Arrow keys move through it, the node's shortcuts work in it, and Escape or a press elsewhere
 //! closes it. The focus then returns to the node.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, SelectionMessage};
-use slotlab_protocol::view::node_menu::{MenuItem, NodeMenu};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState, ShowCommands};
@@ -11,6 +8,9 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::on_left;
 use slotlab_ui_kit::keyboard;
 use slotlab_ui_kit::popup::place_popup;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::view::node_menu::{MenuItem, NodeMenu};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;

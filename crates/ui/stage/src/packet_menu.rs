@@ -2,9 +2,9 @@
 //! while it is open; Escape or a press elsewhere closes it.
 
 use crate::place::use_place;
-use slotlab_protocol::view::packets::Flight;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{on_left, use_temporary_focus};
+use slotlab_ui_protocol::view::packets::Flight;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 

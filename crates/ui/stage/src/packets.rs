@@ -5,11 +5,11 @@
 
 use crate::label::label;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
-use slotlab_protocol::view::curve::Point;
-use slotlab_protocol::view::packets::{Flight, Ghost, Packets};
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::glyph::{GlyphView, LOST};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::packets::{Flight, Ghost, Packets};
 use yew::prelude::*;
 
 /// Properties of both layers.

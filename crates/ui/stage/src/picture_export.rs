@@ -6,12 +6,12 @@
 use crate::still::{self, PictureFormat, RenderedFrames, ShotView};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
-use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::article::PICTURE;
-use slotlab_protocol::view::reel::PictureFrames;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::{picture, transfer};
+use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::view::article::PICTURE;
+use slotlab_ui_protocol::view::reel::PictureFrames;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;

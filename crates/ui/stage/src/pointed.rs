@@ -1,11 +1,11 @@
 //! Tooltips for the stage: tracks which drawn item is hovered or focused, and shows its description.
 
 use crate::tip::Tip;
-use slotlab_protocol::model::spec::ContainerIx;
-use slotlab_protocol::view::packets::Packets;
-use slotlab_protocol::view::stage::Stage;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::term::has_moved;
+use slotlab_ui_protocol::model::spec::ContainerIx;
+use slotlab_ui_protocol::view::packets::Packets;
+use slotlab_ui_protocol::view::stage::Stage;
 use yew::prelude::*;
 
 /// The hovered or focused item. A `usize` is an index into the stage's list of that kind.

@@ -1,16 +1,16 @@
 //! The panel for the simulated client application: its state, its Redis library, the options and the code to copy.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::application::ApplicationMsg;
-use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
-use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::TopicCard;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::application::ApplicationMsg;
+use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
+use slotlab_ui_protocol::view::button::Button;
 use yew::prelude::*;
 
 /// The library picker beside the narration, while the panel is closed.

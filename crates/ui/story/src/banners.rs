@@ -3,17 +3,17 @@
 
 use crate::challenge_links::ChallengeLinks;
 use crate::hints::watching;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::author::AuthorMsg;
-use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_protocol::msg::lesson::LessonMsg;
-use slotlab_protocol::msg::{Message, PageMessage};
-use slotlab_protocol::page::Dialog;
 use slotlab_ui_kit::choice::button;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::author::AuthorMsg;
+use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::page::Dialog;
 use yew::prelude::*;
 
 /// Properties of [`Banners`].

@@ -2,15 +2,15 @@
 
 use crate::phase_icon::symbol;
 use crate::writes;
-use slotlab_protocol::msg::{Message, PlaybackMessage};
-use slotlab_protocol::view::action_marks::ActionMark;
-use slotlab_protocol::view::branches::{OtherBranch, THIS_RUN};
-use slotlab_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
-use slotlab_protocol::view::timeline::TimelineView;
-use slotlab_protocol::view::writes::FlaggedWrites;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::view::action_marks::ActionMark;
+use slotlab_ui_protocol::view::branches::{OtherBranch, THIS_RUN};
+use slotlab_ui_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
+use slotlab_ui_protocol::view::timeline::TimelineView;
+use slotlab_ui_protocol::view::writes::FlaggedWrites;
 use web_sys::PointerEvent;
 use yew::prelude::*;
 

@@ -1,16 +1,16 @@
 //! The text column of the topic "Build a cluster": the layout's fields, or the field for a pasted transcript.
 
 use crate::create_steps;
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::builder::{BuildView, LayoutForm, NumberField};
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::{filter_messages, value};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::view::builder::{BuildView, LayoutForm, NumberField};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,8 +1,8 @@
 //! The row of a challenge's scores and links.
 
-use slotlab_protocol::view::challenges::ChallengesView;
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::view::challenges::ChallengesView;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

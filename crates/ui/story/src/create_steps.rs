@@ -1,10 +1,5 @@
 //! `--cluster create` step by step: one step's text and output, and the bar that leads through the steps.
 
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
-use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
@@ -13,6 +8,11 @@ use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::TopicCard;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
+use slotlab_ui_protocol::view::button::Button;
 use yew::prelude::*;
 
 fn steps(msg: CreateStepsMsg) -> Message {

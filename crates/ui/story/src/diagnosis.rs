@@ -1,20 +1,20 @@
 //! The "Why is it down?" diagnosis in the card's Details: causes, evidence and remedies.
 
-use slotlab_protocol::effect::Effect;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, PageMessage, ShareMessage};
-use slotlab_protocol::page::Dialog;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::diagnosis::{
-    CardView, DiagnosisMessage, DiagnosisView, EvidenceView, FindingView, RemediesView,
-    RemedyResult, RemedyRow,
-};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::result_row::{ResultMark, result_row};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::diagnosis::{
+    CardView, DiagnosisMessage, DiagnosisView, EvidenceView, FindingView, RemediesView,
+    RemedyResult, RemedyRow,
+};
 use yew::prelude::*;
 
 /// Properties of [`DiagnosisCard`].

@@ -1,9 +1,9 @@
 //! The summary figures of a failure or an operation. Each time is a link that seeks to that moment.
 
-use slotlab_protocol::i18n::{Lang, StoryPiece, word};
-use slotlab_protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
-use slotlab_protocol::primitives::Time;
-use slotlab_protocol::view::story_card::{FigureRow, StoryCard};
+use slotlab_ui_protocol::i18n::{Lang, StoryPiece, word};
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
+use slotlab_ui_protocol::primitives::Time;
+use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
 use yew::prelude::*;
 
 /// Renders when it began, the reason, and the table of figures.

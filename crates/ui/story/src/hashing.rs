@@ -1,14 +1,14 @@
 //! Shows step by step how a key maps to a master: hash tag, bytes, CRC16, modulo, slot and owner.
 
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::hashing::HashMsg;
-use slotlab_protocol::primitives::Slot;
-use slotlab_protocol::view::hashing::{HashView, HashedByte};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::topic_card::TopicCard;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::primitives::Slot;
+use slotlab_ui_protocol::view::hashing::{HashView, HashedByte};
 use yew::prelude::*;
 
 const SLOT_BITS: u32 = Slot::COUNT.ilog2();

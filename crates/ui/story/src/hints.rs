@@ -1,11 +1,11 @@
 //! The controls around the narration: the client's side of a partition, the narration's pace, and the button that
 //! leaves a "What if" run.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, PlaybackMessage};
-use slotlab_protocol::page::NarrationPace;
-use slotlab_protocol::view::button::Button;
 use slotlab_ui_kit::choice::{button, segment};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::page::NarrationPace;
+use slotlab_ui_protocol::view::button::Button;
 use yew::prelude::*;
 
 /// Names the "What if" run that is being watched, with a button to go back. Not inlined: the first screen does not need

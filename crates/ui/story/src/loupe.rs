@@ -1,6 +1,6 @@
 //! The loupe: a magnified view of the timeline around the playhead.
 
-use slotlab_protocol::view::loupe::Loupe;
+use slotlab_ui_protocol::view::loupe::Loupe;
 use yew::prelude::*;
 
 /// Properties of [`LoupeView`].

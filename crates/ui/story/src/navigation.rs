@@ -1,14 +1,14 @@
 //! The bar above the stage: the menu of views, and the button that returns to a lesson.
 
 use crate::picker::{MenuAction, Picker, PickerItem};
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, Navigation};
-use slotlab_protocol::page::{StageKind, Topic};
-use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::page::{StageKind, Topic};
+use slotlab_ui_protocol::view::navigation::NavigationView;
 use yew::prelude::*;
 
 /// Properties of [`NavigationBar`].

@@ -1,9 +1,9 @@
 //! A dropdown for choosing one item from a list. The simulation pauses while it is open.
 
-use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{focus_child, focused_child, on_left};
 use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 

@@ -1,17 +1,17 @@
 //! The panel that compares a run with its replay under one changed setting, on one time axis with one playhead.
 
 use crate::transport::Transport;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::application::ReplayMsg;
-use slotlab_protocol::view::moment::Moment;
-use slotlab_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::application::ReplayMsg;
+use slotlab_ui_protocol::view::moment::Moment;
+use slotlab_ui_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use yew::prelude::*;
 
 /// Properties of [`ReplayPanel`].

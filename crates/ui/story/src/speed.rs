@@ -1,10 +1,10 @@
 //! The menu that sets the playback speed.
 
 use crate::picker::{Picker, PickerItem};
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed, Speed};
-use slotlab_protocol::msg::{Message, PlaybackMessage};
-use slotlab_protocol::view::transport;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed, Speed};
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::view::transport;
 use yew::prelude::*;
 
 /// The speeds listed besides Auto and the selected one. The More menu lists all speeds.

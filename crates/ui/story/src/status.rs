@@ -1,11 +1,11 @@
 //! The status caption, which is also an ARIA live region, and the toast for errors.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, PageMessage};
-use slotlab_protocol::view::caption::Caption;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::view::caption::Caption;
 use yew::prelude::*;
 
 /// Properties of [`Status`].

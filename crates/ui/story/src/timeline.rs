@@ -8,17 +8,17 @@ use crate::speed::SpeedMenu;
 use crate::track::Track;
 use crate::transport::{Clock, Transport};
 use crate::writes::WritesLegend;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::zoom::Zoom;
-use slotlab_protocol::msg::{Message, PlaybackMessage};
-use slotlab_protocol::view::action_marks::ActionMark;
-use slotlab_protocol::view::moment::Moment;
-use slotlab_protocol::view::timeline::TimelineView;
-use slotlab_protocol::view::transport;
-use slotlab_protocol::view::writes::FlaggedWrites;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::zoom::Zoom;
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::view::action_marks::ActionMark;
+use slotlab_ui_protocol::view::moment::Moment;
+use slotlab_ui_protocol::view::timeline::TimelineView;
+use slotlab_ui_protocol::view::transport;
+use slotlab_ui_protocol::view::writes::FlaggedWrites;
 use yew::prelude::*;
 
 /// Properties of [`TimelineRow`].

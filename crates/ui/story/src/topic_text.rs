@@ -6,11 +6,11 @@ use crate::builder::Builder;
 use crate::hashing::HashSteps;
 use crate::hints::side_switch;
 use crate::status::Status;
-use slotlab_protocol::i18n::word;
-use slotlab_protocol::view::builder::BuildView;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_protocol::i18n::word;
+use slotlab_ui_protocol::view::builder::BuildView;
 use yew::prelude::*;
 
 /// Properties of [`TopicText`].

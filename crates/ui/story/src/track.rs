@@ -3,16 +3,16 @@
 //! Positions on the track are percentages of its width, so that everything stays inside it when the device rotates.
 
 use crate::branches::BranchView;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::zoom::Zoom;
-use slotlab_protocol::msg::{Message, PlaybackMessage};
-use slotlab_protocol::view::action_marks::ActionMark;
-use slotlab_protocol::view::branches::THIS_RUN;
-use slotlab_protocol::view::timeline::TimelineView;
-use slotlab_protocol::view::writes::FlaggedWrites;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::zoom::Zoom;
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::view::action_marks::ActionMark;
+use slotlab_ui_protocol::view::branches::THIS_RUN;
+use slotlab_ui_protocol::view::timeline::TimelineView;
+use slotlab_ui_protocol::view::writes::FlaggedWrites;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

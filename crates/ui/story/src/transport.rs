@@ -1,9 +1,9 @@
 //! The playback buttons and the clock that shows the simulated time.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use yew::prelude::*;
 
 /// Properties of [`Transport`].

@@ -1,7 +1,7 @@
 //! The masters' answers to a candidate in an election.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::view::narration::{Vote, Voter};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::view::narration::{Vote, Voter};
 use yew::prelude::*;
 
 /// Each master, and its answer to the candidate.

@@ -1,9 +1,9 @@
 //! Draws the application's writes as a row of small marks below the timeline's track, with a legend beside it.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::view::writes::{FlaggedWrites, WriteFlag, WriteResult, WritesRow};
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::view::writes::{FlaggedWrites, WriteFlag, WriteResult, WritesRow};
 use yew::prelude::*;
 
 /// The row's distance from the top of the track, in pixels.

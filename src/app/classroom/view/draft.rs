@@ -1,7 +1,7 @@
 //! View data for authoring an exercise from a moment of a run: the suggested checks, and two indicators that show
 //! whether the exercise starts unsolved and can be solved.
 
-pub use slotlab_protocol::view::author::AuthorView;
+pub use slotlab_ui_protocol::view::author::AuthorView;
 
 use crate::app::Session;
 use crate::app::classroom::draft::{CheckStatus, DraftCheck, ExerciseDraft};

@@ -2,7 +2,7 @@
 //!
 //! `classroom::grading` decides what counts as solved.
 
-pub(crate) use slotlab_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
+pub(crate) use slotlab_ui_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
 
 use crate::app::classroom::feedback::wording::LessonWording;
 use crate::app::classroom::gradebook::scoring::CountedEntry;

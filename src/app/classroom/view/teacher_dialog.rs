@@ -1,6 +1,6 @@
 //! View data for the teacher's dialog: the exercises to hand out, the gradebook, and the results of one exercise.
 
-pub use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView, progress};
+pub use slotlab_ui_protocol::view::classroom::{AssignmentForm, ClassroomView, progress};
 
 use super::results::{COLUMNS, GradeRow, bars, graded_csv, headline, rows};
 use super::{gradebook, outside_work};

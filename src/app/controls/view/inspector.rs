@@ -1,6 +1,6 @@
 //! Builds the Node panel: one server's actual state, its view of the cluster, its keys and its log.
 
-pub use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
+pub use slotlab_ui_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 
 use super::keys;
 use super::node_menu::describe_node;

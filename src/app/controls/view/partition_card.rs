@@ -1,8 +1,8 @@
 //! Builds the partition card beside the ring. It shows which nodes are cut off, what they can still do, and how to heal
 //! the partition. While a partition is being drawn, it shows instructions instead.
 
-use slotlab_protocol::view::button::Button;
-pub use slotlab_protocol::view::partition::PartitionNote;
+use slotlab_ui_protocol::view::button::Button;
+pub use slotlab_ui_protocol::view::partition::PartitionNote;
 
 use super::partition_effects::PartitionExplainer;
 use crate::app::Session;

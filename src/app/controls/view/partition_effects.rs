@@ -3,7 +3,7 @@
 //! The text describes the current state. A side without a majority of the masters refuses commands, but only after it
 //! has noticed. The majority side refuses them too while the slots of the unreachable masters are not served.
 
-pub use slotlab_protocol::view::partition::ClientReply;
+pub use slotlab_ui_protocol::view::partition::ClientReply;
 
 use crate::app::simulation::partition::{Cut, PartitionEffect, Scope};
 use crate::app::simulation::run::Run;

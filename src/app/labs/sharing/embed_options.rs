@@ -2,7 +2,7 @@
 //!
 //! `app::view::embed_snippets` turns them into code to paste.
 
-pub use slotlab_protocol::msg::embedding::{EmbedMsg, LoadWhen};
+pub use slotlab_ui_protocol::msg::embedding::{EmbedMsg, LoadWhen};
 
 use super::article_script::REPLAY;
 use crate::i18n::Lang;

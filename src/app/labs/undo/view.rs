@@ -1,6 +1,6 @@
 //! Builds the labels of the Undo and Redo buttons, and the toast that follows an action, an undo or a redo.
 
-pub(crate) use slotlab_protocol::view::undo::{Toast, Undo};
+pub(crate) use slotlab_ui_protocol::view::undo::{Toast, Undo};
 
 use super::history::{Transition, UndoToast};
 use super::page_steps::{PageStep, Settings};

@@ -1,6 +1,6 @@
 //! Builds the lab menu: the name of the open lab, and the lists of built-in, saved and deleted labs.
 
-pub use slotlab_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
+pub use slotlab_ui_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 
 use crate::app::Session;
 use crate::app::labs::storage::ReadError;

@@ -1,7 +1,7 @@
 //! Builds the dialog for pasting a cluster: what was recognised, and how the simulated lab differs from the real
 //! cluster.
 
-pub use slotlab_protocol::view::paste::Paste;
+pub use slotlab_ui_protocol::view::paste::Paste;
 
 use crate::app::Session;
 use crate::i18n::word;

@@ -1,6 +1,6 @@
 //! Builds the Lab sidebar: the file tabs, the open file with its diagnostics, and the Boot button.
 
-pub use slotlab_protocol::view::files_panel::{
+pub use slotlab_ui_protocol::view::files_panel::{
     DiagnosticView, FileTab, FilesPanelView, SourceLine, SpreadView,
 };
 

@@ -18,8 +18,8 @@ use crate::protocol::page::Dialog;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::name;
 use crate::teach::{AnswerLog, HandIn, Handout, Homework, Lesson, LessonLine, OWN, Task, Work};
-use slotlab_protocol::msg::author::AuthorMsg;
-use slotlab_protocol::msg::classroom::ClassroomMsg;
+use slotlab_ui_protocol::msg::author::AuthorMsg;
+use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
 
 impl Session {
     /// Offers the exercise from a link or a file in a dialog that first asks for the student's name.

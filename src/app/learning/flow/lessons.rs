@@ -21,7 +21,7 @@ use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{Dialog, StageKind};
 use crate::teach::{AnswerValue, CheckContext, Handout, Lesson, LessonLine, OWN, Task};
 use crate::timeline::Setting;
-use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::class::ClassMsg;
 
 /// Wall-clock microseconds after the last narrated event, after which the rest of a prediction is skipped.
 const SKIP_REST_AFTER_US: u64 = 2_500_000;

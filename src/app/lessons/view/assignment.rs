@@ -12,9 +12,9 @@ use crate::protocol::msg::class::AssignmentMsg;
 use crate::teach::Submission;
 use crate::teach::assignment::{AssignmentError, MAX_EXERCISES, MAX_POINTS_EXERCISES};
 use crate::teach::points::points_text;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::class::AssignmentNav;
-use slotlab_protocol::view::exercise::{ExerciseList, ExerciseOffer, ExerciseRow, HandInView};
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::class::AssignmentNav;
+use slotlab_ui_protocol::view::exercise::{ExerciseList, ExerciseOffer, ExerciseRow, HandInView};
 
 /// The dialog of an assignment; None if it is about a single exercise.
 pub(crate) fn offer(session: &Session) -> Option<ExerciseOffer> {

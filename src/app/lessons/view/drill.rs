@@ -1,6 +1,6 @@
 //! Builds the drill dialog: the question, its choices, and the explanation after an answer.
 
-pub use slotlab_protocol::view::drill::{DrillChoice, DrillView};
+pub use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};
 
 use crate::app::Session;
 use crate::app::lessons::drill::DrillMsg;

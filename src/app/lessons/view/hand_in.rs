@@ -1,6 +1,6 @@
 //! Builds the student's dialogs for an exercise that was handed out: the one that asks for their name, and the hand-in.
 
-pub use slotlab_protocol::view::exercise::{
+pub use slotlab_ui_protocol::view::exercise::{
     ExerciseList, ExerciseOffer, ExerciseRow, HandInView, HandedTask,
 };
 

@@ -3,7 +3,7 @@
 //! `Foreground` determines which program gets the line, and `shell` interprets shell lines. While playback is paused,
 //! a command advances the simulation just until its reply arrives. The console is drawn in `view`.
 
-pub use slotlab_protocol::msg::console::{HEIGHT, PromptKey};
+pub use slotlab_ui_protocol::msg::console::{HEIGHT, PromptKey};
 
 use super::shell;
 use super::shell::command::{is_for_a_shell, starts_redis_cli};

@@ -29,7 +29,7 @@ pub(crate) mod seed;
 pub mod story_steps;
 pub mod view;
 
-pub use slotlab_protocol::view::packets::{GHOST_US, IMPORTANT_GHOST_US};
+pub use slotlab_ui_protocol::view::packets::{GHOST_US, IMPORTANT_GHOST_US};
 
 use crate::compose::hosts::DeclaredHost;
 use crate::model::Spec;

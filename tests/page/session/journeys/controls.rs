@@ -3,11 +3,11 @@
 use crate::tab::Tab;
 use slotlab::model::spec::ContainerIx;
 use slotlab::sim::Action;
-use slotlab_protocol::msg::{ConsoleMessage, Message, OperationMessage};
-use slotlab_protocol::view::failures_panel::{FailuresMessage, FaultKind};
-use slotlab_protocol::view::keys_panel::{KeysMessage, TrafficMode};
-use slotlab_protocol::view::nodes_panel::{NodesMessage, Role};
-use slotlab_protocol::view::pins::PinsMessage;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage};
+use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultKind};
+use slotlab_ui_protocol::view::keys_panel::{KeysMessage, TrafficMode};
+use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
+use slotlab_ui_protocol::view::pins::PinsMessage;
 
 /// The name of a key with a deadline is this and the deadline in Unix ms.
 pub(super) const EXPIRING_PREFIX: &str = "until:";

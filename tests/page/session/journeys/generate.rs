@@ -7,9 +7,9 @@ use super::step::Step::{self, *};
 use crate::tab::Tab;
 use slotlab::model::Profile;
 use slotlab::primitives::{Rng, Seed};
-use slotlab_protocol::view::bar::ControlTab;
-use slotlab_protocol::view::failures_panel::FaultKind;
-use slotlab_protocol::view::keys_panel::TrafficMode;
+use slotlab_ui_protocol::view::bar::ControlTab;
+use slotlab_ui_protocol::view::failures_panel::FaultKind;
+use slotlab_ui_protocol::view::keys_panel::TrafficMode;
 
 const LABS: [&str; 5] = ["tutorial-6", "tutorial-6", "three-hosts", "three-zones", "three-masters"];
 /// One in each third of the slots.
@@ -198,7 +198,7 @@ fn change_nodes(rng: &mut Rng) -> Vec<Step> {
 }
 
 fn panel_fault(rng: &mut Rng) -> (Step, Step) {
-    use slotlab_protocol::view::failures_panel::FaultKind::{
+    use slotlab_ui_protocol::view::failures_panel::FaultKind::{
         CutOff, Freeze, Kill, LoseHost, WipeDisk,
     };
     let node = pick(rng, &[1, 1, 2, 3, 4]);

@@ -10,7 +10,7 @@ use slotlab::primitives::{Slot, Time};
 use slotlab::sim::World;
 use slotlab::sim::key_census::KeyCensus;
 use slotlab::sim::key_census::status::KeyState;
-use slotlab_protocol::view::data::{DataRing, DataView, KeyMark, KeyScale, KeyTotals};
+use slotlab_ui_protocol::view::data::{DataRing, DataView, KeyMark, KeyScale, KeyTotals};
 use std::collections::{BTreeMap, BTreeSet};
 
 type States = BTreeMap<String, KeyState>;

@@ -1,7 +1,7 @@
 //! A class's plan, on the screen and on paper.
 
-use slotlab_protocol::view::classes::{ClassPlan, PlanChapter, PlanList, PlanScreen};
-use slotlab_protocol::view::rich::{Rich, RichPiece};
+use slotlab_ui_protocol::view::classes::{ClassPlan, PlanChapter, PlanList, PlanScreen};
+use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
 use yew::prelude::*;
 
 /// Renders a plan and a copy for printing. The copy is a child of the body, because the dialog would clip it to one

@@ -1,14 +1,14 @@
 //! The hand-ins for one exercise: what each student did, and what the class predicted.
 
 use super::send;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::classroom::ClassroomMsg;
-use slotlab_protocol::view::classroom::ClassroomView;
-use slotlab_protocol::view::gradebook::ScoreColumn;
-use slotlab_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
+use slotlab_ui_protocol::view::classroom::ClassroomView;
+use slotlab_ui_protocol::view::gradebook::ScoreColumn;
+use slotlab_ui_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
 use yew::prelude::*;
 
 /// The section, for a gradebook that has columns.

@@ -6,12 +6,12 @@ use super::prompts::Prompts;
 use super::roster::{self, RosterPanel};
 use super::wrong_answers::WrongAnswers;
 use super::{ClassroomDialogProps, details, fold, gradebook};
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab_protocol::view::classroom::progress;
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_ui_protocol::view::classroom::progress;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

@@ -1,14 +1,14 @@
 //! The gradebook: its scores, the inputs that were not graded, its settings, and what can be restored.
 
 use super::send;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab_protocol::msg::feedback::FeedbackMsg;
-use slotlab_protocol::msg::submitters::SubmittersMessage;
-use slotlab_protocol::view::gradebook::{GradebookView, StudentRow};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
+use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
+use slotlab_ui_protocol::view::gradebook::{GradebookView, StudentRow};
 use yew::prelude::*;
 
 fn change(msg: GradebookMsg) -> Message {

@@ -3,19 +3,19 @@
 
 use super::{ClassroomDialogProps, send};
 use crate::scorm_download::ScormDownload;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::author::AuthorMsg;
-use slotlab_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView, HandOutView};
-use slotlab_protocol::view::presentation::{PresentationMessage, Subject};
-use slotlab_protocol::view::qr::QrCodeView;
-use slotlab_protocol::view::teacher::ExerciseGroup;
 use slotlab_ui_kit::copy_status::CopyStatus;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::author::AuthorMsg;
+use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::view::classroom::{AssignmentForm, ClassroomView, HandOutView};
+use slotlab_ui_protocol::view::presentation::{PresentationMessage, Subject};
+use slotlab_ui_protocol::view::qr::QrCodeView;
+use slotlab_ui_protocol::view::teacher::ExerciseGroup;
 use yew::prelude::*;
 
 const SHARED: Message = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Shared));

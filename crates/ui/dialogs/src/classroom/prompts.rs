@@ -1,11 +1,11 @@
 //! The list of questions for the teacher about hand-ins: which student each belongs to, and whether it counts.
 
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::teacher::Prompt;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::{browser, input};
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::teacher::Prompt;
 use yew::prelude::*;
 
 /// The number of prompts listed at first. The list is limited because each prompt may offer the whole roster.

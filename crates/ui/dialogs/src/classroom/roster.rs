@@ -1,14 +1,14 @@
 //! The roster: its file or text, a preview in which the columns are corrected, and its export with scores.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab_protocol::msg::roster::{RosterChoice, RosterMsg};
-use slotlab_protocol::msg::{Message, ProjectMessage};
-use slotlab_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMsg};
+use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

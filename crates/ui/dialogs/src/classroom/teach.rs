@@ -1,17 +1,19 @@
 //! The tab Teach: the list of classes, or one class's plan or editor.
 
 use super::{class_plan, file_editor};
-use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::classroom::ExerciseEditorMsg;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::i18n::Lang;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::classroom::ExerciseEditorMsg;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::classes::{
+    ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView,
+};
 use web_sys::HtmlTextAreaElement;
 use web_sys::wasm_bindgen::JsCast;
 use yew::prelude::*;

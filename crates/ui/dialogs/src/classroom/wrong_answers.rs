@@ -1,13 +1,13 @@
 //! The class's most common wrong answers, and the downloads of those and of the feedback links.
 
 use crate::feedback::FeedbackProps;
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::feedback::FeedbackMsg;
-use slotlab_protocol::view::feedback::WrongAnswerRow;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::input::on_press;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
+use slotlab_ui_protocol::view::feedback::WrongAnswerRow;
 use yew::prelude::*;
 
 #[component]

@@ -1,10 +1,10 @@
 //! A chapter of the Learn page.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::learn::{LearnChapter, LearnLink, LinkState};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::learn::{LearnChapter, LearnLink, LinkState};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,11 +1,11 @@
 //! A practice question, its answers, and the button for the next one.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::drill::DrillMsg;
-use slotlab_protocol::view::drill::{DrillChoice, DrillView};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::term::RichText;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::drill::DrillMsg;
+use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};
 use yew::prelude::*;
 
 pub(crate) fn view(drill: &DrillView, lang: Lang, dispatch: &Callback<Message>) -> Html {

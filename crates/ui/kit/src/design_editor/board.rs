@@ -1,8 +1,8 @@
 //! Draws hosts, nodes and replication links. Positions are percentages, so nothing has to be measured.
 
 use super::gestures::{Gestures, item_id};
-use slotlab_protocol::i18n::{Lang, text};
-use slotlab_protocol::view::design::{
+use slotlab_ui_protocol::i18n::{Lang, text};
+use slotlab_ui_protocol::view::design::{
     Board, BoardHost, BoardNode, Editing, Item, LabelSide, Target,
 };
 use yew::prelude::*;

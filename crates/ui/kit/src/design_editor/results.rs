@@ -4,9 +4,9 @@ use super::DesignProps;
 use crate::dispatch::use_dispatch;
 use crate::focus::step_among;
 use crate::result_row::{ResultMark, result_row};
-use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::design::{DesignMessage, ResultRow};
+use slotlab_ui_protocol::i18n::word;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::design::{DesignMessage, ResultRow};
 use yew::prelude::*;
 
 /// The button that starts the test. It is the main button of the footer.

@@ -1,10 +1,10 @@
 //! Reads and updates the page's URL and its entries in the browser's history.
 
 use js_sys::Array;
-use slotlab_protocol::effect::HistoryUpdate;
-use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::links::{link_in, options, split_fragment, with_short_query};
-use slotlab_protocol::view::navigation::{QUERY_NAMES, what_if_option};
+use slotlab_ui_protocol::effect::HistoryUpdate;
+use slotlab_ui_protocol::i18n::Lang;
+use slotlab_ui_protocol::links::{link_in, options, split_fragment, with_short_query};
+use slotlab_ui_protocol::view::navigation::{QUERY_NAMES, what_if_option};
 use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
 

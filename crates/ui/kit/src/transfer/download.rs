@@ -3,9 +3,9 @@
 use crate::connection::download_sibling;
 use crate::picture;
 use js_sys::{Array, Uint8Array};
-use slotlab_protocol::model::files::{split_encoding, zip};
-use slotlab_protocol::page::StageKind;
-use slotlab_protocol::scorm;
+use slotlab_ui_protocol::model::files::{split_encoding, zip};
+use slotlab_ui_protocol::page::StageKind;
+use slotlab_ui_protocol::scorm;
 use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};

@@ -1,9 +1,9 @@
 //! Fetches the lessons.
 
 use crate::connection::download_text;
-use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::i18n::Lang;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::class::ClassMsg;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 

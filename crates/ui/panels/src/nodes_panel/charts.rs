@@ -1,8 +1,8 @@
 //! The bars and the table of the Nodes panel. Lengths are SVG attributes, because the page allows no inline style.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, SelectionMessage};
-use slotlab_protocol::view::nodes_panel::{
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::view::nodes_panel::{
     Column, Comparison, MasterRow, MastersView, NodesMessage,
 };
 use yew::prelude::*;

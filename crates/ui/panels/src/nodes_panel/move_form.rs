@@ -1,10 +1,10 @@
 //! The fields of the "Move slots…" form: the slot range, the target master and the key-by-key switch.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::model::spec::ContainerIx;
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::nodes_panel::{MoveFormView, NodesMessage};
 use slotlab_ui_kit::input::value;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::model::spec::ContainerIx;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::nodes_panel::{MoveFormView, NodesMessage};
 use yew::prelude::*;
 
 /// The form without its title and its buttons.

@@ -1,10 +1,10 @@
 //! Browser handling for presentation mode: maps a remote control's keys to slide changes, and fits the text to the
 //! screen.
 
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::lesson::LessonMsg;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};

@@ -1,18 +1,18 @@
 //! Renders a presentation slide that does not show the cluster: text, a QR code and a timer.
 
 use gloo_timers::callback::Interval;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::class::ClassView;
-use slotlab_protocol::view::presentation::{
-    Countdown, PresentationMessage, SlideLink, TextSlide, TimerAction, TimerView,
-};
-use slotlab_protocol::view::qr::QrCodeView;
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::term::RichText;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::class::ClassView;
+use slotlab_ui_protocol::view::presentation::{
+    Countdown, PresentationMessage, SlideLink, TextSlide, TimerAction, TimerView,
+};
+use slotlab_ui_protocol::view::qr::QrCodeView;
 use yew::prelude::*;
 
 const TICK_MS: u32 = 250;

@@ -1,8 +1,8 @@
 //! Draws what the client sends: its streams below the nodes, and the hops of a request above them.
 
 use crate::diagram::shape;
-use slotlab_protocol::view::curve::Point;
-use slotlab_protocol::view::data::{ClientDrawing, StreamBand, Travel};
+use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::data::{ClientDrawing, StreamBand, Travel};
 use yew::prelude::*;
 
 /// The streams, and the client's map on top of them.

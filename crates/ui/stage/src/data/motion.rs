@@ -1,10 +1,10 @@
 //! Shows keys travelling: to their slots, to a replica, and to a new owner. The style sheet animates them.
 
 use gloo_timers::callback::Timeout;
-use slotlab_protocol::view::curve::Point;
-use slotlab_protocol::view::data::{DataRing, DataView, Transfer};
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::data::{DataRing, DataView, Transfer};
 use yew::prelude::*;
 
 /// As long as the longest animation in `data.css`.

@@ -1,10 +1,5 @@
 //! A searchable list over a diagram: requests, the keys of a node, or the items of a value.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::requests::RequestsMsg;
-use slotlab_protocol::msg::{Message, Navigation};
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::diagram::SearchList;
 use slotlab_ui_kit::browser::focus_on;
 use slotlab_ui_kit::choice::segment;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -12,6 +7,11 @@ use slotlab_ui_kit::focus::{step_among, trap_focus, use_field_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::input::value;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::requests::RequestsMsg;
+use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::diagram::SearchList;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,14 +1,14 @@
 //! A diagram's shapes as SVG. Its targets are pressed, reached with the arrow keys, or dragged to another host.
 
 use super::{DiagramProps, slot_grid};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::builder::HostMsg;
-use slotlab_protocol::view::curve::Point;
-use slotlab_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_ui_kit::browser::point_on;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::input::filter_messages;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::builder::HostMsg;
+use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
 use web_sys::Element;
 use yew::prelude::*;
 

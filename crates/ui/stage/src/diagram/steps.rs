@@ -1,14 +1,14 @@
 //! A diagram with numbered steps: the caption above the picture, and a button for each step below it.
 
 use super::list::ListPanel;
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::diagram::{Diagram, StepStrip};
 use slotlab_ui_kit::choice;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::on_press;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::diagram::{Diagram, StepStrip};
 use yew::prelude::*;
 
 #[inline(never)]

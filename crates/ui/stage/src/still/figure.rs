@@ -1,9 +1,9 @@
 //! Writes the still of a figure: one SVG with a wide and a narrow drawing, of which the shape of its box chooses one.
 
 use super::animation::Frame;
-use slotlab_protocol::i18n::Lang;
-use slotlab_protocol::view::figure::STILL_SIZES;
-use slotlab_protocol::view::reel::Still;
+use slotlab_ui_protocol::i18n::Lang;
+use slotlab_ui_protocol::view::figure::STILL_SIZES;
+use slotlab_ui_protocol::view::reel::Still;
 
 /// By how many pixels a box may be wider than the narrow drawing, widest first.
 const EXTRA_WIDTHS: [f64; 5] = [120.0, 80.0, 50.0, 26.0, 4.0];

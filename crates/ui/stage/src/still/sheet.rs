@@ -1,7 +1,7 @@
 //! Extracts the CSS rules that an exported SVG needs from the page's style sheets, so that it looks the same on its
 //! own.
 
-use slotlab_protocol::page::Theme;
+use slotlab_ui_protocol::page::Theme;
 use std::collections::BTreeSet;
 
 const TOKENS: &str = include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/tokens.css"));

@@ -6,15 +6,15 @@
 mod canvas_styles;
 
 use canvas_styles::Pens;
-use slotlab_protocol::page::Theme;
-use slotlab_protocol::view::curve::Point;
-use slotlab_protocol::view::outline::Outline;
-use slotlab_protocol::view::packets::{GHOST_US, Ghost, IMPORTANT_GHOST_US, Traffic};
-use slotlab_protocol::view::stage::Stage;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::glyph::{LOST, shape};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
+use slotlab_ui_protocol::page::Theme;
+use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::outline::Outline;
+use slotlab_ui_protocol::view::packets::{GHOST_US, Ghost, IMPORTANT_GHOST_US, Traffic};
+use slotlab_ui_protocol::view::stage::Stage;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlCanvasElement, Path2d};

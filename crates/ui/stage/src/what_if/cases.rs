@@ -1,14 +1,14 @@
 //! Lists the failure cases of a "What if" analysis with their results. The arrow keys select a case, and Enter plays
 //! it.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::what_if::WhatIfMsg;
-use slotlab_protocol::view::what_if::{CaseGroup, CaseRow};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::result_row::{ResultMark, result_row};
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::view::what_if::{CaseGroup, CaseRow};
 use yew::prelude::*;
 
 pub(super) fn list(

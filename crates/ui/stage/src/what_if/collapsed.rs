@@ -1,7 +1,7 @@
 //! The reduced "What if" view for lessons: all results, but only the controls that run the analysis and play a failure.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::view::what_if::WhatIfView;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::view::what_if::WhatIfView;
 
 /// The number of failing cases that keep their Watch button.
 const MAX_WATCHED: usize = 2;

@@ -1,11 +1,11 @@
 //! The options of an analysis. Enter in a text field runs it, and Ctrl+Enter in a text area.
 
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::what_if::WhatIfMsg;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::what_if::{Field, TextArea};
 use slotlab_ui_kit::choice::{ChoiceSelect, button};
 use slotlab_ui_kit::input::{filter_messages, value};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::what_if::{Field, TextArea};
 use yew::prelude::*;
 
 pub(super) fn all(fields: &[Field], dispatch: &Callback<Message>) -> Html {

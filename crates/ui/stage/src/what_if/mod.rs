@@ -6,11 +6,6 @@ mod collapsed;
 mod fields;
 
 use crate::diagram::{Picture, table};
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::what_if::WhatIfMsg;
-use slotlab_protocol::msg::{Message, ShareMessage};
-use slotlab_protocol::view::diagram::Diagram;
-use slotlab_protocol::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{ChoiceSelect, button, buttons};
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
@@ -19,6 +14,11 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::topic_card::TopicCard;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::view::diagram::Diagram;
+use slotlab_ui_protocol::view::what_if::{FixCard, WhatIfView};
 use yew::prelude::*;
 
 /// Properties of [`WhatIfPanel`].

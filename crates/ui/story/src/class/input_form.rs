@@ -1,13 +1,13 @@
 //! A lesson's input form: its fields and buttons, and the result of the last submission.
 
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::lesson_input::{
-    FieldView, FormRow, LessonInputMessage, LessonInputView,
-};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::lesson_input::{
+    FieldView, FormRow, LessonInputMessage, LessonInputView,
+};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

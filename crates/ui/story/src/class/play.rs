@@ -1,15 +1,15 @@
 //! The game elements of a lesson's task: the score, the result, the mistake notice and the equivalent Redis commands.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::lesson_controls::{
-    LessonControlsMessage, LessonControlsView, ScoreView, StepSummary,
-};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::term::RichText;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::lesson_controls::{
+    LessonControlsMessage, LessonControlsView, ScoreView, StepSummary,
+};
 use yew::prelude::*;
 
 /// The largest score scale that is drawn as dots. A larger one is a bar.

@@ -1,16 +1,16 @@
 //! A question in presentation mode: lettered choices, the show-of-hands counts of both votes, and the right choice once
 //! it is revealed.
 
-use slotlab_protocol::i18n::{Lang, text, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::msg::class::ClassMsg;
-use slotlab_protocol::view::class::{CountedChoice, MomentLink, TaskView};
-use slotlab_protocol::view::presentation::{VoteChoice, VoteView, letter};
-use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::term::RichText;
+use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::view::class::{CountedChoice, MomentLink, TaskView};
+use slotlab_ui_protocol::view::presentation::{VoteChoice, VoteView, letter};
+use slotlab_ui_protocol::view::rich::Rich;
 use yew::prelude::*;
 
 /// Properties of [`CountedView`].

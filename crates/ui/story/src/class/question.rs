@@ -1,13 +1,13 @@
 //! A lesson's questions: open, with answers to select, and answered, with the outcome marked.
 
-use slotlab_protocol::i18n::{Lang, word};
-use slotlab_protocol::msg::Message;
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::lesson::AnsweredQuestion;
-use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::term::RichText;
+use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::lesson::AnsweredQuestion;
+use slotlab_ui_protocol::view::rich::Rich;
 use yew::prelude::*;
 
 /// Arrows and digits only select. Enter on an answer presses the main button.

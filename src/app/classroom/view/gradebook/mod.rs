@@ -13,7 +13,7 @@ pub use crate::app::classroom::roster_upload::{FeedbackTarget, missing_exercises
 pub use feedback::wrong_answers_text;
 pub use input_report::account;
 pub use roster_messages::{roster_errors, roster_report};
-pub use slotlab_protocol::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
+pub use slotlab_ui_protocol::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 pub(crate) use submitters::prompts;
 
 use super::results::hand_in_error_text;

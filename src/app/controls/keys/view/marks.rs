@@ -8,8 +8,8 @@ use crate::i18n::{Lang, text, word};
 use crate::model::Fact;
 use crate::primitives::order::Arrange;
 use crate::sim::{Action, Entry, EntryKind};
-use slotlab_protocol::view::action_marks::ActionMark;
-use slotlab_protocol::view::timeline::TimelineView;
+use slotlab_ui_protocol::view::action_marks::ActionMark;
+use slotlab_ui_protocol::view::timeline::TimelineView;
 
 /// The least distance between two marks, and between a label and a number of the axis, in pixels.
 const MIN_DISTANCE: f64 = 24.0;

@@ -1,6 +1,6 @@
 //! Renders a URL as a QR code, so that an audience can open a projected link on their phones.
 
-pub use slotlab_protocol::view::qr::QrCodeView;
+pub use slotlab_ui_protocol::view::qr::QrCodeView;
 
 use crate::i18n::{Lang, text};
 use qrcodegen::{QrCode, QrCodeEcc};

@@ -1,6 +1,6 @@
 //! Builds the view data for the share dialog, the progress of opening a recording, and the card of a shared run.
 
-pub use slotlab_protocol::view::share::{GuestCard, OpeningView, Share};
+pub use slotlab_ui_protocol::view::share::{GuestCard, OpeningView, Share};
 
 pub use crate::app::links::length_warning;
 

@@ -2,8 +2,8 @@
 
 mod lab_tours;
 
-use slotlab_protocol::view::button::Button;
-pub use slotlab_protocol::view::steps::{Step, StepStatus, StepsView};
+use slotlab_ui_protocol::view::button::Button;
+pub use slotlab_ui_protocol::view::steps::{Step, StepStatus, StepsView};
 
 use crate::app::Session;
 use crate::app::controls::keys::{DEFAULT_PATTERN, actions};

@@ -6,7 +6,7 @@
 mod demonstration;
 mod occurrences;
 
-pub use slotlab_protocol::view::terms::{TERMS, Term, TermCard, find, found, search};
+pub use slotlab_ui_protocol::view::terms::{TERMS, Term, TermCard, find, found, search};
 
 use crate::app::Session;
 use crate::app::simulation::narration::view::narrator::with_teller;

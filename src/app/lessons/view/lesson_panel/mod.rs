@@ -12,8 +12,8 @@ mod prose;
 mod questions;
 pub(crate) mod screen;
 
-use slotlab_protocol::view::button::Button;
-pub use slotlab_protocol::view::class::{CheckView, ClassView, Hint, PartMark, TaskView};
+use slotlab_ui_protocol::view::button::Button;
+pub use slotlab_ui_protocol::view::class::{CheckView, ClassView, Hint, PartMark, TaskView};
 
 pub use moments::MomentLink;
 pub use presentation::CountedChoice;

@@ -1,6 +1,6 @@
 //! Builds the list of moments that explains the outcome of a prediction. Each moment is a link that seeks to its time.
 
-pub use slotlab_protocol::view::class::MomentLink;
+pub use slotlab_ui_protocol::view::class::MomentLink;
 
 use super::{PieceView, Rich, TaskView};
 use crate::app::Session;

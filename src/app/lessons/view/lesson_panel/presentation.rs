@@ -1,7 +1,7 @@
 //! Adapts the lesson panel for presenting. It shows one item at a time, so that large text fits and nothing is revealed
 //! early.
 
-pub use slotlab_protocol::view::class::CountedChoice;
+pub use slotlab_ui_protocol::view::class::CountedChoice;
 
 use super::{Button, ClassView, PanelBuilder, PieceView, TaskView, moments, prose};
 use crate::app::Session;

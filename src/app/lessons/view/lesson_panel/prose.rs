@@ -1,6 +1,6 @@
 //! Renders a lesson's paragraphs, buttons, output blocks and follow-up questions, filling in values from the run.
 
-pub use slotlab_protocol::view::class::PieceView;
+pub use slotlab_ui_protocol::view::class::PieceView;
 
 use crate::app::Session;
 use crate::app::lessons::input::view::submit_label;

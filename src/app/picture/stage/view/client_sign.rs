@@ -1,6 +1,6 @@
 //! Sizes the client's disc in the centre of the ring.
 
-pub use slotlab_protocol::view::client::ClientSign;
+pub use slotlab_ui_protocol::view::client::ClientSign;
 
 use super::layout::Layout;
 use crate::app::text_width::{Typeface, width};

@@ -3,7 +3,7 @@
 //! Angles come from the servers' roles (`current_roles`), and pixels from the stage's size. Discs never overlap, and
 //! adding a node without a role moves no other node.
 
-pub use slotlab_protocol::view::stage::Ring;
+pub use slotlab_ui_protocol::view::stage::Ring;
 
 use super::geometry::Point;
 use super::node_angles;

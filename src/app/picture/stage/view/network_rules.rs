@@ -2,7 +2,7 @@
 //!
 //! Every rule is drawn, regardless of its origin. An outline crosses no node, and it shows which direction is open.
 
-pub use slotlab_protocol::view::wall::{Arrow, Wall};
+pub use slotlab_ui_protocol::view::wall::{Arrow, Wall};
 
 use super::client_sign;
 use super::contour;

@@ -1,6 +1,6 @@
 //! Builds the disc of each node on the stage, with the classes, marks and screen reader text for its role and state.
 
-pub use slotlab_protocol::view::disc::{Disc, DiscMark};
+pub use slotlab_ui_protocol::view::disc::{Disc, DiscMark};
 
 use super::geometry;
 use super::geometry::Point;

@@ -2,7 +2,7 @@
 //!
 //! Angles are in degrees, 0 at the top, clockwise, as slots run.
 
-pub use slotlab_protocol::view::curve::angle_of;
+pub use slotlab_ui_protocol::view::curve::angle_of;
 
 use super::geometry::Point;
 use crate::app::simulation::run::forecast::FutureRole;

@@ -1,7 +1,7 @@
 //! Draws the permanent lines on the stage: from replicas to masters, from the client to unreachable masters, and from
 //! displaced masters to their slots.
 
-pub use slotlab_protocol::view::rails::{ReplicationRail, Stem};
+pub use slotlab_ui_protocol::view::rails::{ReplicationRail, Stem};
 
 use super::client_sign;
 use super::geometry::Point;

@@ -1,6 +1,6 @@
 //! Draws the 16,384 slots as arcs of the ring, with labels for range boundaries, migrating slots and unassigned slots.
 
-pub use slotlab_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick, MigrationArc};
+pub use slotlab_ui_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick, MigrationArc};
 
 use super::geometry;
 use super::geometry::Point;

@@ -1,6 +1,6 @@
 //! `Scene`: the inputs from which the stage and everything on it are drawn.
 
-pub use slotlab_protocol::view::stage::Seated;
+pub use slotlab_ui_protocol::view::stage::Seated;
 
 use super::client_sign::ClientSign;
 use super::geometry::Point;

@@ -4,7 +4,7 @@
 //! Other escape sequences, such as those that move the cursor or clear, are dropped. The colours themselves are in
 //! `www/css`.
 
-pub use slotlab_protocol::view::console::{StyledSpan, TextStyle};
+pub use slotlab_ui_protocol::view::console::{StyledSpan, TextStyle};
 
 /// Appends text to a line, extending the last span if it has the same colour.
 pub(super) fn push(spans: &mut Vec<StyledSpan>, text: &str, ink: TextStyle) {

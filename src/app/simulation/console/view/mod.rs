@@ -15,7 +15,7 @@ mod shell_output;
 mod terminal_tab;
 pub mod transcript;
 
-pub use slotlab_protocol::view::console::{Console, ConsoleLine};
+pub use slotlab_ui_protocol::view::console::{Console, ConsoleLine};
 
 pub(crate) use ansi_colors::plain;
 pub use ansi_colors::{StyledSpan, TextStyle};

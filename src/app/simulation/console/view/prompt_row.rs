@@ -1,6 +1,6 @@
 //! View data for the console's prompt row: the input line, its suggestion, and the last reply above it.
 
-pub use slotlab_protocol::view::console::{PromptSuggestion, PromptView};
+pub use slotlab_ui_protocol::view::console::{PromptSuggestion, PromptView};
 
 use super::{ConsoleLine, seconds, terminal_tab};
 use crate::app::Session;

@@ -4,7 +4,7 @@
 //! During a failure the caption is the current chapter, and afterwards the summary of the whole story. Urgent events
 //! (the cluster is down, it is up again, an acknowledged write is lost) are announced separately.
 
-pub use slotlab_protocol::view::caption::Caption;
+pub use slotlab_ui_protocol::view::caption::Caption;
 
 use super::chapter_text::{StoryProgress, reach};
 use super::narrator::with_teller;

@@ -1,6 +1,6 @@
 //! Builds the playback buttons, the clock, and the line below the clock that describes the speed.
 
-pub use slotlab_protocol::view::transport::{Transport, speed};
+pub use slotlab_ui_protocol::view::transport::{Transport, speed};
 
 use super::time_format;
 use crate::app::Session;

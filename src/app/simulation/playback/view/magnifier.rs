@@ -1,6 +1,6 @@
 //! Builds the magnifier beside the timeline, which shows a fifth of a millisecond while individual packets matter.
 
-pub use slotlab_protocol::view::loupe::Loupe;
+pub use slotlab_ui_protocol::view::loupe::Loupe;
 
 use super::time_format;
 use crate::app::Session;

@@ -1,14 +1,14 @@
 //! The buttons at the foot of a step's card.
 
 use super::StepCardProps;
-use slotlab_protocol::i18n::word;
-use slotlab_protocol::msg::class::ClassMsg;
-use slotlab_protocol::msg::{Message, PlaybackMessage};
-use slotlab_protocol::view::button::Button;
-use slotlab_protocol::view::class::TaskView;
 use slotlab_ui_kit::design_editor::TestButton;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
+use slotlab_ui_protocol::i18n::word;
+use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::class::TaskView;
 use yew::prelude::*;
 
 /// The main button comes first, so that Tab leads to it from the answers.

@@ -5,7 +5,7 @@
 
 pub mod slot_selection;
 
-pub use slotlab_protocol::view::stage::Stage;
+pub use slotlab_ui_protocol::view::stage::Stage;
 
 use super::label_layout::{Area, LabelLayout};
 use super::layout::Density;

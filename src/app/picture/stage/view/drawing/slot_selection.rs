@@ -1,7 +1,7 @@
 //! Draws the slots that the user has picked up from the ring: their outline, the drag text, and the card that asks for
 //! the target master.
 
-pub use slotlab_protocol::view::slot_selection::{MoveCard, SlotSelectionView};
+pub use slotlab_ui_protocol::view::slot_selection::{MoveCard, SlotSelectionView};
 
 use crate::app::controls::slot_selection::{DEFAULT_SELECTION_SIZE, SlotSelection};
 use crate::app::controls::view::node_menu;

@@ -3,7 +3,7 @@
 //! A message gets one caption however many nodes receive it, and the caption does not move with the packet. A caption
 //! never covers anything. If there is no free position it is omitted, since the packet's tooltip has the same text.
 
-pub(crate) use slotlab_protocol::view::packets::PacketCaption;
+pub(crate) use slotlab_ui_protocol::view::packets::PacketCaption;
 
 use super::{VisiblePacket, way};
 use crate::app::picture::stage::view::label_layout::{LabelLine, LabelWords, around};

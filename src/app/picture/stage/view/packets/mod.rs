@@ -6,7 +6,7 @@
 pub(crate) mod captions;
 pub(crate) mod filter;
 
-pub(crate) use slotlab_protocol::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
+pub(crate) use slotlab_ui_protocol::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
 
 use super::geometry::Point;
 use super::packet_path::PacketPath;

@@ -4,7 +4,7 @@
 //! ones are drawn. The others can be reached by cycling through them or from a list. A branch keeps its number,
 //! whichever one is current.
 
-pub use slotlab_protocol::view::branches::{BranchChoice, BranchesLabel, OtherBranch};
+pub use slotlab_ui_protocol::view::branches::{BranchChoice, BranchesLabel, OtherBranch};
 
 use std::cell::LazyCell;
 

@@ -4,7 +4,7 @@
 //! Invariant: marks never overlap. Where there is no room, the most important one stays and names the others, which
 //! reappear when the user zooms in.
 
-pub use slotlab_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
+pub use slotlab_ui_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
 
 use super::TimelineView;
 use crate::app::simulation::narration::chapter_symbols;

@@ -8,7 +8,7 @@ pub mod marks;
 mod run_names;
 pub mod writes;
 
-pub use slotlab_protocol::view::timeline::TimelineView;
+pub use slotlab_ui_protocol::view::timeline::TimelineView;
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;

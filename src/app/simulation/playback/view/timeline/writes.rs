@@ -3,7 +3,7 @@
 //! Invariant: where writes are too close to tell apart, the worst outcome is shown. The row appears once an application
 //! writes.
 
-pub use slotlab_protocol::view::writes::{WriteResult, WritesRow};
+pub use slotlab_ui_protocol::view::writes::{WriteResult, WritesRow};
 
 use super::TimelineView;
 use crate::app::Session;
