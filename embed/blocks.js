@@ -12,7 +12,7 @@
   if (!globalThis.document || globalThis.slotlabHasBlocks) return;
   globalThis.slotlabHasBlocks = true;
 
-  /** `slotlab test` has the same limits (src/article/). */
+  /** `slotlab test` has the same limits (crates/app/src/article/). */
   const MAX = { blocks: 500, clusters: 50 };
   /** When the simulator is preloaded. A press that follows the pointer at once needs no second frame. */
   const DELAY_MS = { intent: 300, inView: 2000 };

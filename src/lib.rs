@@ -71,7 +71,6 @@ pub use slotlab_engine::primitives::{Reply, Slot};
 
 // The simulation is a separate crate that does not depend on this one. Its modules are re-exported under their own
 // names.
-#[doc(hidden)]
 pub use slotlab_engine::{
     cli, diagnosis, export, i18n, key_set, manager, paste, pins, shell, story, timeline, workload,
 };
@@ -79,28 +78,19 @@ pub use slotlab_engine::{client, compose, model, node, primitives, script, sim};
 
 // The protocol between page and engine is a separate crate too. Its messages and views are also re-exported where they
 // are handled and built.
-#[doc(hidden)]
 pub use slotlab_ui_protocol as protocol;
 
-#[doc(hidden)]
 pub mod api;
-#[doc(hidden)]
 pub mod app;
-#[doc(hidden)]
 pub mod article;
-#[doc(hidden)]
 pub mod backend;
-#[doc(hidden)]
 pub mod design;
 mod facade;
 mod hosts;
-#[doc(hidden)]
 pub mod redact;
 mod server_names;
 mod table_text;
-#[doc(hidden)]
 pub mod teach;
-#[doc(hidden)]
 pub mod verify;
 pub mod what_if;
 

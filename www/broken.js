@@ -8,7 +8,7 @@
 
 const REPORT_KEY = 'slotlab.report';
 const TRIAL_KEY = 'slotlab.trial';
-/** Set while a run is replayed (src/app/session/opening.rs). */
+/** Set while a run is replayed (crates/app/src/session/opening.rs). */
 const REPLAYING_KEY = 'slotlab.replaying';
 const FRESH_KEY = 'slotlab.fresh';
 const OURS = 'slotlab.';

@@ -23,7 +23,7 @@ function startWorker({ module, files, names, load }) {
 
 /**
  * The other cores grade hand-ins, too. What this returns gives them what the engine lends; they last while there is
- * any. One that fails is not missed: the engine grades whatever does not come back (src/app/classroom/grading_job.rs).
+ * any. One that fails is not missed: the engine grades whatever does not come back (crates/app/src/classroom/grading_job.rs).
  */
 function graders(program, hear) {
   const most = globalThis.document || !globalThis.Worker ? 0 : Math.min(3, (navigator.hardwareConcurrency ?? 1) - 1);

@@ -1,5 +1,5 @@
 // Where typed keys would go on a first screen, and where added ones are. crates/hash-widget parses and hashes them with
-// the engine's code, and the sentences are those of `preview_text` in src/app/controls/keys/view/add.rs.
+// the engine's code, and the sentences are those of `preview_text` in crates/app/src/controls/keys/view/add.rs.
 //
 // The build ships the locale messages whose ids appear here in single quotes (xtask/src/build/first/mod.rs).
 

@@ -22,7 +22,7 @@ export async function show(sign, asked) {
   }
 }
 
-/** A sketch (src/app/sharing/view/poster.rs) comes from outside: it gives values to attributes of our choice, and text. */
+/** A sketch (crates/app/src/sharing/view/poster.rs) comes from outside: it gives values to attributes of our choice, and text. */
 function draw(svg, sketch) {
   const add = (to, name, attributes) => {
     const element = to.appendChild(document.createElementNS(svg.namespaceURI, name));

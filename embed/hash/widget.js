@@ -66,7 +66,7 @@ const hex = (number, digits) => number.toString(16).toUpperCase().padStart(digit
 /** The class of a master's colour in tokens.css. @param {number} master */
 const hue = (master) => `sh-${'abcdefgh'[master % 8]}`;
 
-/** The same cases as in src/app/controls/hashing/view/steps.rs. @param {string[]} parts */
+/** The same cases as in crates/app/src/controls/hashing/view/steps.rs. @param {string[]} parts */
 function tagNote([before, hashed, after]) {
   const brace = hashed.indexOf('{');
   if (!hashed) return 'hash-key-empty';

@@ -1,7 +1,7 @@
-// The first line of a live code block. The frame reads the rest (src/article/).
+// The first line of a live code block. The frame reads the rest (crates/app/src/article/).
 //
 // `slotlab test` reads `nearHeader` and `optionName` from this file (crates/cli/src/test/markdown.rs), so they have no
-// flags, lookaround or backreferences. src/article/header.rs repeats `header`.
+// flags, lookaround or backreferences. crates/app/src/article/header.rs repeats `header`.
 (globalThis.slotlabParts ??= {}).blockGrammar = {
   header: /^\s*#\s*redis-cluster:?(?:\s*$|\s+(?:(?:output|figure)\s+)?[\w-]+=|\s+(?:output|figure)\s*$)/,
   // Probably a mistyped header, unless `header` matches too.

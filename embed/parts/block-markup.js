@@ -1,6 +1,6 @@
 // Finds and reads the marked code blocks in the HTML of any site generator.
 //
-// Only a block's first line is interpreted here. The frame reads the rest (src/article/).
+// Only a block's first line is interpreted here. The frame reads the rest (crates/app/src/article/).
 {
   const LANGUAGE = 'pre.redis-cluster, .language-redis-cluster, .lang-redis-cluster, [data-language="redis-cluster"]';
   /** What sites put around a block, with its title and copy button. */

@@ -5,7 +5,7 @@
   /** @typedef {import('./parts.js').FigureOptions} FigureOptions */
   /** @typedef {'still' | 'loading' | 'live' | 'failed'} State */
 
-  /** src/app/view/embed_snippets.rs has the same heights. */
+  /** crates/app/src/view/embed_snippets.rs has the same heights. */
   const HEIGHT_PX = { picture: 428, row: 52 };
   /** A figure that was used loads again within the first distance of the window, and is released beyond the second. */
   const MARGIN = { near: '50%', far: '100%' };
@@ -50,7 +50,7 @@
   const NARROW_PX = 520;
   const parts = (globalThis.slotlabParts ??= {});
 
-  /** Each button's label and script, by the rule of src/app/labs/sharing/figure.rs. @param {string} [option] */
+  /** Each button's label and script, by the rule of crates/app/src/labs/sharing/figure.rs. @param {string} [option] */
   const readButtons = (option = '') => (option.match(/(?: (["'])(?:\\[^]|(?!\1)[^\\])*\1(?![^;| \r\n])|[^|])+/g) ?? []).flatMap((piece) => {
     const [, label, script] = /^([^;]*?):(\s[^]*|)$/.exec(piece) ?? [];
     return label === undefined ? [] : [{ label: label.trim().replace(/\s+/g, ' '), script: script.trim() }];

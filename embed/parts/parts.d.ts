@@ -16,7 +16,7 @@ export interface ThemeFollower {
   stop(): void;
 }
 
-/** A file of a `load` request: see src/api/source.rs. */
+/** A file of a `load` request: see crates/app/src/api/source.rs. */
 export interface Download {
   path: string;
   status: number;

@@ -1,6 +1,6 @@
 // Downloads the file in `src` and those that it refers to, and sends them to the frame.
 //
-// The frame decodes and validates them, and words every error (src/api/source.rs, which names the same limits).
+// The frame decodes and validates them, and words every error (crates/app/src/api/source.rs, which names the same limits).
 {
   /** @typedef {import('./parts.js').Download} Download */
 

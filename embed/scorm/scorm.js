@@ -10,7 +10,7 @@
   const RETRY_MS = { first: 2000, max: 10_000 };
   /** A browser may never answer a request to open a database. */
   const STORAGE_TIMEOUT_MS = 10_000;
-  /** A longer name would be cut off before the student's ID (src/teach/hand_in.rs). */
+  /** A longer name would be cut off before the student's ID (crates/app/src/formats/hand_in.rs). */
   const MAX_NAME_CHARS = 80;
   const [DATA, SCORE, STATUS, ATTEMPT] = ['suspend_data', 'core.score.raw', 'core.lesson_status', 'core.lesson_location'];
   const MESSAGES = {

@@ -1,4 +1,4 @@
-//! Connects the fuzz targets to libFuzzer. The targets themselves are in `targets`, which `tests/fuzzed.rs` also uses.
+//! Connects the fuzz targets to libFuzzer. The targets themselves are in `targets`, which `crates/app/tests/fuzzed.rs` also uses.
 
 mod mutate;
 mod targets;

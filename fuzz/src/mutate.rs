@@ -1,7 +1,7 @@
 //! Mutations for text parsers that flipping bytes rarely produces: boundary values of numeric types, multi-byte
 //! characters, and repeated fragments.
 
-use slotlab::primitives::{Rng, Seed};
+use slotlab_common::primitives::{Rng, Seed};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::{Arc, Mutex};

@@ -1,5 +1,5 @@
 // One visit from the tour to What if: the header, the nodes, the summary and the timeline agree with the console.
-// tests/page/session/journeys checks many more journeys without a browser.
+// crates/app/tests/page/session/journeys checks many more journeys without a browser.
 
 import { expect } from '@playwright/test';
 import { fastForward } from './clock.mjs';

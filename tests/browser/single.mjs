@@ -55,7 +55,7 @@ test('one file from a disk: a key, a dead master, its successor, a workbook, a l
   check(await node(page, '7004').getAttribute('class').then((is) => is.includes('master')), '7004 is no master');
   await teacherTab(page, 'grade');
   check(await page.locator('.manual-link').count() === 0, 'it links to a manual that is not there');
-  await page.locator('.collect input[type=file]').setInputFiles('tests/page/rosters/korean.xlsx');
+  await page.locator('.collect input[type=file]').setInputFiles('crates/app/tests/page/rosters/korean.xlsx');
   await page.locator('.scores', { hasText: '가나다' }).waitFor();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Learn', exact: true }).click();

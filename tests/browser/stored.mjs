@@ -1,5 +1,5 @@
 // The run links in tests/stored and tests/samples reach their fingerprints in wasm, and one file of each other kind
-// opens in the page. tests/page/labs/stored_samples.rs opens every file in a session.
+// opens in the page. crates/app/tests/page/labs/stored_samples.rs opens every file in a session.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

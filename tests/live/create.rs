@@ -12,8 +12,8 @@ use crate::support::needs::{Need, skipped};
 use crate::support::scripted::Scripted;
 use crate::support::transcript::{canonical, compare};
 use crate::support::{parallel, programs};
-use slotlab::model::Profile;
-use slotlab::primitives::{Millis, Rng, Seed, Time};
+use slotlab_common::model::Profile;
+use slotlab_common::primitives::{Millis, Rng, Seed, Time};
 use std::fmt;
 use std::process::Output;
 

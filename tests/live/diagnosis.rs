@@ -9,12 +9,12 @@ use crate::keyed_cluster::{
 use crate::server::say;
 use crate::support::{parallel, programs};
 use serde_json::Value;
-use slotlab::compose;
-use slotlab::i18n::Lang;
-use slotlab::paste::Listing;
-use slotlab::what_if::outage::{Findings, Outage};
-use slotlab::what_if::output::columns::Layout;
-use slotlab::what_if::start_cluster;
+use slotlab_client_tools::compose;
+use slotlab_common::i18n::Lang;
+use slotlab_client_tools::paste::Listing;
+use slotlab_what_if::analysis::outage::{Findings, Outage};
+use slotlab_what_if::analysis::output::columns::Layout;
+use slotlab_what_if::analysis::start_cluster;
 
 /// Nodes 0 to 2 are the masters, and 3 to 5 their replicas.
 const LAYOUT: &str = "m0 | m1 | m2 | r0 | r1 | r2";

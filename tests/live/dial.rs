@@ -1,6 +1,6 @@
 //! Connects to a real server and encodes requests. The encoding is independent of the engine, which is under test.
 
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 use std::net::TcpStream;
 use std::thread::sleep;
 use std::time::Duration;

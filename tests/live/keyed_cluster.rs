@@ -3,7 +3,7 @@
 use crate::support::layout::Layout;
 use crate::support::needs::{Need, skipped};
 use crate::support::{ports, programs};
-use slotlab::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;

@@ -8,7 +8,7 @@ use crate::env_vars;
 use crate::pair::Pair;
 use crate::server::say;
 use crate::support::needs::{Need, skipped};
-use slotlab::primitives::{Rng, Seed};
+use slotlab_common::primitives::{Rng, Seed};
 
 /// The commands to run. `{0}` is the address of node 0, `<0>` its ID, and `#` a random number of slots. Nodes 0 to 2
 /// are masters, 3 to 5 their replicas, and 6 and 7 are spares (a forgotten node cannot rejoin for a minute).

@@ -5,9 +5,9 @@ use crate::support::drive::Transcript;
 use crate::support::engine::{Engine, ServerSpec};
 use crate::support::ordered::{Ordered, Orders};
 use crate::support::transcript::{compare, without_dots};
-use slotlab::manager::allocate::slot_ranges;
-use slotlab::model::Topology;
-use slotlab::primitives::{Millis, NodeId, Reply, Slot, Time};
+use slotlab_client_tools::manager::allocate::slot_ranges;
+use slotlab_common::model::Topology;
+use slotlab_common::primitives::{Millis, NodeId, Reply, Slot, Time};
 use std::io::Write;
 use std::process::{Output, Stdio};
 use std::thread::sleep;
@@ -181,7 +181,7 @@ fn agree(views: &[Topology]) -> bool {
             .nodes
             .iter()
             .map(|line| {
-                let flags = line.flags.without(slotlab::model::message::Flags::MYSELF);
+                let flags = line.flags.without(slotlab_common::model::message::Flags::MYSELF);
                 format!("{} {flags} {:?} {:?}", line.id, line.master, line.slots.ranges())
             })
             .collect();

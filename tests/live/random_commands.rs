@@ -6,7 +6,7 @@
 //! between `[` and `]` are optional.
 
 use bytes::Bytes;
-use slotlab::primitives::{Argv, Rng};
+use slotlab_common::primitives::{Argv, Rng};
 
 const PATTERNS: &[&str] = &[
     "GET K",

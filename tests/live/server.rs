@@ -3,8 +3,8 @@
 use crate::support::drive::{Cluster, Transcript, drive_until};
 use crate::support::engine::{ServerSpec, recorded_config};
 use crate::support::ports;
-use slotlab::cli::CliEnv;
-use slotlab::primitives::NodeId;
+use slotlab_client_tools::cli::CliEnv;
+use slotlab_common::primitives::NodeId;
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;

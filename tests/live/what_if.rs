@@ -9,7 +9,7 @@ use crate::support::layout::Layout;
 use crate::support::needs::{Need, skipped};
 use crate::support::{parallel, programs};
 use serde_json::Value;
-use slotlab::what_if::{Analysis, Report};
+use slotlab_what_if::analysis::{Analysis, Report};
 use std::time::Duration;
 
 const LAYOUTS: [&str; 10] = [

@@ -2,14 +2,14 @@
 
 #![allow(dead_code, reason = "each test uses a part of it")]
 
-use slotlab::app::Session;
-use slotlab::app::effects::{BrowserState, Effect, HistoryUpdate};
-use slotlab::app::lessons::ClassMsg;
-use slotlab::protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::protocol::msg::{BrowserMessage, Message};
-use slotlab::protocol::page::Page;
-use slotlab::protocol::storage::StorageBackend;
+use slotlab_app::Session;
+use slotlab_app::effects::{BrowserState, Effect, HistoryUpdate};
+use slotlab_app::lessons::ClassMsg;
+use slotlab_ui_protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::{BrowserMessage, Message};
+use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::storage::StorageBackend;
 use std::collections::BTreeMap;
 
 /// The state that a browser keeps between page loads.
@@ -172,7 +172,7 @@ impl StorageBackend for Browser {
 
 /// All lessons in a language, as the page fetches them.
 pub(crate) fn lessons(tag: &str) -> String {
-    let folder = std::path::Path::new("www/lessons").join(tag);
+    let folder = std::path::Path::new("../../www/lessons").join(tag);
     let mut files: Vec<_> = std::fs::read_dir(folder).expect("lessons").flatten().collect();
     files.sort_by_key(std::fs::DirEntry::path);
     let text = |file: &std::fs::DirEntry| {

@@ -1,9 +1,9 @@
 //! Runs the simulated `redis-cli` against a scripted cluster or the engine, and captures its output.
 
-use slotlab_engine::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, StepOutcome};
-use slotlab_engine::manager::Process;
-use slotlab_engine::model::Profile;
-use slotlab_engine::primitives::Time;
+use slotlab_client_tools::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, StepOutcome};
+use slotlab_client_tools::manager::Process;
+use slotlab_common::model::Profile;
+use slotlab_common::primitives::Time;
 
 /// A backend that carries out redis-cli's network and timer requests.
 pub(crate) trait Cluster {

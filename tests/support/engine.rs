@@ -1,10 +1,10 @@
 //! Runs simulated servers on loopback addresses, as a backend for replaying recorded redis-cli commands.
 
 use super::drive::Cluster;
-use slotlab_engine::cli::{CliAnswer, LinkId, Request};
-use slotlab_engine::model::spec::{ContainerIx, Program};
-use slotlab_engine::model::{Config, Spec};
-use slotlab_engine::primitives::{Argv, Millis, NodeId, Reply, Seed, Time};
+use slotlab_client_tools::cli::{CliAnswer, LinkId, Request};
+use slotlab_common::model::spec::{ContainerIx, Program};
+use slotlab_common::model::{Config, Spec};
+use slotlab_common::primitives::{Argv, Millis, NodeId, Reply, Seed, Time};
 use slotlab_engine::sim::client::DialState;
 use slotlab_engine::sim::{Action, ClientId, ContainerState, World};
 use std::collections::BTreeMap;

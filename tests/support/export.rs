@@ -1,11 +1,11 @@
 //! An exported run with a command, a crash and a partition.
 
-use slotlab::compose::{self, labs};
-use slotlab::export;
-use slotlab::i18n::Lang;
-use slotlab::model::spec::ContainerIx;
-use slotlab::primitives::{Millis, Seed};
-use slotlab::sim::{Action, Entry, Group, Place, World};
+use slotlab_client_tools::compose::{self, labs};
+use slotlab_engine::export;
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Millis, Seed};
+use slotlab_engine::sim::{Action, Entry, Group, Place, World};
 
 /// The exported files of a run of a built-in lab with several kinds of actions.
 pub(crate) fn run() -> Vec<(String, String)> {

@@ -1,12 +1,12 @@
 //! Clusters written as `m0 r1 | m1 r0`: hosts between bars, `m0` the master of shard 0, and `r0` a replica of it.
 
-use slotlab::compose;
-use slotlab::i18n::Lang;
-use slotlab::model::spec::ContainerIx;
-use slotlab::paste::{self, lab};
-use slotlab::primitives::NodeId;
-use slotlab::sim::World;
-use slotlab::what_if::{Cluster, Host, start_cluster};
+use slotlab_client_tools::compose;
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_client_tools::paste::{self, lab};
+use slotlab_common::primitives::NodeId;
+use slotlab_engine::sim::World;
+use slotlab_what_if::analysis::{Cluster, Host, start_cluster};
 
 pub(crate) const FIRST_PORT: usize = 7000;
 

@@ -6,8 +6,8 @@
 
 use super::harness::{self, print_status};
 use super::programs::{self, BENCHMARK, CLI, Program, SERVER, output};
-use slotlab::client::Preset;
-use slotlab::model::Profile;
+use slotlab_client_tools::client::Preset;
+use slotlab_common::model::Profile;
 use std::env::{self, consts::OS};
 use std::net::TcpListener;
 use std::process::Command;

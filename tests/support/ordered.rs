@@ -5,9 +5,9 @@
 
 use super::drive::Cluster;
 use super::engine::Engine;
-use slotlab_engine::cli::{CliAnswer, Request};
-use slotlab_engine::model::Topology;
-use slotlab_engine::primitives::{NodeId, Reply, Time};
+use slotlab_client_tools::cli::{CliAnswer, Request};
+use slotlab_common::model::Topology;
+use slotlab_common::primitives::{NodeId, Reply, Time};
 use std::collections::BTreeMap;
 
 /// The orders in which real servers listed nodes and keys.

@@ -1,7 +1,7 @@
 //! A project with a random value in every place where people keep secrets.
 
-use slotlab::compose::Files;
-use slotlab::primitives::{Rng, Seed};
+use slotlab_client_tools::compose::Files;
+use slotlab_common::primitives::{Rng, Seed};
 
 /// `@@` is a new value, and `@PW@`, `@APP@` and `@PART@` are passwords that the run needs.
 const FILES: [(&str, &str); 20] = [

@@ -3,8 +3,8 @@
 //! The server is `SLOTLAB_SERVER`, or else the first `redis-server` or `valkey-server` on the PATH. Its tools are
 //! looked for beside it, then on the PATH.
 
-use slotlab::client::Preset;
-use slotlab::model::Profile;
+use slotlab_client_tools::client::Preset;
+use slotlab_common::model::Profile;
 use std::env::{self, consts::EXE_SUFFIX};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};

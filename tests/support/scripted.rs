@@ -5,10 +5,10 @@
 //! it. That is enough to test plans, errors and transcripts; how real nodes converge is tested with the engine.
 
 use super::drive::Cluster;
-use slotlab_engine::cli::{CliAnswer, Request};
-use slotlab_engine::model::message::{Epoch, Flags};
-use slotlab_engine::model::topology::{Address, NodeLine, Topology};
-use slotlab_engine::primitives::{Argv, NodeId, Reply, Slot, SlotSet, Time};
+use slotlab_client_tools::cli::{CliAnswer, Request};
+use slotlab_common::model::message::{Epoch, Flags};
+use slotlab_common::model::topology::{Address, NodeLine, Topology};
+use slotlab_common::primitives::{Argv, NodeId, Reply, Slot, SlotSet, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What kind of server listens at an address.

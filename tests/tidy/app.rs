@@ -1,10 +1,10 @@
-//! The rules of `src/app`: features that own their state, and a `Session` that only connects them.
+//! The rules of `crates/app/src`: features that own their state, and a `Session` that only connects them.
 
 use super::imports::{each_path, is_within, leads, paths};
 use super::{File, each_line, files, has_word, report};
 use std::collections::{BTreeMap, BTreeSet};
 
-const APP: [&str; 1] = ["src/app"];
+const APP: [&str; 1] = ["crates/app/src"];
 
 /// The subjects in reading order. Each imports only its own row and earlier ones.
 const SUBJECTS: [&[&str]; 9] = [
@@ -115,7 +115,7 @@ fn no_import_cycle_passes_through_two_features() {
 #[test]
 fn a_cycle_through_a_child_is_found() {
     let file =
-        |path: &str, text: &str| File { path: format!("src/app/{path}.rs"), text: text.into() };
+        |path: &str, text: &str| File { path: format!("crates/app/src/{path}.rs"), text: text.into() };
     let all = [
         file("a/mod", "use child::Child;"),
         file("a/child", "use crate::app::b::B;"),

@@ -7,11 +7,11 @@
 
 use crate::publish::{loopback_ports, ports_to};
 use bytes::Bytes;
-use slotlab::model::Spec;
-use slotlab::model::spec::{Container, ContainerIx, Program};
-use slotlab::model::topology::NodeLine;
-use slotlab::primitives::{NodeId, Reply, Slot};
-use slotlab::sim::World;
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::{Container, ContainerIx, Program};
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::{NodeId, Reply, Slot};
+use slotlab_engine::sim::World;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::net::{IpAddr, SocketAddr, SocketAddrV4, TcpListener};

@@ -10,10 +10,10 @@ use crate::test::TestOptions;
 use crate::what_if::{self, args::WhatIfOptions};
 use clap::error::{ContextKind, ErrorKind};
 use clap_complete::Shell;
-use slotlab::i18n::Lang;
-use slotlab::primitives::Seed;
-use slotlab::protocol::page::Theme;
-use slotlab::protocol::view::reel::PictureOptions;
+use slotlab_common::i18n::Lang;
+use slotlab_common::primitives::Seed;
+use slotlab_ui_protocol::page::Theme;
+use slotlab_ui_protocol::view::reel::PictureOptions;
 use slotlab_ui_stage::still::PictureFormat;
 use std::ffi::OsString;
 use std::net::{IpAddr, Ipv4Addr};
@@ -53,7 +53,7 @@ pub(crate) enum Subcommand {
 pub(crate) struct ServeOptions {
     pub(crate) source: ClusterSource,
     /// The version of all servers. `None` keeps the versions of the lab or listing.
-    pub(crate) server: Option<slotlab::model::Profile>,
+    pub(crate) server: Option<slotlab_common::model::Profile>,
     pub(crate) conf: Conf,
     /// A script that runs before clients can connect.
     pub(crate) setup: Option<PathBuf>,

@@ -1,6 +1,6 @@
 //! Derives simulated time from the wall clock, multiplied by a speed factor.
 
-use slotlab::primitives::Time;
+use slotlab_common::primitives::Time;
 use std::time::{Duration, Instant};
 
 /// A clock that gives the simulated time. It can run faster or slower than the wall clock, or stand still.

@@ -5,13 +5,13 @@
 //! the file that names them.
 
 use crate::text_file;
-use slotlab::i18n::Lang;
-use slotlab::model::spec::Server;
-use slotlab::model::{Config, Spec};
-use slotlab::paste::stored_gaps::has_settings;
-use slotlab::primitives::{glob, quote};
-use slotlab::sim::World;
-use slotlab::what_if::{Cluster, Error, Host, configure};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::Server;
+use slotlab_common::model::{Config, Spec};
+use slotlab_client_tools::paste::stored_gaps::has_settings;
+use slotlab_common::primitives::{glob, quote};
+use slotlab_engine::sim::World;
+use slotlab_what_if::analysis::{Cluster, Error, Host, configure};
 use std::path::{Path, PathBuf};
 
 const MAX_FILE_BYTES: u64 = 2 << 20;

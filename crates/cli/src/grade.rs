@@ -13,13 +13,13 @@ pub(crate) use roster::RosterArgs;
 
 use crate::progress;
 use crate::terminal;
-use slotlab::app::classroom::gradebook::Grader;
-use slotlab::app::classroom::owner_prompts;
-use slotlab::app::classroom::view::command_line::roster::{replace_grades, upload_advice};
-use slotlab::app::classroom::view::command_line::{results, submitters};
-use slotlab::app::classroom::view::{gradebook, outside_work};
-use slotlab::i18n::Lang;
-use slotlab::model::files::Upload;
+use slotlab_app::classroom::gradebook::Grader;
+use slotlab_app::classroom::owner_prompts;
+use slotlab_app::classroom::view::command_line::roster::{replace_grades, upload_advice};
+use slotlab_app::classroom::view::command_line::{results, submitters};
+use slotlab_app::classroom::view::{gradebook, outside_work};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::files::Upload;
 use std::ffi::OsString;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -5,9 +5,9 @@
 
 use crate::project;
 use crate::source::LabArgs;
-use slotlab::compose::{Caller, Files, mentioned};
-use slotlab::primitives::quote::for_shell;
-use slotlab::sim::{Action, Place, World};
+use slotlab_client_tools::compose::{Caller, Files, mentioned};
+use slotlab_common::primitives::quote::for_shell;
+use slotlab_engine::sim::{Action, Place, World};
 
 /// Variables that describe the real machine, not the project.
 const MACHINE_VARIABLES: [&str; 8] =

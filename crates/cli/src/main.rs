@@ -39,7 +39,7 @@ mod what_if;
 mod world;
 
 use args::{Rejection, Subcommand};
-use slotlab::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {

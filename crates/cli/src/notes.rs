@@ -2,8 +2,8 @@
 //! printed its result.
 
 use crate::terminal;
-use slotlab::compose::{Diagnostic, Severity};
-use slotlab::i18n::Lang;
+use slotlab_client_tools::compose::{Diagnostic, Severity};
+use slotlab_common::i18n::Lang;
 use std::sync::{Arc, Mutex, PoisonError};
 
 #[derive(Debug)]

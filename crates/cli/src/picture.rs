@@ -3,8 +3,8 @@
 use crate::record::read_text;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
-use slotlab::protocol::view::reel::PictureOptions;
-use slotlab::timeline::link::MARK;
+use slotlab_ui_protocol::view::reel::PictureOptions;
+use slotlab_engine::timeline::link::MARK;
 use slotlab_ui_stage::still::{self, PictureFormat, SIZE};
 use std::io::{IsTerminal, Write, stdout};
 use std::path::Path;
@@ -22,7 +22,7 @@ pub(crate) fn write(
         Some(link) => link.to_owned(),
         None => read_text(path).map_err(|error| format!("{}: {error}", path.display()))?,
     };
-    let reel = slotlab::backend::session_access::reel(&text, look)?;
+    let reel = slotlab_app::backend::session_access::reel(&text, look)?;
     let print = still::print(&reel);
     let bytes = match format {
         PictureFormat::Svg => print.svg().into_bytes(),

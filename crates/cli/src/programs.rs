@@ -1,8 +1,8 @@
 //! Collects the output of the shell lines that real clients run in the simulation with `SLOTLAB`. A client gets its
 //! reply when the program ends or prompts for input.
 
-use slotlab::cli::Note;
-use slotlab::sim::{ClientId, Entry, EntryKind, Who, World};
+use slotlab_client_tools::cli::Note;
+use slotlab_engine::sim::{ClientId, Entry, EntryKind, Who, World};
 use std::collections::BTreeMap;
 
 /// The most output of one line that is kept for its reply.

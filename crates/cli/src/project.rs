@@ -7,7 +7,7 @@
 
 use crate::source::LabArgs;
 use crate::text_file;
-use slotlab::compose::{Caller, Files, ROOT_VARIABLE, labs};
+use slotlab_client_tools::compose::{Caller, Files, ROOT_VARIABLE, labs};
 use std::collections::{BTreeSet, VecDeque};
 use std::path::{Component, Path, PathBuf};
 use std::{env, fs};
@@ -105,7 +105,7 @@ fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
         folder: folder.file_name().map(|name| name.to_string_lossy().into_owned()),
         ..caller
     };
-    let files = slotlab::compose::server_choice::for_new_project(files, &caller);
+    let files = slotlab_client_tools::compose::server_choice::for_new_project(files, &caller);
     Ok(Project { files, caller, warnings: found.warnings(&folder) })
 }
 

@@ -1,7 +1,7 @@
 //! Assigns host ports to simulated servers that publish none, so that real clients can reach them.
 
-use slotlab::model::Spec;
-use slotlab::model::spec::{ContainerIx, Namespace, NamespaceIx, Program, Publish, Server};
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::{ContainerIx, Namespace, NamespaceIx, Program, Publish, Server};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 

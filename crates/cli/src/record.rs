@@ -3,22 +3,22 @@
 
 use crate::output;
 use crate::terminal;
-use slotlab::app::labs::sharing::view::share_dialog::length_warning;
-use slotlab::app::simulation::console::view::transcript;
-use slotlab::app::simulation::run::replay::Replay;
-use slotlab::compose::labs::{self, ReadyLab};
-use slotlab::export;
-use slotlab::i18n::Lang;
-use slotlab::model::Spec;
-use slotlab::primitives::{Seed, Time};
-use slotlab::redact::redact;
-use slotlab::script::{fingerprint, line, recording_error, told as stories_told};
-use slotlab::sim::service::Samples;
-use slotlab::sim::{Action, Done, Entry, Log, Refusal, World};
-use slotlab::story::Stories;
-use slotlab::timeline::check::MAX_ACTIONS;
-use slotlab::timeline::link::{LONGEST_LINK, MARK, MAX_JSON};
-use slotlab::timeline::{Recording, RecordingError};
+use slotlab_app::labs::sharing::view::share_dialog::length_warning;
+use slotlab_app::simulation::console::view::transcript;
+use slotlab_app::simulation::run::replay::Replay;
+use slotlab_client_tools::compose::labs::{self, ReadyLab};
+use slotlab_engine::export;
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::Spec;
+use slotlab_common::primitives::{Seed, Time};
+use slotlab_what_if::redact::redact;
+use slotlab_engine::script::{fingerprint, line, recording_error, told as stories_told};
+use slotlab_engine::sim::service::Samples;
+use slotlab_engine::sim::{Action, Done, Entry, Log, Refusal, World};
+use slotlab_engine::story::Stories;
+use slotlab_engine::timeline::check::MAX_ACTIONS;
+use slotlab_engine::timeline::link::{LONGEST_LINK, MARK, MAX_JSON};
+use slotlab_engine::timeline::{Recording, RecordingError};
 use std::fmt::Write;
 use std::path::Path;
 

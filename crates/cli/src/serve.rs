@@ -8,7 +8,7 @@ use crate::source::ClusterSource;
 use crate::terminal;
 use crate::world::{Simulation, SocketEvent};
 use crate::{output, signals, sockets};
-use slotlab::node::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
+use slotlab_engine::node::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
 use std::io;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::mpsc;

@@ -2,12 +2,12 @@
 
 use crate::notes::Notes;
 use crate::text_file;
-use slotlab::compose::{Caller, Files, Severity, server_choice};
-use slotlab::i18n::Lang;
-use slotlab::model::spec::ContainerIx;
-use slotlab::primitives::{Millis, Seed, Slot};
-use slotlab::sim::{Action, ContainerState, Done, Log, Refusal, World};
-use slotlab::what_if::Script;
+use slotlab_client_tools::compose::{Caller, Files, Severity, server_choice};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Millis, Seed, Slot};
+use slotlab_engine::sim::{Action, ContainerState, Done, Log, Refusal, World};
+use slotlab_what_if::analysis::Script;
 use std::path::{Path, PathBuf};
 
 const MAX_FILE_BYTES: u64 = 1 << 20;
@@ -60,7 +60,7 @@ impl Setup {
 
     /// Runs it only to find its errors.
     pub(crate) fn run_without_servers(&self) -> Result<(), String> {
-        self.prepare(&mut World::new(&slotlab::script::loopback(0, 0, &[])?, Seed(1)))
+        self.prepare(&mut World::new(&slotlab_engine::script::loopback(0, 0, &[])?, Seed(1)))
     }
 
     /// Runs it once the cluster has started, and lets the cluster settle. `act` applies an action.

@@ -5,8 +5,8 @@ mod input_path;
 use crate::flags::{Flags, number, option, path, repeated, switch};
 use clap::{Arg, ValueHint};
 use input_path::Input;
-use slotlab::model::Profile;
-use slotlab::timeline::check::MAX_SERVERS;
+use slotlab_common::model::Profile;
+use slotlab_engine::timeline::check::MAX_SERVERS;
 
 const DEFAULT_PORT: u16 = 7001;
 

@@ -5,8 +5,8 @@
 //! follows, so that the node can reply with its own error. So is an HTTP request, whose body must not inject a fault.
 
 use bytes::{Bytes, BytesMut};
-use slotlab::primitives::Argv;
-use slotlab::primitives::request::{HTTP_WORDS, Limits, Requests};
+use slotlab_common::primitives::Argv;
+use slotlab_common::primitives::request::{HTTP_WORDS, Limits, Requests};
 
 /// The command's name, which is matched case-insensitively.
 const NAME: &str = "slotlab";

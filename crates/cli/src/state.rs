@@ -5,12 +5,12 @@
 //! of this machine: its own, or the next one that is free.
 
 use crate::notes::Notes;
-use slotlab::compose::{self, Files, Severity};
-use slotlab::i18n::Lang;
-use slotlab::model::files::decode_text;
-use slotlab::model::{Profile, Spec};
-use slotlab::paste::stored_gaps::outage_assumptions;
-use slotlab::paste::{self, Listing, Summary};
+use slotlab_client_tools::compose::{self, Files, Severity};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::files::decode_text;
+use slotlab_common::model::{Profile, Spec};
+use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
+use slotlab_client_tools::paste::{self, Listing, Summary};
 use std::fs;
 use std::io::{self, Read};
 

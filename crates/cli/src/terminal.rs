@@ -1,6 +1,6 @@
 //! Prints text that is wrapped to the terminal.
 
-use slotlab::what_if::output::wrap::wrap;
+use slotlab_what_if::analysis::output::wrap::wrap;
 use std::fmt::Display;
 use std::io::{IsTerminal, Write, stdout};
 use std::sync::LazyLock;

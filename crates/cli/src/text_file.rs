@@ -1,7 +1,7 @@
 //! Reads a text file that the user named, in any encoding that the page accepts.
 
-use slotlab::i18n::{Lang, upload_error};
-use slotlab::model::files::{decode_project_file, decode_text};
+use slotlab_common::i18n::{Lang, upload_error};
+use slotlab_common::model::files::{decode_project_file, decode_text};
 use std::fs::File;
 use std::io::Read;
 use std::path::Path;

@@ -11,15 +11,13 @@ use crate::{output, record, terminal};
 use args::{Format, Tool, WhatIfOptions};
 use diagnosis::Diagnosed;
 use printing::Answer;
-use slotlab::timeline::Recording;
-use slotlab::what_if::outage::{Outage, project_error};
-use slotlab::what_if::output::rehearsal::headline;
-use slotlab::what_if::output::report::headline as report_headline;
-use slotlab::what_if::output::terminal::Stage;
-use slotlab::what_if::size::is_large_cluster;
-use slotlab::what_if::{
-    Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds,
-};
+use slotlab_engine::timeline::Recording;
+use slotlab_what_if::analysis::outage::{Outage, project_error};
+use slotlab_what_if::analysis::output::rehearsal::headline;
+use slotlab_what_if::analysis::output::report::headline as report_headline;
+use slotlab_what_if::analysis::output::terminal::Stage;
+use slotlab_what_if::analysis::size::is_large_cluster;
+use slotlab_what_if::analysis::{Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds};
 use std::collections::BTreeMap;
 use std::fs;
 use std::ops::Range;

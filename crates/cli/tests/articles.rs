@@ -312,7 +312,7 @@ fn a_class_is_checked_with_the_exercises_beside_it() {
         test("class", include_str!("../../../www/lessons/ko/class-slots.md"), &[]);
     assert!(code == 0 && printed.contains("50 min"), "{printed}");
     let own = include_str!("../../../www/lessons/en/course-servers.md");
-    let digest = slotlab::teach::parse_exercise(own).expect("an exercise").digest;
+    let digest = slotlab_app::formats::parse_exercise(own).expect("an exercise").digest;
     let class = format!("# Week 3\n## One\nminutes: 5\nsteps: exercise-{digest}.fill\n");
     let (code, printed, _) = test("own-class", &class, &[]);
     assert!(code == 2 && printed.contains("FILE:4: No lesson or exercise"), "{printed}");

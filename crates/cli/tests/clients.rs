@@ -12,7 +12,7 @@ use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::time::{Duration, Instant};
 
 /// The time that a cluster may need to recover after the last fault. It is as long as in
-/// `tests/engine/properties/chaos.rs`, since a half-open replication link is given up only after 60 s.
+/// `crates/engine/tests/engine/properties/chaos.rs`, since a half-open replication link is given up only after 60 s.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A running client process.

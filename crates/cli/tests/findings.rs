@@ -193,7 +193,7 @@ fn remedies_for_many_open_slots_are_tried_only_on_request() {
 
 #[test]
 fn a_split_command_hides_its_consequences() {
-    use slotlab::compose::{self, DiagnosticCode, Files};
+    use slotlab_client_tools::compose::{self, DiagnosticCode, Files};
     let text = read("../compose/indented-create/compose.yaml");
     let diagnostics = compose::read(&Files::new().with("compose.yaml", text)).diagnostics;
     let has = |code| diagnostics.iter().any(|it| it.code == code);

@@ -4,10 +4,10 @@ mod kept_grades;
 mod moodle;
 mod real_moodle;
 
-use slotlab::model::files::zip;
-use slotlab::model::spec::ContainerIx;
-use slotlab::sim::Action;
-use slotlab::teach::{HandIn, Handout, Homework, Submission, Work, parse_exercise, seed_of};
+use slotlab_common::model::files::zip;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::Action;
+use slotlab_app::formats::{HandIn, Handout, Homework, Submission, Work, parse_exercise, seed_of};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -198,7 +198,7 @@ fn a_roster_comes_back_with_scores_once_its_columns_are_clear() {
     let files = [
         ("in/a.txt", set("Dee 20260004", [true, false]).into_bytes()),
         ("in/own.md", OWN.into()),
-        ("a.xlsx", include_bytes!("../../../tests/page/rosters/korean.xlsx").to_vec()),
+        ("a.xlsx", include_bytes!("../../../crates/app/tests/page/rosters/korean.xlsx").to_vec()),
         ("b.csv", "Name;Student ID;ID number\nDelta;7;20260004".into()),
     ];
     let run = |status, words: &str| {
@@ -222,7 +222,7 @@ fn wrong_answers_and_feedback_links_are_printed() {
     let files = [
         ("in/a.txt", include_bytes!("../../../tests/stored/b53bc98d/handins.txt").to_vec()),
         ("in/b.txt", include_bytes!("../../../tests/stored/b53bc98d/assignment.txt").to_vec()),
-        ("r.csv", include_bytes!("../../../tests/page/rosters/moodle.csv").to_vec()),
+        ("r.csv", include_bytes!("../../../crates/app/tests/page/rosters/moodle.csv").to_vec()),
     ];
     let run = |status, words: &str| {
         grade_with_status(status, "feedback", &files, &words.split(' ').collect::<Vec<_>>())
@@ -267,10 +267,10 @@ fn nothing_is_uploaded_if_an_assignment_cannot_be_read_whole() {
 
 #[test]
 fn work_outside_an_assignment_is_noted_when_the_assignment_is_selected() {
-    let file = include_str!("../../../tests/page/samples/individual.md");
+    let file = include_str!("../../../crates/app/tests/page/samples/individual.md");
     let mut assignment = Homework::new("Week", vec![Handout::File(file.into())]);
     assignment.id = 77;
-    let files = [("a.txt", include_bytes!("../../../tests/page/samples/handin-3.txt").to_vec())];
+    let files = [("a.txt", include_bytes!("../../../crates/app/tests/page/samples/handin-3.txt").to_vec())];
     let (table, _) =
         grade_in("outside", &files, &["a.txt", "--gradebook", "--exercise", &assignment.to_link()]);
     assert!(table.contains("outside the assignment"), "{table}");

@@ -3,8 +3,8 @@
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Served, WAIT_TIMEOUT, connect, talk, text};
-use slotlab::primitives::{Rng, Seed};
-use slotlab::timeline::Recording;
+use slotlab_common::primitives::{Rng, Seed};
+use slotlab_engine::timeline::Recording;
 use std::io::{Read, Write};
 use std::net::Shutdown;
 

@@ -2,9 +2,9 @@
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Served, WAIT_TIMEOUT, connect, redis_cli, talk, text};
-use slotlab::primitives::{Rng, Seed};
-use slotlab::sim::Action;
-use slotlab::timeline::Recording;
+use slotlab_common::primitives::{Rng, Seed};
+use slotlab_engine::sim::Action;
+use slotlab_engine::timeline::Recording;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::Command;

@@ -2,9 +2,9 @@
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Served, ask, ports, slotlab, temporary_file};
-use slotlab::app::Session;
-use slotlab::protocol::effect::BrowserState;
-use slotlab::protocol::page::Page;
+use slotlab_app::Session;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::page::Page;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};

@@ -3,12 +3,12 @@
 use crate::support::needs::Missing;
 use resvg::tiny_skia::Pixmap;
 use resvg::usvg::fontdb::Database;
-use slotlab::app::Session;
-use slotlab::app::effects::BrowserState;
-use slotlab::model::spec::ContainerIx;
-use slotlab::protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
-use slotlab::protocol::page::Page;
-use slotlab::sim::Action;
+use slotlab_app::Session;
+use slotlab_app::effects::BrowserState;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
+use slotlab_ui_protocol::page::Page;
+use slotlab_engine::sim::Action;
 use std::process::{Command, Output};
 
 /// Whether the test is skipped because the machine has no font. Any font will do.

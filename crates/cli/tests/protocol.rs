@@ -3,7 +3,7 @@
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Real, Served, programs, talk};
-use slotlab::model::Profile;
+use slotlab_common::model::Profile;
 
 /// Malformed input that a person or a broken program may send. Each ends with `QUIT`, in case the server has not closed
 /// the connection by then.

@@ -2,7 +2,7 @@
 
 use crate::support::text;
 use crate::verdicts::{json_of, write};
-use slotlab::what_if::output::wrap::wrap;
+use slotlab_what_if::analysis::output::wrap::wrap;
 use std::io::Read;
 use std::path::Path;
 use std::process::Command;

@@ -2,7 +2,7 @@
 
 use crate::planted::Planted;
 use crate::support::{Served, ask, slotlab, temporary_file};
-use slotlab::timeline::Recording;
+use slotlab_engine::timeline::Recording;
 use std::fs;
 
 /// Writes the project, and returns its folder.
@@ -68,8 +68,8 @@ fn the_recording_of_real_clients_has_none_and_replays() {
 #[test]
 fn the_link_to_an_earlier_recording_has_none() {
     let mut planted = Planted::new(5);
-    let spec = slotlab::compose::read(&planted.project()).spec.expect("a project");
-    let json = Recording::new(spec, slotlab::primitives::Seed(1)).to_json();
+    let spec = slotlab_client_tools::compose::read(&planted.project()).spec.expect("a project");
+    let json = Recording::new(spec, slotlab_common::primitives::Seed(1)).to_json();
     assert!(!planted.found_in(&json).is_empty());
     let file = temporary_file("secrets-earlier.json", json);
     let link = printed(&["link", &file]);

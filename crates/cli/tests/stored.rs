@@ -1,6 +1,6 @@
 //! Runs and hand-ins that released builds wrote give the results that those builds gave.
 
-use slotlab::timeline::link::pack;
+use slotlab_engine::timeline::link::pack;
 use std::fs;
 use std::path::Path;
 use std::process::Command;

@@ -2,7 +2,7 @@
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Served, WAIT_TIMEOUT, programs, redis_cli, talk, text};
-use slotlab::model::Profile;
+use slotlab_common::model::Profile;
 use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};

@@ -5,9 +5,9 @@ mod pattern;
 
 pub use lines::{is_redis_cli_text, key_in, list_lines};
 
-pub use crate::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES};
+pub use slotlab_common::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES};
 
-use crate::primitives::{Slot, quote};
+use slotlab_common::primitives::{Slot, quote};
 use pattern::Pattern;
 use std::collections::BTreeSet;
 use std::fmt;

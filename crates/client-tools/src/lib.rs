@@ -9,10 +9,8 @@ use slotlab_common::{i18n, model, primitives};
 // The programs that talk to a server.
 pub mod cli;
 pub mod client;
-#[doc(hidden)]
 pub mod key_set;
 pub mod manager;
-#[doc(hidden)]
 pub mod pins;
 pub mod shell;
 pub mod workload;

@@ -3,8 +3,8 @@
 pub mod addresses;
 
 use crate::cli::pins::CreatePins;
-use crate::model::Spec;
-use crate::model::pins::Pins;
+use slotlab_common::model::Spec;
+use slotlab_common::model::pins::Pins;
 use std::sync::Arc;
 
 /// The pins from a spec and a transcript that apply to a `redis-cli` with these arguments.

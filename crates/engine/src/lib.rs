@@ -11,23 +11,18 @@
 // `tests/tidy.rs` checks.
 
 // Shared types and messages.
-#[doc(hidden)]
 pub use slotlab_common::i18n;
 pub use slotlab_common::{model, primitives};
 
 // Client programs, and the readers that turn text into a spec.
-#[doc(hidden)]
 pub mod diagnosis;
 pub use slotlab_client_tools::client;
 pub use slotlab_client_tools::compose;
 use slotlab_client_tools::recording;
-#[doc(hidden)]
 pub use slotlab_client_tools::{cli, manager};
-#[doc(hidden)]
 pub use slotlab_client_tools::{key_set, paste, pins, shell, workload};
 
 // The data that a server stores.
-#[doc(hidden)]
 pub use slotlab_keyspace as data;
 
 // One server.
@@ -35,12 +30,9 @@ pub mod node;
 
 // The world, and its history.
 pub mod sim;
-#[doc(hidden)]
 pub mod timeline;
 
 // Features built on a run's history.
-#[doc(hidden)]
 pub mod export;
 pub mod script;
-#[doc(hidden)]
 pub mod story;

@@ -6,9 +6,9 @@ use super::numbers::format_p;
 use super::recorded;
 use super::statistics;
 use serde_json::Value;
-use slotlab::model::message::MessageKind;
-use slotlab::model::spec::{Latency, Wait};
-use slotlab::sim::Action;
+use slotlab_common::model::message::MessageKind;
+use slotlab_common::model::spec::{Latency, Wait};
+use slotlab_engine::sim::Action;
 use std::fmt::Write;
 
 /// The steady recordings.

@@ -6,13 +6,13 @@ use super::lab::{self, Lab};
 use super::measures::{self, Measures};
 use super::recorded::{self, Member};
 use serde_json::Value;
-use slotlab::model::config::Allowed;
-use slotlab::model::spec::ContainerIx;
-use slotlab::model::{Config, Fact};
-use slotlab::node::Node;
-use slotlab::node::io::Port;
-use slotlab::primitives::{Reply, Slot, Time};
-use slotlab::sim::{Action, Group, Rule, Verdict};
+use slotlab_common::model::config::Allowed;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::{Config, Fact};
+use slotlab_engine::node::Node;
+use slotlab_engine::node::io::Port;
+use slotlab_common::primitives::{Reply, Slot, Time};
+use slotlab_engine::sim::{Action, Group, Rule, Verdict};
 use std::collections::BTreeMap;
 
 /// Scripts by experiment. `;` separates steps; times are the recorded ones, in ms.

@@ -1,13 +1,13 @@
 //! A simulated cluster for experiments, built as the recorded ones were: with `CLUSTER` commands instead of redis-cli.
 
 use super::recorded::Member;
-use slotlab::model::message::MessageKind;
-use slotlab::model::spec::{ContainerIx, Latency, Wait};
-use slotlab::model::{Config, Fact, Spec};
-use slotlab::node::Node;
-use slotlab::node::log::Line;
-use slotlab::primitives::{Millis, NodeId, Reply, Rng, Seed, Time};
-use slotlab::sim::{Action, Entry, EntryKind, Log, PacketEvent, Place, Who, World};
+use slotlab_common::model::message::MessageKind;
+use slotlab_common::model::spec::{ContainerIx, Latency, Wait};
+use slotlab_common::model::{Config, Fact, Spec};
+use slotlab_engine::node::Node;
+use slotlab_engine::node::log::Line;
+use slotlab_common::primitives::{Millis, NodeId, Reply, Rng, Seed, Time};
+use slotlab_engine::sim::{Action, Entry, EntryKind, Log, PacketEvent, Place, Who, World};
 use std::collections::BTreeMap;
 
 /// A packet of the bus that was sent.
@@ -112,7 +112,7 @@ impl Lab {
     ) -> Lab {
         let at: Vec<_> = members.iter().map(|m| (m.ip, m.port)).collect();
         let mut spec = Spec::loopback(Time::from_unix_s(1_726_896_968), config, &at);
-        spec.disk_sync = if config.profile() == slotlab::model::Profile::Valkey91 {
+        spec.disk_sync = if config.profile() == slotlab_common::model::Profile::Valkey91 {
             VALKEY_DISK_SYNC
         } else {
             DISK_SYNC

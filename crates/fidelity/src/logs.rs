@@ -5,8 +5,8 @@
 use super::experiments;
 use super::recorded::{self, Logs};
 use serde_json::Value;
-use slotlab::node::log::Level;
-use slotlab::primitives::Time;
+use slotlab_engine::node::log::Level;
+use slotlab_common::primitives::Time;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How often each experiment is played.

@@ -5,10 +5,10 @@
 //! recorder's writing clients, and the recorder's own delays, are not measured.
 
 use super::lab::Lab;
-use slotlab::model::Fact;
-use slotlab::model::fact::Denial;
-use slotlab::model::spec::ContainerIx;
-use slotlab::primitives::{NodeId, Time};
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::Denial;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{NodeId, Time};
 use std::collections::BTreeMap;
 
 /// Times in milliseconds after the first action, or between two of these.

@@ -10,10 +10,10 @@ use super::numbers::{Sample, format_p};
 use super::recorded;
 use super::statistics;
 use serde_json::Value;
-use slotlab::model::message::MessageKind;
-use slotlab::model::spec::Wait;
-use slotlab::primitives::Time;
-use slotlab::sim::{Action, Group};
+use slotlab_common::model::message::MessageKind;
+use slotlab_common::model::spec::Wait;
+use slotlab_common::primitives::Time;
+use slotlab_engine::sim::{Action, Group};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 

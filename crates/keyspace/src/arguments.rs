@@ -1,8 +1,8 @@
 //! Helpers for parsing and building command arguments, which this crate calls words.
 
 use super::{CommandError, number};
-use crate::model::config::strict_integer;
-use crate::primitives::{Argv, Millis, Time};
+use slotlab_common::model::config::strict_integer;
+use slotlab_common::primitives::{Argv, Millis, Time};
 use bytes::Bytes;
 
 /// Whether an argument equals `name`, ignoring ASCII case.

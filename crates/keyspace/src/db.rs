@@ -8,9 +8,9 @@
 
 use super::wait::KeyWait;
 use super::{CommandError, Keyspace, Typed, Value};
-use crate::model::config::Events;
-use crate::model::profile::{Profile, Rules};
-use crate::primitives::{Argv, Rng, Time};
+use slotlab_common::model::config::Events;
+use slotlab_common::model::profile::{Profile, Rules};
+use slotlab_common::primitives::{Argv, Rng, Time};
 use bytes::Bytes;
 
 /// How a lookup treats an expired key.
@@ -47,12 +47,10 @@ pub struct Db<'a> {
     /// Whether the user's ACL allows reading every key, as the patterns of `SORT` require.
     pub may_read_all_keys: bool,
     /// Whether RESTORE accepts payloads of every version.
-    #[doc(hidden)]
     pub reads_any_rdb_version: bool,
     /// Set by a blocking command that found nothing: what its client should wait for instead of getting the reply.
     pub wait: Option<KeyWait>,
     /// The behaviour of the server's version.
-    #[doc(hidden)]
     pub rules: &'static Rules,
     lookups: Lookups,
     changes: u64,

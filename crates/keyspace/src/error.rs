@@ -1,6 +1,6 @@
 //! The errors that commands return, and the text of each error reply.
 
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use std::fmt;
 
 /// A command's reply, or its error.

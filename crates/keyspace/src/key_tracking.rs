@@ -1,7 +1,7 @@
 //! What a keyspace records so that the simulator can count keys. Redis has nothing like it, and no simulated behaviour
 //! depends on it.
 
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use bytes::Bytes;
 
 /// The names and deadlines of one slot's keys, in constant size. Equal summaries stand for equal sets.

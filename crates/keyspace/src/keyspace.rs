@@ -10,9 +10,9 @@
 
 use super::Value;
 use crate::key_tracking::{KeyChange, SlotSummary};
-use crate::primitives::Slot;
-use crate::primitives::order::Arrange;
-use crate::primitives::write_id::{WriteId, WriteSet};
+use slotlab_common::primitives::Slot;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::write_id::{WriteId, WriteSet};
 use crate::slot_table::SlotTable;
 use bytes::Bytes;
 use std::cmp::Reverse;
@@ -224,12 +224,10 @@ impl Keyspace {
     }
 
     /// The writes that led to this state.
-    #[doc(hidden)]
     pub fn writes(&self) -> &WriteSet {
         &self.writes
     }
     /// Notes that a write was applied.
-    #[doc(hidden)]
     #[inline]
     pub fn include_write(&mut self, id: WriteId) {
         self.writes.insert(id);
@@ -237,12 +235,10 @@ impl Keyspace {
 
     /// The keys that were added, changed or removed since the last call. None if any key may have: at the first
     /// call, and after [`Keyspace::clear`] or [`Keyspace::stop_journal`].
-    #[doc(hidden)]
     pub fn take_journal(&mut self) -> Option<Vec<Bytes>> {
         self.journal.replace(Vec::new())
     }
     /// Stops noting which keys change.
-    #[doc(hidden)]
     pub fn stop_journal(&mut self) {
         self.journal = None;
     }

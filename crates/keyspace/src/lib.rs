@@ -11,19 +11,15 @@ pub mod commands;
 pub mod db;
 mod digest;
 pub mod dump;
-#[doc(hidden)]
 pub mod error;
 pub mod geohash;
 mod hll;
 mod key_places;
-#[doc(hidden)]
 pub mod key_tracking;
-#[doc(hidden)]
 pub mod keyspace;
 pub mod memory;
 pub mod number;
 pub mod row;
-#[doc(hidden)]
 pub mod slot_table;
 pub mod stream;
 pub mod value;

@@ -5,7 +5,7 @@
 //! messages read them. The arities and flags come from the JSON files in Redis's src/commands (7.0.15).
 
 use super::{CommandResult, Db, KeyPlaces};
-use crate::primitives::Argv;
+use slotlab_common::primitives::Argv;
 
 /// A command, or a subcommand of one.
 pub struct CommandRow<E: Executor> {

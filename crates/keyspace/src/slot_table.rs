@@ -1,6 +1,6 @@
 //! A value for each slot, in copy-on-write pages. A clone is cheap, and so is finding where two clones differ.
 
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use std::sync::Arc;
 
 /// The number of slots in a page.

@@ -3,7 +3,7 @@
 //! In Redis: the arguments of `blockForKeys` (blocked.c).
 
 use super::StreamId;
-use crate::primitives::{Argv, Time};
+use slotlab_common::primitives::{Argv, Time};
 use bytes::Bytes;
 
 /// A request to block a client until one of some keys is ready.

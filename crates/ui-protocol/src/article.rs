@@ -4,7 +4,7 @@
 //! labs, so the frames of an article and the reader's own labs do not affect each other. The messages between the
 //! article and the frame are handled in `api`.
 
-use crate::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use crate::page::{Page, Theme};
 use serde::{Deserialize, Serialize};
 
@@ -119,7 +119,7 @@ pub const VERSION: u32 = 1;
 #[cfg(test)]
 mod tests {
     use super::Article;
-    use crate::i18n::Lang;
+    use slotlab_common::i18n::Lang;
 
     fn read(query: &str) -> Option<Article> {
         let pair = |pair: &str| {

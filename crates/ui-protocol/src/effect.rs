@@ -4,8 +4,8 @@
 //! (`ui::browser`). Without a browser, effects can safely be ignored. Any result comes back as a message.
 
 use crate::article::Article;
-use crate::i18n::Lang;
-use crate::primitives::token::{self, Token};
+use slotlab_common::i18n::Lang;
+use slotlab_common::primitives::token::{self, Token};
 use crate::storage::StorageWrite;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -6,7 +6,6 @@
 
 pub mod article;
 pub mod effect;
-#[doc(hidden)]
 pub mod links;
 pub mod msg;
 mod packed;
@@ -14,7 +13,6 @@ pub mod page;
 pub mod scorm;
 pub mod storage;
 mod unload;
-#[doc(hidden)]
 pub mod update;
 pub mod view;
 mod wire_format;

@@ -1,7 +1,7 @@
 //! Recognises the links that the page can open, and the options that stand beside them in a fragment.
 
 use super::view::challenges::CHALLENGE;
-use crate::model::history::MARK;
+use slotlab_common::model::history::MARK;
 use crate::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
 use crate::msg::feedback::FEEDBACK;
 

@@ -1,8 +1,8 @@
 //! The state of the page itself: language, theme, sizes, and the open panels, tabs and dialog.
 
-use crate::i18n::Lang;
-use crate::model::spec::ContainerIx;
-use crate::primitives::token::{self, Token};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// Light or dark.

@@ -56,7 +56,6 @@ impl EmbedWork {
 
 /// Calls a macro with every part of the view, so that backend and page are built from one list. The parts after the
 /// semicolon are computed separately, such as on every frame. `view` must be in scope. No part of the API.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! with_view_parts {
     ($make:ident) => {

@@ -5,7 +5,7 @@
 
 mod number_formats;
 
-use crate::model::files::{Upload, UploadBatch, UploadError};
+use slotlab_common::model::files::{Upload, UploadBatch, UploadError};
 use number_formats::NumberFormats;
 use roxmltree::{Document, Node, ParsingOptions};
 

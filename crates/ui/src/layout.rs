@@ -28,7 +28,7 @@ use slotlab_ui_kit::term::{self, Glossary};
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::more::Languages;
 use slotlab_ui_panels::top::Logo;
-use slotlab_ui_protocol::i18n::word;
+use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::page::{Dialog, Panels, Topic};
 use slotlab_ui_protocol::view::bar::{PanelPlacement, Section};

@@ -1,22 +1,20 @@
 //! Tests the page by rendering it to HTML without a browser.
 
 use futures::executor::block_on;
-use slotlab::app::Session;
-use slotlab::app::controls::view::inspector::TabView;
-use slotlab::app::effects::BrowserState;
-use slotlab::app::labs::editor::Workbench;
-use slotlab::app::labs::view::sidebar;
-use slotlab::app::view::{self, View};
-use slotlab::backend::{Backend, Gauges, session_access};
-use slotlab::compose::Files;
-use slotlab::i18n::Lang;
-use slotlab::protocol::Hello;
-use slotlab::protocol::msg::{
-    ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage,
-};
-use slotlab::protocol::page::Page;
-use slotlab::protocol::view::console::ConsoleLine;
-use slotlab::sim::Action;
+use slotlab_app::Session;
+use slotlab_app::controls::view::inspector::TabView;
+use slotlab_app::effects::BrowserState;
+use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::view::sidebar;
+use slotlab_app::view::{self, View};
+use slotlab_app::backend::{Backend, Gauges, session_access};
+use slotlab_client_tools::compose::Files;
+use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::Hello;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage};
+use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::console::ConsoleLine;
+use slotlab_engine::sim::Action;
 use slotlab_ui::layout::{Screen, ScreenProps};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
@@ -62,7 +60,7 @@ fn names(view: &View) -> Vec<&str> {
 fn the_first_screen_is_alive_without_a_click() {
     let mut session = after(10);
     session.update(Message::Console(ConsoleMessage::Console(
-        slotlab::protocol::page::ConsoleTab::Compose,
+        slotlab_ui_protocol::page::ConsoleTab::Compose,
     )));
     let view = view::of(&session);
     assert_eq!(names(&view), ["7001", "7002", "7003", "7004", "7005", "7006"]);
@@ -143,7 +141,7 @@ fn the_inspector_shows_the_servers_own_log() {
     let second = session.run.as_ref().expect("it runs").servers()[1];
     session.update(Message::Selection(SelectionMessage::Select(second)));
     session
-        .update(Message::Page(PageMessage::Inspector(slotlab::protocol::page::InspectorTab::Log)));
+        .update(Message::Page(PageMessage::Inspector(slotlab_ui_protocol::page::InspectorTab::Log)));
     let inspector = view::of(&session).inspector.expect("one is selected");
     let TabView::Log { lines, text } = inspector.body else { panic!("the log is open") };
     assert!(lines.iter().all(|(_, said)| !said.contains("Ready to accept")), "{lines:?}");
@@ -196,7 +194,7 @@ fn a_redirection_is_shown_as_the_terminal_shows_it() {
     let mut session = after(10);
     session.update(Message::Console(ConsoleMessage::Follow(true)));
     session.update(Message::Console(ConsoleMessage::Console(
-        slotlab::protocol::page::ConsoleTab::Cli,
+        slotlab_ui_protocol::page::ConsoleTab::Cli,
     )));
     let second = session.run.as_ref().expect("it runs").servers()[1];
     session.update(Message::Console(ConsoleMessage::OpenTerminal(second)));

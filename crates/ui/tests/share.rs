@@ -1,16 +1,16 @@
 //! Tests sharing a run and opening a shared one, through the view and its HTML, without a browser.
 
-use slotlab::app::Session;
-use slotlab::app::effects::BrowserState;
-use slotlab::app::labs::editor::Workbench;
-use slotlab::app::view::{self, View, keymap};
-use slotlab::i18n::Lang;
-use slotlab::model::{Config, Spec};
-use slotlab::primitives::{Millis, Rng, Seed, Time};
-use slotlab::protocol::msg::{ConsoleMessage, Message, PageMessage, ShareMessage};
-use slotlab::protocol::page::{Dialog, Page};
-use slotlab::sim::{Action, World};
-use slotlab::timeline::{Recording, Timeline};
+use slotlab_app::Session;
+use slotlab_app::effects::BrowserState;
+use slotlab_app::labs::editor::Workbench;
+use slotlab_app::view::{self, View, keymap};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::{Config, Spec};
+use slotlab_common::primitives::{Millis, Rng, Seed, Time};
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::page::{Dialog, Page};
+use slotlab_engine::sim::{Action, World};
+use slotlab_engine::timeline::{Recording, Timeline};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// A session with a known page URL, after `seconds` of the tutorial.
@@ -102,7 +102,7 @@ fn a_run_too_long_for_a_link_is_offered_as_a_file() {
 
 #[test]
 fn a_lab_without_a_run_cannot_be_shared() {
-    let files = slotlab::compose::Files::new().with("docker-compose.yml", "services: {}\n");
+    let files = slotlab_client_tools::compose::Files::new().with("docker-compose.yml", "services: {}\n");
     let mut session = Session::new(Workbench::new(files), Page::default());
     session.update(Message::Page(PageMessage::Dialog(Some(Dialog::Share))));
     let share = view::of(&session).share.expect("it is open");
@@ -143,7 +143,7 @@ fn the_console_shows_what_programs_outside_said_and_heard() {
     let mut session = page(Lang::En, 0);
     open(&mut session, served().to_json());
     session.update(Message::Console(ConsoleMessage::Console(
-        slotlab::protocol::page::ConsoleTab::Cli,
+        slotlab_ui_protocol::page::ConsoleTab::Cli,
     )));
     let console = view::of(&session).console;
     let lines: Vec<String> =

@@ -5,13 +5,13 @@
 
 use std::cell::{Cell, RefCell};
 
-use slotlab::app::Session;
-use slotlab::app::classroom::grading_job::GradingJob;
-use slotlab::backend::{Backend, session_access};
-use slotlab::protocol::msg::{Message, Request};
-use slotlab::protocol::{Hello, WireFormat, pack, unpack};
-use slotlab::script;
-use slotlab::what_if::{Job, Runner};
+use slotlab_app::Session;
+use slotlab_app::classroom::grading_job::GradingJob;
+use slotlab_app::backend::{Backend, session_access};
+use slotlab_ui_protocol::msg::{Message, Request};
+use slotlab_ui_protocol::{Hello, WireFormat, pack, unpack};
+use slotlab_engine::script;
+use slotlab_what_if::analysis::{Job, Runner};
 
 use crate::host::{GAUGES, read_buffer, write_buffer};
 

@@ -5,9 +5,9 @@
 
 #![expect(unsafe_code, reason = "the script reads and writes the program's memory")]
 
-use slotlab::backend::Gauges;
-use slotlab::i18n;
-use slotlab::model::files::set_cp949_decoder;
+use slotlab_app::backend::Gauges;
+use slotlab_common::i18n;
+use slotlab_common::model::files::set_cp949_decoder;
 
 /// The imports, which `glue.js` implements.
 mod script {

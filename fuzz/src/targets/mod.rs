@@ -8,8 +8,8 @@ mod seeds;
 mod server;
 mod shared;
 
-use slotlab::primitives::Time;
-use slotlab::sim::World;
+use slotlab_common::primitives::Time;
+use slotlab_engine::sim::World;
 use std::fs;
 use std::path::Path;
 

@@ -1,14 +1,15 @@
 //! Fuzz targets for what a user drops or pastes into the page: project files, scripts and cluster state.
 
 use super::run_bounded;
-use slotlab::compose::{self, Files};
-use slotlab::i18n::Lang;
-use slotlab::model::Spec;
-use slotlab::model::start::Start;
-use slotlab::primitives::{Millis, Seed};
-use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
-use slotlab::sim::{Action, Place, World};
-use slotlab::{export, paste};
+use slotlab_client_tools::compose::{self, Files};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::Spec;
+use slotlab_common::model::start::Start;
+use slotlab_common::primitives::{Millis, Seed};
+use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
+use slotlab_engine::sim::{Action, Place, World};
+use slotlab_engine::export;
+use slotlab_client_tools::paste;
 
 pub(super) const COMPOSE: &str = "docker-compose.yml";
 /// In an input, this marker and a file name start each file after the compose file.
@@ -84,7 +85,7 @@ pub(super) fn pasted(input: &[u8]) {
 
 pub(super) fn zip(input: &[u8]) {
     _ = export::unzip(input).map(Files::without_common_folder);
-    _ = slotlab::model::files::decode_text(input);
+    _ = slotlab_common::model::files::decode_text(input);
 }
 
 fn read(mut files: Files, name: &str, input: &[u8]) -> Option<Spec> {

@@ -3,13 +3,13 @@
 use super::Inputs;
 use super::project::{COMPOSE, NEXT_FILE};
 use serde_json::json;
-use slotlab::export::zip;
-use slotlab::model::config::DIRECTIVES;
-use slotlab::model::{Config, Spec};
-use slotlab::primitives::{Seed, Time};
-use slotlab::script::{Runner, blocks};
-use slotlab::timeline::Recording;
-use slotlab::timeline::link::{MARK, pack};
+use slotlab_engine::export::zip;
+use slotlab_common::model::config::DIRECTIVES;
+use slotlab_common::model::{Config, Spec};
+use slotlab_common::primitives::{Seed, Time};
+use slotlab_engine::script::{Runner, blocks};
+use slotlab_engine::timeline::Recording;
+use slotlab_engine::timeline::link::{MARK, pack};
 use std::collections::BTreeSet;
 use std::fs;
 use std::net::Ipv4Addr;
@@ -36,7 +36,7 @@ pub(super) fn env(root: &Path) -> Inputs {
     pieces(
         &[
             texts(root, "tests/testdata", ".env"),
-            texts(root, "tests/engine/random_input", "lines.txt"),
+            texts(root, "crates/engine/tests/engine/random_input", "lines.txt"),
         ]
         .concat(),
         3,
@@ -53,11 +53,11 @@ pub(super) fn conf(root: &Path) -> Inputs {
 pub(super) fn scripts(root: &Path) -> Inputs {
     let all = texts(root, "tests/testdata/shell", ".txt").concat().replace("\n> ", "\n");
     let scripts = all.split("\n$ ").filter_map(|case| case.split("\n  ").next());
-    [inputs(scripts), pieces(&texts(root, "tests/engine/random_input", "script.txt"), 1)].concat()
+    [inputs(scripts), pieces(&texts(root, "crates/engine/tests/engine/random_input", "script.txt"), 1)].concat()
 }
 
 pub(super) fn typed_lines(root: &Path) -> Inputs {
-    let all = texts(root, "tests/page/simulation/terminal", ".txt").concat();
+    let all = texts(root, "crates/app/tests/page/simulation/terminal", ".txt").concat();
     inputs(all.lines().filter_map(|line| line.strip_prefix("    $ ")))
 }
 
@@ -144,7 +144,7 @@ pub(super) fn hand_ins(root: &Path) -> Inputs {
 
 pub(super) fn messages(root: &Path) -> Inputs {
     let lessons = texts(root, "www/lessons/en", ".md").concat();
-    let shell = texts(root, "tests/page/simulation", "shell.rs").concat();
+    let shell = texts(root, "crates/app/tests/page/simulation", "shell.rs").concat();
     let lines = lessons.split(['\n', '`']).chain(shell.split('"'));
     let lines = lines.filter(|line| line.starts_with("docker ") || line.starts_with("redis-cli "));
     let runs = lines.map(|line| json!({"id": 1, "do": "run", "line": line}));

@@ -1,14 +1,14 @@
 //! Fuzz targets for a single server: bytes on its client port, `RESTORE` payloads and `nodes.conf`.
 
 use super::{Inputs, seeds};
-use slotlab::model::Config;
-use slotlab::model::spec::Server;
-use slotlab::model::stream::ClientData;
-use slotlab::node::Node;
-use slotlab::node::io::{ConnId, Effect, Input, Outbox, Port};
-use slotlab::node::persistence::Disk;
-use slotlab::primitives::request::{Limits, Requests};
-use slotlab::primitives::{Argv, Millis, Reply, Seed, Time};
+use slotlab_common::model::Config;
+use slotlab_common::model::spec::Server;
+use slotlab_common::model::stream::ClientData;
+use slotlab_engine::node::Node;
+use slotlab_engine::node::io::{ConnId, Effect, Input, Outbox, Port};
+use slotlab_engine::node::persistence::Disk;
+use slotlab_common::primitives::request::{Limits, Requests};
+use slotlab_common::primitives::{Argv, Millis, Reply, Seed, Time};
 use std::path::Path;
 
 const CLIENT: ConnId = ConnId(1);

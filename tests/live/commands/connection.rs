@@ -1,7 +1,7 @@
 //! A connection to a real server that sends a command and returns the raw bytes of one reply.
 
 use crate::dial;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::time::Duration;

@@ -8,10 +8,10 @@ use crate::env_vars::seed;
 use crate::random_commands;
 use crate::support::needs::Need;
 use bytes::Bytes;
-use slotlab::model::config::AclUser;
-use slotlab::model::spec::ContainerIx;
-use slotlab::primitives::{Argv, Rng, Seed, quote};
-use slotlab::sim::ClientId;
+use slotlab_common::model::config::AclUser;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Argv, Rng, Seed, quote};
+use slotlab_engine::sim::ClientId;
 use std::collections::BTreeMap;
 
 /// A reply without the parts that always differ: the hash table order of commands in a rule list, and the age and

@@ -2,7 +2,7 @@
 
 use super::real::Real;
 use super::value::Value;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 use std::collections::BTreeMap;
 
 /// The lines about each command.

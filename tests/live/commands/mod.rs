@@ -17,10 +17,10 @@ use crate::random_commands;
 use crate::support::needs::{Need, skipped};
 use crate::support::programs;
 use real::Real;
-use slotlab::model::config::Config;
-use slotlab::model::spec::{ContainerIx, Spec};
-use slotlab::primitives::{Argv, Millis, Rng, Seed, Time};
-use slotlab::sim::{ClientId, World};
+use slotlab_common::model::config::Config;
+use slotlab_common::model::spec::{ContainerIx, Spec};
+use slotlab_common::primitives::{Argv, Millis, Rng, Seed, Time};
+use slotlab_engine::sim::{ClientId, World};
 use std::net::Ipv4Addr;
 use value::Value;
 
@@ -108,7 +108,7 @@ fn same_but_for_order(theirs: &[u8], ours: &[u8]) -> bool {
 fn every_command_is_described_and_documented_as_by_a_real_server() {
     let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
-    let families = slotlab::node::commands::COMMANDS.iter().flat_map(|family| family.iter());
+    let families = slotlab_engine::node::commands::COMMANDS.iter().flat_map(|family| family.iter());
     let rows: Vec<_> =
         families.flat_map(|row| std::iter::once(row).chain(row.subcommands)).collect();
     let mut different = Vec::new();
@@ -202,7 +202,7 @@ fn sorted_lines(reply: &[u8]) -> Vec<u8> {
 fn every_help_is_that_of_a_real_server() {
     let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
-    let families = slotlab::node::commands::COMMANDS.iter().flat_map(|family| family.iter());
+    let families = slotlab_engine::node::commands::COMMANDS.iter().flat_map(|family| family.iter());
     for command in families.filter(|row| !row.subcommands.is_empty()) {
         for line in ["HELP", "HELP me", "NOSUCH", ""] {
             let argv = Argv::from(format!("{} {line}", command.name).as_str());

@@ -2,7 +2,7 @@
 
 use super::connection::Connection;
 use crate::support::ports;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 use std::path::PathBuf;
 use std::process::{Child, Stdio};
 use std::thread::sleep;

@@ -1,7 +1,7 @@
 //! Helpers that classify commands and replies before they are compared, and that format a difference.
 
 use super::value::Value;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 use std::collections::VecDeque;
 
 /// The lines that only one side has, or all lines of both if they differ only in order or repetition.

@@ -3,7 +3,7 @@
 use super::grammar::{CONNECTIONS, NODES, REPLICA};
 use super::value::Value;
 use bytes::Bytes;
-use slotlab::primitives::{Argv, Millis};
+use slotlab_common::primitives::{Argv, Millis};
 
 /// The total number of connections. A `line` is an index into them.
 pub(crate) const TOTAL_CONNECTIONS: usize = NODES * CONNECTIONS;

@@ -4,7 +4,7 @@
 //! replaced by its sequence number wherever it appears.
 
 use super::value::Value;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 
 /// The generated IDs in order, each as a pair of the real and the simulated one.
 #[derive(Clone, Default, Debug)]

@@ -7,7 +7,7 @@ use super::patterns::{BURSTS, CLUSTER, DATA, OWNERS};
 use super::wrong_arity;
 use crate::random_commands;
 use bytes::Bytes;
-use slotlab::primitives::{Argv, NodeId, Rng};
+use slotlab_common::primitives::{Argv, NodeId, Rng};
 
 /// The number of masters.
 pub(crate) const MASTERS: u16 = 3;

@@ -1,7 +1,7 @@
 //! The differences that `known.txt` lists. Any other fails the test, and so does a row that its seed no longer shows.
 
 use super::order::name_of;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 
 /// The rows for the version under test.
 pub(crate) struct Known {

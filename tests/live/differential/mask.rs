@@ -6,7 +6,7 @@
 use super::fields;
 use super::order::{self, name_of};
 use super::value::Value;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 
 /// How two answers to a command are compared.
 enum Rule {

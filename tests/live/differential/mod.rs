@@ -31,7 +31,7 @@ use crate::env_vars::{number, seed};
 use crate::support::needs::{Need, skipped};
 use grammar::TargetContext;
 use pair::Pair;
-use slotlab::primitives::{Rng, Seed};
+use slotlab_common::primitives::{Rng, Seed};
 
 /// The default number of commands.
 const COMMANDS: u64 = 5000;

@@ -5,7 +5,7 @@
 //! unsorted.
 
 use super::value::Value;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 
 /// The part of a reply that is unordered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

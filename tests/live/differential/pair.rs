@@ -14,7 +14,7 @@ use super::simulated::SimulatedCluster;
 use super::traffic::{self, UntrackedTraffic};
 use super::value::Value;
 use crate::support::ports;
-use slotlab::primitives::{Argv, Millis, NodeId};
+use slotlab_common::primitives::{Argv, Millis, NodeId};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 

@@ -6,7 +6,7 @@ use super::grammar::REPLICA;
 use super::order;
 use super::pair::Pair;
 use super::value::Value;
-use slotlab::primitives::{Argv, Millis};
+use slotlab_common::primitives::{Argv, Millis};
 use std::collections::BTreeSet;
 
 /// The most calls for one scan; more would mean an endless loop.

@@ -5,7 +5,7 @@ use super::clients::ClientIdentity;
 use super::grammar::{CONNECTIONS, NODES};
 use super::socket::{Socket, Traffic};
 use super::value::Value;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 use std::path::PathBuf;
 use std::process::{Child, Stdio};
 use std::thread::sleep;

@@ -2,7 +2,7 @@
 
 use super::grammar::{Act, CONNECTIONS, NODES, Op};
 use super::pair::{Difference, Pair};
-use slotlab::primitives::quote;
+use slotlab_common::primitives::quote;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 

@@ -4,10 +4,10 @@ use super::clients::ClientIdentity;
 use super::grammar::{CONNECTIONS, MASTERS, NODES};
 use super::socket::Traffic;
 use super::value::{Value, read};
-use slotlab::model::config::{Allowed, Config};
-use slotlab::model::spec::ContainerIx;
-use slotlab::primitives::{Argv, Millis, NodeId, Seed, Time};
-use slotlab::sim::{ClientId, DialState, World};
+use slotlab_common::model::config::{Allowed, Config};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Argv, Millis, NodeId, Seed, Time};
+use slotlab_engine::sim::{ClientId, DialState, World};
 use std::collections::VecDeque;
 use std::time::{SystemTime, UNIX_EPOCH};
 

@@ -2,7 +2,7 @@
 
 use super::value::{Value, read};
 use crate::dial;
-use slotlab::primitives::Argv;
+use slotlab_common::primitives::Argv;
 use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};

@@ -2,12 +2,12 @@
 
 use crate::support::export::{run, text};
 use crate::support::needs::{Need, skipped};
-use slotlab::compose::{self, Files, labs};
-use slotlab::export;
-use slotlab::i18n::Lang;
-use slotlab::model::spec::ContainerIx;
-use slotlab::primitives::{Millis, Seed};
-use slotlab::sim::{Action, Group, Place, World};
+use slotlab_client_tools::compose::{self, Files, labs};
+use slotlab_engine::export;
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Millis, Seed};
+use slotlab_engine::sim::{Action, Group, Place, World};
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;

@@ -1,8 +1,8 @@
 //! Starts a real client process that runs a configuration snippet as printed, followed by a loop of writes.
 
 use crate::support::programs;
-use slotlab::client::snippet::snippets;
-use slotlab::client::{ClientConfig, Library};
+use slotlab_client_tools::client::snippet::snippets;
+use slotlab_client_tools::client::{ClientConfig, Library};
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};

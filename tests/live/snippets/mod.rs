@@ -13,12 +13,12 @@ use crate::support::layout::Layout;
 use crate::support::needs::{Need, skipped};
 use crate::support::{parallel, programs};
 use caller::Caller;
-use slotlab::client::snippet::snippets;
-use slotlab::client::{ClientConfig, Preset};
-use slotlab::model::application::{ApplicationSpec, WorkloadKind};
-use slotlab::model::{Config, ContainerIx};
-use slotlab::primitives::{Millis, Seed, Time};
-use slotlab::sim::{Action, Entry, Place, World};
+use slotlab_client_tools::client::snippet::snippets;
+use slotlab_client_tools::client::{ClientConfig, Preset};
+use slotlab_common::model::application::{ApplicationSpec, WorkloadKind};
+use slotlab_common::model::{Config, ContainerIx};
+use slotlab_common::primitives::{Millis, Seed, Time};
+use slotlab_engine::sim::{Action, Entry, Place, World};
 use std::time::{Duration, Instant};
 
 /// In slot 7365, which the second master has.

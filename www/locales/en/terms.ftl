@@ -1,5 +1,5 @@
 ### Terms that explain themselves: a name, and `.says` in two sentences of plain words.
-### The ids are those of src/app/lessons/view/glossary; [a word](id) in any other sentence marks it as one of them.
+### The ids are those of crates/app/src/lessons/view/glossary; [a word](id) in any other sentence marks it as one of them.
 ### True for Redis 7.0.15 as this page runs it.
 
 ## The card

@@ -1,5 +1,5 @@
 ### 스스로를 설명하는 용어: 이름, 그리고 쉬운 말로 두 문장(.says).
-### id는 src/app/lessons/view/glossary에 있는 것과 같습니다. 다른 문장에서는 [낱말](id)로 표시합니다.
+### id는 crates/app/src/lessons/view/glossary에 있는 것과 같습니다. 다른 문장에서는 [낱말](id)로 표시합니다.
 ### 이 페이지가 실행하는 Redis 7.0.15 기준으로 맞는 설명입니다.
 
 ## 카드

@@ -23,7 +23,7 @@ function variant(text, seed) {
 }
 
 /**
- * Three hand-ins for each student. The designs are those of tests/page/classroom/individual/designs.rs, by turns.
+ * Three hand-ins for each student. The designs are those of crates/app/tests/page/classroom/individual/designs.rs, by turns.
  * @param {number} students
  * @param {boolean} hasDesign Whether the third exercise is "A bad day", or else a teacher's own.
  */

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::project;
 
-pub(super) const FILE: &str = "tests/page/slow.txt";
+pub(super) const FILE: &str = "crates/app/tests/page/slow.txt";
 
 /// The listed tests. Each must be one of `existing`, so that a renamed test cannot slow the default tier unnoticed.
 pub(super) fn read(existing: &[String]) -> Result<Vec<String>> {
@@ -32,6 +32,6 @@ mod tests {
         let existing = ["a::one".to_owned(), "a::two".to_owned()];
         assert_eq!(parse("# Slow\r\n\r\na::two \r\n", &existing).expect("it exists"), ["a::two"]);
         let error = parse("a::one\na::tw\n", &existing).expect_err("it is only a prefix");
-        assert_eq!(error.to_string(), "tests/page/slow.txt:2: there is no test a::tw");
+        assert_eq!(error.to_string(), "crates/app/tests/page/slow.txt:2: there is no test a::tw");
     }
 }

@@ -5,7 +5,7 @@ use crate::record::PAGE;
 use crate::{source, what_if};
 use clap::{Arg, ArgAction, Command, ValueHint, value_parser};
 use clap_complete::Shell;
-use slotlab::model::Profile;
+use slotlab_common::model::Profile;
 use std::ffi::OsString;
 use std::net::IpAddr;
 

@@ -1,9 +1,9 @@
 //! Reads the files that `slotlab grade` is given. An unreadable file becomes an upload that holds the reason, so that
 //! it is reported and the others are still graded.
 
-use slotlab::app::classroom::view::command_line::submitters::names_submitter;
-use slotlab::model::files::{Upload, UploadBatch, UploadError, decode_text, is_noise};
-use slotlab::protocol::workbook;
+use slotlab_app::classroom::view::command_line::submitters::names_submitter;
+use slotlab_common::model::files::{Upload, UploadBatch, UploadError, decode_text, is_noise};
+use slotlab_ui_protocol::workbook;
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
 use std::fs::{self, File};

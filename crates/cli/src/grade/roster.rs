@@ -3,13 +3,13 @@
 use super::inputs;
 use crate::flags::{Flags, number, option, path, repeated, switch};
 use clap::{Arg, ArgGroup, value_parser};
-use slotlab::app::classroom::gradebook::Grader;
-use slotlab::app::classroom::roster_upload;
-use slotlab::app::classroom::view::command_line::roster;
-use slotlab::app::classroom::view::gradebook::roster_errors;
-use slotlab::i18n::Lang;
-use slotlab::model::files::Upload;
-use slotlab::protocol::msg::roster::{ColumnRole, RosterChoice};
+use slotlab_app::classroom::gradebook::Grader;
+use slotlab_app::classroom::roster_upload;
+use slotlab_app::classroom::view::command_line::roster;
+use slotlab_app::classroom::view::gradebook::roster_errors;
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::files::Upload;
+use slotlab_ui_protocol::msg::roster::{ColumnRole, RosterChoice};
 use std::path::PathBuf;
 
 /// How the roster is read and written.

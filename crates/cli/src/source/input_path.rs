@@ -1,8 +1,8 @@
 //! Recognizes whether the `PATH` argument of `slotlab check` is a cluster listing, a Compose file or a project.
 
 use crate::{project, text_file};
-use slotlab::app::labs::opening::is_compose;
-use slotlab::compose::labs;
+use slotlab_app::labs::opening::is_compose;
+use slotlab_client_tools::compose::labs;
 use std::path::Path;
 
 pub(super) enum Input {

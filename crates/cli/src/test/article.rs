@@ -4,11 +4,11 @@ use super::cluster::Cluster;
 use super::diff::{self, Mismatch};
 use super::site::Site;
 use super::{Problem, TestOptions};
-use slotlab::api::connection::article::BlockRunner;
-use slotlab::api::connection::block::BlockReply;
-use slotlab::article::Command;
-use slotlab::article::project::Project;
-use slotlab::i18n::{Lang, word};
+use slotlab_app::api::connection::article::BlockRunner;
+use slotlab_app::api::connection::block::BlockReply;
+use slotlab_app::article::Command;
+use slotlab_app::article::project::Project;
+use slotlab_common::i18n::{Lang, word};
 use std::path::Path;
 
 /// The result of running an article.

@@ -3,8 +3,8 @@
 use super::{MAX_FILE_BYTES, Outcome, Problem, TestOptions};
 use crate::grade::exercises::built_in;
 use crate::text_file;
-use slotlab::app::classroom::view::class_plan::check_class;
-use slotlab::teach::handout::parse_exercise;
+use slotlab_app::classroom::view::class_plan::check_class;
+use slotlab_app::formats::handout::parse_exercise;
 use std::path::Path;
 
 pub(super) fn test(path: &Path, text: &str, options: &TestOptions) -> Result<Outcome, Problem> {

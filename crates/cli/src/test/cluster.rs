@@ -5,16 +5,16 @@ use super::site::Site;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
-use slotlab::api::ArticleConnection;
-use slotlab::api::connection::article::BlockRunner;
-use slotlab::api::connection::block::BlockReply;
-use slotlab::app::Session;
-use slotlab::app::effects::BrowserState;
-use slotlab::article::header::BlockOptions;
-use slotlab::compose;
-use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::{Message, Navigation};
-use slotlab::protocol::page::{NarrationPace, Page};
+use slotlab_app::api::ArticleConnection;
+use slotlab_app::api::connection::article::BlockRunner;
+use slotlab_app::api::connection::block::BlockReply;
+use slotlab_app::Session;
+use slotlab_app::effects::BrowserState;
+use slotlab_app::article::header::BlockOptions;
+use slotlab_client_tools::compose;
+use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::page::{NarrationPace, Page};
 use std::io::ErrorKind;
 use std::path::Path;
 
@@ -50,9 +50,9 @@ impl Cluster {
         let page = article.apply_to_page(Page::default());
         let kept = BrowserState { article: Some(article), link, ..BrowserState::default() };
         let mut session = Session::start(&kept, page);
-        let error = slotlab::app::view::notice(&session);
+        let error = slotlab_app::view::notice(&session);
         session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::stored(None))));
-        let error = error.or_else(|| slotlab::app::view::notice(&session));
+        let error = error.or_else(|| slotlab_app::view::notice(&session));
         let mut cluster = Cluster { session, connection: ArticleConnection::default(), error };
         if let Some(source) = source {
             cluster.load(&source, options, site)?;

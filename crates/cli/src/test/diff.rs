@@ -1,10 +1,10 @@
 //! Reports how an article's output differs from what a command printed.
 
-use slotlab::api::connection::block::BlockReply;
-use slotlab::article::compare::Edit;
-use slotlab::article::wait::Timing;
-use slotlab::article::{Command, plain_line};
-use slotlab::i18n::{Lang, text};
+use slotlab_app::api::connection::block::BlockReply;
+use slotlab_app::article::compare::Edit;
+use slotlab_app::article::wait::Timing;
+use slotlab_app::article::{Command, plain_line};
+use slotlab_common::i18n::{Lang, text};
 use std::path::Path;
 
 /// Matching lines that a diff shows around a change.

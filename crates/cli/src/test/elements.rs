@@ -6,7 +6,7 @@ use super::markdown::is_option;
 use super::site::Markup;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 use regex_lite::{Captures, Regex};
-use slotlab::article::header::BlockOptions;
+use slotlab_app::article::header::BlockOptions;
 use std::ops::Range;
 use std::sync::LazyLock;
 

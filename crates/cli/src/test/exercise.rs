@@ -3,10 +3,10 @@
 use super::markdown::Document;
 use super::{Outcome, Problem, TestOptions};
 use rayon::prelude::*;
-use slotlab::teach::handout::parse_exercise;
-use slotlab::teach::lesson::Lesson;
-use slotlab::verify::verify_exercise;
-use slotlab::verify::{DEFAULT_STUDENTS, ExerciseReport};
+use slotlab_app::formats::handout::parse_exercise;
+use slotlab_app::formats::lesson::Lesson;
+use slotlab_app::verify::verify_exercise;
+use slotlab_app::verify::{DEFAULT_STUDENTS, ExerciseReport};
 use std::path::Path;
 
 /// The block languages that mark a file as an exercise. Front matter is not enough, because articles have it too.

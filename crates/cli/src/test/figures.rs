@@ -5,10 +5,10 @@ use super::elements::{Element, frame_options, unchecked_reason};
 use super::markdown::is_option;
 use super::site::{Markup, Site};
 use super::{TestOptions, stills};
-use slotlab::app::{Session, view};
-use slotlab::backend::session_access;
-use slotlab::protocol::msg::Message;
-use slotlab::protocol::msg::figure::FigureMessage;
+use slotlab_app::{Session, view};
+use slotlab_app::backend::session_access;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::figure::FigureMessage;
 use std::ops::RangeInclusive;
 
 /// The attributes that an element takes besides the options of a block.
@@ -128,7 +128,7 @@ fn mistyped(session: &Session, known: usize) -> Result<(), String> {
 fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
     let labels = view::of(session).figure.map(|it| it.buttons).unwrap_or_default();
     let in_order: Vec<_> = (0..labels.len())
-        .map(|index| (press(session, index), slotlab::app::view::notice(session).is_some()))
+        .map(|index| (press(session, index), slotlab_app::view::notice(session).is_some()))
         .collect();
     let check = |(index, (result, is_refused)): (usize, (Result<(), String>, bool))| {
         let Err(error) = result else { return Ok(()) };
@@ -154,5 +154,5 @@ fn press(session: &mut Session, index: usize) -> Result<(), String> {
     let known = session_access::mistyped_lines(session).len();
     session.update(Message::Figure(FigureMessage::Press(index)));
     session_access::skip_to_end(session);
-    slotlab::app::view::notice(session).map_or_else(|| mistyped(session, known), Err)
+    slotlab_app::view::notice(session).map_or_else(|| mistyped(session, known), Err)
 }

@@ -4,9 +4,9 @@ use super::Problem;
 use super::fences::{self, Fence};
 use pulldown_cmark::{Event, Parser, Tag};
 use regex_lite::Regex;
-use slotlab::article::block::{Block, push_block};
-use slotlab::article::header::Header;
-use slotlab::article::{Command, plain_line};
+use slotlab_app::article::block::{Block, push_block};
+use slotlab_app::article::header::Header;
+use slotlab_app::article::{Command, plain_line};
 use std::sync::LazyLock;
 
 const GRAMMAR: &str = include_str!(concat!(

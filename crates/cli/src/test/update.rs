@@ -4,9 +4,9 @@ use super::Problem;
 use super::diff::Mismatch;
 use super::markdown::Document;
 use crate::output;
-use slotlab::article::compare::{ANY_TEXT, Edit};
-use slotlab::article::{Command, plain_line};
-use slotlab::shell::prompt::{is_comment, split_prompt};
+use slotlab_app::article::compare::{ANY_TEXT, Edit};
+use slotlab_app::article::{Command, plain_line};
+use slotlab_client_tools::shell::prompt::{is_comment, split_prompt};
 use std::fs;
 use std::path::Path;
 

@@ -9,10 +9,10 @@ use crate::source::{self, ClusterSource};
 use crate::terminal;
 use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
 use clap::{Arg, ArgAction, Command, ValueHint};
-use slotlab::client::Preset;
-use slotlab::i18n::Lang;
-use slotlab::what_if::report::fault_words;
-use slotlab::what_if::{Search, parse_directives};
+use slotlab_client_tools::client::Preset;
+use slotlab_common::i18n::Lang;
+use slotlab_what_if::analysis::report::fault_words;
+use slotlab_what_if::analysis::{Search, parse_directives};
 use std::ffi::OsStr;
 use std::num::NonZeroU8;
 use std::path::PathBuf;
@@ -54,7 +54,7 @@ pub(super) enum Tool {
 pub(crate) struct WhatIfOptions {
     pub(super) tool: Tool,
     pub(super) source: ClusterSource,
-    pub(super) server: Option<slotlab::model::Profile>,
+    pub(super) server: Option<slotlab_common::model::Profile>,
     pub(super) seeds: String,
     pub(super) threads: Option<NonZeroU8>,
     /// The settings to assume: directives, latency, and the clients' load and library.

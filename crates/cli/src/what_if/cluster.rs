@@ -7,16 +7,14 @@ use crate::notes::Notes;
 use crate::setup::{Setup, read_script};
 use crate::source::ClusterSource;
 use crate::state;
-use slotlab::compose::{Caller, Files};
-use slotlab::model::Spec;
-use slotlab::model::spec::ContainerIx;
-use slotlab::primitives::Time;
-use slotlab::script;
-use slotlab::sim::{Action, World};
-use slotlab::what_if::outage::{
-    Outage, creation_error, missing_servers, start_error, with_settings,
-};
-use slotlab::what_if::{Cluster, Host, Script, check_listing, start_cluster};
+use slotlab_client_tools::compose::{Caller, Files};
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
+use slotlab_engine::script;
+use slotlab_engine::sim::{Action, World};
+use slotlab_what_if::analysis::outage::{Outage, creation_error, missing_servers, start_error, with_settings};
+use slotlab_what_if::analysis::{Cluster, Host, Script, check_listing, start_cluster};
 
 /// `redis-cli --cluster create` refuses fewer.
 const MIN_MASTERS: u32 = 3;

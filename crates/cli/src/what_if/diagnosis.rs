@@ -4,10 +4,10 @@ use super::args::{FixSearch, Format, Tool, WhatIfOptions};
 use super::printing::{self, Answer};
 use crate::{progress, terminal};
 use serde_json::Value;
-use slotlab::i18n::text;
-use slotlab::what_if::Error;
-use slotlab::what_if::outage::{Findings, Outage, project_error};
-use slotlab::what_if::remedy::{Remedies, SLICE};
+use slotlab_common::i18n::text;
+use slotlab_what_if::analysis::Error;
+use slotlab_what_if::analysis::outage::{Findings, Outage, project_error};
+use slotlab_what_if::analysis::remedy::{Remedies, SLICE};
 
 /// The findings, whether they have been printed, and their JSON.
 #[derive(Default)]

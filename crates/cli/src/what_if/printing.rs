@@ -4,10 +4,10 @@
 use super::args::{Format, WhatIfOptions};
 use crate::notes::Note;
 use crate::terminal;
-use slotlab::compose::Severity;
-use slotlab::i18n::text;
-use slotlab::what_if::output::columns::Layout;
-use slotlab::what_if::output::headline::Headline;
+use slotlab_client_tools::compose::Severity;
+use slotlab_common::i18n::text;
+use slotlab_what_if::analysis::output::columns::Layout;
+use slotlab_what_if::analysis::output::headline::Headline;
 
 /// The assumed height of a terminal. The default output fits in it, not counting its commands.
 const SCREEN_LINES: usize = 24;

@@ -3,9 +3,9 @@
 use crate::{progress, terminal};
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use rayon::{ThreadPool, ThreadPoolBuilder};
-use slotlab::i18n::Lang;
-use slotlab::what_if::output::estimate;
-use slotlab::what_if::{Analysis, Runner};
+use slotlab_common::i18n::Lang;
+use slotlab_what_if::analysis::output::estimate;
+use slotlab_what_if::analysis::{Analysis, Runner};
 use std::num::NonZeroU8;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;

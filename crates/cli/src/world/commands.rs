@@ -10,10 +10,10 @@ mod story;
 use crate::clock::PacedClock;
 use crate::record::{self, PAGE};
 use crate::world::Simulation;
-use slotlab::client::snippet::notes::directive_notes;
-use slotlab::primitives::{Argv, Reply, quote};
-use slotlab::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refused};
-use slotlab::sim::ClientId;
+use slotlab_client_tools::client::snippet::notes::directive_notes;
+use slotlab_common::primitives::{Argv, Reply, quote};
+use slotlab_engine::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refused};
+use slotlab_engine::sim::ClientId;
 
 /// The subcommands that only `slotlab serve` has, each as its name, its arguments and its help text.
 const SERVE_SUBCOMMANDS: [[&str; 3]; 10] = [

@@ -1,9 +1,9 @@
 //! Connections to the control port, which takes `SLOTLAB` commands even while no server runs.
 
 use super::{Reader, Simulation, SocketId, commands};
-use slotlab::primitives::request::{HTTP_WORDS, Limits, Requests};
-use slotlab::primitives::{Argv, Reply};
-use slotlab::sim::ClientId;
+use slotlab_common::primitives::request::{HTTP_WORDS, Limits, Requests};
+use slotlab_common::primitives::{Argv, Reply};
+use slotlab_engine::sim::ClientId;
 
 const MAX_REQUEST_BYTES: usize = 4 << 20;
 

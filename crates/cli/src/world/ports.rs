@@ -3,7 +3,7 @@
 use super::Simulation;
 use crate::boot::{self, PortMap};
 use crate::terminal;
-use slotlab::sim::Place;
+use slotlab_engine::sim::Place;
 use std::net::SocketAddr;
 use std::sync::mpsc::{Receiver, channel};
 

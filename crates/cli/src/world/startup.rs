@@ -6,9 +6,9 @@ use crate::boot::PortMap;
 use crate::clock::PacedClock;
 use crate::setup::Setup;
 use crate::terminal;
-use slotlab::model::spec::{Container, Program};
-use slotlab::primitives::{Millis, Time};
-use slotlab::sim::{Action, Entry, EntryKind, Log, World};
+use slotlab_common::model::spec::{Container, Program};
+use slotlab_common::primitives::{Millis, Time};
+use slotlab_engine::sim::{Action, Entry, EntryKind, Log, World};
 use std::time::{Duration, Instant};
 
 /// How long the servers may take to listen once their containers exist.

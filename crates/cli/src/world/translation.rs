@@ -3,9 +3,9 @@
 
 use super::Simulation;
 use crate::addresses::AddressMap;
-use slotlab::primitives::Reply;
-use slotlab::primitives::resp::Protocol;
-use slotlab::sim::{Action, ClientId};
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_engine::sim::{Action, ClientId};
 
 /// The bytes that translation removed are reported to the world as written once there are this many. Reports are
 /// batched because each is a recorded action.

@@ -3,12 +3,12 @@
 
 use super::{block, passes, test};
 use serde_json::json;
-use slotlab::api::ArticleConnection;
-use slotlab::app::Session;
-use slotlab::app::effects::BrowserState;
-use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::Message;
-use slotlab::protocol::page::Page;
+use slotlab_app::api::ArticleConnection;
+use slotlab_app::Session;
+use slotlab_app::effects::BrowserState;
+use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::page::Page;
 
 const FAILOVER: &str = include_str!("pins/failover.md");
 

@@ -4,12 +4,12 @@
 use super::{passes, test};
 use crate::support::temporary_file;
 use serde_json::{Value, json};
-use slotlab::api::ArticleConnection;
-use slotlab::app::Session;
-use slotlab::app::effects::BrowserState;
-use slotlab::protocol::article::Article;
-use slotlab::protocol::msg::{Message, Navigation};
-use slotlab::protocol::page::{NarrationPace, Page};
+use slotlab_app::api::ArticleConnection;
+use slotlab_app::Session;
+use slotlab_app::effects::BrowserState;
+use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::page::{NarrationPace, Page};
 
 const COMPOSE: &str = "services:\n  a:\n    image: redis:7.0\n    command: redis-server /a.conf\n    \
                        ports: ['7001:7001']\n    volumes: ['./a.conf:/a.conf']";

@@ -2,8 +2,8 @@
 
 use super::{block, passes, test};
 use crate::support::{slotlab, temporary_file};
-use slotlab::article::block::push_block;
-use slotlab::article::header::Header;
+use slotlab_app::article::block::push_block;
+use slotlab_app::article::header::Header;
 
 const TESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests");
 

@@ -3,9 +3,9 @@
 use super::project::page;
 use super::{block, passes, test};
 use serde_json::json;
-use slotlab::article::block::push_block;
-use slotlab::article::project::group;
-use slotlab::article::wait::Timing;
+use slotlab_app::article::block::push_block;
+use slotlab_app::article::project::group;
+use slotlab_app::article::wait::Timing;
 
 const STOP: &str = "$ docker stop redis-master-2 redis-master-3";
 const INFO: &str = "$ redis-cli -p 7001 cluster info";

@@ -8,7 +8,7 @@ mod modes;
 mod uri;
 
 use crate::cli::io::OutputStream;
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 use modes::Modes;
 
 /// The text of `redis-cli --help`.

@@ -9,8 +9,8 @@ use super::io::{CliAnswer, Request};
 use super::state::{BulkProgress, CliPhase, SessionState};
 use super::tape::{Flow, Stop, Tape};
 use crate::cli::args::ReplyFormat;
-use crate::primitives::quote::split;
-use crate::primitives::{Argv, Millis, Reply};
+use slotlab_common::primitives::quote::split;
+use slotlab_common::primitives::{Argv, Millis, Reply};
 use bytes::Bytes;
 
 const READ_SIZE: usize = 1 << 20;

@@ -6,8 +6,8 @@
 use crate::cli::args::Options;
 use crate::cli::io::{CliAnswer, LinkId, Request};
 use crate::cli::tape::{Flow, Tape};
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The only connection that a session has.
 pub const LINK: LinkId = LinkId(0);

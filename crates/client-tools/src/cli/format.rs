@@ -3,9 +3,9 @@
 //! In Redis: `cliFormatReplyTTY`, `cliFormatReplyRaw`, `cliFormatReplyCSV`, `cliFormatReplyJson`.
 
 use crate::cli::args::ReplyFormat;
-use crate::primitives::Reply;
-use crate::primitives::quote::quoted;
-use crate::primitives::resp::Protocol;
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::quote::quoted;
+use slotlab_common::primitives::resp::Protocol;
 use bytes::Bytes;
 
 /// A reply as it arrives over this protocol: RESP2 has no maps, sets, doubles and pushes.
@@ -241,7 +241,7 @@ fn separated<T>(items: &[T], mark: &str, out: &mut Vec<u8>, write: impl Fn(&T, &
 #[cfg(test)]
 mod tests {
     use super::{ReplyFormat, format};
-    use crate::primitives::Reply;
+    use slotlab_common::primitives::Reply;
 
     fn check(reply: Reply, expected: &str) {
         let text = format(&reply, ReplyFormat::Standard, false);

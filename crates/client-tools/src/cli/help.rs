@@ -3,7 +3,7 @@
 //! All three read `commands.tsv`; the one-line descriptions come from the `summary` module. Commands that the simulated
 //! nodes do not know are left out. In Redis: `cliOutputHelp`, `hintsCallback`, `completionCallback`.
 
-use crate::primitives::{quote, summary};
+use slotlab_common::primitives::{quote, summary};
 
 const TABLE: &str = include_str!("commands.tsv");
 const GENERIC: &str = "redis-cli 7.0.15\n\

@@ -9,7 +9,7 @@
 //! A program has no clock of its own. It only receives `now` when it is started or resumed.
 
 use super::note::Note;
-use crate::primitives::{Argv, Millis, Reply};
+use slotlab_common::primitives::{Argv, Millis, Reply};
 use bytes::Bytes;
 use std::fmt;
 

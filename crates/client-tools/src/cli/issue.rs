@@ -9,8 +9,8 @@ use super::help::local_help;
 use super::io::{CliAnswer, Request};
 use super::state::{CliPhase, PendingCommand, Redirected, SessionState};
 use super::tape::{Flow, Stop, Tape};
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Argv, Millis, Reply, Time};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use std::sync::Arc;
 
 impl PendingCommand {

@@ -11,7 +11,6 @@ pub mod help;
 pub mod io;
 pub mod issue;
 mod note;
-#[doc(hidden)]
 pub mod pins;
 pub mod session;
 pub mod state;

@@ -5,10 +5,10 @@
 //! so every copy of a spec has them. Programs do not see these variables. A replayed transcript adds the pairs that it
 //! shows, and the order in which other commands consider nodes.
 
-use crate::model::Spec;
-use crate::model::variables::{Json, Variables};
-use crate::primitives::order::Gather;
-use crate::primitives::{NodeId, Time};
+use slotlab_common::model::Spec;
+use slotlab_common::model::variables::{Json, Variables};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{NodeId, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -13,8 +13,8 @@ use super::io::{CliAnswer, CliEnv, CliStep, Request};
 use super::issue::{issue, listen};
 use super::state::{CliPhase, PendingCommand, SessionState, Setup};
 use super::tape::{Flow, Stop, Tape};
-use crate::primitives::quote::split;
-use crate::primitives::{Argv, Time};
+use slotlab_common::primitives::quote::split;
+use slotlab_common::primitives::{Argv, Time};
 use std::sync::Arc;
 
 /// A running `redis-cli`. A clone continues independently.
@@ -64,7 +64,6 @@ impl CliSession {
         Some((&connection.host, connection.port))
     }
     /// The user's command that it is carrying out, and whether it follows a redirection.
-    #[doc(hidden)]
     pub fn command(&self) -> Option<(Argv, bool)> {
         let CliPhase::Issue(issue) = &self.state.as_ref().ok()?.stage else { return None };
         Some((Argv::new(issue.words.iter().cloned()), issue.redirected.is_some()))
@@ -104,7 +103,7 @@ impl CliSession {
         tape.step(stop)
     }
 
-    pub(crate) fn set_profile(&mut self, profile: crate::model::Profile) {
+    pub(crate) fn set_profile(&mut self, profile: slotlab_common::model::Profile) {
         self.tape.set_profile(profile);
     }
 }

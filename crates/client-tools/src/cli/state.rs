@@ -2,7 +2,7 @@
 
 use super::args::{Options, ReplyFormat};
 use super::connection::CliConnection;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use bytes::Bytes;
 use std::sync::Arc;
 

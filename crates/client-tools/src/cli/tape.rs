@@ -12,8 +12,8 @@
 
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
 use crate::cli::pins::CreatePins;
-use crate::model::profile::{Profile, Section};
-use crate::primitives::{Argv, Reply, Time};
+use slotlab_common::model::profile::{Profile, Section};
+use slotlab_common::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 use std::any::Any;
 use std::sync::Arc;

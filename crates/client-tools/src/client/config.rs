@@ -5,7 +5,7 @@ use super::option::{ClientOption, OptionKind, OptionValue};
 use super::policy::Policy;
 use super::presets::version::Version;
 use super::presets::{Library, Preset};
-use crate::model::application::{ApplicationSpec, ClientChoice};
+use slotlab_common::model::application::{ApplicationSpec, ClientChoice};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
 

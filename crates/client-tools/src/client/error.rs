@@ -1,7 +1,7 @@
 //! Errors in the choice of a client library and its options.
 
 use super::option::{ClientOption, OptionValue};
-use crate::i18n::{Lang, text};
+use slotlab_common::i18n::{Lang, text};
 use std::fmt;
 
 /// Why a library, a version or an option was not accepted.

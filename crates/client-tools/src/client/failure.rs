@@ -1,7 +1,7 @@
 //! The reasons why an attempt to run a command fails, and each client library's error messages for them.
 
 use super::address::NodeAddress;
-use crate::primitives::{Millis, Slot};
+use slotlab_common::primitives::{Millis, Slot};
 
 /// Why a try failed.
 #[derive(Clone, PartialEq, Eq, Debug)]

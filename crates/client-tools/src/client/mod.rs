@@ -2,18 +2,15 @@
 //!
 //! One state machine simulates every library. A [`Preset`] holds the [`Policy`] of one library
 //! version, a [`ClientConfig`] adds the user's options, and an
-//! [`ApplicationSpec`](crate::model::application::ApplicationSpec) starts an application that writes through it.
+//! [`ApplicationSpec`](slotlab_common::model::application::ApplicationSpec) starts an application that writes through it.
 
 mod address;
-#[doc(hidden)]
 pub mod config;
 mod error;
 mod failure;
-#[doc(hidden)]
 pub mod machine;
 mod option;
 mod policy;
-#[doc(hidden)]
 pub mod presets;
 mod slot_map;
 pub mod snippet;

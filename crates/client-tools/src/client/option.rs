@@ -1,6 +1,6 @@
 //! The options of client libraries, and their values.
 
-use crate::primitives::{Millis, duration};
+use slotlab_common::primitives::{Millis, duration};
 use std::fmt;
 
 const MAX_DURATION: Millis = Millis::from_s(3600);

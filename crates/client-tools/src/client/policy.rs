@@ -2,7 +2,7 @@
 
 use super::failure::Messages;
 use super::option::{OptionKind, OptionValue};
-use crate::primitives::{Millis, Rng};
+use slotlab_common::primitives::{Millis, Rng};
 
 /// How a client finds nodes, waits and retries.
 #[derive(Clone, Copy, Debug)]

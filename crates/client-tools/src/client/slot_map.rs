@@ -2,10 +2,10 @@
 
 use super::address::NodeAddress;
 use super::policy::Endpoints;
-use crate::model::NodeLine;
-use crate::model::message::Flags;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Reply, Slot};
+use slotlab_common::model::NodeLine;
+use slotlab_common::model::message::Flags;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Reply, Slot};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default)]

@@ -2,10 +2,10 @@
 
 use super::address::NodeAddress;
 use super::config::ClientConfig;
-use crate::model::action::{ClientId, Place};
-use crate::model::application::ApplicationSpec;
-use crate::model::spec::ContainerIx;
-use crate::primitives::{Slot, Time};
+use slotlab_common::model::action::{ClientId, Place};
+use slotlab_common::model::application::ApplicationSpec;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Slot, Time};
 
 /// A running application, as returned by `World::application`.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -7,7 +7,7 @@ use super::diagnostic::FilePlace;
 use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::env::Env;
-use crate::model::files::Files;
+use slotlab_common::model::files::Files;
 use std::collections::BTreeMap;
 
 /// The environment and command-line options of a `docker compose` invocation.

@@ -4,7 +4,7 @@
 use super::diagnostic::{Diagnostic, FilePlace};
 use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
-use crate::model::files::{Encoding, Files, split_encoding};
+use slotlab_common::model::files::{Encoding, Files, split_encoding};
 
 /// The name of an invisible character in diagnostics, or `None` for any other character.
 fn invisible(letter: char) -> Option<&'static str> {

@@ -14,11 +14,11 @@ use super::diagnostic::FilePlace;
 use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::image::ServerVersion;
-use crate::model::Config;
-use crate::model::config::{Complaint, directive};
-use crate::model::profile::{Profile, Section};
-use crate::primitives::order::Gather;
-use crate::primitives::quote;
+use slotlab_common::model::Config;
+use slotlab_common::model::config::{Complaint, directive};
+use slotlab_common::model::profile::{Profile, Section};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::quote;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A file that is included.

@@ -1,7 +1,7 @@
 //! Formats a Compose diagnostic as localized text: its message, consequence and fix.
 
 use super::diagnostic::Diagnostic;
-use crate::i18n::{Arg, Lang, text};
+use slotlab_common::i18n::{Arg, Lang, text};
 
 /// The localized text of a diagnostic.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -2,7 +2,7 @@
 
 use super::diagnostic::{Diagnostic, FilePlace};
 use super::diagnostic_code::{DiagnosticCode, Severity};
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::order::Arrange;
 
 /// A collector that removes duplicate diagnostics and limits their number.
 #[derive(Clone, Debug, Default)]

@@ -11,9 +11,9 @@ use super::env::{Env, shorten};
 use super::host_paths::is_absolute;
 use super::image_contents::{self, ImageContents};
 use super::model::Build;
-use crate::model::files::{Files, clean};
-use crate::model::start::Start;
-use crate::primitives::from_json;
+use slotlab_common::model::files::{Files, clean};
+use slotlab_common::model::start::Start;
+use slotlab_common::primitives::from_json;
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::collections::BTreeSet;
 

@@ -5,12 +5,12 @@
 //! see that variable.
 
 use super::FilePlace;
-use crate::model::spec::Container;
-use crate::model::variables::gaps::server_gap;
+use slotlab_common::model::spec::Container;
+use slotlab_common::model::variables::gaps::server_gap;
 
 pub use super::image::is_compatibility_simulated;
-pub use crate::model::variables::gaps::{GapKind, ServerGap};
-pub use crate::model::variables::is_hidden;
+pub use slotlab_common::model::variables::gaps::{GapKind, ServerGap};
+pub use slotlab_common::model::variables::is_hidden;
 
 /// The commands that replication and cluster clients depend on, and so must not be renamed.
 pub const REQUIRED_COMMANDS: &[&str] =

@@ -1,7 +1,7 @@
 //! Maps absolute paths on the Docker host to paths among a project's files.
 
 use super::caller::Caller;
-use crate::model::files::{Files, clean};
+use slotlab_common::model::files::{Files, clean};
 
 /// The variable that holds the project's directory on the host. It is unset for a project in the web page.
 pub const ROOT_VARIABLE: &str = "SLOTLAB_ROOT";

@@ -7,12 +7,12 @@ use super::diagnostic::FilePlace;
 use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::lab::LAB_FILE;
-use crate::model::Spec;
-use crate::model::files::Files;
-use crate::primitives::from_json;
+use slotlab_common::model::Spec;
+use slotlab_common::model::files::Files;
+use slotlab_common::primitives::from_json;
 use serde::{Deserialize, Serialize};
 
-pub use crate::model::variables::placement::Placement;
+pub use slotlab_common::model::variables::placement::Placement;
 
 fn is_known(placement: &Placement) -> bool {
     *placement == Placement::Known
@@ -33,7 +33,6 @@ pub struct DeclaredHost {
     #[serde(default, skip_serializing_if = "is_known")]
     pub placement: Placement,
     /// Whether it restarts a crashed server, as a Kubernetes worker does.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub supervised: bool,
 }

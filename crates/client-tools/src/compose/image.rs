@@ -5,7 +5,7 @@ use super::diagnostics::Diagnostics;
 use super::image_contents::split;
 use super::model::fields::PlacedText;
 use super::server_choice::ServerChoice;
-use crate::model::Profile;
+use slotlab_common::model::Profile;
 
 /// The release whose directives a server accepts. The server's behaviour always follows its profile.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]

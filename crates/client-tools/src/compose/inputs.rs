@@ -6,9 +6,9 @@ use super::image_contents::ImageContents;
 use super::model::mounts::MountSource;
 use super::model::{ComposeService, Project};
 use super::{Caller, lab, project, read_for};
-use crate::model::Spec;
-use crate::model::files::{Files, clean};
-use crate::model::spec::Program;
+use slotlab_common::model::Spec;
+use slotlab_common::model::files::{Files, clean};
+use slotlab_common::model::spec::Program;
 
 pub use super::env::file::assignments;
 pub use super::yaml::rewrite::{Edit, rewrite};

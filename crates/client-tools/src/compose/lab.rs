@@ -1,6 +1,6 @@
 //! `lab.json`: optional project settings that make a run reproducible, such as its start time.
 
-use crate::primitives::{NodeId, Time};
+use slotlab_common::primitives::{NodeId, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -4,8 +4,8 @@
 //! the files' comments: a source line such as `#= create` is replaced by a message from
 //! `notes.ftl`.
 
-use crate::i18n::{Lang, nearest_first, word};
-use crate::model::files::Files;
+use slotlab_common::i18n::{Lang, nearest_first, word};
+use slotlab_common::model::files::Files;
 
 /// A built-in Compose project.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -94,13 +94,11 @@ fn localize_line(line: &str, lang: Lang) -> String {
 }
 
 /// Translates the comments of an unmodified built-in project. Returns `None` for any other files.
-#[doc(hidden)]
 pub fn translated(files: &Files, lang: Lang) -> Option<Files> {
     Some(find_unmodified(files)?.files_in(lang))
 }
 
 /// The built-in project that these files are an unmodified copy of, in any language.
-#[doc(hidden)]
 pub fn find_unmodified(files: &Files) -> Option<&'static ReadyLab> {
     let candidates = LABS.iter().filter(|lab| lab.has_lines_in(files));
     nearest_first().find_map(|lang| candidates.clone().find(|lab| lab.files_in(lang) == *files))

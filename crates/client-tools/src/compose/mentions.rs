@@ -1,7 +1,7 @@
 //! Finds the files of a directory that belong to a Compose project: those that Compose looks for, and those that they
 //! refer to.
 
-use crate::model::files::Files;
+use slotlab_common::model::files::Files;
 use std::collections::BTreeSet;
 
 /// The paths that `text` or a compose file may lead to, directly or through other files. It may list too many.

@@ -16,13 +16,11 @@ mod diagnostic_text;
 mod diagnostics;
 mod dockerfile;
 mod env;
-#[doc(hidden)]
 pub mod gaps;
 mod host_paths;
 pub mod hosts;
 mod image;
 mod image_contents;
-#[doc(hidden)]
 pub mod inputs;
 pub mod lab;
 pub mod labs;
@@ -33,26 +31,23 @@ pub mod server_choice;
 mod shell;
 mod source;
 mod split;
-#[doc(hidden)]
 pub mod writable;
 mod yaml;
 
-pub use crate::model::files::Files;
+pub use slotlab_common::model::files::Files;
 pub use caller::Caller;
 pub use diagnostic::{Diagnostic, FilePlace};
 pub use diagnostic_code::{DiagnosticCode, Severity};
-#[doc(hidden)]
 pub use host_paths::{HOME, HOST_FOLDER, ROOT_VARIABLE, stored_path};
 pub use lab::LabFile;
-#[doc(hidden)]
 pub use mentions::mentioned;
 pub use shell::pipelines;
 
-use crate::model::Spec;
-use crate::model::spec::ContainerIx;
-use crate::model::start::Start;
-use crate::primitives::from_json;
-use crate::primitives::order::Gather;
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::start::Start;
+use slotlab_common::primitives::from_json;
+use slotlab_common::primitives::order::Gather;
 use build::BuildInputs;
 use diagnostics::Diagnostics;
 use env::Env;
@@ -87,8 +82,7 @@ const MAX_FILE_BYTES: usize = 1 << 20;
 /// [`ServerChoice`](server_choice::ServerChoice).
 ///
 /// ```
-/// # use slotlab_client_tools as slotlab;
-/// use slotlab::compose::{self, Files};
+/// use crate::compose::{self, Files};
 ///
 /// let yaml = "
 /// services:
@@ -115,13 +109,11 @@ pub fn read_for(caller: &Caller, files: &Files) -> Reading {
 }
 
 /// Reads a project that joins the containers of `running`: it keeps their networks and addresses, and needs no server.
-#[doc(hidden)]
 pub fn read_beside(caller: &Caller, files: &Files, running: &Spec) -> Reading {
     read_project(caller, files, Some(running))
 }
 
 /// The command, variables and files that the containers of a service start with.
-#[doc(hidden)]
 pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<Start> {
     let diagnostics = &mut Diagnostics::default();
     let lab = lab(files, caller, diagnostics);
@@ -140,7 +132,6 @@ pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<St
 }
 
 /// Each service's image; for one that is built, its base image.
-#[doc(hidden)]
 pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String> {
     let diagnostics = &mut Diagnostics::default();
     let lab = lab(files, caller, diagnostics);
@@ -195,7 +186,6 @@ fn project(
 }
 
 /// Each service's settings as JSON, without those whose change does not make Compose recreate a container.
-#[doc(hidden)]
 #[inline(never)]
 pub fn service_definitions(caller: &Caller, files: &Files) -> BTreeMap<String, String> {
     const IGNORED: [&str; 5] = ["build", "depends_on", "profiles", "pull_policy", "scale"];

@@ -6,8 +6,8 @@
 use crate::compose::Reading;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::host_paths::HOME;
-use crate::model::Spec;
-use crate::primitives::Time;
+use slotlab_common::model::Spec;
+use slotlab_common::primitives::Time;
 use std::fmt::Write;
 use time::{OffsetDateTime, UtcOffset};
 
@@ -47,7 +47,6 @@ pub fn up(rows: &[UpRow], columns: usize) -> Vec<String> {
 }
 
 /// The maximum padding width. `format!` panics above it, and names from the user's files can have any length.
-#[doc(hidden)]
 pub const MAX_PADDING: usize = u16::MAX as usize;
 
 /// Like [`up`], with another title, such as `Stopping` or `Restarting`.
@@ -74,7 +73,6 @@ fn mark(row: &UpRow) -> char {
 }
 
 /// Formats a warning as Compose's logger does.
-#[doc(hidden)]
 pub fn warning(at: Time, offset_minutes: i32, message: &str) -> String {
     let at = local(at, offset_minutes);
     let zone = at.offset();
@@ -109,7 +107,6 @@ pub fn warnings(reading: &Reading, spec: &Spec) -> Vec<String> {
 }
 
 /// Compose's warning about a file with a top-level `version:`.
-#[doc(hidden)]
 pub fn version_obsolete(at: Time, offset_minutes: i32, file: &str) -> String {
     warning(at, offset_minutes, &format!("{file}: `version` is obsolete"))
 }
@@ -121,19 +118,16 @@ pub fn log_line(container: &str, width: usize, line: &str) -> String {
 }
 
 /// Formats an error from the Docker daemon.
-#[doc(hidden)]
 pub fn daemon_error(why: &str) -> String {
     format!("Error response from daemon: {why}")
 }
 
 /// The line that `docker compose logs -f` prints when a followed container exits.
-#[doc(hidden)]
 pub fn exited(container: &str, code: i32) -> String {
     format!("{container} exited with code {code}")
 }
 
 /// A line of a container's log as Docker Desktop shows it.
-#[doc(hidden)]
 pub fn timestamped_log_line(at: Time, offset_minutes: i32, line: &str) -> String {
     let at = local(at, offset_minutes);
     format!("{} {} {line}", date(at), clock(at))

@@ -9,9 +9,9 @@ use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::lab::LAB_FILE;
 use super::{Caller, Files};
-use crate::model::profile::UnknownProfile;
-use crate::model::{Profile, Spec};
-use crate::primitives::from_json;
+use slotlab_common::model::profile::UnknownProfile;
+use slotlab_common::model::{Profile, Spec};
+use slotlab_common::primitives::from_json;
 use serde_json::{Map, Value};
 
 const FIELD: &str = "server";
@@ -94,7 +94,6 @@ pub fn switch(files: &Files, profile: Profile) -> Files {
 }
 
 /// The value of a line `image: …`.
-#[doc(hidden)]
 pub fn image_in(line: &str) -> Option<&str> {
     let value = line.trim_start().strip_prefix("image:")?;
     Some(value.split_whitespace().next()?.trim_matches(['"', '\'']))
@@ -129,7 +128,6 @@ pub fn for_new_project(files: Files, caller: &Caller) -> Files {
 }
 
 /// Copies the project and makes it follow its image tags, under the same project name.
-#[doc(hidden)]
 #[must_use]
 pub fn following_tags(files: &Files, caller: &Caller) -> Files {
     let folder = caller.folder.iter().filter(|_| files.get(LAB_FILE).is_none());

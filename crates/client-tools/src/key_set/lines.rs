@@ -1,6 +1,6 @@
 //! The lines and words of a list of keys: plain text, or the output of `KEYS` and `redis-cli --scan`.
 
-use crate::primitives::quote;
+use slotlab_common::primitives::quote;
 use crate::shell::prompt::{Prompt, split_prompt};
 
 /// The lines that are not blank, trimmed, each with the line and column at which it begins.

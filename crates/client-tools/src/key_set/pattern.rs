@@ -1,7 +1,7 @@
 //! A key name with one range of numbers, such as `user:001..100:name`.
 
 use super::{KeySetErrorKind, MAX_KEY_BYTES, is_plain, quoted};
-use crate::primitives::quote::for_shell;
+use slotlab_common::primitives::quote::for_shell;
 use std::fmt;
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]

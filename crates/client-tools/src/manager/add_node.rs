@@ -12,7 +12,7 @@ use crate::manager::join::wait_until_joined;
 use crate::manager::load::{load_cluster, load_newcomer};
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo};
-use crate::primitives::{Argv, Millis, NodeId, Reply};
+use slotlab_common::primitives::{Argv, Millis, NodeId, Reply};
 use bytes::Bytes;
 
 /// The pause after `CLUSTER MEET`, before polling for the join.

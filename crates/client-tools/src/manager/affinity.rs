@@ -15,7 +15,7 @@
 use crate::manager::allocate::group_by_host;
 use crate::manager::glibc_rand::GlibcRand;
 use crate::manager::siphash_dict::{Dict, siphash_1_2};
-use crate::primitives::NodeId;
+use slotlab_common::primitives::NodeId;
 use std::mem::take;
 
 /// The penalty for a replica on its master's host. Replicas that only share a host with each other cost 1 each.

@@ -5,7 +5,7 @@
 //!
 //! In Redis: the first half of `clusterManagerCommandCreate`.
 
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 
 /// Groups node indices by host, with hosts in order of first appearance.
 ///

@@ -8,7 +8,7 @@ use crate::cli::io::{CliAnswer, Request};
 use crate::cli::tape::Flow;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo};
-use crate::primitives::{Argv, Millis, Slot};
+use slotlab_common::primitives::{Argv, Millis, Slot};
 use bytes::Bytes;
 use std::sync::LazyLock;
 

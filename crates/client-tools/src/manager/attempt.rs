@@ -6,7 +6,7 @@ use crate::cli::tape::{Flow, Stop};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::ManagerIo;
-use crate::primitives::{Argv, Reply, Slot};
+use slotlab_common::primitives::{Argv, Reply, Slot};
 
 /// The reason why a procedure returned early.
 #[derive(Clone, PartialEq, Debug)]

@@ -8,8 +8,8 @@ use crate::manager::check::{NodeListing, check};
 use crate::manager::load::load_cluster;
 use crate::manager::node::{ManagedNode, bracketed};
 use crate::manager::shell::ManagerIo;
-use crate::model::message::Flags;
-use crate::primitives::{NodeId, Reply, Slot};
+use slotlab_common::model::message::Flags;
+use slotlab_common::primitives::{NodeId, Reply, Slot};
 use std::fmt::Write as _;
 
 /// `--cluster backup`.

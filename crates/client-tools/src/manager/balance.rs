@@ -3,7 +3,7 @@
 //! Shares are C floats truncated to integers. The remainder is distributed in turn among the receiving masters. In
 //! Redis: the middle of `clusterManagerCommandRebalance`.
 
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 
 /// A master's slot count, weight and balance.
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -7,8 +7,8 @@ use crate::cli::format::{as_received, format};
 use crate::cli::tape::Flow;
 use crate::manager::load::load_cluster;
 use crate::manager::shell::ManagerIo;
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// `--cluster call`.
 pub fn command(shell: &mut ManagerIo) -> Flow<i32> {

@@ -13,7 +13,7 @@ use super::shell::ManagerIo;
 use super::siphash_dict::order_after_replacing;
 use super::{fix_coverage, fix_open, owners};
 use crate::cli::tape::Flow;
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 
 /// Whether the check begins with a list of nodes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

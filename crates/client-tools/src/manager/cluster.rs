@@ -5,7 +5,7 @@
 
 use super::node::ManagedNode;
 use crate::cli::io::LinkId;
-use crate::primitives::{Slot, SlotSet};
+use slotlab_common::primitives::{Slot, SlotSet};
 
 /// The reachable nodes of a cluster.
 #[derive(Clone, PartialEq, Debug)]

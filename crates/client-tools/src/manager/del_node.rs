@@ -8,7 +8,7 @@ use crate::manager::attempt::{Attempt, outcome};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::load_cluster;
 use crate::manager::shell::ManagerIo;
-use crate::model::NodeLine;
+use slotlab_common::model::NodeLine;
 
 /// `--cluster del-node`.
 pub fn command(shell: &mut ManagerIo) -> Flow<i32> {

@@ -16,8 +16,8 @@ use super::prompt::confirm;
 use super::shell::ManagerIo;
 use super::siphash_dict::order_after_replacing;
 use crate::cli::tape::Flow;
-use crate::primitives::order::Gather;
-use crate::primitives::{Reply, Slot, SlotSet};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{Reply, Slot, SlotSet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -14,7 +14,7 @@ use super::cluster::{ManagedCluster, Move};
 use super::move_slot::{MoveStyle, move_slot};
 use super::shell::ManagerIo;
 use crate::cli::tape::Flow;
-use crate::primitives::{NodeId, Slot};
+use slotlab_common::primitives::{NodeId, Slot};
 use std::sync::Arc;
 
 /// Repairs the slots one by one, stopping at the first failure. Returns whether all were repaired.
@@ -272,7 +272,7 @@ fn close(
     let command = format!("CLUSTER GETKEYSINSLOT {slot} 10");
     if at != owner
         && shell.call_or_fail(node, command.as_str())?
-            != crate::primitives::Reply::Array(Vec::new())
+            != slotlab_common::primitives::Reply::Array(Vec::new())
     {
         return give_up(shell, cluster, slot, owner, open);
     }

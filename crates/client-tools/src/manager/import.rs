@@ -11,7 +11,7 @@ use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::{load_cluster, parse_address};
 use crate::manager::migrate::{login, texts};
 use crate::manager::shell::{ManagerIo, info_number};
-use crate::primitives::{Argv, Reply, Slot};
+use slotlab_common::primitives::{Argv, Reply, Slot};
 use bytes::Bytes;
 
 /// The `COUNT` of each `SCAN`.

@@ -7,7 +7,7 @@ use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::load_cluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::ManagerIo;
-use crate::primitives::{Reply, Slot};
+use slotlab_common::primitives::{Reply, Slot};
 
 /// `--cluster info`.
 pub fn command(shell: &mut ManagerIo) -> Flow<i32> {

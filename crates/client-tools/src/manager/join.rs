@@ -8,8 +8,8 @@ use crate::cli::tape::Flow;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::ManagerIo;
 use crate::manager::siphash_dict::order_after_replacing;
-use crate::primitives::Millis;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::Millis;
+use slotlab_common::primitives::order::Arrange;
 use std::sync::Arc;
 
 /// The interval between polls. Each poll prints a dot.

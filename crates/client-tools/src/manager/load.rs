@@ -11,8 +11,8 @@ use crate::cli::tape::Flow;
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo, info_number};
-use crate::model::topology::{NodeLine, Topology};
-use crate::primitives::order::Arrange;
+use slotlab_common::model::topology::{NodeLine, Topology};
+use slotlab_common::primitives::order::Arrange;
 
 const NOT_EMPTY: &str = "is not empty. Either the node already knows other nodes (check with \
                          CLUSTER NODES) or contains some key in database 0.";

@@ -8,7 +8,7 @@ use super::node::ManagedNode;
 use super::shell::{Failure, ManagerIo};
 use crate::cli::args::Options;
 use crate::cli::tape::Flow;
-use crate::primitives::{Argv, Reply, Slot};
+use slotlab_common::primitives::{Argv, Reply, Slot};
 use bytes::Bytes;
 
 /// The digest of a key that is not there.

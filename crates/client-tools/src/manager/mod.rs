@@ -48,7 +48,7 @@ pub use process::Process;
 use crate::cli::args::{EarlyExit, Options, parse};
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
 use crate::cli::tape::{Stop, Tape};
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use shell::{Job, ManagerIo};
 use std::sync::Arc;
 
@@ -88,7 +88,6 @@ impl ManagerProcess {
     }
 
     /// The command that `--cluster call` sends to each node.
-    #[doc(hidden)]
     pub fn called(&self) -> Option<&[String]> {
         let command = self.job.as_ref().ok()?.options.cluster.as_ref()?;
         command.args.get(1..).filter(|_| command.name == "call")

@@ -10,7 +10,7 @@ use super::migrate::migrate_keys;
 use super::node::ManagedNode;
 use super::shell::{Failure, ManagerIo};
 use crate::cli::tape::Flow;
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use std::sync::Arc;
 
 /// The error from a source that has just given away its last slot and become a replica.

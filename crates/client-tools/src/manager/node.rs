@@ -3,9 +3,9 @@
 //! In Redis: `clusterManagerNode`, `clusterManagerNodeInfo`, `clusterManagerNodeSlotsString`.
 
 use crate::cli::io::LinkId;
-use crate::model::message::Flags;
-use crate::model::topology::{NodeLine, SlotDirection};
-use crate::primitives::{NodeId, Slot, SlotSet};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::{NodeLine, SlotDirection};
+use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use std::fmt::Write as _;
 use std::sync::Arc;
 

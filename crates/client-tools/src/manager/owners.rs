@@ -9,7 +9,7 @@ use super::findings::{CheckFindings, Fix};
 use super::move_slot::{MoveStyle, move_slot};
 use super::shell::ManagerIo;
 use crate::cli::tape::Flow;
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 
 /// Searches for slots with several owners, stopping at the first that cannot be repaired.
 pub fn search(

@@ -6,8 +6,8 @@ use crate::cli::pins::CreatePins;
 use crate::cli::session::CliSession;
 use crate::manager;
 use crate::manager::ManagerProcess;
-use crate::model::Profile;
-use crate::primitives::Time;
+use slotlab_common::model::Profile;
+use slotlab_common::primitives::Time;
 
 /// A `redis-cli` process. A clone continues independently.
 #[derive(Clone, Debug)]
@@ -44,7 +44,6 @@ impl Process {
     }
 
     /// Sets the pins that make `--cluster create` reproducible. `pins` is called only for `--cluster` commands.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_pins(mut self, pins: impl FnOnce() -> CreatePins) -> Process {
         if let Process::Manager(run) = &mut self {

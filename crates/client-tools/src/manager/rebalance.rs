@@ -11,8 +11,8 @@ use super::reshard_plan::plan;
 use super::shell::ManagerIo;
 use crate::cli::args::atof;
 use crate::cli::tape::Flow;
-use crate::primitives::Slot;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::Slot;
+use slotlab_common::primitives::order::Arrange;
 use std::sync::Arc;
 
 /// `--cluster rebalance`.

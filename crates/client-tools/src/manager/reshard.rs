@@ -12,8 +12,8 @@ use super::reshard_plan::plan;
 use super::shell::ManagerIo;
 use crate::cli::args::atoi;
 use crate::cli::tape::Flow;
-use crate::primitives::Slot;
-use crate::primitives::SlotSet;
+use slotlab_common::primitives::Slot;
+use slotlab_common::primitives::SlotSet;
 use std::sync::Arc;
 
 /// The buffer sizes for reading a number of slots and a node ID, in bytes.

@@ -4,8 +4,8 @@
 //! have a few slots less than were asked for. In Redis: `clusterManagerComputeReshardTable`.
 
 use crate::manager::cluster::ManagedCluster;
-use crate::primitives::Slot;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::Slot;
+use slotlab_common::primitives::order::Arrange;
 
 /// The slots to move, each with the index of its source node, in order.
 pub fn plan(cluster: &ManagedCluster, sources: &[usize], wanted: i32) -> Vec<(Slot, usize)> {

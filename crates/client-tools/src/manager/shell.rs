@@ -10,7 +10,7 @@ use crate::cli::io::{CliAnswer, Request};
 use crate::cli::tape::{Flow, Stop, Tape};
 use crate::manager::node::ManagedNode;
 use crate::manager::print::{PrintLevel, log};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use std::sync::Arc;
 
 /// The fixed settings of a `--cluster` run.

@@ -6,9 +6,9 @@
 
 use super::Pasted;
 use super::note::{PasteNote, list, shortened};
-use crate::model::topology::NodeLine;
-use crate::primitives::NodeId;
-use crate::primitives::order::{Arrange, Gather};
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::NodeId;
+use slotlab_common::primitives::order::{Arrange, Gather};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 

@@ -3,10 +3,10 @@
 use super::Pasted;
 use super::address_map::{is_local, listed_host};
 use super::listing::Listing;
-use crate::model::message::Flags;
-use crate::model::topology::NodeLine;
-use crate::primitives::NodeId;
-use crate::primitives::order::Gather;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::NodeId;
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 

@@ -5,7 +5,7 @@ use super::listing::Listing;
 use super::members::Member;
 use super::origin::Origin;
 use super::replies::Reply;
-use crate::model::topology::NodeLine;
+use slotlab_common::model::topology::NodeLine;
 
 /// A reply, with the ascending indices of the members that may have given it.
 pub(super) struct Attributed<'a> {

@@ -14,10 +14,10 @@ use super::ids::Ids;
 use super::note::{self, PasteNote};
 use super::words::{self, PastedWord};
 use super::{MAX_NODES, PasteSource, PastedView, minimal_node};
-use crate::model::message::Flags;
-use crate::model::topology::{NodeLine, OpenSlot, SlotDirection};
-use crate::primitives::order::Gather;
-use crate::primitives::{NodeId, Slot, SlotSet};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::{NodeLine, OpenSlot, SlotDirection};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Parts of the lines that redis-cli prints around the nodes.

@@ -2,9 +2,9 @@
 
 use super::address_map::AddressMap;
 use super::{PasteSource, PastedView};
-use crate::model::message::{Epoch, Flags};
-use crate::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
-use crate::primitives::NodeId;
+use slotlab_common::model::message::{Epoch, Flags};
+use slotlab_common::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
+use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
 
 /// A bus port on which nothing listens. Nodes that cannot reach each other know each other by it, until `CLUSTER MEET` or
@@ -60,7 +60,7 @@ pub(super) fn node_conf(
 
 /// A `nodes.conf` that all nodes with this view share. No node is `myself` in it ([`as_own`]).
 ///
-/// [`as_own`]: crate::model::topology::as_own
+/// [`as_own`]: slotlab_common::model::topology::as_own
 pub(super) fn shared_conf(view: &PastedView, address_map: &AddressMap) -> String {
     format_conf(view, others(view, address_map, false), Epoch(0))
 }

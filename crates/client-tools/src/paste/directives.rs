@@ -1,10 +1,10 @@
 //! Parses configuration directives in pasted text: replies to `CONFIG GET`, lines of `redis.conf` and command lines.
 
 use super::origin::Origin;
-use crate::model::config::{ConfigDirective, Shape};
-use crate::model::{Config, Profile};
-use crate::primitives::order::Gather;
-use crate::primitives::quote;
+use slotlab_common::model::config::{ConfigDirective, Shape};
+use slotlab_common::model::{Config, Profile};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::quote;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 

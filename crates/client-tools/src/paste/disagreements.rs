@@ -5,10 +5,10 @@
 use super::address_map::names;
 use super::note::{PasteNote, list};
 use super::{Pasted, PastedView};
-use crate::model::message::Flags;
-use crate::model::topology::NodeLine;
-use crate::primitives::order::Gather;
-use crate::primitives::{NodeId, Slot};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{NodeId, Slot};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of views that are compared.

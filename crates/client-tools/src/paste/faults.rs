@@ -9,9 +9,9 @@ use super::note::shortened;
 use super::outdated::is_failing;
 use super::pods::Pod;
 use super::replies::Reply;
-use crate::model::message::Flags;
-use crate::model::variables::listed::{ListedFault, ListedLink};
-use crate::primitives::NodeId;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::variables::listed::{ListedFault, ListedLink};
+use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
 
 /// These evict only keys that have an expiry.

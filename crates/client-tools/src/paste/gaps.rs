@@ -12,13 +12,13 @@ use super::status::Status;
 use super::stored_gaps::{self, gap_note};
 use super::{PasteSource, Pasted, PastedView};
 use crate::compose::hosts::DeclaredHost;
-use crate::model::message::Flags;
-use crate::model::topology::NodeLine;
-use crate::model::variables::gaps::ListingGap as Gap;
-use crate::model::variables::{Json, Variables};
-use crate::model::{Profile, Spec};
-use crate::primitives::order::Gather;
-use crate::primitives::{NodeId, Slot, SlotSet};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::model::variables::gaps::ListingGap as Gap;
+use slotlab_common::model::variables::{Json, Variables};
+use slotlab_common::model::{Profile, Spec};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The size limit for a gap's details, which every share link includes.

@@ -4,7 +4,7 @@
 
 use super::note::PasteNote;
 use super::words;
-use crate::primitives::NodeId;
+use slotlab_common::primitives::NodeId;
 use sha1::{Digest, Sha1};
 use std::collections::BTreeMap;
 use std::ops::Bound;

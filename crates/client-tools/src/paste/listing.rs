@@ -8,10 +8,10 @@ use super::replies::{self, Reply};
 use super::requests::{self, Requests};
 use super::status::{self, Status};
 use super::{Pasted, cleaned, outdated, read_views, shards, values, zones};
-use crate::model::Profile;
-use crate::model::topology::NodeLine;
-use crate::primitives::NodeId;
-use crate::primitives::order::Gather;
+use slotlab_common::model::Profile;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::NodeId;
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A cluster listing with the other output around it: `kubectl get pods -o wide`, `INFO`, `CLUSTER INFO` and `CONFIG GET`.
@@ -93,13 +93,11 @@ impl Listing {
     }
 
     /// Whether the text has a table of pods.
-    #[doc(hidden)]
     pub fn has_pods(&self) -> bool {
         !self.pods.is_empty()
     }
 
     /// The worker node of the pod with this IP address or DNS name.
-    #[doc(hidden)]
     pub fn worker_at(&self, host: &str) -> Option<&str> {
         pods::at(&self.pods, host)?.worker.as_deref()
     }

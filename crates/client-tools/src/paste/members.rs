@@ -3,11 +3,11 @@
 use super::address_map::{AddressMap, MachineAddress, is_long_name, is_name};
 use super::note::{PasteNote, list};
 use super::{Pasted, PastedView};
-use crate::model::message::Flags;
-use crate::model::topology::NodeLine;
-use crate::model::variables::listed::ListedServer;
-use crate::primitives::NodeId;
-use crate::primitives::order::Gather;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::model::variables::listed::ListedServer;
+use slotlab_common::primitives::NodeId;
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A node that gets a container.

@@ -38,7 +38,6 @@ mod settings;
 mod shards;
 mod slots;
 mod status;
-#[doc(hidden)]
 pub mod stored_gaps;
 mod summary;
 mod values;
@@ -47,20 +46,17 @@ mod wrap;
 mod zones;
 
 pub use disagreements::disagreements;
-#[doc(hidden)]
 pub use gaps::{gaps, skipped_lines};
 pub use listing::Listing;
 pub use note::PasteNote;
-#[doc(hidden)]
 pub use note::list;
 pub use summary::Summary;
-#[doc(hidden)]
 pub use words::without_colours;
 
-use crate::model::message::{Epoch, Flags};
-use crate::model::topology::{Address, NodeLine, Topology};
-use crate::primitives::order::Gather;
-use crate::primitives::{NodeId, Slot, SlotSet};
+use slotlab_common::model::message::{Epoch, Flags};
+use slotlab_common::model::topology::{Address, NodeLine, Topology};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;

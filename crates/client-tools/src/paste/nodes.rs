@@ -9,9 +9,9 @@ use super::note::{self, PasteNote};
 use super::origin::Origin;
 use super::words::{self, PastedWord};
 use super::{MAX_NODES, PasteSource, PastedView, minimal_node};
-use crate::model::message::{Epoch, Flags};
-use crate::model::topology::{Address, NodeLine, OpenSlot, SlotDirection};
-use crate::primitives::{NodeId, Slot, SlotSet};
+use slotlab_common::model::message::{Epoch, Flags};
+use slotlab_common::model::topology::{Address, NodeLine, OpenSlot, SlotDirection};
+use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The link state is an entry's eighth field.

@@ -1,7 +1,7 @@
 //! Notes about a pasted text, such as lines that could not be read. Each is a message ID with arguments.
 
 use super::words;
-use crate::i18n::{Arg, Lang, text};
+use slotlab_common::i18n::{Arg, Lang, text};
 use crate::shell::prompt::is_typed_in_listing;
 
 /// A diagnostic about a pasted text.

@@ -6,9 +6,9 @@ use super::members::reporting_node_id;
 use super::origin::DEFAULT_PORT;
 use super::replies::Reply;
 use super::{PLAUSIBLE_UNIX_MS, PastedView};
-use crate::model::message::Flags;
-use crate::model::topology::NodeLine;
-use crate::primitives::NodeId;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
 
 /// A field of `INFO replication`, and one of `CLUSTER INFO`.

@@ -3,7 +3,7 @@
 use super::directives::{self, Pair};
 use super::origin::Origin;
 use super::words;
-use crate::model::Config;
+use slotlab_common::model::Config;
 
 /// The beginnings of the directives that can change a verdict.
 const RELEVANT: &str = "aclfile appendfsync appendonly client-output- cluster-allow- cluster-manual- \

@@ -5,8 +5,8 @@ use super::nodes::is_link_state;
 use super::note::{PasteNote, shortened};
 use super::origin::Origin;
 use super::{PasteSource, Pasted, PastedView};
-use crate::model::topology::NodeLine;
-use crate::primitives::NodeId;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
 
 /// The commands and headings of a text.

@@ -10,11 +10,11 @@ use super::note::PasteNote;
 use super::outdated::is_failing;
 use super::replies::Reply;
 use super::{PLAUSIBLE_UNIX_MS, Pasted};
-use crate::model::message::Flags;
-use crate::model::topology::NodeLine;
-use crate::model::variables::gaps::ListingGap as Gap;
-use crate::model::variables::listed::ListedLink;
-use crate::primitives::NodeId;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::model::variables::gaps::ListingGap as Gap;
+use slotlab_common::model::variables::listed::ListedLink;
+use slotlab_common::primitives::NodeId;
 
 /// The times in a view and in `INFO` may differ by this much, because they are rounded and read one after the other.
 const CLOCK_TOLERANCE_S: u64 = 3;

@@ -4,10 +4,10 @@ use super::attribution::{Attributed, closest};
 use super::directives::applied;
 use super::gaps::Gaps;
 use super::members::Member;
-use crate::model::variables::gaps::ListingGap as Gap;
-use crate::model::{Config, Profile};
-use crate::primitives::order::Gather;
-use crate::primitives::quote;
+use slotlab_common::model::variables::gaps::ListingGap as Gap;
+use slotlab_common::model::{Config, Profile};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::quote;
 use std::collections::BTreeSet;
 
 const NO_FAILOVER: &str = "cluster-replica-no-failover";

@@ -4,9 +4,9 @@ use super::address_map::listed_address;
 use super::note::PasteNote;
 use super::values::{PastedValue, ValueAtLine};
 use super::{MAX_NODES, PasteSource, PastedView, address, ids, minimal_node};
-use crate::model::message::Flags;
-use crate::model::topology::NodeLine;
-use crate::primitives::{NodeId, Slot, SlotSet};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 
 /// The field names of the reply. A name that directly follows another is not that one's value.
 const NAMES: [&str; 11] = [

@@ -7,9 +7,9 @@
 
 use super::values::{PastedValue, ValueAtLine};
 use super::{MAX_NODES, PasteSource, PastedView, address, ids, minimal_node};
-use crate::model::message::Flags;
-use crate::model::topology::NodeLine;
-use crate::primitives::{NodeId, Slot, SlotSet};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use sha1::{Digest, Sha1};
 use std::collections::BTreeMap;
 

@@ -2,9 +2,9 @@
 //! API.
 
 use super::note::PasteNote;
-use crate::model::Spec;
-use crate::model::variables::Variables;
-use crate::model::variables::gaps::ListingGap as Gap;
+use slotlab_common::model::Spec;
+use slotlab_common::model::variables::Variables;
+use slotlab_common::model::variables::gaps::ListingGap as Gap;
 
 const OUTAGE_ASSUMPTIONS: [Gap; 7] = [
     Gap::AssumedStopped,
@@ -47,9 +47,7 @@ pub fn has_settings(spec: &Spec) -> bool {
 
 /// Whether the text seems to have every node and slot.
 pub fn has_whole_layout(spec: &Spec) -> bool {
-    use crate::model::variables::gaps::ListingGap::{
-        Incomplete, NoMaster, Omitted, TooLong, UnreadLines,
-    };
+    use slotlab_common::model::variables::gaps::ListingGap::{Incomplete, NoMaster, Omitted, TooLong, UnreadLines};
     notes(spec, &|gap| matches!(gap, TooLong | UnreadLines | Incomplete | Omitted | NoMaster))
         .is_empty()
 }

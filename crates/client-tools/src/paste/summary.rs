@@ -2,11 +2,11 @@
 
 use super::note::list;
 use super::{PasteSource, Pasted, PastedView};
-use crate::i18n::{Lang, text, word};
-use crate::model::message::Flags;
-use crate::model::topology::{NodeLine, SlotDirection};
-use crate::primitives::order::{Arrange, Gather};
-use crate::primitives::{Slot, SlotSet};
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::{NodeLine, SlotDirection};
+use slotlab_common::primitives::order::{Arrange, Gather};
+use slotlab_common::primitives::{Slot, SlotSet};
 use std::collections::BTreeSet;
 
 /// The key figures of a pasted cluster.

@@ -1,7 +1,7 @@
 //! Splits pasted text into words with line numbers. Prompts, timestamps and container names become words too, and the
 //! parsers skip them.
 
-use crate::primitives::{NodeId, Slot};
+use slotlab_common::primitives::{NodeId, Slot};
 use std::borrow::Cow;
 
 /// A word.

@@ -4,7 +4,7 @@
 //! which the text reads best.
 
 use super::{nodes, words};
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::order::Arrange;
 use std::collections::BTreeMap;
 
 const MIN_WIDTH: usize = 20;

@@ -1,10 +1,10 @@
 //! Gives containers the IP addresses that Docker assigned on another machine.
 
 use crate::compose::{self, Caller, Files, Reading};
-use crate::model::Spec;
-use crate::model::pins::AddressPins;
-use crate::model::pins::server_name::contains;
-use crate::model::spec::{Namespace, Network, NetworkIx};
+use slotlab_common::model::Spec;
+use slotlab_common::model::pins::AddressPins;
+use slotlab_common::model::pins::server_name::contains;
+use slotlab_common::model::spec::{Namespace, Network, NetworkIx};
 use std::net::Ipv4Addr;
 
 /// The subnet and prefix length of Docker's default pool in which a container may have this address.

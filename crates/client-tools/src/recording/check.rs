@@ -4,11 +4,11 @@
 //! be foreseen, such as a refused action or memory use, appear during playback.
 
 use crate::client::ClientConfig;
-use crate::model::action::{Action, ClockChange, Verdict};
-use crate::model::application::{ApplicationSpec, ClientChoice};
-use crate::model::recording_error::RecordingError;
-use crate::model::spec::Latency;
-use crate::primitives::Millis;
+use slotlab_common::model::action::{Action, ClockChange, Verdict};
+use slotlab_common::model::application::{ApplicationSpec, ClientChoice};
+use slotlab_common::model::recording_error::RecordingError;
+use slotlab_common::model::spec::Latency;
+use slotlab_common::primitives::Millis;
 use crate::recording::Recording;
 use crate::workload::keys::spec::{check_access, check_traffic, key_set};
 

@@ -10,9 +10,9 @@ pub mod setting;
 
 pub use setting::Setting;
 
-use crate::model::Spec;
-use crate::model::action::Action;
-use crate::primitives::Seed;
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::Action;
+use slotlab_common::primitives::Seed;
 use serde::{Deserialize, Serialize};
 
 /// Everything needed to reproduce a moment of a run.

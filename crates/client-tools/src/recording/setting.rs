@@ -5,8 +5,8 @@
 //! Invariant: a setting that was read is bounded in size, and its paths are normalized.
 
 use crate::compose::Files;
-pub use crate::model::history::MAX_FILES;
-use crate::model::recording_error::RecordingError;
+pub use slotlab_common::model::history::MAX_FILES;
+use slotlab_common::model::recording_error::RecordingError;
 use serde::{Deserialize, Serialize};
 
 /// The project files and page state that accompany a recording.

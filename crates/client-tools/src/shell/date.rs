@@ -6,7 +6,7 @@
 use super::run::Shell;
 use super::tape::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use std::fmt::Write;
 use time::OffsetDateTime;
 

@@ -5,7 +5,7 @@ use super::run::Shell;
 use super::tape::ShellFlow;
 use super::tools::split;
 use crate::cli::Note;
-use crate::primitives::order::Gather;
+use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeSet;
 
 impl Shell<'_> {

@@ -14,7 +14,6 @@ mod awk;
 mod braces;
 mod budget;
 mod builtins;
-#[doc(hidden)]
 pub mod data_files;
 mod date;
 mod interactive;
@@ -31,7 +30,6 @@ mod ping;
 mod print;
 mod program_name;
 mod programs;
-#[doc(hidden)]
 pub mod prompt;
 mod regex;
 mod run;
@@ -48,19 +46,17 @@ mod wrappers;
 
 pub use parse::outline::outline;
 pub use program_name::program;
-#[doc(hidden)]
 pub use session::{ProgramCall, ShellSession, is_incomplete, literal_command};
 pub use syntax::Outline;
 pub use tape::{Syscall, SyscallResult};
 pub use tools::is_program;
-#[doc(hidden)]
 pub use {
     observation::{Observation, Position},
     tape::SideEffects,
 };
 
 use crate::cli::Output;
-use crate::model::start::Start;
+use slotlab_common::model::start::Start;
 use state::ShellState;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -101,7 +97,6 @@ pub struct ScriptRun {
 }
 
 /// Checks a procedure's syntax, and returns whether it has a command. The error is the line that cannot be read.
-#[doc(hidden)]
 pub fn check_syntax(text: &str) -> Result<bool, u32> {
     parse::parse_procedure(text).map(|list| !list.is_empty())
 }
@@ -132,7 +127,6 @@ impl ScriptRun {
     }
 
     /// Runs `start.argv` in a session; `["eval", line]` runs a typed line. Without `input` it reads the terminal.
-    #[doc(hidden)]
     pub fn in_session(session: &ShellSession, start: Start, input: Option<&str>) -> ScriptRun {
         let mut run =
             ScriptRun { interactive: true, last: session.clone(), ..ScriptRun::new(start) };
@@ -143,7 +137,6 @@ impl ScriptRun {
     }
 
     /// Makes it run `text` as `bash script.sh` does, and track its lines.
-    #[doc(hidden)]
     #[inline(never)]
     pub fn set_procedure(&mut self, text: &str) {
         const NAME: &str = "script.sh";
@@ -163,31 +156,26 @@ impl ScriptRun {
     }
 
     /// The position at which it last stopped, and its errors and unsupported features so far.
-    #[doc(hidden)]
     pub fn observation(&self) -> &Observation {
         &self.tape.observation
     }
 
     /// The side effects to deliver to the script with the next result.
-    #[doc(hidden)]
     pub fn side_effects(&mut self) -> &mut SideEffects {
         &mut self.tape.effects
     }
 
     /// The program that [`Syscall::Unknown`] asks for.
-    #[doc(hidden)]
     pub fn call(&self) -> &ProgramCall {
         &self.tape.call
     }
 
     /// Its state when it last stopped.
-    #[doc(hidden)]
     pub fn session(&self) -> &ShellSession {
         &self.last
     }
 
     /// Allows more steps. Call it when time has passed, so that a loop which waits can run for ever.
-    #[doc(hidden)]
     pub fn extend_budget(&mut self) {
         self.max_steps = match self.procedure {
             Some(_) => (self.steps + budget::MAX_STEPS).min(budget::MAX_PROCEDURE_STEPS),

@@ -1,7 +1,7 @@
 //! Localizes the simulator's notes.
 
 use crate::cli::{Note, Output, OutputPart};
-use crate::i18n::{Arg, Lang, text, word};
+use slotlab_common::i18n::{Arg, Lang, text, word};
 
 /// Programs that are not simulated, with the id of the message that suggests an alternative.
 const ALTERNATIVES: [(&[&str], &str); 6] = [

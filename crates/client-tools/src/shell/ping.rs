@@ -5,7 +5,7 @@
 use super::run::Shell;
 use super::tape::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 /// A file that is there once a package manager has installed iputils.
 pub(super) const IPUTILS: &str = "/usr/share/doc/iputils-ping/copyright";

@@ -8,7 +8,7 @@ use super::state::{OutputTarget, ShellOptions};
 use super::syntax::CommandList;
 use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
 use crate::cli::Note;
-use crate::model::variables::Variables;
+use slotlab_common::model::variables::Variables;
 use std::sync::Arc;
 
 /// Programs that only run the command after them, each with the number of its own arguments before that command.
@@ -86,7 +86,7 @@ pub(super) const DEFAULT_PATH: &str =
 const MAX_PARSED: usize = 8;
 
 /// A simulated server listens within this time.
-const DAEMON_START: crate::primitives::Millis = crate::primitives::Millis(50);
+const DAEMON_START: slotlab_common::primitives::Millis = slotlab_common::primitives::Millis(50);
 
 impl Shell<'_> {
     /// Runs the command in `argv`.

@@ -14,7 +14,7 @@ use super::pattern::Glob;
 use super::state::ShellState;
 use super::syntax::{AndOrList, CommandKind, CommandList, Connector, Pipeline, ShellCommand};
 use super::tape::{ShellFlow, ShellStop, ShellTape, Syscall, SyscallResult};
-use crate::model::start::Start;
+use slotlab_common::model::start::Start;
 use std::sync::Arc;
 
 /// The maximum call depth of functions and scripts.

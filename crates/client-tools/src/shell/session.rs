@@ -6,8 +6,8 @@
 use super::parse;
 use super::state::{ShellFiles, ShellState, Variable};
 use super::syntax::{CommandKind, ShellCommand, WordPart};
-use crate::model::start::Start;
-use crate::primitives::order::Gather;
+use slotlab_common::model::start::Start;
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

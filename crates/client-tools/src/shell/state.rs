@@ -5,8 +5,8 @@
 use super::observation::Position;
 use super::syntax::ShellCommand;
 use crate::cli::Note;
-use crate::model::start::Start;
-use crate::primitives::order::Gather;
+use slotlab_common::model::start::Start;
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

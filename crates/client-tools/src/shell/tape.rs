@@ -13,7 +13,7 @@ use super::session::ProgramCall;
 use super::state::ShellState;
 use super::syntax::CommandList;
 use crate::cli::{Output, OutputPart};
-use crate::primitives::{Millis, Time};
+use slotlab_common::primitives::{Millis, Time};
 use std::sync::Arc;
 
 /// Work of more steps is saved in a checkpoint. Repeating `seq 16384` for each round of a loop would take quadratic time.

@@ -2,7 +2,7 @@
 
 use super::run::Shell;
 use super::tape::{ShellFlow, Syscall, SyscallResult};
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 /// The names of all simulated utilities.
 pub(super) const NAMES: [&str; 55] = [

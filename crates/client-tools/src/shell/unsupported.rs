@@ -5,7 +5,7 @@ use super::limit::Limit;
 use super::run::Shell;
 use super::tape::Syscall;
 use crate::cli::{Note, Output, OutputPart, OutputStream};
-use crate::primitives::glob::matches;
+use slotlab_common::primitives::glob::matches;
 use std::sync::Arc;
 
 /// Parts of the names of a server's data files, which the shell does not see.

@@ -9,11 +9,11 @@ use crate::client::machine::{
 };
 use crate::client::presets::built_in;
 use crate::client::{ClientConfig, ClientState, Library, Policy};
-use crate::model::ContainerIx;
-use crate::model::action::{ClientId, Place};
-use crate::model::application::{ApplicationSpec, ClientChoice, WorkloadKind};
-use crate::model::writer::Writer;
-use crate::primitives::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
+use slotlab_common::model::ContainerIx;
+use slotlab_common::model::action::{ClientId, Place};
+use slotlab_common::model::application::{ApplicationSpec, ClientChoice, WorkloadKind};
+use slotlab_common::model::writer::Writer;
+use slotlab_common::primitives::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
 use bytes::Bytes;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddrV4;

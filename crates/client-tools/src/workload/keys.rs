@@ -3,11 +3,8 @@
 //! It pipelines a batch of calls at each tick, so a node that is down does not delay the others. Its results are
 //! counted and not logged.
 
-#[doc(hidden)]
 pub mod adding;
-#[doc(hidden)]
 pub mod spec;
-#[doc(hidden)]
 pub mod traffic;
 
 use super::application::{ApplicationEffect, FIRST_RNG_STREAM, PAUSE_TIMER};
@@ -18,9 +15,9 @@ use crate::client::machine::{
 };
 use crate::client::presets::built_in;
 use crate::key_set::KeySet;
-use crate::model::ContainerIx;
-use crate::model::key_workload::{Access, Traffic};
-use crate::primitives::{Rng, Seed, Time};
+use slotlab_common::model::ContainerIx;
+use slotlab_common::model::key_workload::{Access, Traffic};
+use slotlab_common::primitives::{Rng, Seed, Time};
 use adding::{AddProgress, KeyWriter};
 use std::collections::VecDeque;
 use std::net::SocketAddrV4;

@@ -3,7 +3,7 @@
 //! A list must hold every acknowledged value once, in the order of the acknowledgements. A value whose write got no
 //! reply may or may not be present. Anything else is reported as lost or unexpected.
 
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use std::collections::BTreeMap;
 
 /// A value that was pushed, and whether the push was acknowledged.

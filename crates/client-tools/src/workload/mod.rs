@@ -17,14 +17,12 @@
 
 mod application;
 mod awaited;
-#[doc(hidden)]
 pub mod keys;
 mod ledger;
 mod write;
 
 pub use crate::client::machine::RetryStats;
-pub use crate::model::workload::{Application, Load};
-#[doc(hidden)]
+pub use slotlab_common::model::workload::{Application, Load};
 pub use application::{ApplicationEffect, ApplicationProcess};
 pub use ledger::{Findings, Loss};
 pub use write::{Write, WriteOutcome};
@@ -32,7 +30,7 @@ pub use write::{Write, WriteOutcome};
 use crate::cli::io::{CliAnswer, CliStep, Request, StepOutcome};
 use crate::client::machine::{CallResult, ClusterClient};
 use crate::client::presets::built_in;
-use crate::primitives::{Argv, Reply, Rng, Slot, Time};
+use slotlab_common::primitives::{Argv, Reply, Rng, Slot, Time};
 use awaited::Awaited;
 use bytes::Bytes;
 use ledger::WriteLedger;
@@ -58,7 +56,6 @@ pub enum Report {
 }
 
 /// A running `Load`. A clone continues independently.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Workload {
     load: Load,
@@ -133,7 +130,6 @@ impl Workload {
         CliStep { printed: Vec::new(), then: StepOutcome::Ask(request) }
     }
     /// The write that it is carrying out.
-    #[doc(hidden)]
     pub fn command(&self) -> Option<&Argv> {
         if let Stage::Push { command, .. } = &self.stage { Some(command) } else { None }
     }

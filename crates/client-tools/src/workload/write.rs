@@ -1,6 +1,6 @@
 //! The log entry for one write of an application.
 
-use crate::primitives::{Slot, Time};
+use slotlab_common::primitives::{Slot, Time};
 
 /// One write of an application and its outcome.
 #[derive(Clone, PartialEq, Eq, Debug)]

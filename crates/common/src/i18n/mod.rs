@@ -5,7 +5,7 @@
 //! transcript.
 //!
 //! Every id exists in every language and is used, and a missing id is shown as the id itself, never as an empty string
-//! (`tests/page/locales.rs`). The texts of Redis, redis-cli and Docker are part of their interfaces, so they are not
+//! (`crates/app/tests/page/locales.rs`). The texts of Redis, redis-cli and Docker are part of their interfaces, so they are not
 //! translated and are not here. The output is plain text, never HTML.
 
 mod bundle;

@@ -225,7 +225,6 @@ impl Server {
 
 impl Config {
     /// Replaces an IP address in the settings that bind or announce it.
-    #[doc(hidden)]
     pub fn replace_own_ip(&mut self, old: Ipv4Addr, new: Ipv4Addr) {
         let others = self.others.iter_mut();
         let for_clients = others.filter(|(name, _)| name == "cluster-announce-client-ipv4");

@@ -71,9 +71,8 @@ pub enum ConfigFile {
 /// selects another version.
 ///
 /// ```
-/// # use slotlab_common as slotlab;
-/// use slotlab::model::Config;
-/// use slotlab::primitives::Millis;
+/// use crate::model::Config;
+/// use crate::primitives::Millis;
 ///
 /// let mut config = Config { cluster_enabled: true, ..Config::default() };
 /// config.apply("cluster-node-timeout", &["2000"]).unwrap();

@@ -11,7 +11,6 @@ pub(crate) mod upload;
 mod zip;
 
 pub use encoding::{decode_text, set_cp949_decoder};
-#[doc(hidden)]
 pub use encoding_mark::{Encoding, decode_project_file, split_encoding};
 pub use error::UploadError;
 pub use unzip::unzip;
@@ -117,7 +116,6 @@ impl Files {
 }
 
 /// Whether a path is clutter left by version control, a package manager or a file manager, and not part of a project.
-#[doc(hidden)]
 pub fn is_noise(path: &str) -> bool {
     const NOISE: [&str; 7] = [
         ".git",

@@ -7,11 +7,8 @@ use serde::{Deserialize, Serialize};
 pub struct BranchId(pub usize);
 
 /// The text that precedes a recorded run in a URL.
-#[doc(hidden)]
 pub const MARK: &str = "#run=";
 /// The maximum size of a recording, in bytes of JSON.
-#[doc(hidden)]
 pub const MAX_JSON: usize = 32 << 20;
 /// The maximum number of project files in a recording.
-#[doc(hidden)]
 pub const MAX_FILES: usize = 200;

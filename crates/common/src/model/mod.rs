@@ -16,11 +16,9 @@
 pub mod action;
 mod add_server;
 pub mod application;
-#[doc(hidden)]
 pub mod bulk_limits;
 pub mod config;
 pub mod fact;
-#[doc(hidden)]
 pub mod fault;
 pub mod files;
 pub mod history;
@@ -28,7 +26,6 @@ pub mod interned;
 pub mod key_workload;
 mod machine;
 pub mod message;
-#[doc(hidden)]
 pub mod new_address;
 pub mod pins;
 pub mod profile;
@@ -40,10 +37,8 @@ pub mod start;
 pub mod stored;
 pub mod stream;
 pub mod topology;
-#[doc(hidden)]
 pub mod variables;
 pub mod workload;
-#[doc(hidden)]
 pub mod writer;
 
 pub use config::Config;

@@ -8,11 +8,8 @@ mod catalog;
 mod rdb;
 mod rules;
 
-#[doc(hidden)]
 pub use catalog::Section;
-#[doc(hidden)]
 pub use rdb::RdbFormat;
-#[doc(hidden)]
 pub use rules::{AtomicMigration, Rules};
 
 use std::fmt;

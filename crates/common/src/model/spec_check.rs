@@ -49,7 +49,6 @@ impl Spec {
     }
 
     /// The version of the command-line tool at a place: that of its server, or else of the first one.
-    #[doc(hidden)]
     pub fn tool_profile(&self, at: Place) -> Profile {
         let here = self.servers().find(|(ix, _)| at == Place::Container(*ix));
         here.or_else(|| self.servers().next())

@@ -35,7 +35,6 @@ impl Topology {
 
 /// Derives the `nodes.conf` of the node `me` from a shared one in which no line is marked `myself`. `None` if that has
 /// no line for `me`.
-#[doc(hidden)]
 pub fn as_own(known: &str, me: NodeId) -> Option<String> {
     let id = format!("{me} ");
     let line = if known.starts_with(&id) { 0 } else { known.find(&format!("\n{id}"))? + 1 };

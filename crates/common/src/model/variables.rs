@@ -3,11 +3,8 @@
 //!
 //! Only this file knows their names and encodings, which are part of labs and recordings.
 
-#[doc(hidden)]
 pub mod gaps;
-#[doc(hidden)]
 pub mod listed;
-#[doc(hidden)]
 pub mod placement;
 
 use crate::model::spec::Container;
@@ -176,7 +173,6 @@ impl<T: Serialize + DeserializeOwned> Json<'_, T> {
 
 impl Container {
     /// The host and port as listed; `None` if the server was not pasted.
-    #[doc(hidden)]
     pub fn listed_address(&self) -> Option<(&str, u16)> {
         Variables::of(self).listed_address
     }

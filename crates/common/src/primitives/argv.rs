@@ -21,12 +21,10 @@ impl Argv {
         Argv { words: words.into_iter().map(Into::into).collect(), write_id: None }
     }
     /// The write that a replicated command is an effect of.
-    #[doc(hidden)]
     pub fn write_id(&self) -> Option<WriteId> {
         self.write_id
     }
     /// Marks a command as an effect of a write, before it is replicated.
-    #[doc(hidden)]
     pub fn set_write_id(&mut self, id: Option<WriteId>) {
         self.write_id = id;
     }

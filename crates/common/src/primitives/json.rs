@@ -7,7 +7,6 @@ use serde::de::DeserializeOwned;
 ///
 /// # Errors
 /// If the text is not JSON, or not of this type. The error has the line and column.
-#[doc(hidden)]
 pub fn from_json<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
     serde_json::from_slice(text.as_bytes())
 }

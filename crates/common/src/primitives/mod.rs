@@ -12,25 +12,20 @@
 //! | [`Host`], [`HostPort`] | The addresses that nodes announce |
 
 pub mod argv;
-#[doc(hidden)]
 pub mod duration;
 pub mod glob;
 pub mod host;
 pub mod id;
 mod json;
-#[doc(hidden)]
 pub mod order;
 pub mod quote;
 pub mod request;
 pub mod resp;
 pub mod rng;
 pub mod slot;
-#[doc(hidden)]
 pub mod summary;
 pub mod time;
-#[doc(hidden)]
 pub mod token;
-#[doc(hidden)]
 pub mod write_id;
 
 pub use argv::Argv;

@@ -19,7 +19,6 @@ pub fn split(line: &[u8]) -> Option<Vec<Vec<u8>>> {
 }
 
 /// C's `isspace`.
-#[doc(hidden)]
 pub fn is_space(letter: char) -> bool {
     matches!(letter, ' ' | '\t' | '\n' | '\x0b' | '\x0c' | '\r')
 }
@@ -128,7 +127,6 @@ pub fn quoted(text: &[u8], out: &mut Vec<u8>) {
 }
 
 /// A serde adapter that stores bytes as a quoted and escaped string, so that readable bytes stay readable in JSON.
-#[doc(hidden)]
 pub mod serde_bytes {
     use bytes::Bytes;
     use serde::de::Error;

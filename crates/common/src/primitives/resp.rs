@@ -40,7 +40,6 @@ pub enum Reply {
 }
 
 /// One piece of an encoded reply that Redis appends to a client's buffer at once, with its size in bytes.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RespChunk {
     /// A one-line reply, a length header or a final line ending.
@@ -100,7 +99,6 @@ impl Reply {
         len
     }
     /// The pieces in which Redis writes it to a client's buffer.
-    #[doc(hidden)]
     pub fn pieces(&self, protocol: Protocol, each: &mut impl FnMut(RespChunk)) {
         let resp3 = protocol == Protocol::Resp3;
         let mut line = |text: usize| each(RespChunk::Small(1 + text + 2));

@@ -12,8 +12,8 @@ use crate::support::parallel;
 use crate::support::transcript::unescape;
 use bytes::Bytes;
 use serde_json::Value;
-use slotlab_engine::model::Profile;
-use slotlab_engine::primitives::{Argv, Millis};
+use slotlab_common::model::Profile;
+use slotlab_common::primitives::{Argv, Millis};
 
 /// Plays every scene.
 pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {

@@ -9,8 +9,8 @@ use crate::support::drive::{Transcript, drive};
 use crate::support::folder::Folder;
 use crate::support::parallel;
 use serde_json::Value;
-use slotlab_engine::cli::CliEnv;
-use slotlab_engine::primitives::Time;
+use slotlab_client_tools::cli::CliEnv;
+use slotlab_common::primitives::Time;
 use std::collections::BTreeMap;
 
 /// Every plan, full run and error case of the folder.

@@ -4,7 +4,7 @@
 //! compared exactly.
 
 use crate::Case;
-use slotlab_engine::model::Profile;
+use slotlab_common::model::Profile;
 use std::fs;
 use std::path::Path;
 

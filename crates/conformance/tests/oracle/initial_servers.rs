@@ -8,8 +8,8 @@ use crate::support::engine::{Engine, ServerSpec, recorded_config};
 use crate::support::scripted::{Kind, Scripted};
 use crate::support::transcript::unescape;
 use serde_json::Value;
-use slotlab_engine::model::{Config, Topology};
-use slotlab_engine::primitives::{Millis, NodeId, Rng, Seed, SlotSet, Time};
+use slotlab_common::model::{Config, Topology};
+use slotlab_common::primitives::{Millis, NodeId, Rng, Seed, SlotSet, Time};
 use std::collections::BTreeMap;
 
 /// How long before the command the servers are started.

@@ -3,7 +3,7 @@
 use crate::Case;
 use crate::support::folder::Folder;
 use serde_json::Value;
-use slotlab_engine::primitives::Slot;
+use slotlab_common::primitives::Slot;
 
 /// Every key of every recording in the folder.
 pub(crate) fn replay(folder: &Folder) -> Vec<Case> {

@@ -21,7 +21,7 @@ mod scenes;
 mod support;
 
 use differences::Differences;
-use slotlab_engine::model::Profile;
+use slotlab_common::model::Profile;
 use std::process::ExitCode;
 use std::time::Instant;
 use support::folder::Folder;

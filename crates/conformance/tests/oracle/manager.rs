@@ -12,9 +12,9 @@ use crate::support::folder::Folder;
 use crate::support::parallel;
 use crate::support::transcript::{compare, unescape, without_dots};
 use serde_json::Value;
-use slotlab_engine::manager::glibc_rand::GlibcRand;
-use slotlab_engine::model::Profile;
-use slotlab_engine::primitives::{Millis, SlotSet, Time};
+use slotlab_client_tools::manager::glibc_rand::GlibcRand;
+use slotlab_common::model::Profile;
+use slotlab_common::primitives::{Millis, SlotSet, Time};
 
 /// The offset within its second at which a command starts.
 const INTO_THE_SECOND: Millis = Millis(50);
@@ -55,7 +55,7 @@ fn play(recording: &Value) -> Result<(), String> {
 }
 
 /// The environment for redis-cli, with an xterm if the recorded output has colours.
-fn environment_of(recording: &Value) -> slotlab_engine::cli::CliEnv {
+fn environment_of(recording: &Value) -> slotlab_client_tools::cli::CliEnv {
     let mut env = environment(recording);
     env.term_xterm = text(recording, "tty_output_esc").contains("\\x1b[");
     env

@@ -9,9 +9,9 @@ use crate::support::drive::Cluster;
 use crate::support::engine::{Engine, ServerSpec, recorded_config};
 use crate::support::ordered::{Ordered, Orders};
 use serde_json::Value;
-use slotlab_engine::model::config::ConfigFile;
-use slotlab_engine::model::{Config, Topology};
-use slotlab_engine::primitives::{Argv, Millis, NodeId, Reply, Slot, SlotSet, Time};
+use slotlab_common::model::config::ConfigFile;
+use slotlab_common::model::{Config, Topology};
+use slotlab_common::primitives::{Argv, Millis, NodeId, Reply, Slot, SlotSet, Time};
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
@@ -101,7 +101,7 @@ impl RecordedCluster {
         if changed.count() == 0 {
             return recorded;
         }
-        let ranges = slotlab_engine::manager::allocate::slot_ranges(masters.len());
+        let ranges = slotlab_client_tools::manager::allocate::slot_ranges(masters.len());
         let set = |(first, last): (u32, u32)| {
             (first as u16..=last as u16).filter_map(Slot::new).collect()
         };
@@ -215,7 +215,7 @@ pub(crate) fn outside(recording: &Value) -> Option<String> {
 
 /// The role, master and slots of each node in a view.
 fn roles_and_slots(view: &Topology) -> BTreeMap<NodeId, String> {
-    let belief = |line: &slotlab_engine::model::topology::NodeLine| {
+    let belief = |line: &slotlab_common::model::topology::NodeLine| {
         let slots = line.slots.ranges();
         format!("{} {:?} {slots:?} {:?} {}", line.flags, line.master, line.open, line.connected)
     };

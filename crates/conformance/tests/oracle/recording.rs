@@ -1,8 +1,8 @@
 //! Helpers for reading the JSON fields of a recording.
 
 use serde_json::Value;
-use slotlab_engine::cli::CliEnv;
-use slotlab_engine::primitives::NodeId;
+use slotlab_client_tools::cli::CliEnv;
+use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
 
 /// A text field; empty if it is not there.

@@ -12,8 +12,8 @@ use crate::support::drive::drive;
 use crate::support::engine::Engine;
 use crate::support::transcript::{compare, unescape};
 use serde_json::Value;
-use slotlab_engine::cli::CliEnv;
-use slotlab_engine::primitives::{Millis, NodeId, Slot, Time};
+use slotlab_client_tools::cli::CliEnv;
+use slotlab_common::primitives::{Millis, NodeId, Slot, Time};
 use std::collections::BTreeMap;
 
 /// The recordings begin at about this second.
@@ -46,7 +46,7 @@ pub(crate) fn replay(recording: &Value) -> Vec<Case> {
 fn cluster(recording: &Value, ids: &BTreeMap<String, NodeId>) -> Engine {
     let (masters, replicas) = (strings(&recording["masters"]), strings(&recording["replicas"]));
     let mut engine = InitialServers::fresh(ids).engine(AT);
-    let shares = slotlab_engine::manager::allocate::slot_ranges(masters.len());
+    let shares = slotlab_client_tools::manager::allocate::slot_ranges(masters.len());
     for (master, (first, last)) in masters.iter().zip(shares) {
         engine.send(master, &format!("CLUSTER ADDSLOTSRANGE {first} {last}"));
     }

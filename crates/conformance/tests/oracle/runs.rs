@@ -9,7 +9,7 @@ use crate::recording::{arguments, environment, ids, same, text};
 use crate::support::drive::{Transcript, drive};
 use crate::support::transcript::{canonical, compare, unescape};
 use serde_json::Value;
-use slotlab_engine::primitives::{Millis, Time};
+use slotlab_common::primitives::{Millis, Time};
 
 /// The offset within its second at which a run starts, so that the plan is made in the same second.
 const INTO_THE_SECOND: Millis = Millis(50);

@@ -2,11 +2,11 @@
 //! cluster mode and one with `DEBUG` enabled.
 
 use serde_json::Value;
-use slotlab_engine::model::Profile;
-use slotlab_engine::model::config::{Allowed, Config};
-use slotlab_engine::model::spec::{ContainerIx, Program, Spec};
-use slotlab_engine::primitives::resp::Protocol;
-use slotlab_engine::primitives::{Argv, Millis, NodeId, Reply, Seed, Time};
+use slotlab_common::model::Profile;
+use slotlab_common::model::config::{Allowed, Config};
+use slotlab_common::model::spec::{ContainerIx, Program, Spec};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Millis, NodeId, Reply, Seed, Time};
 use slotlab_engine::sim::{Action, ClientId, World};
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddrV4};

@@ -15,7 +15,7 @@ use crate::support::folder::Folder;
 use crate::support::parallel;
 use player::Player;
 use serde_json::Value;
-use slotlab_engine::model::Profile;
+use slotlab_common::model::Profile;
 use std::collections::BTreeSet;
 
 const SEEDS: u64 = 6;

@@ -1,8 +1,8 @@
 //! The causes of an outage. A master is *lost* if it is stopped, frozen, cut off, or has another node ID.
 
-use crate::model::spec::ContainerIx;
-use crate::model::variables::gaps::ListingGap;
-use crate::primitives::{NodeId, Slot};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::variables::gaps::ListingGap;
+use slotlab_common::primitives::{NodeId, Slot};
 use serde::{Deserialize, Serialize};
 
 /// One thing that is wrong with a cluster.

@@ -4,10 +4,10 @@
 use super::links::has_address;
 use super::nodes::{has_never_synced, select};
 use super::{Cause, Survey};
-use crate::model::action::Place;
-use crate::model::message::Flags;
-use crate::model::spec::ContainerIx;
-use crate::primitives::Slot;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Slot;
 use serde::{Deserialize, Serialize};
 
 const MAX_STATEMENTS: usize = 3;

@@ -6,11 +6,11 @@ use super::links::admits_clients;
 use super::nodes::{FAILING, has_never_synced, listed, select};
 use super::replication::{can_sync, has_spare_replica, may_get_replica, needed_replicas};
 use super::{Cause, CheckResults, Survey, Waiting};
-use crate::model::message::{Flags, MessageKind};
-use crate::model::spec::ContainerIx;
-use crate::model::variables::listed::ListedLink;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Slot, Time};
+use slotlab_common::model::message::{Flags, MessageKind};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::variables::listed::ListedLink;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Slot, Time};
 use crate::sim::{ContainerState, World};
 
 /// More elections at once may split the votes until the replicas' data is too old.

@@ -1,11 +1,11 @@
 //! Computes which running nodes can reach each other on the cluster bus, once gossip has spread their addresses.
 
 use super::nodes::{FAILING, holder, running_node};
-use crate::model::action::Place;
-use crate::model::message::Flags;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::Port;
-use crate::primitives::{Host, HostPort};
+use slotlab_common::primitives::{Host, HostPort};
 use crate::sim::World;
 
 /// The bus links between running nodes.

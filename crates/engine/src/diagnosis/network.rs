@@ -3,9 +3,9 @@
 use super::links::{admits_clients, has_address, passes, wrong_announcement};
 use super::nodes::{FAILING, flagged_peers, listed, select};
 use super::{Cause, CheckResults, Survey, Waiting};
-use crate::model::action::Place;
-use crate::model::message::Flags;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::Port;
 
 impl Survey<'_> {

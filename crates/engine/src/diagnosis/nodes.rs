@@ -1,10 +1,10 @@
 //! Helper queries for the diagnosis about a single node and its view of the cluster.
 
-use crate::model::message::Flags;
-use crate::model::spec::ContainerIx;
-use crate::model::variables::listed::ListedServer;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::variables::listed::ListedServer;
 use crate::node::Node;
-use crate::primitives::NodeId;
+use slotlab_common::primitives::NodeId;
 use crate::sim::service::{Silence, SlotAnswer, SlotSpan};
 use crate::sim::{ContainerState, World};
 

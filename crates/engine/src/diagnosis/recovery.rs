@@ -4,9 +4,9 @@ use super::links::admits_clients;
 use super::nodes::{holder, select};
 use super::replication::needed_replicas;
 use super::{Cause, CheckResults, Survey, Waiting};
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::clients::PausePurpose;
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use crate::sim::service::{Silence, SlotAnswer};
 
 pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {

@@ -3,9 +3,9 @@
 use super::links::passes;
 use super::nodes::select;
 use super::{Cause, CheckResults, Survey, Waiting};
-use crate::model::action::Place;
-use crate::model::message::Flags;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::commands::accepts_replica;
 use crate::node::io::Port;

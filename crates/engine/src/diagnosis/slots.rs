@@ -2,8 +2,8 @@
 
 use super::nodes::{holder, running_node, select};
 use super::{Cause, CheckResults, Survey, Waiting};
-use crate::model::spec::ContainerIx;
-use crate::primitives::{Slot, SlotSet};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Slot, SlotSet};
 use crate::sim::service::SlotAnswer;
 use crate::sim::{Service, World};
 

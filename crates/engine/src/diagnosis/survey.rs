@@ -2,13 +2,13 @@
 
 use super::links::{Links, admits_clients, passes, wrong_announcement};
 use super::nodes::{FAILING, holder, master_of, running_node, select};
-use crate::model::action::Verdict;
-use crate::model::message::Flags;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::action::Verdict;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::cluster::Peer;
 use crate::node::io::Port;
-use crate::primitives::NodeId;
+use slotlab_common::primitives::NodeId;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Service, World};
 

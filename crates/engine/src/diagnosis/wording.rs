@@ -1,10 +1,10 @@
 //! Formats a diagnosis as localized sentences, using the caller's names for nodes.
 
 use super::{Cause, Diagnosis, Evidence, Statement, Waiting};
-use crate::i18n::{Arg, Lang, text, word};
-use crate::model::spec::ContainerIx;
-use crate::paste::stored_gaps::gap_note;
-use crate::primitives::Slot;
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_client_tools::paste::stored_gaps::gap_note;
+use slotlab_common::primitives::Slot;
 
 /// Maximum number of findings, nodes or slot ranges in a list. The rest is shown as a count.
 const MAX_LISTED: usize = 6;

@@ -1,9 +1,9 @@
 //! Tells the lab's own addresses from others. A command for any other address failed in the simulation, but could reach
 //! a real server.
 
-use crate::cli::args::parse;
-use crate::model::Spec;
-use crate::model::spec::Namespace;
+use slotlab_client_tools::cli::args::parse;
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::Namespace;
 use crate::sim::Place;
 use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};

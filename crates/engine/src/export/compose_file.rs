@@ -1,6 +1,6 @@
 //! Generates a Compose file for a run that has no project files. Its servers all use the host network.
 
-use crate::model::Spec;
+use slotlab_common::model::Spec;
 use std::fmt::Write;
 
 /// The directives that are exported, because they affect the cluster.

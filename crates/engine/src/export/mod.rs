@@ -12,11 +12,11 @@ mod script;
 mod steps;
 mod typed;
 
-pub use crate::model::files::{unzip, zip};
+pub use slotlab_common::model::files::{unzip, zip};
 pub use log::cell;
 
-use crate::compose::Files;
-use crate::i18n::{Lang, text, word};
+use slotlab_client_tools::compose::Files;
+use slotlab_common::i18n::{Lang, text, word};
 use crate::sim::{Entry, World};
 
 /// The file name of the run's transcript.

@@ -1,8 +1,8 @@
 //! Real servers choose their own node IDs, so `lab.sh` asks for them and replaces the simulated ones in its commands.
 
-use crate::model::spec::{ContainerIx, Program};
-use crate::primitives::NodeId;
-use crate::primitives::quote::for_shell;
+use slotlab_common::model::spec::{ContainerIx, Program};
+use slotlab_common::primitives::NodeId;
+use slotlab_common::primitives::quote::for_shell;
 use crate::sim::World;
 use std::collections::BTreeMap;
 

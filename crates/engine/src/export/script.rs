@@ -5,8 +5,8 @@
 
 use super::node_ids::NodeIds;
 use super::{addresses, steps};
-use crate::i18n::{Lang, word};
-use crate::primitives::quote::for_shell;
+use slotlab_common::i18n::{Lang, word};
+use slotlab_common::primitives::quote::for_shell;
 use crate::sim::{Entry, Place, World};
 
 /// The text of `lab.sh`. `paths` are those of all exported files.

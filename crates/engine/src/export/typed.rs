@@ -1,6 +1,6 @@
 //! Collects the lines that were typed into each redis-cli of a run, so that `lab.sh` can pipe them into that program.
 
-use crate::cli::args::reads_commands;
+use slotlab_client_tools::cli::args::reads_commands;
 use crate::sim::{Action, ClientId, Entry, EntryId, Who};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -6,7 +6,7 @@
 //! Redis has no counterpart: `mstime` just returns a different value.
 
 use crate::node::Node;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 
 impl Node {
     /// Tells the node that its wall clock jumped from `before` to `after`.

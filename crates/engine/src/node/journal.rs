@@ -4,10 +4,10 @@
 
 use super::Node;
 use super::io::ConnId;
-use crate::data::key_tracking::KeyChange;
-use crate::data::row::CommandFlags;
-use crate::primitives::write_id::WriteId;
-use crate::primitives::{Argv, SlotSet};
+use slotlab_keyspace::key_tracking::KeyChange;
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_common::primitives::write_id::WriteId;
+use slotlab_common::primitives::{Argv, SlotSet};
 use bytes::Bytes;
 
 #[derive(Clone, Debug)]

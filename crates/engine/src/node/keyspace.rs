@@ -9,14 +9,14 @@
 //! In Redis: `activeExpireCycle` (expire.c), which instead samples keys at random for at most a
 //! quarter of the time.
 
-use crate::data::Db;
-use crate::data::db::Expired;
+use slotlab_keyspace::Db;
+use slotlab_keyspace::db::Expired;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::Outbox;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 
-pub use crate::data::{Keyspace, StreamId, Value};
+pub use slotlab_keyspace::{Keyspace, StreamId, Value};
 
 /// Maximum number of expired keys that one cron tick deletes.
 const MAX_EXPIRED_PER_TICK: usize = 1000;
@@ -46,7 +46,7 @@ impl Node {
             db.published = self.config.notify_keyspace_events;
             db.has(&key);
             // Each DEL is propagated on its own, never in a MULTI.
-            let effects = db.finish(&crate::primitives::Argv::from("DEL"));
+            let effects = db.finish(&slotlab_common::primitives::Argv::from("DEL"));
             self.clients.stats.expired_by_cron += effects.lookups.expired;
             self.clients.stats.count_lookups(effects.lookups);
             self.clients.events.extend(effects.events);

@@ -1,6 +1,6 @@
 //! The limit on the keys that one eviction samples.
 
-use crate::model::config::{Config, directive};
+use slotlab_common::model::config::{Config, directive};
 
 /// The most keys that one eviction samples. More would cost time and hardly change the choice.
 pub const MAX_EVICTION_SAMPLES: u64 = 64;

@@ -20,12 +20,11 @@
 //! the [`Outbox`]. Send [`Input::Cron`] every 100 ms to run its timers.
 //!
 //! ```
-//! # use slotlab_engine as slotlab;
-//! use slotlab::node::Node;
-//! use slotlab::node::io::{ConnId, Effect, Input, Outbox, Port};
-//! use slotlab::node::persistence::Disk;
-//! use slotlab::model::{spec::Server, stream::ClientData};
-//! use slotlab::primitives::{Argv, Seed, Time};
+//! use crate::node::Node;
+//! use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
+//! use crate::node::persistence::Disk;
+//! use slotlab_common::model::{spec::Server, stream::ClientData};
+//! use slotlab_common::primitives::{Argv, Seed, Time};
 //!
 //! let now = Time::from_unix_s(1_700_000_000);
 //! let mut out = Outbox::default();
@@ -54,12 +53,10 @@ mod clock;
 pub mod commands;
 pub(crate) mod journal;
 pub mod keyspace;
-#[doc(hidden)]
 pub mod limits;
 mod memory;
 pub mod route;
 mod shutdown;
-#[doc(hidden)]
 pub mod slot_migration;
 mod startup;
 #[cfg(test)]
@@ -80,11 +77,11 @@ pub use slotlab_persistence as persistence;
 #[doc(inline)]
 pub use slotlab_replication as replication;
 
-use crate::data::Keyspace;
+use slotlab_keyspace::Keyspace;
 
-use crate::model::stream::ClientData;
-use crate::model::{Config, Message, Profile};
-use crate::primitives::{ReplId, Rng, Time};
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::model::{Config, Message, Profile};
+use slotlab_common::primitives::{ReplId, Rng, Time};
 use clients::Clients;
 use cluster::Cluster;
 use commands::{AclLog, Scripts, SlowLog, Users, Waits};

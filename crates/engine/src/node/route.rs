@@ -8,10 +8,10 @@
 //!
 //! In Redis: `getNodeByQuery`, `clusterRedirectClient` (cluster.c 7.0.15). Spec: redirections 2.
 
-use crate::model::Config;
-use crate::model::config::EndpointType;
+use slotlab_common::model::Config;
+use slotlab_common::model::config::EndpointType;
 use crate::node::cluster::{Cluster, PeerIx};
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use bytes::Bytes;
 use std::fmt;
 

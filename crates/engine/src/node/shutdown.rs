@@ -6,8 +6,8 @@
 //!
 //! In Redis: `prepareForShutdown`, `isReadyToShutdown`, `finishShutdown`. Spec: replication 9.
 
-use crate::model::fact::ManualMode;
-use crate::model::stream::ClientData;
+use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::stream::ClientData;
 use crate::node::Node;
 use crate::node::clients::{PauseKind, PausePurpose};
 use crate::node::io::{ConnId, Effect, Outbox};
@@ -15,7 +15,7 @@ use crate::node::log::Level::{Notice, Warning};
 use crate::node::log::LogWriter;
 use crate::node::persistence::Persistence;
 use crate::node::replication::GETACK;
-use crate::primitives::{Argv, Millis, Reply, Time};
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 
 /// The options of `SHUTDOWN`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -171,7 +171,7 @@ impl Node {
         let id = same
             .or_else(|| replicas().next())
             .map(|peer| peer.id())
-            .unwrap_or(crate::primitives::NodeId::ZERO);
+            .unwrap_or(slotlab_common::primitives::NodeId::ZERO);
         out.log.write(Notice, format_args!("Perform auto failover to replica {id} on shutdown."));
         out.send_client(conn, ClientData::Request(Argv::from("CLUSTER FAILOVER FORCE")));
     }

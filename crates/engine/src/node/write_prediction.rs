@@ -7,7 +7,7 @@ use crate::node::Node;
 use crate::node::clients::PauseKind;
 use crate::node::commands::{FEW_REPLICAS, LOADING};
 use crate::node::route::Route;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 
 /// How a node would handle a write to one of its own slots. Returned by [`Node::stance`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -1,9 +1,9 @@
 //! The directive that starts an application.
 
-use crate::client::ClientConfig;
-use crate::model::application::{ApplicationSpec, WorkloadKind};
-use crate::model::spec::ContainerIx;
-use crate::primitives::{Millis, Seed};
+use slotlab_client_tools::client::ClientConfig;
+use slotlab_common::model::application::{ApplicationSpec, WorkloadKind};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Millis, Seed};
 use crate::script::ScriptError;
 use crate::script::load::bounded_count;
 use crate::script::words::{Words, container};

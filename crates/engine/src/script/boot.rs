@@ -1,10 +1,10 @@
 //! Directives that start a simulation or set up its files: `servers`, `cluster`, `ready`, `file`, `lab` and `up`.
 
-use crate::compose::labs::{self, LABS};
-use crate::compose::{self, Diagnostic, DiagnosticCode, Reading};
-use crate::model::Profile;
-use crate::model::{Config, Spec};
-use crate::primitives::{Seed, Time};
+use slotlab_client_tools::compose::labs::{self, LABS};
+use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, Reading};
+use slotlab_common::model::Profile;
+use slotlab_common::model::{Config, Spec};
+use slotlab_common::primitives::{Seed, Time};
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
 use crate::sim::{Action, Place, World};

@@ -1,6 +1,6 @@
 //! The table of script directives: each one's name, syntax, help text and handler.
 
-use crate::model::fault::FaultKind;
+use slotlab_common::model::fault::FaultKind;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError, application, faults, packet_wait, show, story, terminal};
 use crate::sim::{Action, World};

@@ -1,8 +1,8 @@
 //! Directives that inject process, clock and network faults. Each parses its arguments into actions.
 
-use crate::i18n::Lang;
-use crate::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
-use crate::model::spec::{ContainerIx, Latency};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
+use slotlab_common::model::spec::{ContainerIx, Latency};
 use crate::node::io::Port;
 use crate::script::ScriptError;
 use crate::script::recording_error::refusal;

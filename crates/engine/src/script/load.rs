@@ -1,8 +1,8 @@
 //! The `load` and `check` directives: start a write workload, and report which of its writes were lost.
 
-use crate::i18n::Lang;
-use crate::model::spec::ContainerIx;
-use crate::primitives::{Millis, Seed};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Millis, Seed};
 use crate::script::log_lines::load_report;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};

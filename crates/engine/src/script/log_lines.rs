@@ -1,10 +1,10 @@
 //! Formats log entries, application writes and workload reports as lines of text.
 
-use crate::client::ClientConfig;
-use crate::i18n::{self, Arg, Lang};
+use slotlab_client_tools::client::ClientConfig;
+use slotlab_common::i18n::{self, Arg, Lang};
 use crate::sim::entry::POWER_LOSS_EXIT_CODE;
 use crate::sim::{Action, Entry, EntryKind, Life, Place, Report, Who, World, Write, WriteOutcome};
-use crate::workload::keys::spec::describe_traffic;
+use slotlab_client_tools::workload::keys::spec::describe_traffic;
 
 /// Formats a log entry in English, prefixed with the seconds since the start of the simulation.
 ///

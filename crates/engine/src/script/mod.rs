@@ -50,7 +50,6 @@ mod story;
 mod terminal;
 mod words;
 
-#[doc(hidden)]
 pub use application::parse_application;
 pub use blocks::{Block, blocks, rewritten};
 pub use boot::{loopback, loopback_of};
@@ -62,8 +61,8 @@ pub use packet_wait::{Catch, WAIT_TIMEOUT};
 pub use recording_error::{recording_error, refusal};
 pub use story::told;
 
-use crate::client::snippet::notes::directive_notes;
-use crate::compose::Files;
+use slotlab_client_tools::client::snippet::notes::directive_notes;
+use slotlab_client_tools::compose::Files;
 use crate::sim::{Action, ClientId, EntryId, Refusal, World};
 use crate::timeline::Timeline;
 use directives::DirectiveHandler;

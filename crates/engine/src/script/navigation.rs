@@ -1,6 +1,6 @@
 //! Directives that advance time or navigate the timeline, such as `run`, `until`, `settle`, `seek` and `switch`.
 
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 use crate::script::log_lines::line;
 use crate::script::words::{Words, span_us};
 use crate::script::{Runner, ScriptError};

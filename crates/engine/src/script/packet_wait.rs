@@ -1,6 +1,6 @@
 //! Directives that wait for a packet in flight.
 
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError, show};
 use crate::sim::{Action, World};

@@ -1,12 +1,11 @@
 //! Formats recording errors and refused actions as localized sentences.
 
-use crate::i18n::{Arg, Lang, text};
-use crate::model::spec::ContainerIx;
+use slotlab_common::i18n::{Arg, Lang, text};
+use slotlab_common::model::spec::ContainerIx;
 use crate::sim::Refusal;
 use crate::timeline::RecordingError;
 
 /// Formats a recording error as two texts in `lang`: the problem, and how to fix it.
-#[doc(hidden)]
 pub fn recording_error(lang: Lang, error: &RecordingError) -> (String, String) {
     let count = |count: usize| Arg::from(count);
     let (id, args) = match error {

@@ -1,7 +1,7 @@
 //! Read-only directives that print the log, a node's view of the cluster, or the packets in flight.
 
-use crate::primitives::Reply;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::order::Arrange;
 use crate::script::fingerprint::fingerprint;
 use crate::script::log_lines::line;
 use crate::script::words::Words;
@@ -154,7 +154,7 @@ pub(super) fn packets(world: &World, words: &mut Words) -> Result<String, Script
     Ok(world.packets().iter().map(|(note, _)| packet(world, note)).collect())
 }
 
-fn truth_line(world: &World, ix: crate::model::ContainerIx) -> String {
+fn truth_line(world: &World, ix: slotlab_common::model::ContainerIx) -> String {
     let state = match world.state(ix) {
         ContainerState::Absent => "absent".into(),
         ContainerState::Created => "created".into(),

@@ -1,9 +1,9 @@
 //! The `service` and `story` directives: show which slots clients can use, and summarize each failure.
 
 use crate::diagnosis::{Diagnosis, Waiting, Wording};
-use crate::i18n::Lang;
-use crate::model::spec::ContainerIx;
-use crate::primitives::Time;
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
 use crate::sim::World;
@@ -25,7 +25,6 @@ impl Runner {
 
 /// Formats a summary paragraph for each failure so far, preceded by one line per chapter if `chapters` is set. Ends
 /// with a diagnosis of any current problem.
-#[doc(hidden)]
 pub fn told(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> String {
     let name = |ix: ContainerIx| world.name(ix).to_owned();
     let teller = Teller { lang, zero: world.spec().start, now: world.now(), name: &name };

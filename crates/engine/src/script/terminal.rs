@@ -1,6 +1,6 @@
 //! Directives that run `redis-cli`.
 
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 use crate::script::words::{Words, container};
 use crate::script::{Runner, ScriptError};
 use crate::sim::{Action, ClientId, EntryKind, Place, Who, World};

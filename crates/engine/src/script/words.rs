@@ -1,7 +1,7 @@
 //! Splits a directive into arguments, and parses them as container names, durations and numbers.
 
-use crate::model::spec::ContainerIx;
-use crate::primitives::{duration, quote};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{duration, quote};
 use crate::script::ScriptError;
 use crate::sim::World;
 use std::collections::{BTreeSet, VecDeque};

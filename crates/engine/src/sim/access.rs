@@ -1,7 +1,7 @@
 //! Reads the history of operations, and changes a copy of a world without recording an action.
 
-use crate::model::spec::ContainerIx;
-use crate::primitives::{Seed, Time};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Seed, Time};
 use crate::sim::World;
 use crate::sim::history::History;
 

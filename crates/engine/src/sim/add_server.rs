@@ -1,7 +1,7 @@
 //! Adds a new server to a running world.
 //!
 //! The server is appended to the world's own spec, so each snapshot lists the servers that exist at its time, and a
-//! timeline branch without the action does not have it. [`Spec::add_beside`](crate::model::Spec::add_beside)
+//! timeline branch without the action does not have it. [`Spec::add_beside`](slotlab_common::model::Spec::add_beside)
 //! determines its configuration.
 
 use super::entry::{Life, Log, Trace};
@@ -9,10 +9,10 @@ use super::ids::EntryId;
 use super::network::{NamespaceState, holders};
 use super::runtime::{Runtime, RuntimeState};
 use super::{CONTAINERS_STREAM, World};
-use crate::model::Spec;
-use crate::model::refusal::Refusal;
-use crate::model::spec::{ContainerIx, Program};
-use crate::primitives::Rng;
+use slotlab_common::model::Spec;
+use slotlab_common::model::refusal::Refusal;
+use slotlab_common::model::spec::{ContainerIx, Program};
+use slotlab_common::primitives::Rng;
 use std::sync::Arc;
 
 impl World {

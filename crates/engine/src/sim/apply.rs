@@ -7,12 +7,12 @@ use super::entry::{Cause, EntryKind, Life, Log, Trace, Who};
 use super::ids::{ClientId, Done, EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US};
 use super::runtime::{Mode, RuntimeState};
-use crate::model::action::{Action, Place};
-use crate::model::application::WorkloadKind;
-use crate::model::refusal::Refusal;
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Arrange;
-use crate::workload::keys::spec::key_set;
+use slotlab_common::model::action::{Action, Place};
+use slotlab_common::model::application::WorkloadKind;
+use slotlab_common::model::refusal::Refusal;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_client_tools::workload::keys::spec::key_set;
 
 impl World {
     /// Applies an action at the current time, and writes it and its immediate effects to `log`.

@@ -3,7 +3,6 @@
 //! [`World::open`] opens a direct connection, and an [`Action`](super::Action) starts a program
 //! such as `redis-cli`. The client's end of each connection belongs to exactly one client.
 
-#[doc(hidden)]
 pub mod application;
 mod external;
 mod program;
@@ -16,12 +15,12 @@ use super::ids::{ClientId, EntryId};
 use super::packet::Payload;
 use super::terminal::ScriptJob;
 use super::transport::Dial;
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
-use crate::model::stream::ClientData;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::stream::ClientData;
 use crate::node::io::{ConnId, Port};
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Argv, Millis, Reply};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Millis, Reply};
 use application::ApplicationClient;
 use application::keys::KeyWriters;
 use application::traffic::RunningTraffic;

@@ -11,8 +11,8 @@
 //! Each container has its own clock, as with libfaketime. Containers on one real machine share a clock; to simulate
 //! that, change all of them.
 
-use crate::model::action::ClockChange;
-use crate::primitives::Time;
+use slotlab_common::model::action::ClockChange;
+use slotlab_common::primitives::Time;
 
 /// A wall clock, stored as its offset at the time `since` and its drift from then on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

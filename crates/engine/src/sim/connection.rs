@@ -8,7 +8,7 @@
 
 use super::ids::{ClientId, Pid};
 use super::route::NamespaceRef;
-use crate::model::action::Place;
+use slotlab_common::model::action::Place;
 use crate::node::io::{ConnId, Port};
 use std::net::SocketAddrV4;
 use triomphe::Arc;

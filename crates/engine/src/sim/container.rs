@@ -13,10 +13,10 @@ use super::event_queue::Event;
 use super::ids::{EntryId, Pid};
 use super::link_restore::{READING_US, STARTING_US};
 use super::runtime::{Runtime, RuntimeState};
-use crate::model::action::Place;
-use crate::model::spec::{ContainerIx, Program, Restart};
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::{ContainerIx, Program, Restart};
 use crate::node::io::Input;
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 const FIRST_BACKOFF_MS: u64 = 100;
 const LONGEST_BACKOFF_MS: u64 = 60_000;

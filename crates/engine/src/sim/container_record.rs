@@ -3,9 +3,9 @@
 
 use super::World;
 use super::entry::{Entry, EntryKind, Life, Who};
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
-use crate::primitives::Time;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
 use std::sync::Arc;
 
 /// Output is kept in chunks, so that a snapshot shares all but the last one.
@@ -63,7 +63,6 @@ impl ContainerRecord {
 
 impl World {
     /// What `docker logs` shows of a container, by line.
-    #[doc(hidden)]
     pub fn container_output(&self, ix: ContainerIx) -> Vec<(Time, String)> {
         self.runtime(ix).record.lines()
     }

@@ -11,10 +11,10 @@ use super::entry::{Cause, Log, PacketEvent, PacketKind, Trace};
 use super::ids::{EntryId, PacketId, Pid};
 use super::packet::{Packet, Payload};
 use super::runtime::Mode;
-use crate::model::spec::Wait;
-use crate::model::stream::ClientData;
+use slotlab_common::model::spec::Wait;
+use slotlab_common::model::stream::ClientData;
 use crate::node::io::{ConnId, Input};
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use std::net::SocketAddr;
 
 impl World {

@@ -5,13 +5,11 @@
 use super::network::{NamespaceState, configured, holders};
 use super::runtime::{Runtime, RuntimeState};
 use super::{CONTAINERS_STREAM, World};
-use crate::compose::gaps::visible_variables;
-use crate::model::Spec;
-use crate::model::spec::{
-    Container, ContainerIx, Dependency, Namespace, NamespaceIx, NetworkIx, Program, Server,
-};
+use slotlab_client_tools::compose::gaps::visible_variables;
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::{Container, ContainerIx, Dependency, Namespace, NamespaceIx, NetworkIx, Program, Server};
 use crate::node::persistence::Disk;
-use crate::primitives::Rng;
+use slotlab_common::primitives::Rng;
 use std::sync::Arc;
 
 fn named(spec: &Spec, name: &str) -> Option<ContainerIx> {
@@ -151,7 +149,6 @@ impl World {
     }
 
     /// A counter that increases whenever a script or an address change alters the spec.
-    #[doc(hidden)]
     pub fn spec_revision(&self) -> u64 {
         self.spec_revision
     }

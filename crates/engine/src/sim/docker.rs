@@ -5,13 +5,13 @@
 //! `service_completed_successfully`) is shown as in progress again until the first of them starts. Compose exits when
 //! everything has started, or at the first error.
 //!
-//! The output is formatted by [`crate::compose::print`]. Pulling images is not simulated.
+//! The output is formatted by [`slotlab_client_tools::compose::print`]. Pulling images is not simulated.
 
-use crate::compose::print::{self, RowProgress, UpRow};
-use crate::model::Spec;
-use crate::model::action::Action;
-use crate::model::spec::{Container, ContainerIx, Until};
-use crate::primitives::Time;
+use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::Action;
+use slotlab_common::model::spec::{Container, ContainerIx, Until};
+use slotlab_common::primitives::Time;
 use crate::sim::entry::{Entry, EntryKind, Life, Who};
 
 /// The state of one container's task in Compose's progress table.

@@ -5,14 +5,14 @@
 //! an entry as text.
 
 use super::workload::{Report, Write};
-use crate::cli::Output;
-use crate::model::action::{Action, Place};
-use crate::model::spec::ContainerIx;
-use crate::model::{Fact, Message, message};
+use slotlab_client_tools::cli::Output;
+use slotlab_common::model::action::{Action, Place};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::{Fact, Message, message};
 use crate::node::io::Port;
 use crate::node::log::Line;
-use crate::primitives::resp::Protocol;
-use crate::primitives::{NodeId, Reply, Time};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{NodeId, Reply, Time};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::net::Ipv4Addr;
@@ -366,5 +366,4 @@ impl Log for () {
     fn entry(&mut self, _: Entry) {}
 }
 
-#[doc(hidden)]
 pub use super::ids::{ClientId, EntryId, PacketId};

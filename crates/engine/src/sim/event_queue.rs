@@ -4,9 +4,9 @@
 
 use super::ids::{ClientId, Pid};
 use super::wheel::Wheel;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::ConnId;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
@@ -159,7 +159,7 @@ impl EventQueue {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::primitives::{Rng, Seed};
+    use slotlab_common::primitives::{Rng, Seed};
 
     #[test]
     fn items_come_in_order_of_time_then_insertion_at_any_queue_length() {

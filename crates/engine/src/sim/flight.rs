@@ -9,9 +9,9 @@ use super::entry::{Log, PacketEvent};
 use super::ids::{EntryId, PacketId};
 use super::network::{NetworkState, draw_latency};
 use super::packet::{Packet, Payload, Unsent};
-use crate::model::Message;
+use slotlab_common::model::Message;
 use crate::node::io::ConnId;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use triomphe::Arc;
 
 /// The properties of a connection that affect a packet sent to the endpoint `to`.

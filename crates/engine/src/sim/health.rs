@@ -3,9 +3,9 @@
 //! `service` computes what a client would get.
 
 use super::World;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::order::Arrange;
 
 impl World {
     /// Whether each of `servers` is running and has `cluster_state:ok`. True for an empty list.

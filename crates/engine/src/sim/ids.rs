@@ -1,7 +1,7 @@
 //! Identifiers of log entries, processes, clients and packets, and the result of applying an action.
 
-use crate::model::ContainerIx;
-pub use crate::model::action::{ClientId, PacketId};
+use slotlab_common::model::ContainerIx;
+pub use slotlab_common::model::action::{ClientId, PacketId};
 use serde::{Deserialize, Serialize};
 
 /// The sequence number of a log entry, counted from 1 in each run.

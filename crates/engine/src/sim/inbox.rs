@@ -87,7 +87,7 @@ impl Inbox {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::stream::ClientData;
+    use slotlab_common::model::stream::ClientData;
     use crate::sim::packet::Payload;
     use bytes::Bytes;
 

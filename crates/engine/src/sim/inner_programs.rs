@@ -8,7 +8,7 @@ use super::World;
 use super::entry::Log;
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
-use crate::model::spec::{ContainerIx, Program};
+use slotlab_common::model::spec::{ContainerIx, Program};
 
 impl World {
     /// The additional programs that run in container `ix`.

@@ -7,13 +7,13 @@ use super::client::ClientKind;
 use super::entry::PacketNote;
 use super::ids::ClientId;
 use super::runtime::{Mode, RuntimeState};
-use crate::cli::io::Request;
-use crate::model::action::{Place, Rule};
-use crate::model::spec::{ContainerIx, Latency};
-use crate::model::{Message, NodeLine, Spec};
+use slotlab_client_tools::cli::io::Request;
+use slotlab_common::model::action::{Place, Rule};
+use slotlab_common::model::spec::{ContainerIx, Latency};
+use slotlab_common::model::{Message, NodeLine, Spec};
 use crate::node::Node;
-use crate::primitives::order::Arrange;
-use crate::primitives::{NodeId, Time};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{NodeId, Time};
 use slotlab_client_tools::shell::CONTINUATION_PROMPT;
 use std::collections::VecDeque;
 
@@ -186,7 +186,6 @@ impl World {
         self.containers.get(usize::from(ix.0))?.job
     }
     /// A rough measure of a snapshot's size, based on how many nodes each node knows.
-    #[doc(hidden)]
     pub fn weight(&self) -> u64 {
         let views: usize = self.nodes().map(|(_, node)| 20 + node.cluster().known()).sum();
         views as u64

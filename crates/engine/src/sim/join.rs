@@ -6,8 +6,8 @@
 //!
 //! Not simulated: the arbitrary order in which one `docker compose up` starts containers.
 
-use crate::model::spec::{ContainerIx, Namespace, NetworkIx, Publish};
-use crate::primitives::order::Gather;
+use slotlab_common::model::spec::{ContainerIx, Namespace, NetworkIx, Publish};
+use slotlab_common::primitives::order::Gather;
 use crate::sim::World;
 use crate::sim::entry::Life;
 use std::collections::BTreeSet;

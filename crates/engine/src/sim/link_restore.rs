@@ -2,7 +2,7 @@
 //!
 //! A pasted cluster should continue from the state in its text, not restart all its servers. A thousand nodes would
 //! open a million connections, each starting with gossip about a tenth of the cluster, which takes minutes and teaches
-//! nothing. So servers that share a `nodes.conf` ([`Spec::known`](crate::model::Spec::known)) start at the same
+//! nothing. So servers that share a `nodes.conf` ([`Spec::known`](slotlab_common::model::Spec::known)) start at the same
 //! instant, with their links already established.
 //!
 //! The first server's event creates the connections of all. Each server then has its own event, which changes only its
@@ -16,9 +16,9 @@ use super::connection::{Connection, End, Phase};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::runtime::RuntimeState;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::{ConnId, Port};
-use crate::primitives::NodeId;
+use slotlab_common::primitives::NodeId;
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
 

@@ -5,8 +5,8 @@
 
 use super::entry::{Entry, EntryKind, Who};
 use super::ids::EntryId;
-use crate::model::Fact;
-use crate::primitives::NodeId;
+use slotlab_common::model::Fact;
+use slotlab_common::primitives::NodeId;
 
 /// Finds the earlier entry in `log` that explains the entry `of`, if there is one.
 ///
@@ -75,7 +75,7 @@ fn decided<'a>(
 
 /// The latest lifecycle event of `whom`, or the latest added network rule, whichever is more recent.
 fn gone(before: &[Entry], whom: Who) -> Option<&Entry> {
-    use crate::model::action::Action;
+    use slotlab_common::model::action::Action;
     before.iter().rev().find(|entry| match &entry.kind {
         EntryKind::Life(_) => entry.source == whom,
         EntryKind::Action(Action::Rule(_)) => true,

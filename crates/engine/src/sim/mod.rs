@@ -20,7 +20,6 @@
 //! - An *external client* is a real program whose bytes are relayed into the simulation with
 //!   [`Action::Dial`] and [`Action::Bytes`], as `slotlab serve` does.
 
-#[doc(hidden)]
 pub mod access;
 mod add_server;
 mod apply;
@@ -31,7 +30,6 @@ mod container;
 mod container_record;
 mod delivery;
 mod deployment;
-#[doc(hidden)]
 pub mod docker;
 pub mod entry;
 mod event_queue;
@@ -43,7 +41,6 @@ mod inbox;
 mod inner_programs;
 mod inspect;
 mod join;
-#[doc(hidden)]
 pub mod key_census;
 mod link_restore;
 mod log_cause;
@@ -63,15 +60,14 @@ mod runtime;
 mod serve;
 pub mod service;
 mod socket_buffers;
-#[doc(hidden)]
 pub mod terminal;
 mod timing;
 mod transport;
 mod up;
 mod wheel;
 
-pub use crate::model::action::{Action, ClockChange, Group, Place, Rule, Verdict};
-pub use crate::model::refusal::Refusal;
+pub use slotlab_common::model::action::{Action, ClockChange, Group, Place, Rule, Verdict};
+pub use slotlab_common::model::refusal::Refusal;
 pub use client::DialState;
 pub use entry::{
     Cause, Entry, EntryData, EntryKind, Life, Log, OutsideReply, PacketEvent, PacketKind,
@@ -85,13 +81,13 @@ pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
 pub use inspect::{ClientView, ContainerState};
 
-use crate::model::pins::Pins;
-use crate::model::spec::ContainerIx;
-use crate::model::{Fact, Spec};
+use slotlab_common::model::pins::Pins;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::{Fact, Spec};
 use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;
 use crate::node::persistence::Disk;
-use crate::primitives::{NodeId, Rng, Seed, Time};
+use slotlab_common::primitives::{NodeId, Rng, Seed, Time};
 use client::PlacedClients;
 use connection::Connections;
 use entry::Trace;
@@ -285,17 +281,15 @@ impl World {
     }
     pub(crate) fn insert_probe(&mut self, ix: ContainerIx, key: &bytes::Bytes) {
         if let Some(process) = self.process_mut(self.pid(ix)) {
-            let value = crate::data::Value::Text(key.clone().into());
+            let value = slotlab_keyspace::Value::Text(key.clone().into());
             process.node_mut().keyspace.put(key, value, None);
         }
     }
     /// Attaches data that [`World::annotation`] returns.
-    #[doc(hidden)]
     pub fn annotate(&mut self, data: Arc<dyn Any + Send + Sync>) {
         self.annotation = Some(data);
     }
     /// The attached data, if it has this type.
-    #[doc(hidden)]
     pub fn annotation<T: Any>(&self) -> Option<&T> {
         self.annotation.as_ref()?.downcast_ref()
     }

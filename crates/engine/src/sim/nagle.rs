@@ -23,7 +23,7 @@ use super::ids::{EntryId, PacketId};
 use super::packet::Payload;
 use super::timing::{ConnectionTiming, DELAYED_ACK};
 use crate::node::io::{ConnId, Port};
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 
 /// Exclusive upper bound on how late the delayed ACK timer fires, in microseconds.
 const TIMER_SLACK_US: u64 = 5000;

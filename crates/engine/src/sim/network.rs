@@ -5,11 +5,11 @@
 use super::entry::PacketNote;
 use super::packet::{PacketsInFlight, Unsent};
 use super::timing::ConnectionTimings;
-use crate::model::Spec;
-use crate::model::action::{Place, Rule, Verdict};
-use crate::model::spec::{ContainerIx, Latency, NamespaceIx, NetworkIx, Program};
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::{Place, Rule, Verdict};
+use slotlab_common::model::spec::{ContainerIx, Latency, NamespaceIx, NetworkIx, Program};
 use crate::node::io::{ConnId, Port};
-use crate::primitives::{Rng, Time};
+use slotlab_common::primitives::{Rng, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::net::Ipv4Addr;
 use std::sync::Arc;

@@ -14,11 +14,11 @@ use super::entry::{Life, Log, Trace};
 use super::event_queue::Event;
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
-use crate::model::new_address::NewAddress;
-use crate::model::refusal::Refusal;
-use crate::model::spec::{ContainerIx, Namespace, NamespaceIx, Program};
-use crate::model::{Config, Spec};
-use crate::primitives::order::Gather;
+use slotlab_common::model::new_address::NewAddress;
+use slotlab_common::model::refusal::Refusal;
+use slotlab_common::model::spec::{ContainerIx, Namespace, NamespaceIx, Program};
+use slotlab_common::model::{Config, Spec};
+use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use std::sync::Arc;
@@ -73,7 +73,6 @@ impl World {
     }
 
     /// Why a server cannot change its address, even if there is an unused one.
-    #[doc(hidden)]
     pub fn address_obstacle(&self, ix: ContainerIx) -> Option<Refusal> {
         self.address_method(ix).err()
     }

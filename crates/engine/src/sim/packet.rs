@@ -5,10 +5,10 @@
 
 use super::entry::PacketKind;
 use super::ids::{EntryId, PacketId};
-use crate::model::Message;
-use crate::model::stream::ClientData;
+use slotlab_common::model::Message;
+use slotlab_common::model::stream::ClientData;
 use crate::node::io::ConnId;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use triomphe::Arc;
 
 /// What a packet carries.

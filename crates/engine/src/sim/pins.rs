@@ -2,12 +2,12 @@
 //! from a pasted transcript, which replace random choices.
 
 use super::World;
-use crate::cli::pins::CreatePins;
-use crate::compose::{self, Caller, Files, Reading};
-use crate::model::pins::{ArticleHost, IdEvent, Pins};
-use crate::model::spec::{ContainerIx, Server};
-use crate::pins::addresses;
-use crate::primitives::NodeId;
+use slotlab_client_tools::cli::pins::CreatePins;
+use slotlab_client_tools::compose::{self, Caller, Files, Reading};
+use slotlab_common::model::pins::{ArticleHost, IdEvent, Pins};
+use slotlab_common::model::spec::{ContainerIx, Server};
+use slotlab_client_tools::pins::addresses;
+use slotlab_common::primitives::NodeId;
 use slotlab_cluster::NodePins;
 
 impl World {

@@ -13,8 +13,8 @@ use super::connection::{End, side};
 use super::entry::{Life, Log, POWER_LOSS_EXIT_CODE, Trace};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::ConnId;
 
 /// A generation that no namespace has, which marks an endpoint as disconnected.
@@ -22,14 +22,12 @@ const DISCONNECTED_GENERATION: u32 = u32::MAX;
 
 impl World {
     /// A copy of the world in which each element of `hosts` lists the servers of one host.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_hosts(&self, hosts: Vec<Vec<ContainerIx>>) -> World {
         World { hosts: Some(hosts.into()), ..self.clone() }
     }
 
     /// The servers on the same host as `ix`, including `ix`.
-    #[doc(hidden)]
     pub fn servers_beside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         self.declared_host(ix).cloned().unwrap_or_else(|| self.spec.machine_of(ix))
     }

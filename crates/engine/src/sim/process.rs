@@ -12,11 +12,11 @@ use super::packet::Payload;
 use super::runtime::{BlockedIn, Mode, RuntimeState, ServerProcess};
 use super::socket_buffers::buffered_len;
 use super::transport::Dial;
-use crate::model::Message;
-use crate::model::action::Place;
-use crate::model::spec::{ContainerIx, Program, Server};
+use slotlab_common::model::Message;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::{ContainerIx, Program, Server};
 use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
-use crate::primitives::{Host, HostPort};
+use slotlab_common::primitives::{Host, HostPort};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use triomphe::Arc;
 

@@ -2,11 +2,11 @@
 //!
 //! It is for tests and benchmarks that are not about joining, which takes minutes for a thousand nodes.
 
-use crate::model::message::{Epoch, Flags};
-use crate::model::spec::Program;
-use crate::model::topology::{Address, NodeLine, Topology};
-use crate::model::{Config, Spec};
-use crate::primitives::{NodeId, Rng, Seed, Slot, SlotSet, Time};
+use slotlab_common::model::message::{Epoch, Flags};
+use slotlab_common::model::spec::Program;
+use slotlab_common::model::topology::{Address, NodeLine, Topology};
+use slotlab_common::model::{Config, Spec};
+use slotlab_common::primitives::{NodeId, Rng, Seed, Slot, SlotSet, Time};
 use crate::sim::World;
 use std::net::Ipv4Addr;
 

@@ -9,9 +9,9 @@ use super::entry::{Life, Log, Trace};
 use super::event_queue::Event;
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
-use crate::cli::pins::CreatePins;
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Gather;
+use slotlab_client_tools::cli::pins::CreatePins;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Gather;
 use std::sync::Arc;
 
 impl World {

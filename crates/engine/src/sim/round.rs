@@ -20,10 +20,10 @@ use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::runtime::{BlockedIn, Mode};
 use super::socket_buffers::buffered_len;
-use crate::model::Message;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::Message;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::{ConnId, Effect, Input};
-use crate::primitives::{Millis, Time};
+use slotlab_common::primitives::{Millis, Time};
 use std::mem::take;
 use triomphe::Arc;
 

@@ -3,8 +3,8 @@
 //! It changes no state. It models Docker's bridge networks: containers on one network reach each other, the host
 //! reaches all of them, and published ports are forwarded, in which case the peer sees the gateway's address.
 
-use crate::model::action::Place;
-use crate::model::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
 use crate::node::io::Port;
 use crate::sim::World;
 use std::net::Ipv4Addr;
@@ -188,7 +188,7 @@ impl World {
             return None;
         }
         for (ix, namespace) in self.spec.namespaces.iter().enumerate() {
-            let forwards = |p: &&crate::model::spec::Publish| {
+            let forwards = |p: &&slotlab_common::model::spec::Publish| {
                 p.host_port == to.port() && (p.host_ip.is_unspecified() || p.host_ip == *to.ip())
             };
             let Some(publish) = namespace.published.iter().find(forwards) else { continue };

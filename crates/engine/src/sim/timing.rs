@@ -8,7 +8,7 @@
 use super::connection::side;
 use crate::node::conn_table::ConnTable;
 use crate::node::io::ConnId;
-use crate::primitives::{Millis, Time};
+use slotlab_common::primitives::{Millis, Time};
 
 /// How long a kernel delays an ACK in the hope of sending it together with data.
 pub(in crate::sim) const DELAYED_ACK: Millis = Millis(40);

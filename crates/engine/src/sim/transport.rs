@@ -15,8 +15,8 @@ use super::network::{
 };
 use super::packet::{Packet, Payload, Unsent};
 use super::route::NetworkRoute;
-use crate::model::Message;
-use crate::model::action::{Place, Verdict};
+use slotlab_common::model::Message;
+use slotlab_common::model::action::{Place, Verdict};
 use crate::node::io::{ConnId, Port};
 use std::net::{Ipv4Addr, SocketAddrV4};
 

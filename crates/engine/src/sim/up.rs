@@ -8,9 +8,9 @@ use super::entry::{Life, Log, Trace};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::runtime::{RuntimeState, ServingState};
-use crate::model::Spec;
-use crate::model::spec::{ContainerIx, Dependency, Until};
-use crate::primitives::{Millis, Rng};
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::{ContainerIx, Dependency, Until};
+use slotlab_common::primitives::{Millis, Rng};
 use std::sync::Arc;
 
 impl World {
@@ -40,7 +40,6 @@ impl World {
 
     /// A time by which almost certainly all containers have been created: the mean plus nearly six standard deviations.
     /// Nothing else happens during creation.
-    #[doc(hidden)]
     pub fn made_within(spec: &Spec) -> Millis {
         let (mean, more) = if spec.is_plain() { (6, 17) } else { (50, 100) };
         let count = spec.containers.len() as u64;

@@ -5,7 +5,7 @@
 //!
 //! Invariant: all arrivals are within the `SPAN` microseconds that begin at `cursor`, so no two times share a queue.
 
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use std::hint::select_unpredictable;
 
 /// The time that the wheel covers, in microseconds. It exceeds a packet's latency unless the network is slowed down.

@@ -4,7 +4,7 @@
 
 use super::reader::Stories;
 use super::{Fault, Story};
-use crate::primitives::{Millis, Slot, Time};
+use slotlab_common::primitives::{Millis, Slot, Time};
 use crate::sim::history::{Change, ChangeKind, ClientKind, History, Operation};
 use std::sync::Arc;
 

@@ -3,10 +3,10 @@
 use super::reason::Tense;
 use super::tell::{Audience, Teller};
 use super::{Ballot, Chapter, ChapterKind, Fault, Hindrance, Story, StoryOutcome, ToldElection};
-use crate::i18n::{self, text, word};
-use crate::model::fact::Denial;
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Arrange;
+use slotlab_common::i18n::{self, text, word};
+use slotlab_common::model::fact::Denial;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Arrange;
 
 /// The localized texts of a chapter.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -5,8 +5,8 @@
 //! `reason`.
 
 use super::{Fault, Story, StoryOutcome, ToldElection};
-use crate::model::spec::ContainerIx;
-use crate::primitives::Time;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
 
 /// The delay before a replica requests votes after learning of the failure, and the rank and offset behind it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

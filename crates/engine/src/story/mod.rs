@@ -17,7 +17,6 @@ mod election_order;
 mod numbers;
 mod outages;
 mod outcome;
-#[doc(hidden)]
 pub mod present;
 mod reader;
 mod reason;
@@ -35,10 +34,10 @@ pub use numbers::{Measure, Number};
 pub use reader::Stories;
 pub use writes::Writes;
 
-use crate::model::fact::Denial;
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Millis, Slot, Time};
+use slotlab_common::model::fact::Denial;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Millis, Slot, Time};
 use crate::sim::EntryId;
 
 /// What happened to a server.

@@ -2,7 +2,7 @@
 //! can jump to.
 
 use super::{ChapterKind, Fault, Story, StoryOutcome};
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 
 /// What is measured.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -2,7 +2,7 @@
 
 use super::reader::EntryRef;
 use super::{ChapterKind, Outage, Story, StoryOutcome};
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 
 impl Story {

@@ -7,8 +7,8 @@
 use super::reader::config;
 use super::server_states::ServerStates;
 use super::{Fault, Hindrance, Story, StoryOutcome};
-use crate::model::spec::ContainerIx;
-use crate::primitives::Time;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
 use crate::sim::{Service, World};
 
 impl Story {

@@ -4,7 +4,7 @@
 use super::tell::{Audience, Teller};
 use super::{Stories, Story};
 use crate::diagnosis::{Cause, Diagnosis};
-use crate::primitives::{Slot, Time};
+use slotlab_common::primitives::{Slot, Time};
 use crate::sim::World;
 
 /// A story's summary, without the reason why its outage continues, which the diagnosis gives.

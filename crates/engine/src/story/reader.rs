@@ -5,12 +5,12 @@
 
 use super::server_states::{ServerStates, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
-use crate::model::action::ActionCategory;
-use crate::model::fact::CannotWhy;
-use crate::model::fact::ReplicaWhy;
-use crate::model::spec::ContainerIx;
-use crate::model::{Config, Fact};
-use crate::primitives::{Millis, NodeId, Slot, Time};
+use slotlab_common::model::action::ActionCategory;
+use slotlab_common::model::fact::CannotWhy;
+use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::{Config, Fact};
+use slotlab_common::primitives::{Millis, NodeId, Slot, Time};
 use crate::sim::history::History;
 use crate::sim::{Action, Entry, EntryId, EntryKind, Life, Service, Who, World, WriteOutcome};
 use crate::timeline::Timeline;

@@ -3,10 +3,10 @@
 use super::election_order::{ElectionDelay, Reason};
 use super::tell::Teller;
 use super::{Ballot, Story, ToldElection};
-use crate::i18n::Arg;
-use crate::model::fact::Denial;
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Arrange;
+use slotlab_common::i18n::Arg;
+use slotlab_common::model::fact::Denial;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Arrange;
 
 /// The grammatical tense of the explanation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,9 +4,9 @@
 //! The state describes the time up to which the log has been read, not the world's current time.
 
 use super::election_order::{ElectionDelay, Rival};
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Millis, NodeId, Time};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Millis, NodeId, Time};
 use crate::sim::{EntryId, World};
 use std::collections::BTreeMap;
 

@@ -3,8 +3,8 @@
 
 use super::tell::{Audience, MAX_RANGES, StoryPiece, Teller, ranges};
 use super::{Chapter, ChapterKind, Fault, Hindrance, Measure, Number, Story, StoryOutcome};
-use crate::i18n::Arg;
-use crate::model::spec::ContainerIx;
+use slotlab_common::i18n::Arg;
+use slotlab_common::model::spec::ContainerIx;
 
 /// An ongoing outage shorter than this, in microseconds, is reported without its duration.
 const JUST_BEGUN_US: u64 = 100_000;

@@ -5,11 +5,11 @@
 //! time to which the story was truncated. Layout is left to `view`.
 
 use super::{ChapterKind, Fault, Story, StoryOutcome, count};
-pub use crate::i18n::StoryPiece;
-use crate::i18n::{self, Arg, Lang, text};
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Millis, Slot, Time};
+pub use slotlab_common::i18n::StoryPiece;
+use slotlab_common::i18n::{self, Arg, Lang, text};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Millis, Slot, Time};
 
 /// Formats stories in one language, with the caller's server names and time origin.
 #[derive(Clone, Copy)]

@@ -3,11 +3,11 @@
 use super::reader::{EntryRef, Stories};
 use super::server_states::Suspicion;
 use super::{Chapter, ChapterKind, Fault, Hindrance, Outage, Story, StoryOutcome, Writes};
-use crate::model::Config;
-use crate::model::fact::ManualMode;
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Millis, Slot, Time};
+use slotlab_common::model::Config;
+use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Millis, Slot, Time};
 use crate::sim::Service;
 use crate::sim::service::{Silence, SlotAnswer};
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! Truncates a story to what was known at an earlier time, so that a view of that time does not reveal later events.
 
 use super::{ChapterKind, Story, StoryOutcome, ToldElection};
-use crate::primitives::{Millis, Time};
+use slotlab_common::primitives::{Millis, Time};
 
 impl Story {
     /// The story as it was known at `now`. `None` if it was not known yet.

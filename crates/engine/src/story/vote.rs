@@ -4,10 +4,10 @@
 use super::election_order::ElectionDelay;
 use super::reader::{EntryRef, Stories};
 use super::{Ballot, ChapterKind, ToldElection};
-use crate::model::Fact;
-use crate::model::fact::Denial;
-use crate::model::spec::ContainerIx;
-use crate::primitives::NodeId;
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::Denial;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::NodeId;
 use crate::sim::World;
 
 impl Stories {

@@ -1,7 +1,7 @@
 //! The writes that a failure affected. Each is stored as a time, so that they can be counted up to any point.
 
-use crate::primitives::Time;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::Time;
+use slotlab_common::primitives::order::Arrange;
 
 /// The writes of all clients that a failure affected, from the history of operations.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -4,7 +4,7 @@
 //! are too many, every second one is dropped and the spacing doubles. Memory is therefore bounded, and the cost of a
 //! seek grows only with the length of the history.
 
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use crate::sim::client::application::keys::is_adding_keys;
 use crate::sim::history::History;
 use crate::sim::service::Samples;

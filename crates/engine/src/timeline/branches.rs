@@ -6,7 +6,7 @@
 //!
 //! Invariant: a branch keeps its number. The caller decides when branches are replayed.
 
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, EntryId};
 use crate::timeline::branch::{BranchPoint, BranchState};

@@ -1,7 +1,7 @@
 //! Exports a timeline as a [`Recording`], from which it can be replayed.
 
-use crate::primitives::Time;
-use crate::recording::Recording;
+use slotlab_common::primitives::Time;
+use slotlab_client_tools::recording::Recording;
 use crate::sim::Action;
 use crate::timeline::Timeline;
 

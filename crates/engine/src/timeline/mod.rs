@@ -14,13 +14,13 @@ mod export;
 mod new_entries;
 mod past;
 
-pub use crate::model::history::BranchId;
-pub use crate::model::recording_error::RecordingError;
-pub use crate::recording::{Recording, Setting, check, link, setting};
+pub use slotlab_common::model::history::BranchId;
+pub use slotlab_common::model::recording_error::RecordingError;
+pub use slotlab_client_tools::recording::{Recording, Setting, check, link, setting};
 pub use branches::Branches;
 pub use new_entries::Answered;
 
-use crate::primitives::{Millis, Time};
+use slotlab_common::primitives::{Millis, Time};
 use crate::sim::history::History;
 use crate::sim::{Action, Done, Entry, Refusal, Service, World};
 use branch::{BranchPoint, BranchState};

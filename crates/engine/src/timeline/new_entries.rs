@@ -1,7 +1,7 @@
 //! Collects a world's output for a timeline branch: log entries, and replies to external clients.
 
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Reply, Time};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Reply, Time};
 use crate::sim::{ClientId, Entry, EntryId, Log, OutsideReply};
 
 /// A recorded reply to an external client.

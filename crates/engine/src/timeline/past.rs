@@ -2,13 +2,12 @@
 
 use super::Timeline;
 use super::branch::BranchPoint;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use crate::sim::World;
 
 impl Timeline {
     /// Finds the first state between `from` and `to`, inclusive, for which `holds` is true. It may miss one for which
     /// `holds` is false again by the next snapshot. The search stops at the cursor.
-    #[doc(hidden)]
     pub fn find_world(
         &self,
         from: Time,

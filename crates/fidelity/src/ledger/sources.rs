@@ -1,7 +1,7 @@
 //! Collects the ledger's claims about Redis from the transcripts, the recordings, the fidelity report and two lists.
 
 use super::{Claim, State};
-use slotlab::script::blocks;
+use slotlab_engine::script::blocks;
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -4,8 +4,8 @@
 //! and a command is propagated only if it changed a value or extended the string.
 
 use crate::arguments::{int, lower};
-use crate::model::config::strict_integer;
-use crate::primitives::{Argv, Reply};
+use slotlab_common::model::config::strict_integer;
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ_FAST, data, key};
 use crate::{CommandError, CommandResult, Db, StringForm, Text};
 use bytes::Bytes;

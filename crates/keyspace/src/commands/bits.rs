@@ -4,7 +4,7 @@
 
 use super::strings::bytes_of;
 use crate::arguments::{clip_bytes, int, is, lower};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, DERIVE, Executor, GROW, READ, READ_FAST, data, key, keys_from};
 use crate::{CommandError, CommandResult, Db, StringForm, Text};
 use bytes::Bytes;

@@ -5,7 +5,7 @@
 use super::zsets::zadd;
 use crate::arguments::{float, is, lower, number_word};
 use crate::geohash::{GeoPoint, LATITUDE, LONGITUDE};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, READ, data, key};
 use crate::{CommandError, CommandResult, Db, Zset};
 use bytes::Bytes;

@@ -6,8 +6,8 @@
 use super::geo::{coordinates, distance, metres, parse, place_at};
 use crate::arguments::{int, lower, text};
 use crate::geohash::GeoPoint;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, DERIVE, Executor, GROW, READ, TWO, data, key};
 use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Zset, number};
 use bytes::Bytes;

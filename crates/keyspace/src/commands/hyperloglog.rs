@@ -3,7 +3,7 @@
 //! In Redis: hyperloglog.c. `PFCOUNT` on a single key caches its estimate in the string, which counts as a write.
 
 use crate::arguments::{lower, text};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, data, key, keys_from,
 };

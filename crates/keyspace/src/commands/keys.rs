@@ -4,7 +4,7 @@
 //! node's keys. `SCAN` goes slot by slot, and its cursor is a slot number. In Redis: db.c, expire.c, object.c, sort.c.
 
 use crate::arguments::{command, int, is, lower, number_word, text};
-use crate::primitives::{Argv, Reply, Slot};
+use slotlab_common::primitives::{Argv, Reply, Slot};
 use crate::row::{
     CommandFlags, CommandRow, Executor, GROW, READ, READ_FAST, TWO, WRITE, WRITE_FAST, data, group,
     help, key, keys_from,

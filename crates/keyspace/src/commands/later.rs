@@ -3,7 +3,7 @@
 use super::score_reply;
 use super::strings::options;
 use crate::arguments::{int, is, lower};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, READ_FAST, WRITE_FAST, data, key};
 use crate::value::Text;
 use crate::zset::Zset;

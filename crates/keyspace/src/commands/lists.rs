@@ -4,7 +4,7 @@
 
 use super::sets::positive;
 use crate::arguments::{clip, command, deadline, int, is, lower};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{
     BUT_LAST, CommandFlags, CommandRow, Executor, GROW, GROW_FAST, READ, READ_FAST, TWO, WRITE,
     WRITE_FAST, data, key,

@@ -7,7 +7,6 @@ pub mod geo_search;
 pub mod hashes;
 pub mod hyperloglog;
 pub mod keys;
-#[doc(hidden)]
 pub mod later;
 pub mod lists;
 pub mod mpop;
@@ -22,7 +21,7 @@ pub mod zset_range;
 pub mod zsets;
 
 use super::{Score, number};
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 
 /// Formats a score as a reply.

@@ -7,7 +7,7 @@
 use super::lists::ListEnd;
 use super::zsets::{lowest_or_highest, pair, pop_event, remove_members};
 use crate::arguments::{deadline, int, is, number_word};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{BUT_LAST, CommandFlags, CommandRow, Executor, WRITE, data};
 use crate::wait::KeyWait;
 use crate::{CommandError, CommandResult, Db, KeyPlaces, List, Zset};

@@ -6,7 +6,7 @@
 
 use super::score_reply;
 use crate::arguments::{int, is};
-use crate::primitives::{Argv, Reply, Rng};
+use slotlab_common::primitives::{Argv, Reply, Rng};
 use crate::row::{CommandRow, Executor, READ, data, key};
 use crate::{CommandError, CommandResult, Db, Zset};
 use bytes::Bytes;

@@ -3,7 +3,7 @@
 //! In Redis: `dumpCommand`, `restoreCommand` (cluster.c). Spec: commands 4.
 
 use crate::arguments::{command, int, lower};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, data, key};
 use crate::{CommandError, CommandResult, Db, dump};
 use bytes::Bytes;

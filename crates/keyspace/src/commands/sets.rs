@@ -4,7 +4,7 @@
 
 use super::picks::{SampleArgs, one};
 use crate::arguments::{command, int, is, lower, number_word, text};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW_FAST, READ, READ_FAST, TWO, WRITE_FAST, data,
     key, keys_from,

@@ -5,8 +5,8 @@
 
 use super::sets::members;
 use crate::arguments::{float, int, lower};
-use crate::primitives::order::Arrange;
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data, key};
 use crate::{CommandError, CommandResult, Db, KeyPlaces, List, Value, Zset};
 use bytes::Bytes;
@@ -91,7 +91,7 @@ fn stays_in_slot(db: &Db<'_>, pattern: &[u8], key: &[u8]) -> bool {
     let has_tag = after_brace
         .and_then(|rest| rest.iter().position(|byte| *byte == b'}'))
         .is_some_and(|len| 0 < len);
-    let slot = crate::primitives::Slot::of;
+    let slot = slotlab_common::primitives::Slot::of;
     db.rules.sort_patterns_in_slot && (pattern == b"#" || has_tag && slot(fixed) == slot(key))
 }
 

@@ -3,9 +3,9 @@
 //! In Redis: t_string.c. Relative expiry times are propagated as absolute ones (`PXAT`).
 
 use crate::arguments::{clip_bytes, command, int, is, lower, number_word};
-use crate::model::config::strict_integer;
+use slotlab_common::model::config::strict_integer;
 use crate::number::LongDouble;
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, READ_FAST, WRITE_FAST, data,
     key, keys_from,

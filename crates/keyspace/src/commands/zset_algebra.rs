@@ -7,8 +7,8 @@
 use super::sets::members;
 use super::zsets::{pair, store};
 use crate::arguments::{float, int, is, lower};
-use crate::primitives::order::{Arrange, Gather};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::order::{Arrange, Gather};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data};
 use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Value, Zset};
 use bytes::Bytes;

@@ -5,7 +5,7 @@
 
 use super::zsets::{pair, remove_members};
 use crate::arguments::{clip, int, lower};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, DERIVE, Executor, READ, READ_FAST, WRITE, data, key};
 use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Zset, number};
 use bytes::Bytes;

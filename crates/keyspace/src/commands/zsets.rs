@@ -5,7 +5,7 @@
 use super::score_reply;
 use super::sets::{positive, scan_reply};
 use crate::arguments::{float, lower};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
 use crate::{CommandError, CommandResult, Db, Score, Zset, number};
 use bytes::Bytes;

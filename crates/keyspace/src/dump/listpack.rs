@@ -4,7 +4,7 @@
 //! length, for reading backwards. In Redis: listpack.c 7.0.
 
 use super::rdb::Reader;
-use crate::model::config::strict_integer;
+use slotlab_common::model::config::strict_integer;
 use bytes::Bytes;
 
 const END: u8 = 0xFF;

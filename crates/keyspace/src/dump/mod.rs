@@ -13,7 +13,7 @@ mod size;
 mod stream;
 
 use super::{Hash, List, Score, Set, Text, Typed, Value, Zset, number};
-use crate::model::config::strict_integer;
+use slotlab_common::model::config::strict_integer;
 use bytes::Bytes;
 use rdb::Reader;
 pub use rdb::{put, put_len};
@@ -56,8 +56,7 @@ pub fn dump(value: &Value) -> Bytes {
 }
 
 /// The payload of `DUMP` in the version that `rules` describes.
-#[doc(hidden)]
-pub fn dump_in(rules: &crate::model::profile::Rules, value: &Value) -> Bytes {
+pub fn dump_in(rules: &slotlab_common::model::profile::Rules, value: &Value) -> Bytes {
     let mut out = match value {
         Value::Set(set) if value.encoding_in(rules) == "listpack" => {
             let mut out = vec![kind::SET_LISTPACK];

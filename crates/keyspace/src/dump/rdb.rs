@@ -3,7 +3,7 @@
 //! In Redis: `rdbSaveLen`, `rdbSaveRawString`, `rdbTryIntegerEncoding` (rdb.c 7.0).
 
 use super::lzf;
-use crate::model::config::strict_integer;
+use slotlab_common::model::config::strict_integer;
 use bytes::Bytes;
 
 /// Strings longer than this are compressed if that helps, in bytes.

@@ -11,7 +11,7 @@
 
 use super::{PACKED, intset, list_nodes, listpack};
 use crate::memory::size_class;
-use crate::model::config::strict_integer;
+use slotlab_common::model::config::strict_integer;
 use crate::stream::{PendingEntry, tree_nodes};
 use crate::value::{Hash, List, Set, Text, Value};
 use crate::{KeyEntry, Stream, Zset, number};

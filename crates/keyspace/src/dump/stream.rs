@@ -5,7 +5,7 @@
 
 use super::listpack;
 use super::rdb::{Reader, put, put_len};
-use crate::model::config::strict_integer;
+use slotlab_common::model::config::strict_integer;
 use crate::stream::{
     ConsumerGroup, PendingEntry, Stream, StreamEntry, StreamId, StreamMetadata, StreamNode,
 };

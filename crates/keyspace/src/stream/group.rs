@@ -53,7 +53,6 @@ impl ConsumerGroup {
         &self.pending
     }
     /// Updates a consumer's seen time, creating it if needed. Returns whether it is new.
-    #[doc(hidden)]
     pub fn touch_consumer(&mut self, name: &Bytes, now_ms: i64) -> bool {
         match self.consumers.get_mut(name) {
             Some(consumer) => {
@@ -64,7 +63,6 @@ impl ConsumerGroup {
         }
     }
     /// Adds a consumer; whether it is new.
-    #[doc(hidden)]
     pub fn add_consumer(&mut self, name: &Bytes, now_ms: i64) -> bool {
         let fresh = !self.consumers.contains_key(name);
         if fresh {
@@ -74,7 +72,6 @@ impl ConsumerGroup {
         fresh
     }
     /// Removes a consumer with its pending entries, and returns their number. `None` if there is no such consumer.
-    #[doc(hidden)]
     pub fn remove_consumer(&mut self, name: &[u8]) -> Option<usize> {
         let consumer = self.consumers.remove(name)?;
         consumer.pending.iter().for_each(|id| {
@@ -83,7 +80,6 @@ impl ConsumerGroup {
         Some(consumer.pending.len())
     }
     /// Makes an entry pending for `pending.consumer`, which must exist, taking it from any previous owner.
-    #[doc(hidden)]
     pub fn add_pending(&mut self, id: StreamId, pending: PendingEntry) {
         self.remove_pending(id);
         if let Some(consumer) = self.consumers.get_mut(&pending.consumer) {
@@ -92,7 +88,6 @@ impl ConsumerGroup {
         }
     }
     /// Removes and returns a pending entry.
-    #[doc(hidden)]
     pub fn remove_pending(&mut self, id: StreamId) -> Option<PendingEntry> {
         let pending = self.pending.remove(&id)?;
         if let Some(consumer) = self.consumers.get_mut(&pending.consumer) {
@@ -101,7 +96,6 @@ impl ConsumerGroup {
         Some(pending)
     }
     /// Records another delivery of a pending entry.
-    #[doc(hidden)]
     pub fn record_redelivery(&mut self, id: StreamId, now_ms: i64) {
         if let Some(pending) = self.pending.get_mut(&id) {
             pending.delivered_ms = now_ms;

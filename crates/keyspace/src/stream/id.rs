@@ -2,7 +2,7 @@
 //!
 //! In Redis: `streamParseIDOrReply` and its siblings (t_stream.c), `string2ull` (util.c).
 
-use crate::model::config::strict_integer;
+use slotlab_common::model::config::strict_integer;
 use std::fmt;
 
 /// The ID of a stream entry. Displays as `ms-seq`.

@@ -23,13 +23,11 @@ pub struct StreamMetadata {
 
 impl StreamMetadata {
     /// Whether an entry at or after `id` may have been deleted.
-    #[doc(hidden)]
     pub fn has_deleted_from(&self, id: StreamId) -> bool {
         let any = self.len != 0 && self.max_deleted != StreamId::MIN;
         any && self.first <= self.max_deleted && id <= self.max_deleted
     }
     /// How many entries were added up to `id`, if that is certain.
-    #[doc(hidden)]
     pub fn added_until(&self, id: StreamId) -> Option<i64> {
         if self.added == 0 {
             return Some(0);
@@ -56,7 +54,6 @@ impl StreamMetadata {
         Some(self.added.wrapping_sub(read))
     }
     /// Advances a group's last delivered ID to `id` and updates its read count.
-    #[doc(hidden)]
     pub fn read_to(&self, group: &mut ConsumerGroup, id: StreamId) {
         match group.read {
             Some(read) if !self.has_deleted_from(id) => group.read = Some(read.wrapping_add(1)),

@@ -32,7 +32,6 @@ pub struct Stream {
 
 impl Stream {
     /// A stream of these parts.
-    #[doc(hidden)]
     pub fn of(
         nodes: BTreeMap<StreamId, Arc<StreamNode>>,
         marks: StreamMetadata,
@@ -41,18 +40,15 @@ impl Stream {
         Stream { marks, nodes, groups }
     }
     /// Its nodes by the id of their first entry.
-    #[doc(hidden)]
     pub fn nodes(&self) -> &BTreeMap<StreamId, Arc<StreamNode>> {
         &self.nodes
     }
     /// How many nodes its radix tree has.
-    #[doc(hidden)]
     pub fn tree_nodes(&self) -> usize {
         tree_nodes(self.nodes.keys().copied())
     }
 
     /// Adds an entry whose id is greater than all before.
-    #[doc(hidden)]
     pub fn add(&mut self, id: StreamId, words: Vec<Bytes>) {
         let room = self.nodes.last_key_value().filter(|(_, node)| !node.is_full_for(&words));
         let first = room.map_or(id, |(&first, _)| first);
@@ -69,7 +65,6 @@ impl Stream {
         }
     }
     /// Deletes an entry and returns whether it existed.
-    #[doc(hidden)]
     pub fn delete(&mut self, id: StreamId) -> bool {
         let Some((first, at)) = self.place(id) else { return false };
         if self.nodes[&first].live() == 1 {
@@ -81,7 +76,6 @@ impl Stream {
         true
     }
     /// Recomputes `marks.first` after entries were removed.
-    #[doc(hidden)]
     pub fn note_first(&mut self) {
         let first = self.range(StreamId::MIN, StreamId::MAX).next();
         self.marks.first = first.map_or(StreamId::MIN, |entry| entry.id);
@@ -110,7 +104,6 @@ impl Stream {
         self.range_back(StreamId::MIN, StreamId::MAX).next()
     }
     /// The ID of the first stored entry, even if it is marked as deleted.
-    #[doc(hidden)]
     pub fn first_ever(&self) -> Option<StreamId> {
         self.nodes.values().flat_map(|node| &node.entries).map(|entry| entry.id).next()
     }
@@ -160,12 +153,10 @@ impl Stream {
         self.groups.get(name).map(|group| &**group)
     }
     /// Mutable access to the consumer group with this name.
-    #[doc(hidden)]
     pub fn group_mut(&mut self, name: &[u8]) -> Option<&mut ConsumerGroup> {
         self.groups.get_mut(name).map(Arc::make_mut)
     }
     /// Adds a group. Returns false, and does nothing, if the name is taken.
-    #[doc(hidden)]
     pub fn add_group(&mut self, name: &Bytes, group: ConsumerGroup) -> bool {
         let fresh = !self.groups.contains_key(name);
         if fresh {
@@ -185,7 +176,6 @@ impl Stream {
         Some(result)
     }
     /// Removes a group and returns whether it existed.
-    #[doc(hidden)]
     pub fn remove_group(&mut self, name: &[u8]) -> bool {
         self.groups.remove(name).is_some()
     }

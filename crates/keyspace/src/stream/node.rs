@@ -97,12 +97,10 @@ fn entry_size(first: StreamId, entry: &StreamEntry) -> usize {
 
 impl StreamId {
     /// The difference between this ID and the node's `first`, as the listpack stores it.
-    #[doc(hidden)]
     pub fn from_first(self, first: StreamId) -> (i64, i64) {
         (self.ms.wrapping_sub(first.ms) as i64, self.seq.wrapping_sub(first.seq) as i64)
     }
     /// Rebuilds an ID from the node's `first` and the stored differences.
-    #[doc(hidden)]
     pub fn after_first(first: StreamId, ms: i64, seq: i64) -> StreamId {
         StreamId { ms: first.ms.wrapping_add_signed(ms), seq: first.seq.wrapping_add_signed(seq) }
     }

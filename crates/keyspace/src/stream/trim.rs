@@ -28,7 +28,6 @@ pub struct Trim {
 
 impl Stream {
     /// Trims the stream and returns the number of entries removed.
-    #[doc(hidden)]
     pub fn trim(&mut self, trim: &Trim) -> u64 {
         let mut gone = 0;
         while let Some((&first, node)) = self.nodes.first_key_value() {

@@ -3,10 +3,10 @@
 //! In Redis: `blockingState` (server.h), `blockClient`, `blockForKeys` (blocked.c).
 
 use super::Clients;
-use crate::context::io::ConnId;
-use crate::data::wait::{BlockedOperation, KeyWait};
-use crate::primitives::order::Arrange;
-use crate::primitives::{Argv, Time};
+use slotlab_context::io::ConnId;
+use slotlab_keyspace::wait::{BlockedOperation, KeyWait};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Argv, Time};
 use bytes::Bytes;
 
 /// What a blocked client waits for. `until` is the deadline, or `None` without a timeout.
@@ -32,7 +32,6 @@ impl Blocked {
 
 impl Clients {
     /// Blocks a client.
-    #[doc(hidden)]
     pub fn block(&mut self, conn: ConnId, blocked: Blocked) {
         if let Some(client) = self.get_mut(conn) {
             client.blocked = Some(blocked);
@@ -42,7 +41,6 @@ impl Clients {
 
     /// Whether any client is blocked. Every event loop iteration calls this, so it scans the clients only if one may
     /// be.
-    #[doc(hidden)]
     #[inline]
     pub fn has_blocked(&mut self) -> bool {
         if self.may_be_blocked {
@@ -52,13 +50,11 @@ impl Clients {
         self.may_be_blocked
     }
     /// A cheap version of `has_blocked` that does not scan the clients. False is certain, true is not.
-    #[doc(hidden)]
     pub fn may_have_blocked(&self) -> bool {
         self.may_be_blocked
     }
 
     /// Blocks a client on keys, behind all clients that are already blocked.
-    #[doc(hidden)]
     pub fn wait_for_keys(&mut self, conn: ConnId, KeyWait { wants, keys, until }: KeyWait) {
         self.blocked_count += 1;
         let place = self.blocked_count;

@@ -6,10 +6,10 @@ use super::Tracking;
 use super::blocked::Blocked;
 use super::output::ClientOutput;
 use super::transaction::{IncompleteArray, Transaction};
-use crate::model::config::AclUser;
-use crate::primitives::request::Requests;
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Argv, Time};
+use slotlab_common::model::config::AclUser;
+use slotlab_common::primitives::request::Requests;
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Time};
 use bytes::Bytes;
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -75,13 +75,11 @@ pub struct Client {
     /// The name of the last command, or `"NULL"` if there was none or it was unknown.
     pub last_command: &'static str,
     /// State that only versions after Redis 7.0 have.
-    #[doc(hidden)]
     pub details: ClientDetails,
 }
 
 /// The additional client state of versions after Redis 7.0.
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 #[non_exhaustive]
 pub struct ClientDetails {
     /// CLIENT SETINFO LIB-NAME.
@@ -167,7 +165,6 @@ impl Client {
     }
     /// Clears the `CLIENT CACHING` flag, which applies only to the next command or transaction. In Redis:
     /// `resetClient`.
-    #[doc(hidden)]
     pub fn next_may_not_cache(&mut self) {
         if self.transaction.is_none()
             && !self.last_command.starts_with("client")
@@ -201,7 +198,6 @@ impl Client {
         }
     }
     /// Ends a transaction and forgets the watches. In Redis: `discardTransaction`.
-    #[doc(hidden)]
     pub fn discard(&mut self) {
         self.transaction = None;
         self.watched.clear();

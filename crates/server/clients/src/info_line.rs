@@ -3,15 +3,14 @@
 //! Partly received requests are not shown. In Redis: `catClientInfoString`, `getClientType` (networking.c).
 
 use super::{Client, Clients, Tracking};
-use crate::context::io::ConnId;
-use crate::context::replica_links::ReplicaLinks;
-use crate::data::arguments::{is, text};
-use crate::data::memory::size_class;
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Argv, Time};
+use slotlab_context::io::ConnId;
+use slotlab_context::replica_links::ReplicaLinks;
+use slotlab_keyspace::arguments::{is, text};
+use slotlab_keyspace::memory::size_class;
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Time};
 
 /// A client's type, as in `CLIENT LIST TYPE`.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ClientType {
     /// An ordinary client.
@@ -39,7 +38,6 @@ impl ClientType {
 }
 
 /// The context in which a client's line is formatted.
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct ClientLineContext<'a> {
     /// The moment that its age and idle time are counted to.
@@ -52,7 +50,6 @@ pub struct ClientLineContext<'a> {
 
 impl Clients {
     /// The type of the client on an accepted connection.
-    #[doc(hidden)]
     pub fn type_of(&self, conn: ConnId, replicas: &dyn ReplicaLinks) -> ClientType {
         if replicas.has(conn) {
             ClientType::Replica
@@ -64,7 +61,6 @@ impl Clients {
     }
 
     /// A client's `CLIENT LIST` line, without the trailing newline.
-    #[doc(hidden)]
     pub fn describe(
         &self,
         line_cx: ClientLineContext<'_>,

@@ -18,7 +18,6 @@ mod transaction;
 
 pub use blocked::Blocked;
 pub use client::Client;
-#[doc(hidden)]
 pub use client::ClientDetails;
 pub use client::Watched;
 pub use info_line::{ClientLineContext, ClientType};
@@ -33,13 +32,13 @@ use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_keyspace as data;
 
-use crate::context::io::ConnId;
-use crate::context::replica_links::ReplicaLinks;
-use crate::context::step::StepContext;
-use crate::data::db::{Effects, KeyEvent};
-use crate::model::stream::ClientData;
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Argv, Reply, Time};
+use slotlab_context::io::ConnId;
+use slotlab_context::replica_links::ReplicaLinks;
+use slotlab_context::step::StepContext;
+use slotlab_keyspace::db::{Effects, KeyEvent};
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 use stats::Stats;
 use std::collections::{BTreeMap, VecDeque};
@@ -49,7 +48,6 @@ use tracking::TrackedKeys;
 use transaction::Execution;
 
 /// The context that a node passes to calls into `Clients`.
-#[doc(hidden)]
 pub type ClientContext<'a> = StepContext<'a, &'a dyn ReplicaLinks>;
 
 /// The client connections of a node and their state (MULTI, WATCH, ASKING, READONLY, blocked ...).
@@ -65,17 +63,14 @@ pub struct Clients {
     pauses: Vec<ClientPause>,
 
     /// The writes of the running command, transaction or script, as they will be propagated.
-    #[doc(hidden)]
     pub effects: Vec<Argv>,
     /// Keyspace notifications that have not been published yet.
-    #[doc(hidden)]
     pub events: Vec<KeyEvent>,
     /// Pub/Sub messages for the client whose command is running, deferred until after its reply.
     own_messages: Vec<(ConnId, Reply)>,
     /// The transaction that `EXEC` is running. While `MIGRATE` suspends it, this holds its remaining commands.
     execution: Option<Execution>,
     /// Keys with blocked clients that have changed since those clients were last served.
-    #[doc(hidden)]
     pub ready: Vec<Bytes>,
     /// How many clients have blocked on keys so far. It orders them, so that the first to block is served first.
     blocked_count: u64,
@@ -85,7 +80,6 @@ pub struct Clients {
     pub active_expire: bool,
 
     /// The tracking table for client-side caching: the keys that clients may have cached.
-    #[doc(hidden)]
     pub kept: TrackedKeys,
 
     /// The counters of `INFO stats`, with `u64` fields such as `commands_processed`,
@@ -119,7 +113,6 @@ pub enum PauseKind {
 }
 
 /// A pause of all clients.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClientPause {
     purpose: PausePurpose,
@@ -166,7 +159,6 @@ impl Clients {
         self.by_conn.get(&conn)
     }
     /// The client on this connection, mutably.
-    #[doc(hidden)]
     pub fn get_mut(&mut self, conn: ConnId) -> Option<&mut Client> {
         self.by_conn.get_mut(&conn)
     }
@@ -183,14 +175,12 @@ impl Clients {
         self.by_conn.iter().map(|(&conn, client)| (conn, client))
     }
     /// Signals that `key` changed: fails `WATCH`, invalidates client-side caches, and wakes clients blocked on it.
-    #[doc(hidden)]
     pub fn touch(&mut self, key: &Bytes) {
         self.touch_watchers(key);
         self.invalidate(key, self.kept.current);
         self.signal(key);
     }
     /// Fails the `WATCH` of every client that watches `key`.
-    #[doc(hidden)]
     pub fn touch_watchers(&mut self, key: &Bytes) {
         for client in self.by_conn.values_mut() {
             client.watch_broken |= client.watched.iter().any(|watched| watched.key == *key);
@@ -198,7 +188,6 @@ impl Clients {
     }
     /// Signals that `key` expired: invalidates caches, and fails the `WATCH` of clients that watched it before it
     /// expired.
-    #[doc(hidden)]
     pub fn ended(&mut self, key: &Bytes) {
         for client in self.by_conn.values_mut() {
             for watched in client.watched.iter_mut().filter(|watched| watched.key == *key) {
@@ -209,7 +198,6 @@ impl Clients {
         self.invalidate(key, None);
     }
     /// Marks `key` as ready if a client is blocked on it. In Redis: `signalKeyAsReady`.
-    #[doc(hidden)]
     pub fn signal(&mut self, key: &Bytes) {
         let waits = |client: &Client| client.blocked.as_ref().is_some_and(|b| b.is_for(key));
         if !self.ready.contains(key) && self.by_conn.values().any(waits) {
@@ -217,7 +205,6 @@ impl Clients {
         }
     }
     /// Signals that all keys changed: fails every `WATCH`, and invalidates all client-side caches.
-    #[doc(hidden)]
     pub fn touch_all(&mut self) {
         for client in self.by_conn.values_mut() {
             client.watch_broken |= !client.watched.is_empty();
@@ -225,7 +212,6 @@ impl Clients {
         self.invalidate_all();
     }
     /// Pauses clients until `until`. A longer pause for the same purpose keeps its end time. In Redis: `pauseActions`.
-    #[doc(hidden)]
     pub fn pause(&mut self, purpose: PausePurpose, kind: PauseKind, until: Time) {
         match self.pauses.iter_mut().find(|pause| pause.purpose == purpose) {
             Some(pause) => {
@@ -236,7 +222,6 @@ impl Clients {
         }
     }
     /// Ends a pause.
-    #[doc(hidden)]
     pub fn unpause(&mut self, purpose: PausePurpose) {
         self.pauses.retain(|pause| pause.purpose != purpose);
     }
@@ -253,7 +238,6 @@ impl Clients {
 
     /// Registers a new connection, or rejects it at `maxclients`. `others` is the number of other connections that
     /// count against that limit.
-    #[doc(hidden)]
     pub fn accepted(
         &mut self,
         conn: ConnId,
@@ -285,7 +269,6 @@ impl Clients {
     }
 
     /// Removes a closed connection and all state of its client.
-    #[doc(hidden)]
     pub fn closed(&mut self, conn: ConnId) {
         self.subscriptions.remove_all(conn);
         self.monitors.retain(|other| *other != conn);
@@ -296,7 +279,6 @@ impl Clients {
 
     /// Buffers a command's writes for propagation, and updates watches, tracking and blocked clients. `by` is the
     /// client that made the changes.
-    #[doc(hidden)]
     pub fn note_effects(&mut self, effects: Effects, by: Option<ConnId>) {
         self.effects.extend(effects.commands);
         self.events.extend(effects.events);

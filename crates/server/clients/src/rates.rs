@@ -2,7 +2,7 @@
 //!
 //! In Redis: `trackInstantaneousMetric` (server.c).
 
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use std::collections::VecDeque;
 
 const INTERVALS: usize = 16;

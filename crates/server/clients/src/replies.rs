@@ -5,15 +5,14 @@
 //! (server.c).
 
 use super::{ClientContext, ClientLineContext, ClientType, Clients};
-use crate::context::io::{ConnId, Outbox};
-use crate::context::log::Level::Warning;
-use crate::model::config::ClientClass;
-use crate::model::stream::ClientData;
-use crate::model::{Config, Fact};
-use crate::primitives::{Reply, Time};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_context::log::Level::Warning;
+use slotlab_common::model::config::ClientClass;
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::model::{Config, Fact};
+use slotlab_common::primitives::{Reply, Time};
 
 /// How a client is to be closed.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CloseMode {
     /// Close it after its pending replies have been sent.
@@ -24,7 +23,6 @@ pub enum CloseMode {
 
 impl Clients {
     /// Answers a client, in its protocol.
-    #[doc(hidden)]
     pub fn reply(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
         let Some(client) = self.by_conn.get(&conn) else { return };
         self.stats.count_error(&reply);
@@ -59,7 +57,6 @@ impl Clients {
     }
 
     /// Sends a line to all `MONITOR` clients.
-    #[doc(hidden)]
     pub fn show(&mut self, line: Option<Reply>, cx: &mut ClientContext<'_>) {
         let Some(line) = line else { return };
         for conn in self.monitors.clone() {
@@ -89,7 +86,6 @@ impl Clients {
     }
 
     /// Marks a client for closing if it is over its output buffer limit.
-    #[doc(hidden)]
     pub fn check_output(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         if self.is_over_limit(conn, cx) {
             self.note_over_limit(conn, "scheduled to be closed ASAP", cx);
@@ -153,7 +149,6 @@ impl Clients {
     }
 
     /// How many clients one cron tick checks, so that each is checked about once a second.
-    #[doc(hidden)]
     pub fn due_for_cron(&self, config: &Config) -> usize {
         const AT_LEAST: usize = 5;
         let all = self.cron_order.len();
@@ -162,7 +157,6 @@ impl Clients {
 
     /// Runs the cron checks on the next client: idle timeout, buffer resizing and output limit. Returns it if it must
     /// be closed.
-    #[doc(hidden)]
     pub fn cron_next_client(&mut self, cx: &mut ClientContext<'_>) -> Option<CloseMode> {
         let conn = self.cron_order.pop_back()?;
         self.cron_order.push_front(conn);
@@ -180,7 +174,6 @@ impl Clients {
     }
 
     /// Marks this iteration's replies as written to the kernel. Returns the clients to close for exceeding a limit.
-    #[doc(hidden)]
     #[inline]
     pub fn end_round(&mut self, now: Time) -> Vec<ConnId> {
         self.stats.writes();
@@ -193,7 +186,6 @@ impl Clients {
     }
     /// Whether [`Clients::end_round`] would do anything. It would not in most iterations, which only handle bus
     /// packets.
-    #[doc(hidden)]
     #[inline]
     pub fn ends_round_with_work(&self) -> bool {
         self.stats.has_unwritten()
@@ -202,7 +194,6 @@ impl Clients {
     }
 
     /// Takes back data that the kernel did not accept: the last `bytes` of `unsent`.
-    #[doc(hidden)]
     pub fn keep_unsent(&mut self, conn: ConnId, unsent: Vec<ClientData>, bytes: u64) {
         if let Some(client) = self.get_mut(conn) {
             client.output.keep(unsent, bytes);
@@ -211,7 +202,6 @@ impl Clients {
 
     /// Writes a client's waiting output now that its socket is writable. What the kernel does not accept is returned
     /// later.
-    #[doc(hidden)]
     pub fn writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         let Some(client) = self.get_mut(conn) else { return };
         client.asked = now;

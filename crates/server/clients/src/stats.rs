@@ -4,13 +4,12 @@
 //! In Redis: `call`, `rejectCommand`, `afterErrorReply`, `genRedisInfoStringCommandStats`. Commands take no simulated
 //! time, so all durations are 0.
 
-use crate::data::db::Lookups;
-use crate::primitives::{Reply, Time};
+use slotlab_keyspace::db::Lookups;
+use slotlab_common::primitives::{Reply, Time};
 use crate::rates::Rates;
 use std::collections::BTreeMap;
 
 /// How a command that ran has ended.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ending {
     /// It replied without an error.

@@ -3,9 +3,9 @@
 //! In Redis: pubsub.c, notify.c. Spec: redirections 7. The cluster bus carries messages to other nodes.
 
 use super::{ClientContext, Clients};
-use crate::context::io::ConnId;
-use crate::data::matches;
-use crate::primitives::{Reply, Slot};
+use slotlab_context::io::ConnId;
+use slotlab_keyspace::matches;
+use slotlab_common::primitives::{Reply, Slot};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
@@ -114,7 +114,6 @@ impl Subscriptions {
     }
 }
 
-#[doc(hidden)]
 impl Clients {
     /// Subscribes a client to `names`, with one confirmation for each.
     pub fn subscribe(

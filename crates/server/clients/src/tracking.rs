@@ -12,10 +12,10 @@
 //! a client and its redirect target use different protocols, a flush is reported in the target's.
 
 use super::{ClientContext, Clients};
-use crate::context::io::ConnId;
-use crate::primitives::order::Arrange;
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Reply, Rng};
+use slotlab_context::io::ConnId;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Reply, Rng};
 use bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -152,7 +152,6 @@ impl Clients {
 
     /// Queues the invalidations for a changed key. `by` is the client that changed it, if any. In Redis:
     /// `trackingInvalidateKey`.
-    #[doc(hidden)]
     pub fn invalidate(&mut self, key: &Bytes, by: Option<ConnId>) {
         if self.kept.is_idle() {
             return;
@@ -184,7 +183,6 @@ impl Clients {
     }
 
     /// Queues an invalidation of all keys for every tracking client. In Redis: `trackingInvalidateKeysOnFlush`.
-    #[doc(hidden)]
     pub fn invalidate_all(&mut self) {
         let tracks = self.by_conn.iter().filter(|(_, client)| client.tracking.is_some());
         let mut all: Vec<(u64, ConnId)> = tracks.map(|(conn, client)| (client.id, *conn)).collect();
@@ -200,7 +198,6 @@ impl Clients {
     }
 
     /// In Redis: `disableTracking`.
-    #[doc(hidden)]
     pub fn stop_tracking(&mut self, conn: ConnId) {
         if let Some(client) = self.by_conn.get_mut(&conn) {
             client.tracking = None;
@@ -213,7 +210,6 @@ impl Clients {
 
     /// Invalidates random keys while the table has more than `most`, with bounded effort per call. In Redis:
     /// `trackingLimitUsedSlots`.
-    #[doc(hidden)]
     #[inline]
     pub fn limit_tracked_keys(&mut self, most: u64, rng: &mut Rng) {
         const EFFORT: u64 = 100;
@@ -234,7 +230,6 @@ impl Clients {
     }
 
     /// Sends the queued invalidations to clients other than the one whose command is running.
-    #[doc(hidden)]
     pub fn send_invalidations(&mut self, cx: &mut ClientContext<'_>) {
         for (conn, changed) in std::mem::take(&mut self.kept.for_others) {
             self.send_invalidation(conn, &changed, cx);
@@ -242,7 +237,6 @@ impl Clients {
     }
 
     /// Sends the Pub/Sub messages and invalidations that were deferred until after the command's own reply.
-    #[doc(hidden)]
     pub fn send_deferred_messages(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         for (publisher, message) in std::mem::take(&mut self.own_messages) {
             self.reply(publisher, message, cx);
@@ -298,7 +292,6 @@ impl Clients {
     }
 
     /// In Redis: `trackingBroadcastInvalidationMessages`.
-    #[doc(hidden)]
     pub fn broadcast_changes(&mut self, cx: &mut ClientContext<'_>) {
         let mut sends = Vec::new();
         for prefix in self.kept.prefixes.values_mut() {

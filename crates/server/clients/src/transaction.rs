@@ -3,11 +3,11 @@
 //! In Redis: `multiState` (server.h), multi.c.
 
 use super::{ClientContext, Clients};
-use crate::context::io::ConnId;
-use crate::data::KeyPlaces;
-use crate::data::row::CommandFlags;
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Argv, Reply};
+use slotlab_context::io::ConnId;
+use slotlab_keyspace::KeyPlaces;
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Reply};
 use std::collections::VecDeque;
 
 /// Commands between MULTI and EXEC.
@@ -68,7 +68,6 @@ impl IncompleteArray {
     }
 }
 
-#[doc(hidden)]
 impl Clients {
     /// Starts executing a transaction for `EXEC`.
     pub fn begin_execution(&mut self, conn: ConnId, transaction: Transaction) {

@@ -4,7 +4,7 @@
 //! Snapshots keep sharing those, and copy this table in one piece.
 
 use super::stamp::Stamp;
-use crate::model::Epoch;
+use slotlab_common::model::Epoch;
 
 /// A peer's latest config epoch, replication offset and packet times.
 #[derive(Clone, Copy, Debug, Default)]

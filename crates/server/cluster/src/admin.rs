@@ -5,13 +5,12 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster, Consequence};
-use crate::context::io::Outbox;
-use crate::context::log::Level;
-use crate::model::fact::ReplicaWhy;
-use crate::model::{Epoch, Fact};
-use crate::primitives::{NodeId, Slot, SlotSet};
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level;
+use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 
-#[doc(hidden)]
 impl Cluster {
     /// `ADDSLOTS`: assigns these unassigned slots to this node.
     pub fn add_slots(&mut self, slots: &SlotSet) {

@@ -6,7 +6,7 @@
 //!
 //! Invariant: the bits for a pending ping, a link and slot ownership mirror the state in `activity` and `relations`.
 
-use crate::model::message::Flags;
+use slotlab_common::model::message::Flags;
 
 /// A peer's packed state. From the highest bit: ping pending, the second and the millisecond of the last pong, has a
 /// link, owns slots, and the protocol flags. Gossip, which uses seconds, therefore needs no division. Of two values the

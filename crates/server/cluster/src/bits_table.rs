@@ -9,7 +9,7 @@
 use super::bits::{PeerBits, ShortStamp};
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use crate::model::message::Flags;
+use slotlab_common::model::message::Flags;
 use std::collections::BTreeMap;
 
 /// The compact second that the latest pong gets when the origin is moved.
@@ -153,7 +153,7 @@ impl CompactRange {
 #[cfg(test)]
 mod check {
     use super::*;
-    use crate::primitives::{Rng, Seed};
+    use slotlab_common::primitives::{Rng, Seed};
 
     #[test]
     fn it_keeps_what_a_plain_list_keeps_while_the_clock_runs_and_jumps() {

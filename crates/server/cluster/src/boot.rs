@@ -16,17 +16,16 @@ use super::slots::SlotTable;
 use super::stamp::Stamp;
 use super::state::ClusterState;
 use super::{BusContext, Cluster, Todo, conf, parse_conf};
-use crate::context::io::{Effect, Outbox};
-use crate::context::log::Level;
-use crate::model::message::Flags;
-use crate::model::profile::Rules;
-use crate::model::topology::{NodeLine, SlotDirection};
-use crate::model::{Card, Cards, Config, Epoch, Fact};
-use crate::primitives::{Host, NodeId, Rng, Slot, SlotSet, Time};
+use slotlab_context::io::{Effect, Outbox};
+use slotlab_context::log::Level;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::profile::Rules;
+use slotlab_common::model::topology::{NodeLine, SlotDirection};
+use slotlab_common::model::{Card, Cards, Config, Epoch, Fact};
+use slotlab_common::primitives::{Host, NodeId, Rng, Slot, SlotSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-#[doc(hidden)]
 impl Cluster {
     /// Builds the view from `nodes_conf`, or from `read` if the file is already parsed. Without a file, creates a lone
     /// master with the ID `preset`, or a random one.

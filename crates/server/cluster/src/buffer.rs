@@ -10,8 +10,8 @@
 //! In Redis: `clusterLink` (cluster.h), `clusterSendMessage`, `clusterWriteHandler`, `resizeClusterLinkBuffer`;
 //! `sdsMakeRoomFor` (sds.c), jemalloc's size classes.
 
-use crate::data::memory::size_class;
-use crate::model::Message;
+use slotlab_keyspace::memory::size_class;
+use slotlab_common::model::Message;
 use std::collections::VecDeque;
 use triomphe::Arc;
 

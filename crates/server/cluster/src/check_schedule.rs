@@ -18,8 +18,8 @@ use super::prefetch::prefetch;
 use super::roster::{Peer, Roster};
 use super::row_mask::RowMask;
 use super::stamp::Stamp;
-use crate::model::message::Flags;
-use crate::primitives::Millis;
+use slotlab_common::model::message::Flags;
+use slotlab_common::primitives::Millis;
 
 /// With fewer nodes than this, the list looks ahead a full half node timeout, which includes every peer.
 const SMALL_CLUSTER_NODES: usize = 32;
@@ -135,10 +135,10 @@ impl PeerCheck {
 
 #[cfg(test)]
 mod tests {
-    use crate::context::io::{ConnId, Outbox};
-    use crate::context::step::StepContext;
-    use crate::model::Config;
-    use crate::primitives::{Millis, NodeId, Rng, Seed, Slot, Time};
+    use slotlab_context::io::{ConnId, Outbox};
+    use slotlab_context::step::StepContext;
+    use slotlab_common::model::Config;
+    use slotlab_common::primitives::{Millis, NodeId, Rng, Seed, Slot, Time};
     use crate::{Cluster, Consequence, DataSide};
 
     /// A `DataSide` stub without data.

@@ -14,9 +14,9 @@ use super::bits_table::BitsTable;
 use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
-use crate::model::Epoch;
-use crate::model::message::Flags;
-use crate::model::topology::{NodeLine, Topology};
+use slotlab_common::model::Epoch;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::{NodeLine, Topology};
 use std::sync::Arc;
 
 /// The saved state that cannot be derived from the current view.

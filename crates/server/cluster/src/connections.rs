@@ -14,9 +14,9 @@ use super::peer_ix::PeerIx;
 use super::record::BusLink;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::context::conn_table::ConnTable;
-use crate::context::io::{ConnId, Outbox, Port};
-use crate::primitives::{Host, HostPort, Time};
+use slotlab_context::conn_table::ConnTable;
+use slotlab_context::io::{ConnId, Outbox, Port};
+use slotlab_common::primitives::{Host, HostPort, Time};
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -142,7 +142,6 @@ impl BusConnections {
     }
 }
 
-#[doc(hidden)]
 impl Cluster {
     /// Opens this node's link to a peer.
     pub(super) fn open_link(&mut self, peer: PeerIx, ip: Host, now: Stamp, out: &mut Outbox) {

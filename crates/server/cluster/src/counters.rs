@@ -1,8 +1,8 @@
 //! Counts the bus packets sent and received, by type, for `CLUSTER INFO`.
 
 use super::Cluster;
-use crate::model::Message;
-use crate::model::message::MessageKind;
+use slotlab_common::model::Message;
+use slotlab_common::model::message::MessageKind;
 
 /// The numbers of bus packets sent and received, by type, as in `CLUSTER INFO`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -45,7 +45,6 @@ impl Counters {
 
 impl Counters {
     /// `[sent, received]` bytes of all packets, and of those that publish.
-    #[doc(hidden)]
     pub const fn bytes(&self) -> [[u64; 2]; 2] {
         self.bytes
     }

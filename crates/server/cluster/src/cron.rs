@@ -9,10 +9,10 @@ use super::record::BusLink;
 use super::row_mask::RowMask;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, Consequence, Peer};
-use crate::context::io::Outbox;
-use crate::model::Fact;
-use crate::model::message::Flags;
-use crate::primitives::Millis;
+use slotlab_context::io::Outbox;
+use slotlab_common::model::Fact;
+use slotlab_common::model::message::Flags;
+use slotlab_common::primitives::Millis;
 
 /// How many nodes are drawn for the random ping.
 const SAMPLE: usize = 5;
@@ -31,7 +31,6 @@ enum PeerAction {
 
 impl Cluster {
     /// Runs one cron tick.
-    #[doc(hidden)]
     pub fn cron(&mut self, cx: &mut BusContext<'_>) {
         self.ticks += 1;
         if self.rules.forget_spreads && !self.blacklist.is_empty() {

@@ -5,16 +5,14 @@
 //! that has won an election therefore carries its offset as a master. The code that applies an effect cannot access the
 //! cluster, which is borrowed.
 
-use crate::context::step::StepContext;
-use crate::primitives::{HostPort, NodeId, Slot, SlotSet, Time};
+use slotlab_context::step::StepContext;
+use slotlab_common::primitives::{HostPort, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
 
 /// The context that a node passes to calls into `Cluster`.
-#[doc(hidden)]
 pub type BusContext<'a> = StepContext<'a, &'a mut dyn DataSide>;
 
 /// The rest of the server (replication, keys and clients), as the cluster code sees it.
-#[doc(hidden)]
 pub trait DataSide {
     /// The offset that bus headers carry, in bytes.
     fn offset(&self) -> u64;
@@ -25,14 +23,12 @@ pub trait DataSide {
     /// Whether a slot has keys here.
     fn has_keys_in(&self, slot: Slot) -> bool;
     /// Forces a full resynchronization with the next master.
-    #[doc(hidden)]
     fn require_full_sync(&mut self) {}
     /// Applies the effect of a cluster decision.
     fn draw(&mut self, consequence: Consequence<'_>, cx: &mut StepContext<'_>);
 }
 
 /// An effect of a cluster decision or bus message on the rest of the server.
-#[doc(hidden)]
 pub enum Consequence<'a> {
     /// Start replicating `master`, whose address is `at`.
     Follow { master: NodeId, at: HostPort },

@@ -12,8 +12,8 @@ use super::numbering::{Numbering, ShortCardNo};
 use super::order::HashOrder;
 use super::peer_ix::PeerIx;
 use super::prefetch::prefetch;
-use crate::model::CardNo;
-use crate::primitives::Rng;
+use slotlab_common::model::CardNo;
+use slotlab_common::primitives::Rng;
 use std::hint::select_unpredictable;
 use std::num::NonZeroU32;
 use std::sync::Arc;
@@ -220,7 +220,7 @@ mod check {
     fn directory(numbers: &[u16]) -> Directory {
         let (mut order, mut numbering) = (HashOrder::new(1), Numbering::default());
         let places: Vec<PeerIx> = (0..numbers.len()).map(PeerIx::from_index).collect();
-        order.insert_all(&places, |ix| crate::primitives::NodeId([ix.word() as u8; 20]));
+        order.insert_all(&places, |ix| slotlab_common::primitives::NodeId([ix.word() as u8; 20]));
         for (&ix, &number) in places.iter().zip(numbers) {
             numbering.add_place();
             ShortCardNo::from_word(number).into_iter().for_each(|short| numbering.note(ix, short));

@@ -15,11 +15,11 @@ mod valkey;
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::context::io::Outbox;
-use crate::model::fact::CannotWhy;
-use crate::model::message::Header;
-use crate::model::{Epoch, Fact};
-use crate::primitives::Millis;
+use slotlab_context::io::Outbox;
+use slotlab_common::model::fact::CannotWhy;
+use slotlab_common::model::message::Header;
+use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::primitives::Millis;
 
 /// The unit of the election delay.
 const DELAY_UNIT_MS: u64 = 500;

@@ -6,9 +6,9 @@
 
 use super::Cluster;
 use super::peer_ix::PeerIx;
-use crate::context::io::Outbox;
-use crate::model::message::Header;
-use crate::model::{Epoch, Fact};
+use slotlab_context::io::Outbox;
+use slotlab_common::model::message::Header;
+use slotlab_common::model::{Epoch, Fact};
 
 impl Cluster {
     /// The greatest epoch that this node knows of.

@@ -6,9 +6,9 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
-use crate::model::Fact;
-use crate::model::message::Header;
-use crate::primitives::NodeId;
+use slotlab_common::model::Fact;
+use slotlab_common::model::message::Header;
+use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::sync::Arc;
@@ -164,7 +164,6 @@ impl Cluster {
     }
 
     /// Whether a repeated CLUSTER FORGET of this id is answered with OK.
-    #[doc(hidden)]
     pub fn was_forgotten(&self, id: &NodeId) -> bool {
         self.rules.forget_spreads && self.blacklist.contains_key(id)
     }

@@ -12,10 +12,10 @@ use super::peer_ix::PeerIx;
 use super::roster::{FailureReport, Peer};
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::model::Fact;
-use crate::model::fact::ClearedWhy;
-use crate::model::message::{Body, Flags};
-use crate::primitives::{Millis, NodeId, Time};
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::ClearedWhy;
+use slotlab_common::model::message::{Body, Flags};
+use slotlab_common::primitives::{Millis, NodeId, Time};
 
 /// How long a failure report is valid, in node timeouts (`CLUSTER_FAIL_REPORT_VALIDITY_MULT`).
 pub(super) const REPORT_VALIDITY: u64 = 2;

@@ -12,15 +12,14 @@ use super::record::PeerRecord;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, Consequence};
-use crate::context::io::{ConnId, Outbox};
-use crate::model::message::{Flags, Header, MessageKind};
-use crate::model::{Card, Fact};
-use crate::primitives::{Host, HostPort, NodeId};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_common::model::message::{Flags, Header, MessageKind};
+use slotlab_common::model::{Card, Fact};
+use slotlab_common::primitives::{Host, HostPort, NodeId};
 use std::sync::Arc;
 
 impl Cluster {
     /// CLUSTER MEET: introduces the node at an address, unless that is under way already.
-    #[doc(hidden)]
     pub fn meet(&mut self, ip: Host, port: u16, bus_port: u16, cx: &mut BusContext<'_>) {
         let same = |peer: Peer<'_>| {
             peer.in_handshake() && peer.ip() == Some(ip) && peer.bus_port() == bus_port

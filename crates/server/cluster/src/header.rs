@@ -5,8 +5,8 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
-use crate::model::message::{Header, HeaderCards};
-use crate::primitives::Host;
+use slotlab_common::model::message::{Header, HeaderCards};
+use slotlab_common::primitives::Host;
 use std::sync::Arc;
 
 /// A cached header that packets share until one of its fields changes, because building one reads five tables.

@@ -78,9 +78,9 @@ use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_keyspace as data;
 
-use crate::model::Epoch;
-use crate::model::profile::Rules;
-use crate::primitives::{NodeId, Time};
+use slotlab_common::model::Epoch;
+use slotlab_common::model::profile::Rules;
+use slotlab_common::primitives::{NodeId, Time};
 use check_schedule::PeerCheckSchedule;
 use connections::BusConnections;
 use election::Election;
@@ -183,7 +183,6 @@ impl Cluster {
     }
 
     /// Handles a jump of the wall clock from `before` to `after`. The next cron ticks check every node.
-    #[doc(hidden)]
     pub fn clock_was_set(&mut self, before: Time, after: Time) {
         self.check_schedule.clock_was_set(Stamp::from(before.max(after)));
     }
@@ -204,7 +203,6 @@ impl Cluster {
     }
 
     /// A fast path for [`Cluster::before_sleep`] when no work is pending. Returns false if the full call is needed.
-    #[doc(hidden)]
     #[inline(always)]
     pub fn sleeps_at_once(&mut self) -> bool {
         let is_idle = self.todo.is_nothing() && self.slots.lost.is_empty();
@@ -218,7 +216,6 @@ impl Cluster {
     /// since the writable socket starts the next iteration at once.
     ///
     /// In Redis: `clusterBeforeSleep`.
-    #[doc(hidden)]
     #[inline]
     pub fn before_sleep(&mut self, cx: &mut BusContext<'_>) -> bool {
         if !self.slots.lost.is_empty() {

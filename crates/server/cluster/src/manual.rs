@@ -10,11 +10,11 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::context::io::{ConnId, Outbox};
-use crate::model::Fact;
-use crate::model::fact::ManualMode;
-use crate::model::message::{Body, Header, MessageKind};
-use crate::primitives::{Millis, Time};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::message::{Body, Header, MessageKind};
+use slotlab_common::primitives::{Millis, Time};
 
 /// The default time after which master and replica abort a manual failover (`CLUSTER_MF_TIMEOUT`).
 const TIMEOUT: Millis = Millis(5000);
@@ -72,7 +72,6 @@ impl ManualFailover {
 
 impl Cluster {
     /// CLUSTER FAILOVER, after its checks.
-    #[doc(hidden)]
     pub fn begin_manual_failover(&mut self, mode: ManualMode, cx: &mut BusContext<'_>) {
         self.manual.reset();
         self.manual.end = Stamp::from(cx.now + timeout(cx));

@@ -8,11 +8,11 @@
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::{BusContext, Cluster, Consequence};
-use crate::context::io::Outbox;
-use crate::model::fact::ReplicaWhy;
-use crate::model::message::Flags;
-use crate::model::{Card, Fact};
-use crate::primitives::{Host, NodeId, Time};
+use slotlab_context::io::Outbox;
+use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::{Card, Fact};
+use slotlab_common::primitives::{Host, NodeId, Time};
 
 /// How long gossip cannot bring back a node that was forgotten, in seconds.
 const BLACKLIST_TTL_S: u64 = 60;

@@ -7,9 +7,9 @@ use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::model::Fact;
-use crate::model::fact::ReplicaWhy;
-use crate::model::message::Flags;
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::message::Flags;
 
 /// How long a master must be without replicas (`CLUSTER_SLAVE_MIGRATION_DELAY`), in ms.
 const MIGRATION_DELAY: u64 = 5000;

@@ -5,7 +5,7 @@
 //! card.
 
 use super::peer_ix::PeerIx;
-use crate::model::CardNo;
+use slotlab_common::model::CardNo;
 use std::num::{NonZeroU16, NonZeroU32};
 
 /// A `CardNo` that fits in two bytes. Larger ones occur only after a run has seen 65,536 addresses; they are not stored

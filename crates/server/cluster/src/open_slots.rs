@@ -3,14 +3,13 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
-use crate::context::io::Outbox;
-use crate::model::Fact;
-use crate::primitives::{Slot, SlotSet};
+use slotlab_context::io::Outbox;
+use slotlab_common::model::Fact;
+use slotlab_common::primitives::{Slot, SlotSet};
 use std::collections::BTreeMap;
 
 impl Cluster {
     /// Logs a step of CLUSTER SETSLOT: `Migrating slot 5 to`, and the other node.
-    #[doc(hidden)]
     pub fn log_open_slot(&self, start: std::fmt::Arguments<'_>, other: PeerIx, out: &mut Outbox) {
         self.log_topology(out, |it| format!("{start} node {}", it.label(other)));
     }
@@ -112,7 +111,6 @@ impl Cluster {
     }
 
     /// Completes an import: assigns the slots to this node, bumps its config epoch if needed, and broadcasts a PONG.
-    #[doc(hidden)]
     pub fn take_over_slots(&mut self, slots: &SlotSet, cx: &mut BusContext<'_>) {
         for slot in slots.iter() {
             self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);

@@ -13,7 +13,7 @@
 //! Not simulated: incremental rehashing. The table grows in one step.
 
 use super::peer_ix::PeerIx;
-use crate::primitives::NodeId;
+use slotlab_common::primitives::NodeId;
 
 /// A hash table from node ID to peer index. It does not store the IDs, so callers supply them.
 #[derive(Clone, Debug)]
@@ -146,7 +146,7 @@ fn tag(hash: u64) -> u8 {
 #[cfg(test)]
 mod check {
     use super::*;
-    use crate::primitives::{Rng, Seed};
+    use slotlab_common::primitives::{Rng, Seed};
 
     #[test]
     fn many_at_once_stand_as_one_after_the_other() {

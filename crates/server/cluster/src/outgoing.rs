@@ -13,8 +13,8 @@ use super::Cluster;
 use super::buffer::{BufferSize, EMPTY, SendBuffer};
 use super::record::BusLink;
 use super::stamp::Stamp;
-use crate::context::io::{ConnId, Outbox};
-use crate::model::{Fact, Message};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_common::model::{Fact, Message};
 use std::collections::BTreeMap;
 use triomphe::Arc;
 
@@ -181,7 +181,6 @@ impl Cluster {
     }
 
     /// The kernel took only `written` bytes of the first of these packets, and none of the rest.
-    #[doc(hidden)]
     pub fn unsent(&mut self, conn: ConnId, unsent: Vec<Arc<Message>>, written: u64) {
         if let Some(link) = self.link_of(conn) {
             self.connections.outgoing.buffer_unsent(link, unsent, written);
@@ -189,7 +188,6 @@ impl Cluster {
     }
 
     /// Sends the queued packets of a connection that has become writable. In Redis: `clusterWriteHandler`.
-    #[doc(hidden)]
     pub fn writable(&mut self, conn: ConnId, out: &mut Outbox) {
         self.connections.outgoing.write(conn, out);
     }

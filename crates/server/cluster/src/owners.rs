@@ -6,7 +6,7 @@
 //! Invariants: the runs are ascending, the first begins at slot 0, and adjacent runs have different owners.
 
 use super::peer_ix::PeerIx;
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 
 /// Consecutive slots with one owner, from `first` up to the start of the next run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -104,7 +104,7 @@ impl Owners {
 #[cfg(test)]
 mod check {
     use super::*;
-    use crate::primitives::{Rng, Seed};
+    use slotlab_common::primitives::{Rng, Seed};
 
     #[test]
     fn owners_kept_as_runs_are_those_of_a_table() {

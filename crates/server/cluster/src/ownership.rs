@@ -8,11 +8,11 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster, Consequence};
-use crate::context::io::Outbox;
-use crate::model::fact::{ReplicaWhy, Role};
-use crate::model::message::Header;
-use crate::model::{Epoch, Fact};
-use crate::primitives::{NodeId, Slot, SlotSet};
+use slotlab_context::io::Outbox;
+use slotlab_common::model::fact::{ReplicaWhy, Role};
+use slotlab_common::model::message::Header;
+use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use std::sync::Arc;
 
 /// The slots that changed owner when a claim was applied.

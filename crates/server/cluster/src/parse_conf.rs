@@ -5,17 +5,17 @@
 //! In Redis: `clusterLoadConfig`. Spec: bus 9.
 //! Not simulated: the stack trace and the rest of the crash report.
 
-use crate::context::io::{Effect, Outbox};
-use crate::context::log::{Level::Warning, Line};
-use crate::model::message::Flags;
-use crate::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
-use crate::model::{Card, Epoch, Fact};
-use crate::primitives::{Host, NodeId, Slot, SlotSet, quote};
+use slotlab_context::io::{Effect, Outbox};
+use slotlab_context::log::Level::Warning;
+use slotlab_context::log::Line;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
+use slotlab_common::model::{Card, Epoch, Fact};
+use slotlab_common::primitives::{Host, NodeId, Slot, SlotSet, quote};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The parsed contents of a `nodes.conf`.
-#[doc(hidden)]
 #[derive(Debug, Default, PartialEq)]
 pub struct LoadedConf {
     pub(super) topology: Topology,
@@ -33,7 +33,6 @@ pub struct LoadedConf {
 }
 
 /// A parsed `nodes.conf` and the ID of the node that loads it.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoundConf {
     /// The parsed contents, which several nodes may share.
@@ -95,7 +94,6 @@ pub(super) fn read(text: &str) -> Result<FoundConf, LoadError> {
 
 /// Parses a `nodes.conf` that many nodes share, and which therefore has no `myself` line. Returns `None` if it is
 /// invalid or has such a line.
-#[doc(hidden)]
 pub fn read_common(text: &str) -> Option<LoadedConf> {
     read_lines(text).ok().filter(|conf| conf.topology.myself().is_none())
 }

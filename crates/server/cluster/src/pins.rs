@@ -2,7 +2,7 @@
 //!
 //! The random numbers are still drawn, so that no other random choice changes.
 
-use crate::primitives::NodeId;
+use slotlab_common::primitives::NodeId;
 use std::collections::VecDeque;
 
 /// The outcomes that are fixed for one process.

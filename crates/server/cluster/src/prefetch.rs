@@ -8,7 +8,7 @@ use super::Cluster;
 use super::activity::PeerActivity;
 use super::peer_ix::PeerIx;
 use super::relations::PeerRelations;
-use crate::model::Message;
+use slotlab_common::model::Message;
 use std::hint::black_box;
 
 /// The size of a cache line, in bytes.
@@ -31,7 +31,6 @@ impl Cluster {
         black_box(self.roster.activity(ix).offset);
     }
     /// The rows to prefetch for a packet. `None` if its sender or the sender's master cannot be found by card number.
-    #[doc(hidden)]
     #[inline]
     pub fn rows_for(&self, Message { cards, .. }: &Message) -> Option<SenderRows<'_>> {
         let roster = &self.roster;

@@ -4,7 +4,7 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster, Consequence};
-use crate::model::Fact;
+use slotlab_common::model::Fact;
 
 impl Cluster {
     /// Makes this replica a master, gives it its old master's slots, and broadcasts a PONG.

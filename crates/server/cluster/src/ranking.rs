@@ -4,7 +4,7 @@
 
 use super::Cluster;
 use super::peer_ix::PeerIx;
-use crate::model::message::Flags;
+use slotlab_common::model::message::Flags;
 
 impl Cluster {
     /// The number of this master's other replicas with a greater replication offset. In Valkey a smaller ID wins a tie.

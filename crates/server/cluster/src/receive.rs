@@ -8,14 +8,13 @@ use super::connections::BusConnection;
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, Consequence};
-use crate::context::io::{ConnId, Outbox};
-use crate::model::fact::Role;
-use crate::model::message::{Body, Flags, Gossip, Header, MessageKind};
-use crate::model::{Fact, Message};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_common::model::fact::Role;
+use slotlab_common::model::message::{Body, Flags, Gossip, Header, MessageKind};
+use slotlab_common::model::{Fact, Message};
 
 impl Cluster {
     /// Processes one packet received on `conn`.
-    #[doc(hidden)]
     #[inline]
     pub fn receive(&mut self, conn: ConnId, message: &Message, cx: &mut BusContext<'_>) {
         match self.routine_sender(conn, message) {

@@ -3,8 +3,8 @@
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use crate::context::io::ConnId;
-use crate::model::Card;
+use slotlab_context::io::ConnId;
+use slotlab_common::model::Card;
 use std::sync::Arc;
 
 /// One end of a connection with a peer.

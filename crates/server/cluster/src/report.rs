@@ -6,10 +6,10 @@ use super::record::BusLink;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{Cluster, Counters};
-use crate::model::Epoch;
-use crate::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
-use crate::primitives::order::Arrange;
-use crate::primitives::{Millis, NodeId, Slot, Time};
+use slotlab_common::model::Epoch;
+use slotlab_common::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Millis, NodeId, Slot, Time};
 
 /// One connection of the bus, as `CLUSTER LINKS` lists it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -170,7 +170,6 @@ impl Cluster {
     }
 
     /// Whether `DEBUG DROP-CLUSTER-PACKET-FILTER` is in effect.
-    #[doc(hidden)]
     pub fn drops_packets(&self) -> bool {
         self.dropped_packet_type.is_some_and(|kind| 0 <= kind)
     }

@@ -6,9 +6,9 @@
 use super::Cluster;
 use super::record::BusLink;
 use super::stamp::Stamp;
-use crate::context::io::ConnId;
-use crate::model::Cards;
-use crate::primitives::{HostPort, Millis, NodeId, Rng, Time};
+use slotlab_context::io::ConnId;
+use slotlab_common::model::Cards;
+use slotlab_common::primitives::{HostPort, Millis, NodeId, Rng, Time};
 use std::net::SocketAddr;
 
 impl Cluster {
@@ -20,7 +20,6 @@ impl Cluster {
 
     /// Installs an established outbound link to a known peer. Its last pong gets a random time within the past half
     /// node timeout, so that the next pings are spread out as in a stable cluster.
-    #[doc(hidden)]
     pub fn restore_link(
         &mut self,
         now: Time,
@@ -48,7 +47,6 @@ impl Cluster {
     }
 
     /// Installs an established inbound link from a known peer. `ends` holds the remote address, then the local one.
-    #[doc(hidden)]
     pub fn restore_inbound(
         &mut self,
         now: Time,

@@ -24,9 +24,9 @@ use super::peer_ix::PeerIx;
 use super::record::{BusLink, PeerRecord};
 use super::relations::{Inbound, Outbound, PeerRelations};
 use super::stamp::Stamp;
-use crate::model::message::Flags;
-use crate::model::{Card, CardNo, Cards, Epoch};
-use crate::primitives::{NodeId, SlotSet};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::{Card, CardNo, Cards, Epoch};
+use slotlab_common::primitives::{NodeId, SlotSet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -422,7 +422,7 @@ impl Roster {
 #[cfg(test)]
 mod check {
     use super::*;
-    use crate::primitives::{Rng, Seed, SlotSet};
+    use slotlab_common::primitives::{Rng, Seed, SlotSet};
 
     fn peer(rng: &mut Rng) -> PeerRecord {
         let card = Arc::new(Card::named(NodeId::random(rng)));

@@ -8,9 +8,9 @@ use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::context::io::{ConnId, Outbox};
-use crate::model::Message;
-use crate::model::message::{Body, Flags, Header, HeaderCards, MessageKind};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_common::model::Message;
+use slotlab_common::model::message::{Body, Flags, Header, HeaderCards, MessageKind};
 use bytes::Bytes;
 use triomphe::Arc;
 
@@ -158,7 +158,6 @@ impl Cluster {
     }
 
     /// Forwards a Pub/Sub message: to all nodes for `PUBLISH`, or to this shard's nodes for `SPUBLISH`.
-    #[doc(hidden)]
     pub fn publish(
         &mut self,
         channel: Bytes,

@@ -4,15 +4,14 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
-use crate::context::log::Level::Notice;
-use crate::model::Fact;
-use crate::model::fact::{ReplicaWhy, Role};
-use crate::model::message::Header;
-use crate::primitives::NodeId;
+use slotlab_context::log::Level::Notice;
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::{ReplicaWhy, Role};
+use slotlab_common::model::message::Header;
+use slotlab_common::primitives::NodeId;
 
 impl Cluster {
     /// A node's shard ID. Until the node announces one, this is a unique placeholder: its node ID reversed.
-    #[doc(hidden)]
     pub fn shard(&self, ix: PeerIx) -> NodeId {
         self.announced.get(ix).and_then(|known| known.shard).unwrap_or_else(|| {
             let mut bytes = self.peer(ix).id().0;
@@ -120,7 +119,6 @@ impl Cluster {
     }
 
     /// CLUSTER REPLICATE NO ONE: a replica becomes an empty master in a shard of its own.
-    #[doc(hidden)]
     pub fn leave_shard(&mut self, cx: &mut BusContext<'_>) {
         self.promote_peer(PeerIx::MYSELF, cx.out);
         super::Consequence::Lead.apply(cx);

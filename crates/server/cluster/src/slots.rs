@@ -7,8 +7,8 @@
 use super::owners::Owners;
 use super::peer_ix::PeerIx;
 use super::roster::Roster;
-use crate::model::message::Flags;
-use crate::primitives::{Slot, SlotSet};
+use slotlab_common::model::message::Flags;
+use slotlab_common::primitives::{Slot, SlotSet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
 //! `Stamp`, the six-byte millisecond timestamp used in a node's per-peer tables.
 
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use std::cmp::Ordering;
 use std::fmt;
 

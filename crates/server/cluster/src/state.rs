@@ -8,10 +8,10 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::model::Fact;
-use crate::model::fact::DownWhy;
-use crate::model::message::Flags;
-use crate::primitives::{Millis, Slot};
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::DownWhy;
+use slotlab_common::model::message::Flags;
+use slotlab_common::primitives::{Millis, Slot};
 
 /// How long a master waits after startup before its state may become `ok` (`CLUSTER_WRITABLE_DELAY`).
 const WRITABLE_DELAY: Millis = Millis(2000);

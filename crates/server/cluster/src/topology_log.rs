@@ -2,11 +2,11 @@
 
 use super::Cluster;
 use super::peer_ix::PeerIx;
-use crate::context::io::Outbox;
-use crate::context::log::Level::{Notice, Warning};
-use crate::model::Fact;
-use crate::model::fact::ReplicaWhy;
-use crate::primitives::NodeId;
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::primitives::NodeId;
 
 const ID_LEN: usize = 40;
 
@@ -30,7 +30,6 @@ impl Cluster {
     }
 
     /// Inserts node names into a line from the version's text catalog, where a node appears as `<id> ()`.
-    #[doc(hidden)]
     pub fn fill_in_names(&self, text: &mut String) {
         let mut end = text.len();
         while let Some(at) = text[..end].rfind(" ()") {

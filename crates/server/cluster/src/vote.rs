@@ -7,10 +7,10 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use crate::model::Fact;
-use crate::model::fact::Denial;
-use crate::model::message::{Body, Header};
-use crate::primitives::Millis;
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::Denial;
+use slotlab_common::model::message::{Body, Header};
+use slotlab_common::primitives::Millis;
 
 /// The minimum time between two votes for replicas of the same master, in node timeouts.
 const BETWEEN_VOTES: u64 = 2;

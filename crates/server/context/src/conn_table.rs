@@ -135,7 +135,7 @@ impl<T: Copy + Default> ConnTable<T> {
 #[cfg(test)]
 mod check {
     use super::*;
-    use crate::primitives::{Rng, Seed};
+    use slotlab_common::primitives::{Rng, Seed};
     use std::collections::BTreeMap;
 
     #[test]

@@ -5,10 +5,10 @@
 //! packet that it sent arrived.
 
 use crate::log::{ServerLog, log_fact};
-pub use crate::model::spec::Port;
-use crate::model::stream::ClientData;
-use crate::model::{Cards, Fact, Message};
-use crate::primitives::{HostPort, Millis};
+pub use slotlab_common::model::spec::Port;
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::model::{Cards, Fact, Message};
+use slotlab_common::primitives::{HostPort, Millis};
 pub use crate::scratch::Scratch;
 use std::net::SocketAddr;
 use triomphe::Arc;
@@ -102,13 +102,11 @@ pub struct Outbox {
     /// The interned node IDs and addresses that bus packets refer to by number.
     pub cards: Cards,
     /// Reusable memory for building packets, shared by all nodes that use this outbox.
-    #[doc(hidden)]
     pub scratch: Scratch,
 }
 
 impl Outbox {
     /// Whether the outbox holds nothing, or only a single bus packet, as after most event loop iterations.
-    #[doc(hidden)]
     #[inline(always)]
     pub fn is_routine(&self) -> bool {
         let is_news = self.stirred | !self.facts.is_empty() | !self.log.lines.is_empty();
@@ -117,7 +115,6 @@ impl Outbox {
             && matches!(self.effects[..], [] | [Effect::SendBus { .. }])
     }
     /// Takes the bus packet, if any, from an outbox for which [`Outbox::is_routine`] is true.
-    #[doc(hidden)]
     #[inline(always)]
     pub fn take_packet(&mut self) -> Option<(ConnId, Arc<Message>)> {
         match self.effects.pop()? {
@@ -130,7 +127,6 @@ impl Outbox {
         }
     }
     /// Opens a connection and returns this end of it.
-    #[doc(hidden)]
     pub fn connect(&mut self, to: impl Into<HostPort>, port: Port) -> ConnId {
         let conn = ConnId(self.next_connection << 1);
         self.next_connection += 1;
@@ -138,7 +134,6 @@ impl Outbox {
         conn
     }
     /// Puts a packet on a bus connection.
-    #[doc(hidden)]
     #[inline(always)]
     pub fn send_bus(&mut self, conn: ConnId, message: Arc<Message>) {
         // `once_with` lets the effect be built in place after the capacity check, rather than built first and then
@@ -146,17 +141,14 @@ impl Outbox {
         self.effects.extend(std::iter::once_with(|| Effect::SendBus { conn, message }));
     }
     /// Puts data on a client-port connection.
-    #[doc(hidden)]
     pub fn send_client(&mut self, conn: ConnId, data: ClientData) {
         self.effects.push(Effect::SendClient { conn, data });
     }
     /// Closes a connection.
-    #[doc(hidden)]
     pub fn close(&mut self, conn: ConnId) {
         self.effects.push(Effect::Close { conn });
     }
     /// Records a fact and writes the log line that Redis has for it, if any.
-    #[doc(hidden)]
     pub fn note(&mut self, fact: Fact) {
         log_fact(&mut self.log, &fact);
         self.facts.push(fact);

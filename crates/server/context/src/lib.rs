@@ -7,7 +7,6 @@
 
 pub mod conn_table;
 pub mod dataset;
-#[doc(hidden)]
 pub mod io;
 pub mod log;
 pub mod replica_links;

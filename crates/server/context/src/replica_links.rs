@@ -4,7 +4,6 @@
 use crate::io::ConnId;
 
 /// The queries about replica connections that the client subsystem needs.
-#[doc(hidden)]
 pub trait ReplicaLinks {
     /// Whether a connection is a replica's.
     fn has(&self, conn: ConnId) -> bool;

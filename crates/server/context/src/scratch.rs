@@ -4,8 +4,8 @@
 //! All nodes of a world share it, so it stays in the CPU cache whichever node is sending. Invariant: the packet memory
 //! carries no state from one packet to the next, and a snapshot starts without it.
 
-use crate::model::Message;
-use crate::model::message::{Body, Header, HeaderCards, MessageKind};
+use slotlab_common::model::Message;
+use slotlab_common::model::message::{Body, Header, HeaderCards, MessageKind};
 use std::fmt;
 use triomphe::{Arc, UniqueArc};
 
@@ -13,7 +13,6 @@ use triomphe::{Arc, UniqueArc};
 const MAX_SPARE: usize = 256;
 
 /// Buffers that are reused from one packet to the next.
-#[doc(hidden)]
 #[derive(Default)]
 pub struct Scratch {
     /// The sequence number of the packet being built.

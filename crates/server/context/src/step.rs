@@ -1,8 +1,8 @@
 //! `StepContext`, which gives a subsystem access to everything outside itself while it runs.
 
 use crate::io::Outbox;
-use crate::model::Config;
-use crate::primitives::{Rng, Time};
+use slotlab_common::model::Config;
+use slotlab_common::primitives::{Rng, Time};
 
 /// The context for one subsystem's step in an event loop iteration.
 pub struct StepContext<'a, Beside = ()> {

@@ -8,11 +8,11 @@ use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_keyspace as data;
 
-use crate::context::io::{ConnId, Outbox, Port};
-use crate::context::step::StepContext;
-use crate::data::{Keyspace, dump};
-use crate::model::stream::ClientData;
-use crate::primitives::{Argv, Millis, Reply, Time};
+use slotlab_context::io::{ConnId, Outbox, Port};
+use slotlab_context::step::StepContext;
+use slotlab_keyspace::{Keyspace, dump};
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;

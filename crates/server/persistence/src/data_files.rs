@@ -1,8 +1,8 @@
 //! The files that a running server has on its disk.
 
 use super::Persistence;
-use crate::context::dataset::Saved;
-use crate::model::Config;
+use slotlab_context::dataset::Saved;
+use slotlab_common::model::Config;
 
 /// A running server's append-only file and snapshot. An append-only file in use is left out, since it equals memory.
 pub fn data_files<'a>(persistence: &'a Persistence, config: &Config) -> [Option<&'a Saved>; 2] {

@@ -6,14 +6,11 @@
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
 use super::{DiskContext, Persistence};
-use crate::context::dataset::{
-    Saved, Snapshot, log_fork_cow, log_keys_loaded, log_keys_saved, log_rdb_header,
-    log_rdb_refusal, used_memory,
-};
-use crate::context::log::Level::{Notice, Warning};
-use crate::context::log::LogWriter;
-use crate::model::profile::RdbFormat;
-use crate::primitives::Time;
+use slotlab_context::dataset::{Saved, Snapshot, log_fork_cow, log_keys_loaded, log_keys_saved, log_rdb_header, log_rdb_refusal, used_memory};
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_context::log::LogWriter;
+use slotlab_common::model::profile::RdbFormat;
+use slotlab_common::primitives::Time;
 
 /// The PID of a server's first child. In the Docker image, the startup script and the server's threads use the lower
 /// ones.
@@ -81,7 +78,6 @@ impl AofFiles {
     }
 }
 
-#[doc(hidden)]
 impl Persistence {
     /// The common prefix of the AOF file names (`appendfilename`).
     fn aof_name(&self, cx: &DiskContext<'_>) -> String {

@@ -11,7 +11,6 @@
 //!
 //! In Redis: aof.c, rdb.c, `serverCron`, `loadDataFromDisk`. Spec: replication 9, bus 9.
 
-#[doc(hidden)]
 pub mod data_files;
 mod files;
 mod load;
@@ -21,14 +20,14 @@ use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_keyspace as data;
 
-use crate::context::dataset::History;
-use crate::context::io::Outbox;
-use crate::context::log::Level::Notice;
-use crate::context::step::StepContext;
-use crate::data::Keyspace;
-use crate::model::profile::RdbFormat;
-use crate::model::{Config, Profile};
-use crate::primitives::{Argv, Time};
+use slotlab_context::dataset::History;
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level::Notice;
+use slotlab_context::step::StepContext;
+use slotlab_keyspace::Keyspace;
+use slotlab_common::model::profile::RdbFormat;
+use slotlab_common::model::{Config, Profile};
+use slotlab_common::primitives::{Argv, Time};
 pub use files::AofFiles;
 use files::Children;
 use std::sync::Arc;
@@ -37,11 +36,9 @@ use std::sync::Arc;
 pub const READY: &str = "Ready to accept connections";
 
 /// The context in which the persistence subsystem runs.
-#[doc(hidden)]
 pub type DiskContext<'a> = StepContext<'a, InMemory<'a>>;
 
 /// The in-memory state that gets saved, which is all that persistence sees of the other subsystems.
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct InMemory<'a> {
     /// The keys and their values.
@@ -98,12 +95,10 @@ pub struct Persistence {
 
 impl Persistence {
     /// Shifts the end of loading when the clock is set, so that loading still takes the same time.
-    #[doc(hidden)]
     pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
         self.loading_until = self.loading_until.map(moved);
     }
     /// Creates the state of a process that starts with this disk. Nothing is loaded yet.
-    #[doc(hidden)]
     pub fn boot(now: Time, disk: &Disk) -> Persistence {
         Persistence {
             rdb: disk.rdb.clone(),
@@ -129,27 +124,22 @@ impl Persistence {
         self.changes
     }
     /// Stores a snapshot received from the master as this node's `dump.rdb`.
-    #[doc(hidden)]
     pub fn received(&mut self, snapshot: &Snapshot) {
         self.replace_rdb(Saved::new(snapshot.clone()));
     }
     /// Like [`Persistence::received`], for a file of any version.
-    #[doc(hidden)]
     pub fn replace_rdb(&mut self, file: Saved) {
         self.rdb = Some(file);
     }
     /// Adds to the number of changes since the last snapshot.
-    #[doc(hidden)]
     pub fn changed(&mut self, changes: u64) {
         self.changes += changes;
     }
     /// Resets the change count to an earlier value, so that a blocked command that is served later does not count.
-    #[doc(hidden)]
     pub fn forget_changes_since(&mut self, changes: u64) {
         self.changes = changes;
     }
     /// Records that a write command was propagated to the append-only file and the replicas.
-    #[doc(hidden)]
     pub fn propagates(&mut self, command: &Argv) {
         self.aof.grow();
         self.flushed |= command.first().is_some_and(|word| word.eq_ignore_ascii_case(b"flushall"));
@@ -181,7 +171,6 @@ impl Persistence {
     }
 
     /// The current contents of the disk, without `nodes.conf`.
-    #[doc(hidden)]
     pub fn disk(&self, config: &Config, memory: InMemory<'_>) -> Disk {
         let aof = if config.appendonly && !self.load_failed {
             Some(memory.saved(self.aof.made(), self.aof_format))
@@ -193,26 +182,22 @@ impl Persistence {
     }
 
     /// Keeps the append-only file as it is now. In Redis: `stopAppendOnly`.
-    #[doc(hidden)]
     pub fn stop_aof(&mut self, cx: &DiskContext<'_>) {
         self.old_aof = self.disk(cx.config, cx.beside).aof;
     }
 
     /// Writes the configuration into its file. In Redis: `rewriteConfig`.
-    #[doc(hidden)]
     pub fn rewrite_config(&mut self, config: &Config) {
         self.redis_conf = Some(Arc::new(config.clone()));
     }
 
     /// Counts a fork and returns the child's PID.
-    #[doc(hidden)]
     pub fn fork(&mut self) -> u32 {
         self.stats.forks += 1;
         self.children.fork()
     }
 
     /// Ends the loading phase at the first cron tick, and logs that the server is ready.
-    #[doc(hidden)]
     pub fn end_start(&mut self, out: &mut Outbox) {
         if self.loading_until.take().is_some() {
             out.log.write(Notice, READY);
@@ -220,7 +205,6 @@ impl Persistence {
     }
 
     /// Runs at each `serverCron`: handles a finished child, and saves if a save point is due. Returns whether it saved.
-    #[doc(hidden)]
     pub fn cron(&mut self, cx: &mut DiskContext<'_>) -> bool {
         self.check_children_done(cx);
         let Some((seconds, changes)) = self.snapshot_is_due(cx) else { return false };
@@ -230,7 +214,6 @@ impl Persistence {
     }
 
     /// Saves after a `FLUSHALL` if save points are configured. Runs at the end of each event loop iteration.
-    #[doc(hidden)]
     #[inline]
     pub fn before_sleep(&mut self, cx: &mut DiskContext<'_>) {
         if std::mem::take(&mut self.flushed) && !cx.config.save.is_empty() {
@@ -239,5 +222,4 @@ impl Persistence {
     }
 }
 
-#[doc(hidden)]
-pub use crate::context::dataset::{Saved, Snapshot};
+pub use slotlab_context::dataset::{Saved, Snapshot};

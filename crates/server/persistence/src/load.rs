@@ -3,16 +3,13 @@
 //! In Redis: `loadDataFromDisk`. Spec: replication 9, bus 9.
 
 use super::{Disk, DiskContext, Persistence};
-use crate::context::dataset::{
-    CACHED_MYSELF, History, Saved, log_keys_loaded, log_rdb_header, log_rdb_refusal, travel_time,
-    used_memory,
-};
-use crate::context::io::Outbox;
-use crate::context::log::Level::{Notice, Warning};
-use crate::data::Keyspace;
-use crate::model::Fact;
-use crate::model::fact::DiskKind;
-use crate::primitives::{Millis, Time};
+use slotlab_context::dataset::{CACHED_MYSELF, History, Saved, log_keys_loaded, log_rdb_header, log_rdb_refusal, travel_time, used_memory};
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_keyspace::Keyspace;
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::DiskKind;
+use slotlab_common::primitives::{Millis, Time};
 
 /// The data loaded at startup.
 #[derive(Default)]
@@ -24,7 +21,6 @@ pub struct Restored {
 
 impl Persistence {
     /// Checks that this version can read the file that [`Persistence::load`] would. An error is the logged reason.
-    #[doc(hidden)]
     pub fn check_format(&mut self, disk: &Disk, cx: &mut DiskContext<'_>) -> Result<(), String> {
         let file = if cx.config.appendonly { &disk.aof } else { &disk.rdb };
         let unreadable = file.as_ref().filter(|it| !it.format().is_readable_by(cx.config));
@@ -43,7 +39,6 @@ impl Persistence {
     }
 
     /// Reads the dataset at start: the append-only file if it is in use, else the snapshot.
-    #[doc(hidden)]
     pub fn load(&mut self, disk: &Disk, is_replica: bool, cx: &mut DiskContext<'_>) -> Restored {
         let (file, from) = if cx.config.appendonly {
             (&disk.aof, DiskKind::Aof)

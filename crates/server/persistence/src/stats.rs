@@ -2,7 +2,7 @@
 
 use super::Persistence;
 use super::files::Child;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 
 /// The persistence counters and timers that `INFO` shows.
 #[derive(Clone, Copy, Debug, Default)]
@@ -49,7 +49,6 @@ impl ChildTimer {
     }
 }
 
-#[doc(hidden)]
 impl Persistence {
     pub fn stats(&self) -> PersistenceStats {
         self.stats

@@ -6,13 +6,12 @@
 use super::downstream::{Replica, ReplicaState};
 use super::link::{ConnectReason, MasterLink};
 use super::{Replication, SyncContext};
-use crate::context::io::{ConnId, Outbox};
-use crate::context::log::Level::{Notice, Warning};
-use crate::model::Config;
-use crate::model::stream::{ClientData, ReplData};
-use crate::primitives::Time;
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_common::model::Config;
+use slotlab_common::model::stream::{ClientData, ReplData};
+use slotlab_common::primitives::Time;
 
-#[doc(hidden)]
 impl Replication {
     /// The replica's tasks: connects to the master if there is no link, or acknowledges its offset.
     pub fn tend_master(&mut self, cx: &mut SyncContext<'_>) {

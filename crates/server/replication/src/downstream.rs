@@ -6,16 +6,16 @@
 //! `replicaStartCommandStream`. Spec: replication 3 to 5.
 
 use super::{Replication, SyncContext};
-use crate::context::dataset::{Saved, Snapshot, log_fork_cow, log_keys_saved, travel_time};
-use crate::context::io::{ConnId, Outbox};
-use crate::context::log::Level::{Notice, Warning};
-use crate::context::log::LogWriter;
-use crate::context::step::StepContext;
-use crate::data::Keyspace;
-use crate::model::Fact;
-use crate::model::profile::RdbFormat;
-use crate::model::stream::{ClientData, ReplData};
-use crate::primitives::Time;
+use slotlab_context::dataset::{Saved, Snapshot, log_fork_cow, log_keys_saved, travel_time};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_context::log::LogWriter;
+use slotlab_context::step::StepContext;
+use slotlab_keyspace::Keyspace;
+use slotlab_common::model::Fact;
+use slotlab_common::model::profile::RdbFormat;
+use slotlab_common::model::stream::{ClientData, ReplData};
+use slotlab_common::primitives::Time;
 
 /// A replica, as its master knows it.
 #[derive(Clone, Debug)]
@@ -97,7 +97,6 @@ impl Replica {
     }
 }
 
-#[doc(hidden)]
 impl Replication {
     /// Records that the socket has not yet accepted the last `bytes` bytes sent to a replica.
     pub fn keep_unsent(&mut self, conn: ConnId, bytes: u64) {

@@ -10,12 +10,10 @@
 //!
 //! In Redis: replication.c (7.0.15). Spec: replication 1 to 8.
 
-#[doc(hidden)]
 pub mod backlog;
 mod cron;
 mod downstream;
 mod link;
-#[doc(hidden)]
 pub mod listed;
 mod log;
 mod psync;
@@ -26,7 +24,6 @@ mod sync;
 mod upstream;
 mod versions;
 
-#[doc(hidden)]
 pub use sync::LoadMode;
 
 pub use psync::PsyncOutcome;
@@ -37,12 +34,12 @@ use slotlab_common::{model, primitives};
 use slotlab_context as context;
 use slotlab_keyspace as data;
 
-use crate::context::dataset::{CACHED_MYSELF, Former, History};
-use crate::context::io::ConnId;
-use crate::context::log::Level::Notice;
-use crate::context::replica_links::ReplicaLinks;
-use crate::context::step::StepContext;
-use crate::primitives::{HostPort, NodeId, ReplId, Rng, Time};
+use slotlab_context::dataset::{CACHED_MYSELF, Former, History};
+use slotlab_context::io::ConnId;
+use slotlab_context::log::Level::Notice;
+use slotlab_context::replica_links::ReplicaLinks;
+use slotlab_context::step::StepContext;
+use slotlab_common::primitives::{HostPort, NodeId, ReplId, Rng, Time};
 use backlog::Backlog;
 use downstream::{Fork, Replica};
 use link::{ConnectReason, MasterLink, Transfer, Upstream};
@@ -50,11 +47,9 @@ use log::log_master_lost;
 use std::collections::BTreeMap;
 
 /// The context in which the replication subsystem runs.
-#[doc(hidden)]
 pub type SyncContext<'a> = StepContext<'a, Partners>;
 
 /// The data that replication exchanges with the other subsystems during a step.
-#[doc(hidden)]
 pub struct Partners {
     /// Input: the cluster node ID of this node's master, for use in facts.
     pub master: NodeId,
@@ -125,7 +120,6 @@ pub struct Syncs {
 
 impl Replication {
     /// Creates the state of a starting process: a master with a new replication ID.
-    #[doc(hidden)]
     pub fn boot(now: Time, rng: &mut Rng) -> Replication {
         Replication {
             history: History::begin(rng),
@@ -208,7 +202,6 @@ impl Replication {
         self.syncs
     }
     /// Resets the counters for `CONFIG RESETSTAT`.
-    #[doc(hidden)]
     pub fn forget_syncs(&mut self) {
         self.syncs = Syncs::default();
         (self.stats.input_bytes, self.stats.output_bytes) = (0, 0);
@@ -223,7 +216,6 @@ impl Replication {
         self.replicas.iter().filter(acked).count() as u32
     }
     /// Requests that `REPLCONF GETACK *` be sent to all replicas at the end of this event loop iteration.
-    #[doc(hidden)]
     pub fn want_acks(&mut self) {
         self.acks_wanted = true;
     }
@@ -244,7 +236,6 @@ impl Replication {
     /// Restores the replication ID and offset from an RDB file. A replica will try to resume from them, and has no
     /// backlog until it is synchronized. A master keeps the ID as its previous one and starts a backlog, so that its
     /// replicas can resume.
-    #[doc(hidden)]
     pub fn restore(&mut self, saved: History, is_replica: bool) {
         self.history.offset = saved.offset;
         if is_replica {
@@ -273,7 +264,6 @@ impl Replication {
 
     /// The first half of `replicationSetMaster`: closes the link to the current master. The caller disconnects blocked
     /// clients before the second half, `set_master`.
-    #[doc(hidden)]
     pub fn leave_master(&mut self, cx: &mut SyncContext<'_>) {
         cx.out.log.filter = cx.out.log.filter.replicating(false);
         let Some(up) = &mut self.upstream else { return };
@@ -288,7 +278,6 @@ impl Replication {
     }
 
     /// The second half of `replicationSetMaster`: makes this node a replica of `master` and connects to it.
-    #[doc(hidden)]
     pub fn set_master(&mut self, master: HostPort, cx: &mut SyncContext<'_>) {
         cx.out.log.filter = cx.out.log.filter.replicating(true);
         let resumable = !std::mem::take(&mut self.needs_full_sync);
@@ -314,7 +303,6 @@ impl Replication {
     }
 
     /// In Redis: `replicationUnsetMaster`. A replica becomes a master: new replid, old one kept as second.
-    #[doc(hidden)]
     pub fn stop_replicating(&mut self, cx: &mut SyncContext<'_>) {
         let Some(up) = self.upstream.take() else { return };
         cx.out.log.filter = cx.out.log.filter.replicating(false);
@@ -336,7 +324,6 @@ impl Replication {
     }
 
     /// Switches to a new replication ID, for `DEBUG CHANGE-REPL-ID`.
-    #[doc(hidden)]
     pub fn change_id(&mut self, rng: &mut Rng) {
         self.history.renew(rng);
     }

@@ -5,10 +5,10 @@
 use super::downstream::{Replica, ReplicaState};
 use super::link::ConnectReason;
 use super::{Replication, SyncContext};
-use crate::context::io::Outbox;
-use crate::context::log::Level::{Notice, Warning};
-use crate::model::fact::FullWhy;
-use crate::primitives::ReplId;
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_common::model::fact::FullWhy;
+use slotlab_common::primitives::ReplId;
 
 pub(super) const DISCARDED: &str = "Discarding previously cached master state.";
 pub(super) const CACHED: &str = "Caching the disconnected master state.";
@@ -97,7 +97,6 @@ impl Replication {
     }
 
     /// Logs the replicas that are lagging at an orderly shutdown.
-    #[doc(hidden)]
     pub fn log_lagging_replicas(&self, cx: &mut SyncContext<'_>) {
         let replicas = &self.replicas;
         let offset = self.history.offset;

@@ -5,12 +5,12 @@
 use super::backlog::Backlog;
 use super::downstream::{Replica, ReplicaState};
 use super::{Replication, SyncContext};
-use crate::context::io::ConnId;
-use crate::context::log::Level::Notice;
-use crate::model::Fact;
-use crate::model::fact::FullWhy;
-use crate::model::stream::{ClientData, ReplData};
-use crate::primitives::{Argv, ReplId, Reply, Time};
+use slotlab_context::io::ConnId;
+use slotlab_context::log::Level::Notice;
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::FullWhy;
+use slotlab_common::model::stream::{ClientData, ReplData};
+use slotlab_common::primitives::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
 use std::net::SocketAddr;
 
@@ -18,7 +18,6 @@ use std::net::SocketAddr;
 const MAX_HOST_LEN: usize = 255;
 
 /// The outcome of a `PSYNC`.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PsyncOutcome {
     /// The replica resumes from the backlog, or was already attached. It needs no snapshot.
@@ -49,7 +48,6 @@ impl Replication {
     }
 
     /// Handles `REPLCONF option value ...`. Returns `None` for the forms that get no reply.
-    #[doc(hidden)]
     pub fn replconf(
         &mut self,
         conn: ConnId,
@@ -103,7 +101,6 @@ impl Replication {
     }
 
     /// `PSYNC <replid> <offset>`. The connection becomes a replica's; the answer is part of the stream.
-    #[doc(hidden)]
     pub fn psync(
         &mut self,
         conn: ConnId,

@@ -5,8 +5,8 @@
 use super::Replication;
 use super::downstream::{Replica, ReplicaState};
 use super::link::{MasterLink, Transfer, Upstream};
-use crate::model::Config;
-use crate::primitives::{ReplId, Reply, Time};
+use slotlab_common::model::Config;
+use slotlab_common::primitives::{ReplId, Reply, Time};
 use std::fmt::Write;
 
 impl Replication {

@@ -1,7 +1,7 @@
 //! The replication statistics in `INFO`: traffic, attempts to connect to the master, and time spent disconnected.
 
 use super::Replication;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Stats {
@@ -40,7 +40,6 @@ impl Stats {
     }
 }
 
-#[doc(hidden)]
 impl Replication {
     /// The bytes of replication data received and sent, including snapshots.
     pub fn traffic(&self) -> [u64; 2] {

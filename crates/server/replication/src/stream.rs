@@ -6,15 +6,13 @@
 use super::Replication;
 use super::backlog::Backlog;
 use super::downstream::{Replica, ReplicaState};
-use crate::context::io::{ConnId, Effect, Outbox};
-use crate::model::stream::{ClientData, ReplData};
-use crate::primitives::Argv;
+use slotlab_context::io::{ConnId, Effect, Outbox};
+use slotlab_common::model::stream::{ClientData, ReplData};
+use slotlab_common::primitives::Argv;
 
 /// The command that asks all replicas to acknowledge their offset.
-#[doc(hidden)]
 pub const GETACK: &str = "REPLCONF GETACK *";
 
-#[doc(hidden)]
 impl Replication {
     /// Creates the backlog at the current offset if there is none, so that future replicas can resume from here.
     pub fn begin_backlog(&mut self) {

@@ -10,23 +10,19 @@ use super::backlog::Backlog;
 use super::link::{ConnectReason, HandshakeStep, MasterLink, Transfer, Upstream};
 use super::log::DISCARDED;
 use super::{Replication, SyncContext};
-use crate::context::dataset::{
-    History, Saved, Snapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal, travel_time,
-    used_memory,
-};
-use crate::context::io::{ConnId, Outbox};
-use crate::context::log::Level::{Notice, Warning};
-use crate::model::profile::RdbFormat;
-use crate::model::stream::Dataset;
-use crate::model::{Config, Fact};
-use crate::primitives::{Millis, ReplId, Time};
+use slotlab_context::dataset::{History, Saved, Snapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal, travel_time, used_memory};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_common::model::profile::RdbFormat;
+use slotlab_common::model::stream::Dataset;
+use slotlab_common::model::{Config, Fact};
+use slotlab_common::primitives::{Millis, ReplId, Time};
 use std::sync::Arc;
 
 /// The least time for a transfer that ends in a refusal. Real replicas retry about ten times a second.
 const REFUSED_TRANSFER: Millis = Millis(100);
 
 /// Where a replica reads a snapshot from, as `repl-diskless-load` decides.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum LoadMode {
@@ -46,7 +42,6 @@ impl Replication {
     }
 
     /// Shifts the end of a transfer or load when the clock is set, so that it still takes the same time.
-    #[doc(hidden)]
     pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
         if let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) =
             &mut self.upstream
@@ -78,7 +73,6 @@ impl Replication {
     }
 
     /// Starts the simulated transfer of the master's snapshot. Ignored unless `+FULLRESYNC` came first.
-    #[doc(hidden)]
     pub fn dataset_arrived(&mut self, dataset: Dataset, to_memory: bool, cx: &mut SyncContext<'_>) {
         let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
         else {
@@ -97,7 +91,6 @@ impl Replication {
     }
 
     /// The snapshot that has arrived, if this version cannot load it.
-    #[doc(hidden)]
     pub fn unreadable_file(&self, now: Time, config: &Config) -> Option<Saved> {
         match &self.upstream.as_ref()?.link {
             MasterLink::Transfer { transfer: Transfer::Receiving { file, until, .. }, .. }
@@ -110,7 +103,6 @@ impl Replication {
     }
 
     /// Gives up on an unreadable snapshot and connects again. Returns whether the old data is flushed.
-    #[doc(hidden)]
     pub fn refuse_file(
         &mut self,
         format: RdbFormat,
@@ -135,7 +127,6 @@ impl Replication {
     }
 
     /// Moves from receiving to loading when the transfer time is over. Returns whether loading has finished.
-    #[doc(hidden)]
     pub fn advance_transfer(&mut self, cx: &mut SyncContext<'_>) -> bool {
         let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
         else {
@@ -162,7 +153,6 @@ impl Replication {
     }
 
     /// Like [`Replication::loading`], with the snapshot's format.
-    #[doc(hidden)]
     pub fn loading_file(&self) -> Option<(Saved, History)> {
         let MasterLink::Transfer { transfer, .. } = &self.upstream.as_ref()?.link else {
             return None;
@@ -172,7 +162,6 @@ impl Replication {
     }
 
     /// Completes a full resynchronization: adopts the master's replication ID and offset, and marks the link as up.
-    #[doc(hidden)]
     pub fn attach(&mut self, snapshot: &Snapshot, history: History, cx: &mut SyncContext<'_>) {
         self.history = history;
         self.backlog = Some(Backlog::begin(history.offset));
@@ -187,7 +176,6 @@ impl Replication {
     }
 
     /// Sends the first ACK after loading, which makes the master start the command stream.
-    #[doc(hidden)]
     pub fn confirm_sync(&mut self, cx: &mut SyncContext<'_>) {
         let History { id, offset, .. } = self.history;
         self.acknowledge(cx.out);

@@ -7,15 +7,14 @@
 use super::link::{ConnectReason, HandshakeStep, MasterLink};
 use super::log::log_master_lost;
 use super::{Replication, SyncContext};
-use crate::context::io::{ConnId, Outbox, Port};
-use crate::context::log::Level::{Notice, Warning};
-use crate::model::Fact;
-use crate::model::stream::{ClientData, Dataset, ReplData};
-use crate::primitives::{Argv, ReplId, Reply, Time};
+use slotlab_context::io::{ConnId, Outbox, Port};
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_common::model::Fact;
+use slotlab_common::model::stream::{ClientData, Dataset, ReplData};
+use slotlab_common::primitives::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
 
 /// Data from the master that the caller must apply to the keyspace.
-#[doc(hidden)]
 pub enum FromMaster {
     /// All keys, in a full synchronisation.
     Dataset(Dataset),
@@ -23,7 +22,6 @@ pub enum FromMaster {
     Commands(Vec<Argv>),
 }
 
-#[doc(hidden)]
 impl Replication {
     /// Opens the connection to the master and records `Fact::SyncStarted`.
     pub(super) fn connect_to_master(&mut self, how: ConnectReason, cx: &mut SyncContext<'_>) {

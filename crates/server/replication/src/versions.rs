@@ -2,16 +2,15 @@
 //! shutdown.
 
 use super::{Replication, SyncContext};
-use crate::context::io::ConnId;
-use crate::context::log::Level::Notice;
-use crate::model::stream::ClientData;
-use crate::primitives::Reply;
-use crate::primitives::resp::Protocol;
+use slotlab_context::io::ConnId;
+use slotlab_context::log::Level::Notice;
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::resp::Protocol;
 
 /// A master's answer to PSYNC when the dataset will come on a second connection.
 pub(super) const RDB_CHANNEL: &str = "RDBCHANNELSYNC";
 
-#[doc(hidden)]
 impl Replication {
     /// Forces a full resynchronization with the next master.
     pub fn require_full_sync(&mut self) {
@@ -38,7 +37,7 @@ impl Replication {
     }
 
     /// When a replica's link came up.
-    pub fn link_up_since(&self) -> Option<crate::primitives::Time> {
+    pub fn link_up_since(&self) -> Option<slotlab_common::primitives::Time> {
         self.up_since.filter(|_| self.link_is_up())
     }
 }

@@ -1,6 +1,6 @@
 //! The messages of the application panel and of incident replays.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// An action in the application panel. A client is written as `lettuce:6.8`, optionally followed by `NAME=VALUE`

@@ -1,6 +1,6 @@
 //! The messages of lessons and assignments, and the prefixes that identify exercise and hand-in links.
 
-use crate::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use serde::{Deserialize, Serialize};
 
 /// A learner's action in a lesson, or the result of fetching the lessons.

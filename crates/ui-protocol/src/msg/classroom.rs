@@ -1,6 +1,6 @@
 //! The messages of the teacher's dialog: handing out exercises, and grading hand-ins.
 
-use crate::model::files::Upload;
+use slotlab_common::model::files::Upload;
 use serde::{Deserialize, Serialize};
 
 /// An action in the teacher's dialog.

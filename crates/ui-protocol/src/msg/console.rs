@@ -1,6 +1,6 @@
 //! The special keys of the console's prompt, and its readline-style line editing.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::page::ConsoleTab;
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! The messages of the embed dialog, in which an author configures a lab for an article.
 
 use crate::article::Control;
-use crate::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use crate::page::Theme;
 use crate::view::bar::ControlTab;
 use serde::{Deserialize, Serialize};

@@ -2,8 +2,8 @@
 
 pub use slotlab_common::model::fault::FaultKind;
 
-use crate::model::action::{Action, Rule};
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::action::{Action, Rule};
+use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,6 +1,6 @@
 //! The messages that create, rename, delete and import the files of a project.
 
-use crate::model::files::Files;
+use slotlab_common::model::files::Files;
 use serde::{Deserialize, Serialize};
 
 /// An operation on a project's files, other than editing their text.

@@ -14,9 +14,7 @@ pub enum LessonMsg {
     /// Returns from that lab to the lesson.
     Return,
     /// A remote's Next during a presentation. No part of the API.
-    #[doc(hidden)]
     PresentNext,
     /// Its Back. No part of the API.
-    #[doc(hidden)]
     PresentBack,
 }

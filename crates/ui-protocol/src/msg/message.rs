@@ -32,7 +32,7 @@ use super::{
     BrowserMessage, ConsoleMessage, Navigation, OperationMessage, PageMessage, PlaybackMessage,
     ProjectMessage, SelectionMessage, ShareMessage, UndoMessage,
 };
-use crate::model::action::Action;
+use slotlab_common::model::action::Action;
 use crate::page::Topic;
 use crate::view::bar::BarMessage;
 use crate::view::design::DesignMessage;

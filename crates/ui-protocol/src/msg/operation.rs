@@ -1,7 +1,7 @@
 //! Operation messages.
 
 use super::keys::KeysMsg;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// Changes of the cluster that the session translates into actions.

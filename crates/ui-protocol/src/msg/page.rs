@@ -1,7 +1,7 @@
 //! Page messages.
 
-use crate::i18n::Lang;
-use crate::model::spec::ContainerIx;
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
 use crate::page::{ClaimStatus, Dialog, InspectorTab, OpenTerm, Panel, Theme};
 use serde::{Deserialize, Serialize};
 

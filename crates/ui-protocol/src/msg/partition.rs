@@ -1,7 +1,7 @@
 //! The messages for drawing, changing and healing a network partition, which the user draws as a line between nodes.
 
-use crate::model::action::Verdict;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::action::Verdict;
+use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// An action on a partition line.

@@ -2,9 +2,9 @@
 
 use super::speed::PlaybackSpeed;
 use super::zoom::Zoom;
-use crate::model::history::BranchId;
+use slotlab_common::model::history::BranchId;
 use crate::page::NarrationPace;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use serde::{Deserialize, Serialize};
 
 /// Playing, pausing and moving through simulated time.

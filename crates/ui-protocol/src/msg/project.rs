@@ -2,7 +2,7 @@
 
 use super::lab::FileChange;
 use super::paste::PasteMsg;
-use crate::model::files::Upload;
+use slotlab_common::model::files::Upload;
 use serde::{Deserialize, Serialize};
 
 /// Editing, replacing and starting the lab's files.

@@ -1,6 +1,6 @@
 //! Choosing a request, a hop or a key in the view Requests.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// An action in the Requests view. None of these changes the cluster or moves the playhead.

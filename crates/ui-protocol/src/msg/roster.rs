@@ -2,7 +2,7 @@
 //!
 //! The variant names of roles and sources are part of the saved gradebook.
 
-use crate::model::files::Upload;
+use slotlab_common::model::files::Upload;
 use serde::{Deserialize, Serialize};
 
 /// A message about the open gradebook's roster.

@@ -1,6 +1,6 @@
 //! Selection messages.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// Selecting a node and opening its menu.

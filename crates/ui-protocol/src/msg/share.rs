@@ -1,7 +1,7 @@
 //! Share messages.
 
 use super::embedding::EmbedMsg;
-use crate::model::recording_error::RecordingError;
+use slotlab_common::model::recording_error::RecordingError;
 use serde::{Deserialize, Serialize};
 
 /// Sharing a run, and opening a shared one.

@@ -1,6 +1,6 @@
 //! The messages for selecting slots on the ring and moving them to another master.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// An action on the slot selection.

@@ -1,7 +1,7 @@
 //! Recognises the output lines that get a "Why?" button, and defines the request for an explanation.
 
-use crate::model::topology::NodeLine;
-use crate::primitives::Time;
+use slotlab_common::model::topology::NodeLine;
+use slotlab_common::primitives::Time;
 use serde::{Deserialize, Serialize};
 
 /// The subject of an explanation.

@@ -1,6 +1,6 @@
 //! The message that zooms and pans the timeline.
 
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use serde::{Deserialize, Serialize};
 
 /// A change to the time range that the timeline shows.

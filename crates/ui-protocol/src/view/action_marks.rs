@@ -1,6 +1,6 @@
 //! The timeline's marks for added keys and changes of the traffic.
 
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use serde::{Deserialize, Serialize};
 
 /// A mark that leads to its moment.

@@ -1,6 +1,6 @@
 //! The code snippets that embed a lab in an article.
 
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The instructions and code for embedding on one publishing platform.

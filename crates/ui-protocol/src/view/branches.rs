@@ -1,7 +1,7 @@
 //! The view data for a run's other branches, on the timeline and beside it. The page calls each branch a run.
 
-use crate::model::history::BranchId;
-use crate::primitives::token::{self, Token};
+use slotlab_common::model::history::BranchId;
+use slotlab_common::primitives::token::{self, Token};
 use crate::view::marks::{DisruptionSpan, TrackMark};
 use serde::{Deserialize, Serialize};
 

@@ -2,7 +2,7 @@
 
 use super::button::Button;
 use crate::msg::Message;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! The view data of the teacher's dialog: the exercise to hand out, and the grades of the class.
 
-use crate::i18n::{Arg, Lang, text};
+use slotlab_common::i18n::{Arg, Lang, text};
 use crate::msg::Message;
 use crate::view::gradebook::GradebookView;
 use crate::view::grades::{GradeRow, PredictionBars};

@@ -1,9 +1,9 @@
 //! The console: its lines with their colours, and the prompt below them.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::page::ConsoleTab;
-use crate::primitives::Time;
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::Time;
+use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The console.

@@ -1,7 +1,7 @@
 //! Points on the stage and their geometry. Lengths are pixels; angles are degrees, from 0 at the top and clockwise like
 //! the slots.
 
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use serde::{Deserialize, Serialize};
 
 /// A place on the stage, in pixels.

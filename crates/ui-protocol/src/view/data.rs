@@ -1,7 +1,7 @@
 //! The keys of the open run as the stage shows them: counts, states, and their drawing on the ring.
 
-use crate::model::spec::ContainerIx;
-use crate::primitives::token::{self, Token};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::token::{self, Token};
 use crate::view::curve::Point;
 use crate::view::diagram::Shape;
 use crate::view::labels::Area;

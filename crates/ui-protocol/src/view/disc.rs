@@ -1,6 +1,6 @@
 //! The view data of a node on the stage, which is drawn as a disc with marks for its state.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::view::curve::Point;
 use crate::view::width::Typeface;
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,6 @@
 //! The panel with a project's files and the diagnostics on them.
 
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The Files panel.

@@ -1,7 +1,7 @@
 //! The topic "Hash a key": the steps from a key to its master, and the distribution of a key list.
 
 use super::curve::Point;
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The steps from a key to its master.

@@ -1,8 +1,8 @@
 //! The panel of the selected node.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::page::InspectorTab;
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::token::{self, Token};
 use crate::view::disc::Disc;
 use crate::view::keys::KeysListing;
 use crate::view::rich::Rich;

@@ -3,8 +3,8 @@
 //! The engine and the hashing program of the first screen both use it, so that no key moves when the engine takes over.
 
 use super::data::KeyScale;
-use crate::primitives::Slot;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::Slot;
+use slotlab_common::primitives::order::Arrange;
 use crate::view::curve::angle_of;
 
 /// With more keys than this, not counting those of crowded slots, the keys are drawn as bars.

@@ -1,7 +1,7 @@
 //! The list of labs.
 
 use crate::msg::lab_store::{LabId, RunRef};
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The lab button and its list.

@@ -1,6 +1,6 @@
 //! Text labels on the stage, and the geometry of the rectangles that they occupy.
 
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::token::{self, Token};
 use crate::view::curve::Point;
 use crate::view::width::Typeface;
 use serde::{Deserialize, Serialize};

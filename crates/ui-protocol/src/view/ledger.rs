@@ -3,7 +3,7 @@
 //! The data comes from `www/ledger.json`, which the tests generate. Claims and sources are shown as they are written
 //! there, without translation.
 
-use crate::i18n::{Arg, Lang, text, word};
+use slotlab_common::i18n::{Arg, Lang, text, word};
 use crate::page::{ClaimStatus, LedgerFilter};
 use serde::Deserialize;
 

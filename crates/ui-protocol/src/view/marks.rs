@@ -1,6 +1,6 @@
 //! The marks on a line of the timeline, and the periods of outage or partition.
 
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use crate::view::part::StoryPart;
 use serde::{Deserialize, Serialize};
 

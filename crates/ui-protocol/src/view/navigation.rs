@@ -45,7 +45,6 @@ const MORE_WHAT_IF_NAMES: [&str; 12] = [
 ];
 
 /// The option of the topic "What if" with this name, if there is one.
-#[doc(hidden)]
 pub fn what_if_option(name: &str) -> Option<&'static str> {
     WHAT_IF_NAMES.iter().chain(&MORE_WHAT_IF_NAMES).copied().find(|known| *known == name)
 }

@@ -1,7 +1,7 @@
 //! The menu of a node.
 
 use super::button::Button;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::msg::Message;
 use serde::{Deserialize, Serialize};
 

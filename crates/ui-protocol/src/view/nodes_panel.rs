@@ -3,7 +3,7 @@
 pub use crate::msg::nodes_panel::*;
 
 use super::button::Button;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

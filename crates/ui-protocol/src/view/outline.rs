@@ -1,7 +1,7 @@
 //! The page-wide view data that determines the overall layout: language, theme, panels and dialog.
 
 use crate::article::Article;
-use crate::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use crate::page::{Dialog, LedgerFilter, Panels, Theme};
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! The view data of the packets that are in flight or have just arrived, and of their captions.
 
-use crate::model::action::Place;
-use crate::primitives::token::{self, Token};
+use slotlab_common::model::action::Place;
+use slotlab_common::primitives::token::{self, Token};
 use crate::view::button::Button;
 use crate::view::curve::Point;
 use crate::view::labels::Label;

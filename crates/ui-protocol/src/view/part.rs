@@ -1,6 +1,6 @@
 //! The phases of a failure and its failover, each with its symbol.
 
-use crate::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use serde::{Deserialize, Serialize};
 
 /// A phase of a failure. Its symbol is that of the state or packet that it stands for.

@@ -3,7 +3,7 @@
 pub use crate::msg::pins::PinsMessage;
 
 use super::button::Button;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::view::hashing::MasterTag;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! The view data of the permanent lines on the stage: replication links, and lines from a master to its slots.
 
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::token::{self, Token};
 use crate::view::curve::Point;
 use serde::{Deserialize, Serialize};
 

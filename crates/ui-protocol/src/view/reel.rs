@@ -1,6 +1,6 @@
 //! The frames of a run that are exported as a picture or an animation.
 
-use crate::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use crate::page::Theme;
 use crate::view::data::DataView;
 use crate::view::diagram::Diagram;

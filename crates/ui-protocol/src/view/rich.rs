@@ -7,9 +7,9 @@
 //!
 //! Concatenating the pieces always gives the text of the sentence.
 
-use crate::i18n;
-use crate::i18n::{Arg, Lang};
-use crate::primitives::token::{self, Token};
+use slotlab_common::i18n;
+use slotlab_common::i18n::{Arg, Lang};
+use slotlab_common::primitives::token::{self, Token};
 use crate::view::terms::{find, of_protocol};
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! The view data of the slot ring: its arcs, their labels, and the marks for keys and migrations.
 
-use crate::model::spec::ContainerIx;
-use crate::primitives::token::{self, Token};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::token::{self, Token};
 use crate::view::labels::Area;
 use serde::{Deserialize, Serialize};
 

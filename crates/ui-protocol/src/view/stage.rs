@@ -1,6 +1,6 @@
 //! The view data of the stage, except for what changes with every frame, and hit testing on it.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::view::client::ClientSign;
 use crate::view::curve::Point;
 use crate::view::curve::angle_of;

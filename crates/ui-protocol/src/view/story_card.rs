@@ -1,7 +1,7 @@
 //! The view data of the summary card for a failure that is over.
 
-use crate::i18n::StoryPiece;
-use crate::primitives::Time;
+use slotlab_common::i18n::StoryPiece;
+use slotlab_common::primitives::Time;
 use crate::view::button::Button;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! Determines which nodes a freehand line across the stage cuts off, for drawing a partition.
 
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use crate::view::curve::Point;
 use crate::view::stage::{Seated, Stage};
 

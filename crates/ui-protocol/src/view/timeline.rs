@@ -1,6 +1,6 @@
 //! The view data of the timeline, and the conversion between simulated time and pixels on it.
 
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use crate::view::branches::{BranchesLabel, OtherBranch};
 use crate::view::marks::{DisruptionSpan, TrackMark};
 use crate::view::writes::WritesRow;

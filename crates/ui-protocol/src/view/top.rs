@@ -1,6 +1,6 @@
 //! The bar at the top.
 
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The top bar.

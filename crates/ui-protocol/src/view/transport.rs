@@ -1,6 +1,6 @@
 //! The view data of the playback controls.
 
-use crate::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use crate::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! The view data of the Undo and Redo buttons, and of the toast about the last action.
 
 use crate::msg::Message;
-use crate::primitives::token::{self, Token};
+use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// Undo and redo.

@@ -6,7 +6,7 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::author::{AuthorMsg, DraftCheck};
 use slotlab_ui_protocol::view::author::AuthorView;

@@ -5,7 +5,7 @@ use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::challenges::{ChallengesMessage, ReceivedChallenge, ShareChallenge};
 use yew::prelude::*;

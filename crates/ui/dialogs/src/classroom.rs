@@ -20,7 +20,7 @@ use slotlab_ui_kit::focus::{use_focus, use_refocus_on_change};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::tab_keys::next_tab;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
 use slotlab_ui_protocol::view::classes::ClassesView;

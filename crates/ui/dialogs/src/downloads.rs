@@ -3,7 +3,7 @@
 use slotlab_ui_kit::connection::offer_sibling;
 use slotlab_ui_kit::connection::single_file_url;
 use slotlab_ui_kit::transfer::SINGLE_FILE_NAME;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

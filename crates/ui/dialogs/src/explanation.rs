@@ -5,7 +5,7 @@ use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::term::RichText;
-use slotlab_ui_protocol::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::view::explanation::Explanation;
 use slotlab_ui_protocol::view::rich::Rich;

@@ -7,7 +7,7 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
 use slotlab_ui_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};

@@ -14,7 +14,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::class::ClassMsg;
 use slotlab_ui_protocol::msg::course::CourseMsg;
 use slotlab_ui_protocol::msg::drill::DrillMsg;

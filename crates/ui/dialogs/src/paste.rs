@@ -4,7 +4,7 @@ use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::paste::PasteMsg;
 use slotlab_ui_protocol::msg::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::paste::Paste;

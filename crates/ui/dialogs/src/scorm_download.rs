@@ -2,7 +2,7 @@
 
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::view::scorm_package::ScormView;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@
 
 use crate::icon::{Icon, IconView};
 use crate::transfer;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use yew::prelude::*;
 
 /// A button's name and commands.

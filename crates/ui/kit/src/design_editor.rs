@@ -12,7 +12,7 @@ use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
 use crate::{choice, input};
 use gestures::{Gestures, item_id, use_gestures};
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::design::{
     Board, DesignMessage, DesignView, Editing, Item, PlaybackView, SettingField, Target,

@@ -4,7 +4,7 @@ use crate::dispatch::use_dispatch;
 use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
 use crate::manual::ManualPage;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Links to the manual, which is published beside the page.
 
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use yew::prelude::*;
 
 /// A page of the manual that the interface links to.

@@ -10,7 +10,7 @@ use crate::non_empty::non_empty;
 use crate::shared::Shared;
 use crate::term_card::TermCardView;
 use gloo_timers::callback::Timeout;
-use slotlab_ui_protocol::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::OpenTerm;
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};

@@ -1,7 +1,7 @@
 //! The popover card with a glossary term's definition. It is placed beside the term and kept inside the window.
 
 use crate::dispatch::use_dispatch;
-use slotlab_ui_protocol::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::view::popup_position::{ScreenRect, beside};
 use slotlab_ui_protocol::view::terms::TermCard;

@@ -1,7 +1,7 @@
 //! The card's form for a topic: the answer first, expert options under Details, and the actions at the lower edge.
 
 use crate::icon::{Icon, IconView};
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use yew::prelude::*;
 
 /// Properties of [`TopicCard`].

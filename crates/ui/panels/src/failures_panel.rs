@@ -2,7 +2,7 @@
 
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::view::bar::{Section, Sections};
 use slotlab_ui_protocol::view::failures_panel::{FailuresPanelView, FaultTarget};
 use yew::prelude::*;

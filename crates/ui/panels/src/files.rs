@@ -5,7 +5,7 @@ use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::lab::FileChange;
 use slotlab_ui_protocol::msg::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::files_panel::{FileTab, FilesPanelView};

@@ -8,7 +8,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::details_toggle;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::why::Question;
 use slotlab_ui_protocol::msg::{Message, PageMessage, SelectionMessage};
 use slotlab_ui_protocol::page::{InspectorTab, Panel};

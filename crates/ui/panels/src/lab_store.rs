@@ -11,7 +11,7 @@ use slotlab_ui_kit::focus::{trap_focus, use_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
 use slotlab_ui_protocol::msg::storage::StorageMsg;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};

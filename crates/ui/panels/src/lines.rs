@@ -4,7 +4,7 @@ use crate::why;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
-use slotlab_ui_protocol::primitives::Time;
+use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::view::console::{Console, ConsoleLine, StyledSpan};
 use slotlab_ui_protocol::view::rich::Rich;
 use wasm_bindgen::JsCast;

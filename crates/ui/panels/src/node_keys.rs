@@ -1,6 +1,6 @@
 //! The Node panel's Keys tab: lists a node's keys and shows the value of the selected one.
 
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::hashing::HashMsg;
 use slotlab_ui_protocol::msg::keys::KeysMsg;
 use slotlab_ui_protocol::msg::{Message, OperationMessage};

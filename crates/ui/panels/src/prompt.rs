@@ -14,7 +14,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::console::{PromptKey, edit};
 use slotlab_ui_protocol::msg::why::error_of;
 use slotlab_ui_protocol::msg::{

@@ -8,7 +8,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_overlay_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::lab::FileChange;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::ConsoleTab;

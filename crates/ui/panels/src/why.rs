@@ -2,7 +2,7 @@
 
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::term::Glossary;
-use slotlab_ui_protocol::i18n::word;
+use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::why::{Question, has_explanation};
 use slotlab_ui_protocol::view::console::ConsoleLine;

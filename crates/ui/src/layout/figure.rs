@@ -4,7 +4,7 @@ use super::{ScreenProps, stage};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::figure::FigureMessage;
 use slotlab_ui_protocol::view::figure::{BUTTON_IDS, FigureView, PLAY_ID, Player};

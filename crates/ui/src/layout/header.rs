@@ -9,7 +9,7 @@ use slotlab_ui_panels::header::Header;
 use slotlab_ui_panels::lab_store::LabButton;
 use slotlab_ui_panels::more::server;
 use slotlab_ui_panels::more_menu::{MoreMenu, more_entry};
-use slotlab_ui_protocol::i18n::word;
+use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_ui_protocol::msg::lesson::LessonMsg;
 use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};

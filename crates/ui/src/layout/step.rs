@@ -6,7 +6,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::view_parts::Parts;
-use slotlab_ui_protocol::i18n::word;
+use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::lesson::LessonMsg;
 use slotlab_ui_protocol::view::card::{CardMessage, CardPlacement};

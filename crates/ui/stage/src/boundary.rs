@@ -6,7 +6,7 @@ use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
-use slotlab_ui_protocol::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::data::{Boundary, DataView};
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
 use slotlab_ui_protocol::view::slot_selection::Grip;

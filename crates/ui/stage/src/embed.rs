@@ -11,7 +11,7 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::embedding::EmbedMsg;
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::button::Button;

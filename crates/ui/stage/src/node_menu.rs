@@ -8,7 +8,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::on_left;
 use slotlab_ui_kit::keyboard;
 use slotlab_ui_kit::popup::place_popup;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::node_menu::{MenuItem, NodeMenu};
 use wasm_bindgen::JsCast;

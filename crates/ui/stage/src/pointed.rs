@@ -3,7 +3,7 @@
 use crate::tip::Tip;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::term::has_moved;
-use slotlab_ui_protocol::model::spec::ContainerIx;
+use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::view::packets::Packets;
 use slotlab_ui_protocol::view::stage::Stage;
 use yew::prelude::*;

@@ -12,7 +12,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::partition::LineLayer;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_ui_protocol::view::client::ClientSign;
 use slotlab_ui_protocol::view::data::DataView;

@@ -8,7 +8,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::view_parts::Parts;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::author::AuthorMsg;
 use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_ui_protocol::msg::lesson::LessonMsg;

@@ -7,7 +7,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::{filter_messages, value};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::builder::{BuildView, LayoutForm, NumberField};

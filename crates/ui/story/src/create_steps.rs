@@ -8,7 +8,7 @@ use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::TopicCard;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_ui_protocol::view::builder::{BuildView, CreateStepView, OutputLine};

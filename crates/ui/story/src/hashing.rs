@@ -4,10 +4,10 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::topic_card::TopicCard;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::hashing::HashMsg;
-use slotlab_ui_protocol::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::hashing::{HashView, HashedByte};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 //! leaves a "What if" run.
 
 use slotlab_ui_kit::choice::{button, segment};
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::button::Button;

@@ -1,7 +1,7 @@
 //! The menu that names the current run and switches to another branch of the history.
 
 use crate::picker::{Picker, PickerItem};
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::branches::BranchesLabel;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The menu that sets the playback speed.
 
 use crate::picker::{Picker, PickerItem};
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed, Speed};
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::transport;

@@ -6,7 +6,7 @@ use crate::branches::BranchView;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::zoom::Zoom;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::action_marks::ActionMark;

@@ -1,6 +1,6 @@
 //! The masters' answers to a candidate in an election.
 
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::view::narration::{Vote, Voter};
 use yew::prelude::*;
 

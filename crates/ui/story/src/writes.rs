@@ -2,7 +2,7 @@
 
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::view::writes::{FlaggedWrites, WriteFlag, WriteResult, WritesRow};
 use yew::prelude::*;
 

@@ -6,14 +6,12 @@
 
 use crate::world::Simulation;
 use crate::world::commands::{CommandReply, error};
-use slotlab::app::simulation::console::shell::command::{
-    ConsoleCommand, DockerTool, is_for_a_shell, of_words,
-};
-use slotlab::app::simulation::console::shell::direct::docker_call;
-use slotlab::primitives::Reply;
-use slotlab::primitives::quote::for_shell;
-use slotlab::sim::terminal::docker::lifecycle::plan;
-use slotlab::sim::{Action, ClientId, Place};
+use slotlab_app::simulation::console::shell::command::{ConsoleCommand, DockerTool, is_for_a_shell, of_words};
+use slotlab_app::simulation::console::shell::direct::docker_call;
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::quote::for_shell;
+use slotlab_engine::sim::terminal::docker::lifecycle::plan;
+use slotlab_engine::sim::{Action, ClientId, Place};
 
 /// Arguments that join commands, if a command follows them.
 const OPERATORS: [&str; 4] = ["|", "&&", "||", ";"];
@@ -94,7 +92,7 @@ pub(super) fn run(simulation: &mut Simulation, line: &str, from: ClientId) -> Co
 
 /// Applies a Docker command without waiting, since time is paused. The reply names the affected containers.
 fn act_at_once(simulation: &mut Simulation, line: &str) -> Option<Reply> {
-    let words = slotlab::shell::literal_command(line)?;
+    let words = slotlab_client_tools::shell::literal_command(line)?;
     let ConsoleCommand::Errand(errand) = of_words(&words, simulation.world.spec(), Place::Host)
     else {
         return None;

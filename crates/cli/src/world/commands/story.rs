@@ -2,14 +2,14 @@
 //! copies.
 
 use crate::world::Simulation;
-use slotlab::diagnosis::{Diagnosis, Waiting};
-use slotlab::i18n::Lang;
-use slotlab::script::told;
-use slotlab::sim::key_census::KeyCensus;
-use slotlab::sim::terminal::docker::containers;
-use slotlab::sim::{Place, World};
-use slotlab::story::present::has_failure;
-use slotlab::what_if::remedy::{Remedies, SLICE, Shell, Source};
+use slotlab_engine::diagnosis::{Diagnosis, Waiting};
+use slotlab_common::i18n::Lang;
+use slotlab_engine::script::told;
+use slotlab_engine::sim::key_census::KeyCensus;
+use slotlab_engine::sim::terminal::docker::containers;
+use slotlab_engine::sim::{Place, World};
+use slotlab_engine::story::present::has_failure;
+use slotlab_what_if::analysis::remedy::{Remedies, SLICE, Shell, Source};
 
 /// The maximum number of events for all copies together. It is limited because clients wait while the copies run.
 const MAX_EVENTS: u32 = 5_000_000;

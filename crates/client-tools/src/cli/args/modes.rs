@@ -2,8 +2,8 @@
 //! simulated.
 
 use super::EarlyExit;
-use crate::primitives::Millis;
-use crate::primitives::quote::split;
+use slotlab_common::primitives::Millis;
+use slotlab_common::primitives::quote::split;
 
 /// Options of redis-cli 7.0.15 that are not simulated.
 const UNSIMULATED_FLAGS: &str = "--askpass --tls --insecure --stat --latency --latency-history \

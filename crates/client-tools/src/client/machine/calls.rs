@@ -7,7 +7,7 @@ use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
 use crate::client::policy::{Disconnected, DiscoveryOrder, Offline};
-use crate::primitives::{Argv, Millis, Reply, Slot, Time};
+use slotlab_common::primitives::{Argv, Millis, Reply, Slot, Time};
 
 /// The timeout of `WAIT`, in milliseconds.
 const WAIT_TIMEOUT: u32 = 500;

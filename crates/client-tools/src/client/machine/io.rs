@@ -2,7 +2,7 @@
 
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
-use crate::primitives::{Argv, Millis, Reply, Time};
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 
 /// A call, numbered by its client.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -7,7 +7,7 @@ use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::{Failure, Messages};
 use crate::client::policy::{Disconnected, Offline, Reconnect, Routing, shorter};
-use crate::primitives::{Argv, Millis, Reply, Time};
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use std::collections::VecDeque;
 use std::mem::{replace, take};
 

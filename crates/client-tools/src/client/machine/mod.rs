@@ -11,7 +11,6 @@
 mod calls;
 pub(crate) mod io;
 mod links;
-#[doc(hidden)]
 pub mod pipeline;
 mod refresh;
 mod retry;
@@ -25,8 +24,8 @@ use super::policy::{DiscoveryOrder, Policy, Reload};
 use super::slot_map::SlotMap;
 use super::state::{CachedRange, PendingCall, WaitReason};
 use crate::cli::io::LinkId;
-use crate::model::spec::ContainerIx;
-use crate::primitives::{Argv, Millis, Reply, Rng, Slot, Time};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Argv, Millis, Reply, Rng, Slot, Time};
 use pipeline::{CallEnd, CallMode, FailureCause};
 use std::collections::{BTreeMap, VecDeque};
 

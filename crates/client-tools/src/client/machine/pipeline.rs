@@ -5,7 +5,7 @@ use super::{ClusterClient, Stage, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
-use crate::primitives::{Argv, Reply, Slot, Time};
+use slotlab_common::primitives::{Argv, Reply, Slot, Time};
 
 /// The end of a pipelined call: the node that served it and its reply, or why it failed.
 pub type CallEnd = Result<(NodeAddress, Reply), FailureCause>;

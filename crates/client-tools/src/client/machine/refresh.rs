@@ -7,7 +7,7 @@ use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
 use crate::client::policy::{Disconnected, DiscoveryOrder, Reload};
 use crate::client::slot_map::SlotMap;
-use crate::primitives::{Millis, Reply, Time};
+use slotlab_common::primitives::{Millis, Reply, Time};
 use std::collections::BTreeSet;
 use std::mem::take;
 

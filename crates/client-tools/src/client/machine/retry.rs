@@ -6,7 +6,7 @@ use super::{Call, ClusterClient, Next, Stage, Timer};
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
 use crate::client::policy::{Delay, Limit, Reaction, Reload, RetryLimits, Target};
-use crate::primitives::{Millis, Time};
+use slotlab_common::primitives::{Millis, Time};
 
 impl ClusterClient {
     #[inline(never)]

@@ -6,7 +6,7 @@ use crate::client::policy::{
     BASE, Connections, Delay, Discovery, DiscoveryOrder, Endpoints, Policy, Reaction, Reload,
     ReloadTriggers, RetryLimits, Routing, Timeouts,
 };
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 pub(super) const DEFAULT: Preset = Preset {
     name: "default",

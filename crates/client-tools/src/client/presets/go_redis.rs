@@ -7,7 +7,7 @@ use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
     BASE, Connections, Delay, Disconnected, Policy, Reaction, Reload, ReloadTriggers, Target,
 };
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 pub(super) const V9_21: Preset = Preset {
     name: "go-redis:9.21",

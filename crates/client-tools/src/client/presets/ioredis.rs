@@ -8,7 +8,7 @@ use crate::client::policy::{
     BASE, Connections, Delay, Disconnected, Discovery, Policy, Reaction, Reload, RetryLimits,
     Target, Timeouts,
 };
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 pub(super) const V5: Preset = Preset {
     name: "ioredis:5.11",

@@ -8,7 +8,7 @@ use crate::client::policy::{
     BASE, Connections, Delay, Disconnected, Discovery, DiscoveryOrder, Offline, Policy, Reaction,
     Reconnect, Reload, ReloadTriggers, RetryLimits, Timeouts,
 };
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 pub(super) const V6: Preset = Preset {
     name: "lettuce:6.8",

@@ -8,7 +8,6 @@ mod go_redis;
 mod ioredis;
 mod jedis;
 mod lettuce;
-#[doc(hidden)]
 pub mod measured;
 mod node_redis;
 mod redis_py;
@@ -18,7 +17,7 @@ use super::error::ClientError;
 use super::option::OptionValue::{self, Off, On};
 use super::option::{ClientOption, is_same_name};
 use super::policy::Policy;
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 use std::fmt;
 use version::Version;
 

@@ -8,7 +8,7 @@ use crate::client::policy::{
     BASE, Connections, Delay, Disconnected, Discovery, Offline, Policy, Reaction, Reconnect,
     Reload, RetryLimits, Timeouts,
 };
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 pub(super) const V4: Preset = Preset {
     name: "node-redis:4.7",

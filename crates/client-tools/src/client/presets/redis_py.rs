@@ -8,7 +8,7 @@ use crate::client::policy::{
     BASE, Connections, Delay, Discovery, DiscoveryOrder, Policy, Reaction, Reload, ReloadTriggers,
     RetryLimits,
 };
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 pub(super) const V5: Preset = Preset {
     name: "redis-py:5.2",

@@ -4,7 +4,7 @@ use super::notes::notes;
 use crate::client::config::ClientConfig;
 use crate::client::option::{ClientOption, OptionKind, OptionValue};
 use crate::client::presets::{Library, Preset};
-use crate::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 
 /// A short label that says what an option controls.
 #[inline(never)]

@@ -3,7 +3,7 @@
 use super::literal::{SeedAddress, plain, wrap_each};
 use crate::client::config::ClientConfig;
 use crate::client::option::OptionValue;
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 pub(super) fn go_redis(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> String {
     let changed = config.changed();

@@ -3,7 +3,7 @@
 use super::literal::{SeedAddress, plain, wrap_each};
 use crate::client::config::ClientConfig;
 use crate::client::option::{OptionKind, OptionValue};
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 /// Without a listener, an `error` event ends the process.
 const ON_ERROR: &str = r#"cluster.on("error", (error) => console.error(error.message));"#;

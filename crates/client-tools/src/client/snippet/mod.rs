@@ -8,7 +8,6 @@ mod go;
 mod java;
 mod javascript;
 mod literal;
-#[doc(hidden)]
 pub mod notes;
 mod python;
 mod spring;

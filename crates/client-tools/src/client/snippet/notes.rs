@@ -5,8 +5,8 @@ use crate::client::config::{ClientConfig, changed_options, requested_name};
 use crate::client::option::{ClientOption, OptionKind, OptionValue};
 use crate::client::presets::Library;
 use crate::client::presets::measured::Measurement;
-use crate::i18n::{Lang, text, word};
-use crate::model::action::Action;
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::model::action::Action;
 
 /// Every note about the version and the options.
 #[inline(never)]

@@ -3,7 +3,7 @@
 use super::literal::{SeedAddress, plain, wrap_each};
 use crate::client::config::ClientConfig;
 use crate::client::option::OptionValue;
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 const RETRY_IMPORTS: &str =
     "from redis.backoff import ExponentialWithJitterBackoff\nfrom redis.retry import Retry\n";

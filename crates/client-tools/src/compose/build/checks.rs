@@ -7,9 +7,9 @@ use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::model::ports::PublishedPort;
-use crate::model::config::EndpointType;
-use crate::model::spec::{Namespace, Restart};
-use crate::primitives::Millis;
+use slotlab_common::model::config::EndpointType;
+use slotlab_common::model::spec::{Namespace, Restart};
+use slotlab_common::primitives::Millis;
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 

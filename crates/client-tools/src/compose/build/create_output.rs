@@ -14,10 +14,10 @@ use crate::compose::model::{CREATE_OUTPUT, Project};
 use crate::manager::affinity::Placement;
 use crate::manager::allocate::{group_by_host, interleave};
 use crate::manager::assign::assign;
-use crate::model::Spec;
-use crate::model::files::{Files, clean};
-use crate::model::spec::Program;
-use crate::primitives::NodeId;
+use slotlab_common::model::Spec;
+use slotlab_common::model::files::{Files, clean};
+use slotlab_common::model::spec::Program;
+use slotlab_common::primitives::NodeId;
 
 /// An `M:` or `S:` entry of the output.
 struct Entry<'a> {

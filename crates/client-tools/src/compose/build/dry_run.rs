@@ -6,8 +6,8 @@
 
 use crate::cli::Output;
 use crate::cli::args::parse;
-use crate::model::start::Start;
-use crate::primitives::{Millis, Time};
+use slotlab_common::model::start::Start;
+use slotlab_common::primitives::{Millis, Time};
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::collections::BTreeMap;
 use std::sync::Arc;

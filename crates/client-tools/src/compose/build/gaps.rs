@@ -11,9 +11,9 @@ use crate::compose::gaps::{
 use crate::compose::model::Project;
 use crate::compose::model::mounts::MountSource;
 use crate::compose::server_choice::ServerChoice;
-use crate::model::Profile;
-use crate::model::spec::Container;
-use crate::model::variables::{Json, Variables};
+use slotlab_common::model::Profile;
+use slotlab_common::model::spec::Container;
+use slotlab_common::model::variables::{Json, Variables};
 use std::collections::BTreeMap;
 
 /// The dummy contents of a server's data files during a dry run of its startup script.

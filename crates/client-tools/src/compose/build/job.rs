@@ -9,8 +9,8 @@ use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::model::Project;
-use crate::model::spec::{Restart, Until};
-use crate::primitives::Millis;
+use slotlab_common::model::spec::{Restart, Until};
+use slotlab_common::primitives::Millis;
 use std::net::IpAddr;
 
 /// The default offset of a node's bus port from its client port.

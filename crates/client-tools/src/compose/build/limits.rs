@@ -5,8 +5,8 @@ use crate::compose::diagnostic::Diagnostic;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::host_paths::is_absolute;
-use crate::model::files::clean;
-use crate::model::spec::Server;
+use slotlab_common::model::files::clean;
+use slotlab_common::model::spec::Server;
 
 fn has_tls(server: &Server) -> bool {
     server.config.get("tls-port").is_some_and(|port| port != "0")

@@ -31,13 +31,11 @@ use super::image_contents::ImageContents;
 use super::lab::LabFile;
 use super::model::fields::PlacedText;
 use super::model::{ComposeService, Project};
-use crate::model::Spec;
-use crate::model::files::Files;
-use crate::model::spec::{
-    Container, ContainerIx, Dependency, Latency, Program, Restart, Server, Until, Wait,
-};
-use crate::model::start::Start;
-use crate::primitives::order::Gather;
+use slotlab_common::model::Spec;
+use slotlab_common::model::files::Files;
+use slotlab_common::model::spec::{Container, ContainerIx, Dependency, Latency, Program, Restart, Server, Until, Wait};
+use slotlab_common::model::start::Start;
+use slotlab_common::primitives::order::Gather;
 use images::{ImageStore, MAX_ENV_BYTES, environment};
 use launch::{ContainerContext, Launch, StartTemplate, command_place};
 use namespaces::Namespaces;

@@ -7,7 +7,7 @@ use super::order::{StartOrder, shares_network_of};
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::model::ComposeService;
-use crate::model::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
+use slotlab_common::model::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
 use std::net::Ipv4Addr;
 
 /// The namespaces of a project.

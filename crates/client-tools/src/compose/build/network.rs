@@ -9,10 +9,10 @@ use crate::compose::diagnostics::Diagnostics;
 use crate::compose::model::fields::PlacedText;
 use crate::compose::model::ports::PublishedPort;
 use crate::compose::model::{ComposeService, NetworkDef, Project};
-use crate::model::Spec;
-use crate::model::files::clean;
-use crate::model::spec::{Namespace, Network, NetworkIx, Publish};
-use crate::primitives::order::Gather;
+use slotlab_common::model::Spec;
+use slotlab_common::model::files::clean;
+use slotlab_common::model::spec::{Namespace, Network, NetworkIx, Publish};
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 

@@ -3,7 +3,7 @@
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::model::{ComposeService, Project};
-use crate::primitives::order::Gather;
+use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeMap;
 
 /// The dependencies of each service, as indices in file order. They contain no cycles.

@@ -3,7 +3,7 @@
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::model::mounts::{Mount, MountSource};
 use crate::compose::model::{ComposeService, Condition, ConfigDef};
-use crate::model::files::{Files, clean};
+use slotlab_common::model::files::{Files, clean};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -7,7 +7,7 @@
 use super::PlannedContainer;
 use super::launch::Launch;
 use super::namespaces::Namespaces;
-use crate::model::spec::{Namespace, NamespaceIx, Network};
+use slotlab_common::model::spec::{Namespace, NamespaceIx, Network};
 use std::net::Ipv4Addr;
 
 /// The network topology of a project, for resolving routes between its containers.
@@ -79,7 +79,7 @@ impl Routes<'_> {
     }
 
     /// Whether `mine` can reach the network. The host reaches every network, and a container only those that it joined.
-    fn can_reach(&self, mine: &Namespace, net: crate::model::spec::NetworkIx) -> bool {
+    fn can_reach(&self, mine: &Namespace, net: slotlab_common::model::spec::NetworkIx) -> bool {
         mine.owner.is_none() || mine.addresses.iter().any(|&(own, _)| own == net)
     }
 

@@ -13,10 +13,10 @@ use crate::compose::lab::LabFile;
 use crate::compose::model::ConfigDef;
 use crate::compose::model::mounts::MountSource;
 use crate::compose::server_choice::ServerChoice;
-use crate::model::Profile;
-use crate::model::config::ConfigFile;
-use crate::model::files::Files;
-use crate::model::spec::Server;
+use slotlab_common::model::Profile;
+use slotlab_common::model::config::ConfigFile;
+use slotlab_common::model::files::Files;
+use slotlab_common::model::spec::Server;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

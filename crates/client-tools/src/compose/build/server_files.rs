@@ -6,9 +6,9 @@ use super::paths;
 use super::paths::PathContents;
 use crate::compose::conf::IncludedFile;
 use crate::compose::model::{ComposeService, ConfigDef};
-use crate::model::files::Files;
-use crate::primitives::glob::matches;
-use crate::primitives::order::Arrange;
+use slotlab_common::model::files::Files;
+use slotlab_common::primitives::glob::matches;
+use slotlab_common::primitives::order::Arrange;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -11,8 +11,8 @@ use crate::compose::host_paths::{HOME, ROOT_VARIABLE, is_absolute};
 use crate::compose::image_contents::split;
 use crate::compose::model::mounts::MountSource;
 use crate::compose::model::{ComposeService, Project};
-use crate::model::config::Complaint;
-use crate::model::files::clean;
+use slotlab_common::model::config::Complaint;
+use slotlab_common::model::files::clean;
 use std::path::Path;
 
 /// The folders of the official images that a configuration may name. Anything below `/usr`, `/proc` and `/dev` is

@@ -5,7 +5,7 @@
 //! are validated.
 
 use crate::compose::image::ServerVersion::{self, Redis8, Redis70, Redis72, Redis74, Valkey};
-use crate::model::config::Complaint;
+use slotlab_common::model::config::Complaint;
 
 /// Deprecated directives that every version silently ignores.
 const DEPRECATED: &str = "list-max-ziplist-entries list-max-ziplist-value lua-replicate-commands";

@@ -9,7 +9,7 @@ use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::image::ServerVersion;
-use crate::model::config::{AclError, AclUser};
+use slotlab_common::model::config::{AclError, AclUser};
 
 const USERS_AND_ACLFILE_ERROR: &str = "Configuring Redis with users defined in redis.conf and at the same setting an ACL \
     file path is invalid. This setup is very likely to lead to configuration errors and security \

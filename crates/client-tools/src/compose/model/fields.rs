@@ -6,7 +6,7 @@ use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::split;
 use crate::compose::yaml::{YamlKind, YamlStyle, YamlValue};
-use crate::primitives::Millis;
+use slotlab_common::primitives::Millis;
 
 /// A string with its source position.
 #[derive(Clone, Debug, PartialEq, Eq)]

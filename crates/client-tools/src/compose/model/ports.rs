@@ -7,7 +7,7 @@ use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::yaml::{YamlKind, YamlValue};
-use crate::model::spec::Publish;
+use slotlab_common::model::spec::Publish;
 use std::net::Ipv4Addr;
 
 /// A published port with its source position. A host port of 0 means that Docker assigns one when the container starts.

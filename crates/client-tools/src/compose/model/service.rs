@@ -7,8 +7,8 @@ use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
-use crate::model::spec::Restart;
-use crate::primitives::Millis;
+use slotlab_common::model::spec::Restart;
+use slotlab_common::primitives::Millis;
 
 /// A service, as written.
 #[derive(Clone, Debug)]

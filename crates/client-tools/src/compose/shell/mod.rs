@@ -10,7 +10,6 @@ use lex::ScriptToken;
 /// The commands of a line: a pipeline for each, and its stages from left to right.
 ///
 /// Redirections are skipped. Variables expand to nothing, because none are defined here.
-#[doc(hidden)]
 pub fn pipelines(line: &str) -> Vec<Vec<Vec<String>>> {
     let mut all = vec![vec![Vec::new()]];
     for token in lex::tokens(line, &Env::default()).tokens {

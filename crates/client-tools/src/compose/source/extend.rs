@@ -4,7 +4,7 @@ use super::{Loader, Scope, relocate};
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::yaml::{YamlEntry, YamlValue};
-use crate::primitives::order::Gather;
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -4,8 +4,8 @@ use super::{Loader, Scope, relocate};
 use crate::compose::env::Env;
 
 use crate::compose::yaml::YamlValue;
-use crate::model::files::clean;
-use crate::primitives::order::Gather;
+use slotlab_common::model::files::clean;
+use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeMap;
 
 /// The top-level sections that an include imports.

@@ -7,7 +7,7 @@ use super::{Loader, MAX_COPIED_VALUES};
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::model;
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlStyle, YamlValue};
-use crate::primitives::order::Gather;
+use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeMap;
 
 /// The way in which two values at the same path are merged.

@@ -22,7 +22,7 @@ use super::diagnostics::Diagnostics;
 use super::env::Env;
 use super::host_paths::HostPaths;
 use super::yaml::{self, YamlValue};
-use crate::model::files::Files;
+use slotlab_common::model::files::Files;
 use extend::{Bases, ExtendedService};
 use std::collections::BTreeMap;
 use std::sync::Arc;

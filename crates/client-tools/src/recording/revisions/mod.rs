@@ -1,15 +1,15 @@
 //! The specs of the built-in labs, frozen, so that a link can name one instead of carrying it.
 //!
 //! Invariant: a revision is never edited or removed, because links to it exist. A change to a lab, or to what the
-//! compose reader makes of it, adds a revision. `tests/page/labs/short_links.rs` checks both.
+//! compose reader makes of it, adds a revision. `crates/app/tests/page/labs/short_links.rs` checks both.
 
 mod switched;
 
 pub(super) use switched::SwitchedLab;
 
-use crate::model::Spec;
-use crate::model::recording_error::RecordingError;
-use crate::primitives::from_json;
+use slotlab_common::model::Spec;
+use slotlab_common::model::recording_error::RecordingError;
+use slotlab_common::primitives::from_json;
 
 macro_rules! revision {
     ($name:literal, $number:literal) => {

@@ -4,9 +4,9 @@
 
 use super::REVISIONS;
 use crate::compose::{Files, labs, server_choice};
-use crate::model::Spec;
-use crate::model::recording_error::RecordingError;
-use crate::primitives::from_json;
+use slotlab_common::model::Spec;
+use slotlab_common::model::recording_error::RecordingError;
+use slotlab_common::primitives::from_json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 

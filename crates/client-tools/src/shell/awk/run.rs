@@ -3,7 +3,7 @@
 use super::lex::{is_reserved, unescape};
 use super::syntax::{Control, Expr, Pattern, Rule, Statement};
 use super::value::{Value, WORK_PER_ITEM, split};
-use crate::primitives::order::{Arrange, Gather};
+use slotlab_common::primitives::order::{Arrange, Gather};
 use crate::shell::budget::check_bytes;
 use crate::shell::parse::is_name;
 use crate::shell::regex::WORK_PER_STEP;

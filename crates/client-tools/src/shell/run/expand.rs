@@ -4,7 +4,7 @@
 //! command, a single string, or a pattern.
 
 use super::Shell;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::order::Arrange;
 use crate::shell::braces::braces;
 use crate::shell::budget::check_bytes;
 use crate::shell::syntax::{ParameterOp, Word, WordPart};

@@ -3,7 +3,7 @@
 use super::args::Args;
 use super::format::number_prefix;
 use super::tool::{Tool, ToolResult, WORK_PER_BYTE, lines, require, supported};
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::order::Arrange;
 use std::cmp::Ordering;
 
 const OPTIONS: &str = "k|key= t|field-separator= o|output= u|unique s|stable r|reverse \

@@ -2,7 +2,7 @@
 
 use crate::client::machine::pipeline::{CallEnd, FailureCause};
 use crate::key_set::KeySet;
-use crate::primitives::{Argv, Millis, Reply};
+use slotlab_common::primitives::{Argv, Millis, Reply};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -3,9 +3,9 @@
 use crate::key_set::{
     KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, display_name,
 };
-use crate::model::action::{Action, Place};
-use crate::model::application::MAX_SEEDS;
-use crate::model::key_workload::{Access, AddKeys, SetTraffic};
+use slotlab_common::model::action::{Action, Place};
+use slotlab_common::model::application::MAX_SEEDS;
+use slotlab_common::model::key_workload::{Access, AddKeys, SetTraffic};
 
 /// The action that adds these keys.
 pub fn add_keys(at: Place, keys: &KeySet, access: Access) -> Action {

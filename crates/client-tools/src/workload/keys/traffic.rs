@@ -3,8 +3,8 @@
 //! Its writes are routed and refused like any other, but change nothing. One that stored a value could arrive after the
 //! user has edited or deleted the key.
 
-use crate::model::key_workload::Traffic;
-use crate::primitives::{Argv, Millis};
+use slotlab_common::model::key_workload::Traffic;
+use slotlab_common::primitives::{Argv, Millis};
 use bytes::Bytes;
 use std::sync::Arc;
 

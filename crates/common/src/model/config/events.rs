@@ -72,7 +72,6 @@ impl Events {
         all.chars().try_fold(0, |bits, letter| Ok(bits | bit(letter)?)).map(Events)
     }
     /// The flags, with one bit for each letter. Fingerprints contain this value, so a letter's bit must never change.
-    #[doc(hidden)]
     pub const fn bits(self) -> u16 {
         self.0
     }

@@ -132,7 +132,6 @@ impl Profile {
     }
 
     /// Looks up a directive of this version by name or alias.
-    #[doc(hidden)]
     pub fn directive(self, name: &str) -> Option<&'static ConfigDirective> {
         let in_table =
             |table: &'static [ConfigDirective]| table.iter().find(|row| row.is_called(name));
@@ -140,7 +139,6 @@ impl Profile {
     }
 
     /// All directives of this version.
-    #[doc(hidden)]
     pub fn directives(self) -> impl Iterator<Item = &'static ConfigDirective> {
         let tables = self.directive_tables();
         (0..tables.len()).flat_map(move |nth| {
@@ -151,7 +149,6 @@ impl Profile {
     }
 
     /// Whether CONFIG GET shows a directive only when it is asked for by name, not by a pattern.
-    #[doc(hidden)]
     pub fn hides_directive(self, name: &str) -> bool {
         const ALWAYS: [&str; 4] = [
             "aof-disable-auto-gc",
@@ -198,13 +195,11 @@ impl Config {
     }
 
     /// The value of a directive that is a number; None if this version does not have it.
-    #[doc(hidden)]
     pub fn number(&self, name: &str) -> Option<i64> {
         self.get(name)?.parse().ok()
     }
 
     /// Whether a full synchronization uses a second connection.
-    #[doc(hidden)]
     pub fn uses_rdb_channel(&self) -> bool {
         self.repl_diskless_sync && self.get("repl-rdb-channel").is_some_and(|value| value == "yes")
     }

@@ -13,7 +13,6 @@ const WINDOWS_1252: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}
 static CP949_DECODER: OnceLock<fn(&[u8]) -> String> = OnceLock::new();
 
 /// Supplies the CP949 decoder of a wasm program; native programs have one built in. Only the first call has an effect.
-#[doc(hidden)]
 pub fn set_cp949_decoder(decoder: fn(&[u8]) -> String) {
     CP949_DECODER.get_or_init(|| decoder);
 }

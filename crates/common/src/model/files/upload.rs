@@ -21,7 +21,6 @@ pub(crate) const MAX_ZIP_DEPTH: usize = 3;
 const SMALL_FILE_BYTES: usize = 256 << 10;
 
 /// One file, or one entry of an archive.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Upload {
     /// Its path as the user knows it; an entry's begins with its zip's. Two uploads can have the same path.
@@ -47,7 +46,6 @@ impl Upload {
 }
 
 /// Files that are uploaded together and share one set of limits.
-#[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct UploadBatch {
     /// The [`Upload::modified`] of the file that is added next.

@@ -59,13 +59,11 @@ impl Profile {
     }
 
     /// Whether this version prints anything differently from Redis 7.0.15.
-    #[doc(hidden)]
     pub const fn has_catalog(self) -> bool {
         !self.catalogs().is_empty()
     }
 
     /// The lines that this version prints in place of a line of Redis 7.0.15. `None` if it prints the same line.
-    #[doc(hidden)]
     pub fn translate(self, section: Section, line: &str) -> Option<Vec<String>> {
         self.catalogs().iter().find_map(|catalog| {
             let (_, entries) = catalog.split_once(section.heading())?;
@@ -77,7 +75,6 @@ impl Profile {
     }
 
     /// Translates each line of a text. Line ends and terminal colours stay as they are.
-    #[doc(hidden)]
     pub fn translate_text(self, section: Section, text: &str) -> String {
         if !self.has_catalog() {
             return text.to_owned();

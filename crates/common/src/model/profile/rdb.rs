@@ -51,7 +51,6 @@ impl Rules {
 
 impl Config {
     /// Whether it has Valkey's `rdb-version-check relaxed`.
-    #[doc(hidden)]
     pub fn reads_any_rdb_version(&self) -> bool {
         self.others.iter().any(|(name, value)| name == "rdb-version-check" && value == "relaxed")
     }

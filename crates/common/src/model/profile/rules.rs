@@ -367,7 +367,6 @@ const VALKEY_9_1: Rules = Rules {
 };
 
 impl Profile {
-    #[doc(hidden)]
     pub const fn rules(self) -> &'static Rules {
         match self {
             Profile::Redis70 => &REDIS_7_0,

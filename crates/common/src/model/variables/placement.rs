@@ -32,7 +32,6 @@ impl Placement {
     }
 
     /// The placement with this [`name`](Placement::name).
-    #[doc(hidden)]
     pub fn named(name: &str) -> Option<Placement> {
         [Placement::Known, Placement::OwnAddress, Placement::EntryNode, Placement::OneProject]
             .into_iter()

@@ -3,10 +3,10 @@
 use crate::recording::ids;
 use bytes::Bytes;
 use serde_json::Value;
-use slotlab_engine::cli::OutputStream;
-use slotlab_engine::model::spec::{ContainerIx, Program, Spec};
-use slotlab_engine::model::{Config, Profile};
-use slotlab_engine::primitives::{Argv, Millis, NodeId, Seed, Time};
+use slotlab_client_tools::cli::OutputStream;
+use slotlab_common::model::spec::{ContainerIx, Program, Spec};
+use slotlab_common::model::{Config, Profile};
+use slotlab_common::primitives::{Argv, Millis, NodeId, Seed, Time};
 use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Log, Place, Who, World};
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;

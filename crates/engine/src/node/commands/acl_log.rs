@@ -5,13 +5,13 @@
 
 use super::users::Denial;
 use super::{Call, Command};
-use crate::data::arguments::{int, is, text};
-use crate::data::number::show_float;
-use crate::data::{CommandError, CommandResult};
+use slotlab_keyspace::arguments::{int, is, text};
+use slotlab_keyspace::number::show_float;
+use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::ClientLineContext;
 use crate::node::io::ConnId;
-use crate::primitives::{Argv, Millis, Reply, Time};
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
 use std::collections::{BTreeMap, VecDeque};
 

@@ -8,7 +8,7 @@ use crate::node::Node;
 use crate::node::clients::{Blocked, Clients, CloseMode, Ending};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::route::{Query, Route};
-use crate::primitives::{Reply, Time};
+use slotlab_common::primitives::{Reply, Time};
 
 impl Node {
     /// Replies to a blocked client, then processes the requests that it has sent since.

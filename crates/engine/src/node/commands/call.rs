@@ -8,15 +8,15 @@ use super::index::look_up;
 use super::monitor::{MonitorSource, line_of};
 use super::tracking::remember_keys;
 use super::{Call, Command, Outcome, help};
-use crate::data::db::{Effects, Expired};
-use crate::data::row::Handler;
-use crate::data::{CommandResult, Db};
-use crate::model::config::AclUser;
+use slotlab_keyspace::db::{Effects, Expired};
+use slotlab_keyspace::row::Handler;
+use slotlab_keyspace::{CommandResult, Db};
+use slotlab_common::model::config::AclUser;
 use crate::node::Node;
 use crate::node::clients::{Client, Clients, Ending};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
-use crate::primitives::{Argv, Reply, Time};
+use slotlab_common::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 
 /// Hard limit on the length of a string, in bytes, whatever `proto-max-bulk-len` is. The host could not hold longer
@@ -152,7 +152,7 @@ impl Node {
         let no_touch = self.memory.is_some()
             && call.command.name != "touch"
             && self.clients.get(call.conn).is_some_and(|it| it.details.no_touch);
-        let touched = if no_touch { crate::data::KeyPlaces::None } else { call.command.keys };
+        let touched = if no_touch { slotlab_keyspace::KeyPlaces::None } else { call.command.keys };
         self.track_command(call.now, (call.command.name, touched), &call.argv, &mut answer);
         // A real server runs a script as a separate client.
         let by = (call.shown != MonitorSource::ByScript).then_some(call.conn);

@@ -10,19 +10,19 @@ use super::acl_log::{Context, check_and_log};
 use super::index::look_up;
 use super::transactions::may_queue;
 use super::users::Denial;
-use crate::data::CommandError;
-use crate::data::arguments::is;
-use crate::data::row::CommandFlags;
-use crate::model::config::Allowed;
+use slotlab_keyspace::CommandError;
+use slotlab_keyspace::arguments::is;
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_common::model::config::Allowed;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, Queued};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route, route};
-use crate::primitives::request::{HTTP_WORDS, Limits, Malformed};
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Argv, Reply, Time};
+use slotlab_common::primitives::request::{HTTP_WORDS, Limits, Malformed};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 
 /// Flags of commands that may be propagated to replicas.

@@ -3,13 +3,13 @@
 
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::arguments::{is, lower, text};
-use crate::data::row::CommandFlags;
-use crate::data::{CommandError, KeyPlaces};
+use slotlab_keyspace::arguments::{is, lower, text};
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::{Client, ClientDetails};
 use crate::node::io::ConnId;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 
 const FLAGS: CommandFlags =
     CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);

@@ -4,13 +4,13 @@
 
 use super::kill::of_type;
 use super::{Call, Outcome};
-use crate::data::arguments::{int, is};
-use crate::data::{CommandError, CommandResult};
+use slotlab_keyspace::arguments::{int, is};
+use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::{Client, ClientLineContext, ClientType};
 use crate::node::io::ConnId;
-use crate::primitives::Reply;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::order::Arrange;
 use bytes::Bytes;
 
 /// Valkey's filters other than TYPE and ID.

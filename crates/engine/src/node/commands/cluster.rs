@@ -11,12 +11,12 @@ mod slots;
 
 use super::table::node;
 use super::{Call, Command, Outcome, help};
-use crate::data::arguments::{int, text};
-use crate::data::row::{CommandFlags, group};
-use crate::data::{CommandError, CommandResult, KeyPlaces};
+use slotlab_keyspace::arguments::{int, text};
+use slotlab_keyspace::row::{CommandFlags, group};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
-use crate::primitives::{NodeId, Slot};
+use slotlab_common::primitives::{NodeId, Slot};
 
 pub(in crate::node) const ADMIN: CommandFlags =
     CommandFlags::ADMIN.or(CommandFlags::STALE).or(CommandFlags::NO_ASYNC_LOADING);
@@ -66,7 +66,7 @@ const SUBCOMMANDS: &[Command] = &[
 
 pub(super) const REDIS_7_4: &[Command] = &[row("cluster|myshardid", 2, REPORT, |node, call| {
     on(node, call, |node, _| {
-        Ok(crate::primitives::Reply::bulk(node.cluster.shard(PeerIx::MYSELF).to_string()))
+        Ok(slotlab_common::primitives::Reply::bulk(node.cluster.shard(PeerIx::MYSELF).to_string()))
     })
 })];
 

@@ -9,12 +9,12 @@ use super::facts::{self, Facts};
 use super::table::node;
 use super::versions;
 use super::{Call, Command, Outcome, find};
-use crate::data::arguments::{is, lower};
-use crate::data::row::{CommandFlags, help};
-use crate::data::{CommandError, CommandResult, KeyPlaces, matches};
-use crate::model::Profile;
+use slotlab_keyspace::arguments::{is, lower};
+use slotlab_keyspace::row::{CommandFlags, help};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPlaces, matches};
+use slotlab_common::model::Profile;
 use crate::node::Node;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 
 const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);

@@ -7,11 +7,11 @@ use super::facts::Facts;
 use super::index::look_up;
 use super::key_specs::{KeySpec, flags};
 use super::{Call, Command, Outcome};
-use crate::data::arguments::is;
-use crate::data::row::CommandFlags;
-use crate::data::{CommandError, KeyPlaces};
+use slotlab_keyspace::arguments::is;
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, KeyPlaces};
 use crate::node::Node;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 
 /// A key's argument index and its access flags.
@@ -34,7 +34,7 @@ pub(super) fn getkeysandflags(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     found(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(pair).collect())).into()
 }
 
-fn found(profile: crate::model::Profile, words: &[Bytes]) -> Result<Vec<Key>, CommandError> {
+fn found(profile: slotlab_common::model::Profile, words: &[Bytes]) -> Result<Vec<Key>, CommandError> {
     let Ok(command) = look_up(profile, words) else {
         return Err(CommandError::text("ERR Invalid command specified"));
     };

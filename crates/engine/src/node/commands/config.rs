@@ -5,13 +5,13 @@
 use super::acl::has_file;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::arguments::{is, text};
-use crate::data::row::{CommandFlags, help};
-use crate::data::{CommandError, KeyPlaces, matches};
-use crate::model::config::{ConfigDirective, ConfigFile};
+use slotlab_keyspace::arguments::{is, text};
+use slotlab_keyspace::row::{CommandFlags, help};
+use slotlab_keyspace::{CommandError, KeyPlaces, matches};
+use slotlab_common::model::config::{ConfigDirective, ConfigFile};
 use crate::node::Node;
 use crate::node::log::Level;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 
 const ADMIN: CommandFlags = CommandFlags::ADMIN
@@ -145,7 +145,7 @@ fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
 }
 
 /// Returns a copy of the configuration with these changes, or the error for the first invalid one.
-fn changed(node: &Node, words: &[Bytes]) -> Result<crate::model::Config, CommandError> {
+fn changed(node: &Node, words: &[Bytes]) -> Result<slotlab_common::model::Config, CommandError> {
     let mut asked: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
     for pair in words.as_chunks::<2>().0 {
         let name = text(&pair[0]);

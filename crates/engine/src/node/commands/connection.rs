@@ -5,15 +5,15 @@
 use super::acl_log::note_failed_login;
 use super::table::node;
 use super::{Call, Command, Outcome, client_list, tracking};
-use crate::data::arguments::{int, is, lower, text};
-use crate::data::row::{CommandFlags, group, help};
-use crate::data::{CommandError, CommandResult, KeyPlaces};
-use crate::model::config::AclUser;
+use slotlab_keyspace::arguments::{int, is, lower, text};
+use slotlab_keyspace::row::{CommandFlags, group, help};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPlaces};
+use slotlab_common::model::config::AclUser;
 use crate::node::Node;
 use crate::node::clients::{Client, PauseKind, PausePurpose};
 use crate::node::io::ConnId;
-use crate::primitives::resp::Protocol;
-use crate::primitives::{Millis, Reply};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Millis, Reply};
 use bytes::Bytes;
 
 const ALWAYS: CommandFlags = CommandFlags::NOSCRIPT

@@ -8,12 +8,12 @@
 use super::table::node;
 use super::unsimulated::{not_simulated, unsimulated};
 use super::{Call, Command, Outcome, acl, functions, slowlog};
-use crate::data::arguments::{int, is, lower, text};
-use crate::data::dump::memory_usage as memory_usage_of;
-use crate::data::row::{CommandFlags, READ, group, help, key};
-use crate::data::{CommandError, KeyPlaces};
+use slotlab_keyspace::arguments::{int, is, lower, text};
+use slotlab_keyspace::dump::memory_usage as memory_usage_of;
+use slotlab_keyspace::row::{CommandFlags, READ, group, help, key};
+use slotlab_keyspace::{CommandError, KeyPlaces};
 use crate::node::Node;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 
 const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
 const ADMIN: CommandFlags = LOADING_STALE.or(CommandFlags::NOSCRIPT).or(CommandFlags::ADMIN);
@@ -145,7 +145,7 @@ fn memory_usage(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 /// The module that a version has built in, as HELLO and MODULE LIST show it.
-pub(super) fn modules(profile: crate::model::Profile) -> Reply {
+pub(super) fn modules(profile: slotlab_common::model::Profile) -> Reply {
     let describe = |(name, path)| {
         let fields = [
             ("name", Reply::bulk(name)),

@@ -4,13 +4,13 @@
 
 use super::cluster::known;
 use super::{Call, Outcome};
-use crate::data::arguments::{int, is, lower, text};
-use crate::data::{CommandError, CommandResult, Value};
-use crate::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
+use slotlab_keyspace::arguments::{int, is, lower, text};
+use slotlab_keyspace::{CommandError, CommandResult, Value};
+use slotlab_common::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::node::Node;
 use crate::node::io::Effect;
 use crate::node::log::Level;
-use crate::primitives::{Millis, Reply};
+use slotlab_common::primitives::{Millis, Reply};
 use bytes::Bytes;
 
 /// Subcommands that a real server has but that are not simulated.

@@ -10,8 +10,8 @@
 
 use super::key_specs::{KeySpec, flags};
 use super::{COMMANDS, Command};
-use crate::primitives::order::Gather;
-use crate::primitives::{Reply, summary};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{Reply, summary};
 use std::collections::BTreeMap;
 use std::iter::Peekable;
 
@@ -159,7 +159,7 @@ fn attribute((name, value): (&'static str, &'static str)) -> (&'static str, Repl
 #[cfg(test)]
 mod tests {
     use super::{Facts, every_row, summary};
-    use crate::model::Profile;
+    use slotlab_common::model::Profile;
     use crate::node::commands::versions;
 
     #[test]

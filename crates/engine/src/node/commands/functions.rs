@@ -8,11 +8,11 @@ use super::scripting::{COUNTED, SCRIPTED, not_busy};
 use super::table::node;
 use super::unsimulated::unsimulated;
 use super::{Call, Command, Outcome};
-use crate::data::arguments::{is, text};
-use crate::data::row::{CommandFlags, data, help};
-use crate::data::{CommandError, CommandResult, Db, KeyPlaces, dump};
+use slotlab_keyspace::arguments::{is, text};
+use slotlab_keyspace::row::{CommandFlags, data, help};
+use slotlab_keyspace::{CommandError, CommandResult, Db, KeyPlaces, dump};
 use crate::node::Node;
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 
 const WRITE: CommandFlags = CommandFlags::NOSCRIPT.or(CommandFlags::WRITE);
 const DENIED: CommandFlags = WRITE.or(CommandFlags::DENYOOM);

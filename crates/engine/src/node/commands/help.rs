@@ -4,8 +4,8 @@
 //! `addReplyHelp`.
 
 use super::Call;
-use crate::model::profile::{Profile, Section};
-use crate::primitives::Reply;
+use slotlab_common::model::profile::{Profile, Section};
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 
 /// The help lines for the container of the called command.

@@ -5,10 +5,10 @@
 
 use super::versions;
 use super::{COMMANDS, Command};
-use crate::data::CommandError;
-use crate::data::arguments::{lower, text};
-use crate::model::Profile;
-use crate::primitives::Argv;
+use slotlab_keyspace::CommandError;
+use slotlab_keyspace::arguments::{lower, text};
+use slotlab_common::model::Profile;
+use slotlab_common::primitives::Argv;
 use bytes::Bytes;
 
 const ROWS: usize = {

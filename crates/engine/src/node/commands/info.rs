@@ -4,10 +4,10 @@
 //! CPUs are constant; docs/reference/info.md lists them.
 
 use super::{Call, Outcome};
-use crate::data::arguments::lower;
+use slotlab_keyspace::arguments::lower;
 use crate::node::memory::MemoryReport;
 use crate::node::{Node, VERSION};
-use crate::primitives::{Reply, Time};
+use slotlab_common::primitives::{Reply, Time};
 use bytes::Bytes;
 use std::fmt::Write;
 

@@ -4,13 +4,13 @@
 //! A field with a fixed value in the catalog measures something that is not simulated. docs/reference/info.md lists
 //! those.
 
-use crate::data::wait::BlockedOperation;
-use crate::model::message::Flags;
-use crate::model::profile::Section;
+use slotlab_keyspace::wait::BlockedOperation;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::profile::Section;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, PausePurpose};
-use crate::primitives::order::Gather;
-use crate::primitives::{Millis, Time};
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{Millis, Time};
 use std::collections::BTreeSet;
 
 /// How long a client counts as active after its last request.

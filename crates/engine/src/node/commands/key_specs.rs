@@ -3,9 +3,9 @@
 //! A specification has two steps: where the search begins (`begin_search`), and how to find the keys from there
 //! (`find_keys`). In Redis: `keySpec` (server.h), `getKeysUsingKeySpecs` (db.c).
 
-use crate::data::arguments::is;
-use crate::model::config::strict_integer;
-use crate::primitives::Reply;
+use slotlab_keyspace::arguments::is;
+use slotlab_common::model::config::strict_integer;
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 
 /// One group of keys of a command.

@@ -4,13 +4,13 @@
 //! `getClientType` (networking.c).
 
 use super::{Call, Outcome};
-use crate::data::arguments::{is, text};
-use crate::data::{CommandError, CommandResult};
-use crate::model::config::strict_integer;
+use slotlab_keyspace::arguments::{is, text};
+use slotlab_keyspace::{CommandError, CommandResult};
+use slotlab_common::model::config::strict_integer;
 use crate::node::Node;
 use crate::node::clients::ClientType;
 use crate::node::io::ConnId;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 
 /// The filters of `CLIENT KILL`. A connection must match all that are set.

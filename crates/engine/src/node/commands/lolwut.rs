@@ -5,11 +5,11 @@
 use super::table::node;
 use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome};
-use crate::data::KeyPlaces;
-use crate::data::arguments::{int, is};
-use crate::data::row::READ_FAST;
+use slotlab_keyspace::KeyPlaces;
+use slotlab_keyspace::arguments::{int, is};
+use slotlab_keyspace::row::READ_FAST;
 use crate::node::Node;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 
 pub(super) const COMMANDS: &[Command] = &[node("lolwut", -1, READ_FAST, KeyPlaces::None, lolwut)];
 
@@ -29,7 +29,7 @@ fn lolwut(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         _ if version == major && node.profile.rules().lolwut_draws => not_simulated(node, call),
         _ => Reply::Verbatim(
             node.profile
-                .translate_text(crate::model::profile::Section::Server, "Redis ver. 7.0.15\n")
+                .translate_text(slotlab_common::model::profile::Section::Server, "Redis ver. 7.0.15\n")
                 .into(),
         )
         .into(),

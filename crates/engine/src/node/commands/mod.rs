@@ -61,10 +61,10 @@ pub(crate) use index::command_of;
 pub use index::{find, keys_of};
 pub use table::Command;
 
-use crate::data::commands as data;
+use slotlab_keyspace::commands as data;
 use crate::node::clients::Ending;
 use crate::node::io::{ConnId, Outbox};
-use crate::primitives::{Argv, Reply, Time};
+use slotlab_common::primitives::{Argv, Reply, Time};
 
 /// The error for a write to a master that has too few replicas (`min-replicas-to-write`).
 pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
@@ -161,7 +161,5 @@ pub static COMMANDS: &[&[Command]] = &[
     data::picks::rows(),
 ];
 
-#[doc(hidden)]
-pub use crate::data::{CommandError, CommandResult};
-#[doc(hidden)]
+pub use slotlab_keyspace::{CommandError, CommandResult};
 pub use crate::node::clients::{Client, Clients, PauseKind, PausePurpose};

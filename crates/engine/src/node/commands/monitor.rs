@@ -10,13 +10,13 @@
 use super::index::look_up;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::arguments::{int, is};
-use crate::data::row::CommandFlags;
-use crate::data::{CommandError, KeyPlaces};
+use slotlab_keyspace::arguments::{int, is};
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::{ConnId, Outbox};
-use crate::primitives::{Argv, Reply, Time, quote};
+use slotlab_common::primitives::{Argv, Reply, Time, quote};
 use bytes::Bytes;
 
 pub(super) const COMMANDS: &[Command] = &[node(

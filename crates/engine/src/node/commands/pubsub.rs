@@ -5,11 +5,11 @@
 
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::row::{CommandFlags, group, help, key, keys_from};
-use crate::data::{CommandError, KeyPlaces, matches};
+use slotlab_keyspace::row::{CommandFlags, group, help, key, keys_from};
+use slotlab_keyspace::{CommandError, KeyPlaces, matches};
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 
 const SUBSCRIBING: CommandFlags = CommandFlags::PUBSUB

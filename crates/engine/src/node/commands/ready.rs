@@ -7,14 +7,14 @@
 use super::index::look_up;
 use super::monitor::MonitorSource;
 use super::{Call, Outcome};
-use crate::data::CommandError;
-use crate::data::arguments::lower;
-use crate::data::row::CommandFlags;
-use crate::data::wait::BlockedOperation;
+use slotlab_keyspace::CommandError;
+use slotlab_keyspace::arguments::lower;
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::wait::BlockedOperation;
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::io::{ConnId, Outbox};
-use crate::primitives::{Argv, Reply, Time};
+use slotlab_common::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 
 const STREAM_IS_GONE: &str = "UNBLOCKED the stream key no longer exists";

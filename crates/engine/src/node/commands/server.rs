@@ -5,15 +5,15 @@
 use super::table::node;
 use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome, command_info, config, debug, info};
-use crate::data::arguments::{int, is, text};
-use crate::data::row::{CommandFlags, group};
-use crate::data::{CommandError, KeyPlaces};
+use slotlab_keyspace::arguments::{int, is, text};
+use slotlab_keyspace::row::{CommandFlags, group};
+use slotlab_keyspace::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::dataset::Snapshot;
 use crate::node::persistence::Persistence;
 use crate::node::replication::PsyncOutcome;
-use crate::primitives::{Host, HostPort, Millis, Reply};
+use slotlab_common::primitives::{Host, HostPort, Millis, Reply};
 
 const ADMIN: CommandFlags = CommandFlags::ADMIN
     .or(CommandFlags::NOSCRIPT)

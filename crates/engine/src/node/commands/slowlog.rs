@@ -7,14 +7,14 @@
 use super::monitor::{MonitorSource, REDACTED, secrets};
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::arguments::{int, text};
-use crate::data::row::{CommandFlags, help};
-use crate::data::{CommandError, KeyPlaces};
-use crate::model::Config;
+use slotlab_keyspace::arguments::{int, text};
+use slotlab_keyspace::row::{CommandFlags, help};
+use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_common::model::Config;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::Effect;
-use crate::primitives::{Reply, Time};
+use slotlab_common::primitives::{Reply, Time};
 use bytes::Bytes;
 use std::collections::VecDeque;
 

@@ -1,11 +1,11 @@
 //! The entries of the command table and their flags.
 
 use super::{Call, Outcome};
-use crate::data::KeyPlaces;
-use crate::data::row::{CommandRow, Executor, Handler};
+use slotlab_keyspace::KeyPlaces;
+use slotlab_keyspace::row::{CommandRow, Executor, Handler};
 use crate::node::Node;
 
-pub use crate::data::row::CommandFlags;
+pub use slotlab_keyspace::row::CommandFlags;
 
 /// A command table entry: the name, arity, flags and key positions of a command or subcommand.
 pub type Command = CommandRow<Node>;

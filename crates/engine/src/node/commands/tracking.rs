@@ -7,13 +7,13 @@
 use super::monitor::MonitorSource;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::arguments::{int, is, lower, text};
-use crate::data::row::CommandFlags;
-use crate::data::{CommandError, CommandResult, KeyPlaces};
+use slotlab_keyspace::arguments::{int, is, lower, text};
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::{Tracking, TrackingMode};
 use crate::node::io::ConnId;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 
 const CLIENT: CommandFlags =

@@ -11,13 +11,13 @@ use super::monitor::MonitorSource;
 use super::table::node;
 use super::users::Denial;
 use super::{Call, Command, Outcome};
-use crate::data::row::{CommandFlags, keys_from};
-use crate::data::{CommandError, KeyPlaces, Keyspace};
-use crate::model::Profile;
+use slotlab_keyspace::row::{CommandFlags, keys_from};
+use slotlab_keyspace::{CommandError, KeyPlaces, Keyspace};
+use slotlab_common::model::Profile;
 use crate::node::Node;
 use crate::node::clients::{Transaction, Watched};
 use crate::node::io::{ConnId, Outbox};
-use crate::primitives::{Reply, Time};
+use slotlab_common::primitives::{Reply, Time};
 use bytes::Bytes;
 
 const QUICK: CommandFlags = CommandFlags::NOSCRIPT

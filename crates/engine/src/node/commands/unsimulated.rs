@@ -6,8 +6,8 @@
 
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::row::CommandFlags;
-use crate::data::{CommandError, KeyPlaces};
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, KeyPlaces};
 use crate::node::Node;
 
 /// A command table entry for a command that is not simulated.

@@ -6,12 +6,12 @@
 use super::command_keys::keys_and_uses;
 use super::facts::{Facts, every_row};
 use super::{Command, find};
-use crate::data::arguments::is;
-use crate::data::row::CommandFlags;
-use crate::model::Config;
-use crate::model::config::AclUser;
+use slotlab_keyspace::arguments::is;
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_common::model::Config;
+use slotlab_common::model::config::AclUser;
 use crate::node::Node;
-use crate::primitives::order::Arrange;
+use slotlab_common::primitives::order::Arrange;
 use bytes::Bytes;
 use std::cmp::Reverse;
 use std::sync::Arc;

@@ -2,10 +2,10 @@
 
 use super::unsimulated::unsimulated;
 use super::{Command, client_details, cluster, waits};
-use crate::data::KeyPlaces;
-use crate::data::commands::later;
-use crate::data::row::{CommandFlags, GROW, READ, WRITE, key};
-use crate::model::Profile;
+use slotlab_keyspace::KeyPlaces;
+use slotlab_keyspace::commands::later;
+use slotlab_keyspace::row::{CommandFlags, GROW, READ, WRITE, key};
+use slotlab_common::model::Profile;
 use crate::node::slot_migration;
 
 /// Entries for commands that are not simulated and whose first argument is their key.

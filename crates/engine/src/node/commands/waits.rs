@@ -5,14 +5,14 @@
 use super::FEW_REPLICAS;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::arguments::int;
-use crate::data::row::CommandFlags;
-use crate::data::{CommandError, KeyPlaces};
-use crate::model::config::AppendFsync;
+use slotlab_keyspace::arguments::int;
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_common::model::config::AppendFsync;
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::io::{ConnId, Outbox};
-use crate::primitives::{Argv, Millis, Reply, Time};
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use std::collections::BTreeMap;
 
 pub(super) const COMMANDS: &[Command] =

@@ -9,18 +9,18 @@
 
 mod usage;
 
-use crate::data::CommandResult;
-use crate::data::arguments::{int, is};
-use crate::data::db::Expired;
-use crate::data::dump::estimate_memory;
-use crate::data::{CommandError, KeyPlaces, Keyspace};
-use crate::model::Config;
+use slotlab_keyspace::CommandResult;
+use slotlab_keyspace::arguments::{int, is};
+use slotlab_keyspace::db::Expired;
+use slotlab_keyspace::dump::estimate_memory;
+use slotlab_keyspace::{CommandError, KeyPlaces, Keyspace};
+use slotlab_common::model::Config;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::dataset::used_memory;
 use crate::node::io::Outbox;
 use crate::node::limits::MAX_EVICTION_SAMPLES;
-use crate::primitives::{Argv, Reply, Rng, Seed, Time};
+use slotlab_common::primitives::{Argv, Reply, Rng, Seed, Time};
 use bytes::Bytes;
 use std::sync::Arc;
 use usage::{KeyUsage, Usage};

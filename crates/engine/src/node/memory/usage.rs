@@ -4,10 +4,10 @@
 //! remembered. In Redis: `evictionPoolPopulate`, `LFULogIncr`, `LFUDecrAndReturn` (evict.c 7.0.15).
 
 use super::{EvictionOrder, Settings};
-use crate::data::Keyspace;
-use crate::data::dump::estimate_memory;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Rng, Time};
+use slotlab_keyspace::Keyspace;
+use slotlab_keyspace::dump::estimate_memory;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Rng, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 

@@ -2,15 +2,15 @@
 
 use super::job::{JobState, MigrationJob};
 use super::{pull, push};
-use crate::data::arguments::{is, lower, text};
-use crate::data::{CommandError, CommandResult};
-use crate::model::profile::AtomicMigration;
+use slotlab_keyspace::arguments::{is, lower, text};
+use slotlab_keyspace::{CommandError, CommandResult};
+use slotlab_common::model::profile::AtomicMigration;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::cluster::{ADMIN, on, row, slot};
 use crate::node::commands::{Call, Command};
 use crate::node::log::Level::Notice;
-use crate::primitives::{NodeId, Reply, Slot, SlotSet, Time};
+use slotlab_common::primitives::{NodeId, Reply, Slot, SlotSet, Time};
 use bytes::Bytes;
 
 pub(in crate::node) const PULL_COMMANDS: &[Command] =
@@ -180,7 +180,7 @@ type Ranges = Vec<(Slot, Slot)>;
 /// Parses slot ranges up to the first argument that is not a number. Also returns the remaining arguments.
 fn read_ranges(mut words: &[Bytes]) -> Result<(Ranges, &[Bytes]), CommandError> {
     let mut ranges = Ranges::new();
-    while words.first().is_some_and(|word| crate::data::arguments::int(word).is_ok()) {
+    while words.first().is_some_and(|word| slotlab_keyspace::arguments::int(word).is_ok()) {
         let (first, last) = (slot(&words[0])?, slot(words.get(1).ok_or(CommandError::Syntax)?)?);
         if last < first {
             return refuse(format!(

@@ -1,8 +1,8 @@
 //! The state of one atomic slot migration on one of its nodes, and helpers that send its `CLUSTER SYNCSLOTS` messages.
 
-use crate::model::stream::{ClientData, ReplData};
+use slotlab_common::model::stream::{ClientData, ReplData};
 use crate::node::io::{ConnId, Outbox};
-use crate::primitives::{Argv, NodeId, Slot, SlotSet, Time};
+use slotlab_common::primitives::{Argv, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
 use std::sync::Arc;
 

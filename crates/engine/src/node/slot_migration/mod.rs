@@ -24,9 +24,9 @@ use super::Node;
 use super::commands::keys_of;
 use super::io::{ConnId, Input, Outbox};
 
-use crate::model::profile::AtomicMigration::{self, Pull, Push};
-use crate::model::stream::{ClientData, ReplData};
-use crate::primitives::{Argv, Millis, Slot, Time};
+use slotlab_common::model::profile::AtomicMigration::{self, Pull, Push};
+use slotlab_common::model::stream::{ClientData, ReplData};
+use slotlab_common::primitives::{Argv, Millis, Slot, Time};
 use bytes::Bytes;
 use job::{send_commands, send_message};
 use std::sync::Arc;
@@ -68,7 +68,6 @@ fn read_bounds(words: &[&str]) -> Vec<(Slot, Slot)> {
 
 impl Node {
     /// Its atomic slot migrations, running and finished, the newest first.
-    #[doc(hidden)]
     pub fn slot_migrations(&self) -> &[MigrationJob] {
         &self.slot_migrations.jobs
     }

@@ -14,7 +14,7 @@ use crate::node::cluster::PeerIx;
 use crate::node::dataset::log_fork_cow;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::log::Level::{Notice, Warning};
-use crate::primitives::{Millis, Time};
+use slotlab_common::primitives::{Millis, Time};
 
 pub(super) const NOT_STABLE: &str =
     "ERR all slot states must be STABLE to start a slot migration task.";

@@ -12,7 +12,7 @@ use super::{message_of, read_bounds};
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::log::Level::{Notice, Warning};
-use crate::primitives::{Argv, Millis, NodeId, Time};
+use slotlab_common::primitives::{Argv, Millis, NodeId, Time};
 
 pub(super) const ON_REPLICA: &str = "ERR Slot migration can only be used on primary nodes.";
 pub(super) const MANUAL: &str = "ERR Slots are being manually migrated";

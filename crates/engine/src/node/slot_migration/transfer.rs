@@ -1,12 +1,12 @@
 //! Steps that Redis's and Valkey's atomic slot migration share: connecting, snapshotting keys, and taking over slots.
 
 use super::job::{MigrationJob, send_commands};
-use crate::data::dump::dump;
+use slotlab_keyspace::dump::dump;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::io::{ConnId, Outbox, Port};
 use crate::node::journal::JournalEvent;
-use crate::primitives::{Argv, Millis, NodeId, SlotSet, Time};
+use slotlab_common::primitives::{Argv, Millis, NodeId, SlotSet, Time};
 use bytes::Bytes;
 use std::sync::Arc;
 

@@ -1,9 +1,9 @@
 //! Tests failure detection, automatic failover, and the return of failed nodes.
 
 use super::TestCluster;
-use crate::model::Fact;
-use crate::model::fact::Denial;
-use crate::model::message::Flags;
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::Denial;
+use slotlab_common::model::message::Flags;
 
 fn failed_over(ring: &TestCluster) -> bool {
     ring.view(3).me().is_master() && ring.all(super::Cluster::state_ok)

@@ -1,8 +1,8 @@
 //! Tests handshakes, agreement on slots and replicas, epoch collisions and `CLUSTER FORGET`.
 
 use super::TestCluster;
-use crate::model::Fact;
-use crate::model::message::{Flags, MessageKind};
+use slotlab_common::model::Fact;
+use slotlab_common::model::message::{Flags, MessageKind};
 
 #[test]
 fn six_nodes_that_met_through_one_know_each_other_by_name() {

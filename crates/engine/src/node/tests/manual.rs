@@ -1,8 +1,8 @@
 //! Tests manual failover in its default, `FORCE` and `TAKEOVER` modes.
 
 use super::TestCluster;
-use crate::model::Fact;
-use crate::model::fact::ManualMode;
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::ManualMode;
 
 fn fail_over(ring: &mut TestCluster, ix: usize, mode: ManualMode) {
     ring.with_node(ix, |node, now, out| {

@@ -1,8 +1,8 @@
 //! Tests slot ownership changes by command, and replica migration to orphaned masters.
 
 use super::TestCluster;
-use crate::model::{Epoch, Fact};
-use crate::primitives::Slot;
+use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::primitives::Slot;
 
 #[test]
 fn finishing_an_import_takes_a_new_epoch_that_all_nodes_accept() {

@@ -9,15 +9,15 @@ mod manual;
 mod migration;
 mod restart;
 
-use crate::model::message::Message;
-use crate::model::spec::Server;
-use crate::model::stream::ClientData;
-use crate::model::{Cards, Config, Epoch, Fact};
+use slotlab_common::model::message::Message;
+use slotlab_common::model::spec::Server;
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::model::{Cards, Config, Epoch, Fact};
 use crate::node::Node;
 use crate::node::cluster::{Cluster, PeerIx};
 use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
 use crate::node::persistence::Disk;
-use crate::primitives::{HostPort, Millis, NodeId, Rng, Seed, Slot, SlotSet, Time};
+use slotlab_common::primitives::{HostPort, Millis, NodeId, Rng, Seed, Slot, SlotSet, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;
 

@@ -1,7 +1,7 @@
 //! Tests that a node restores its cluster state from `nodes.conf` after a restart.
 
 use super::TestCluster;
-use crate::model::Epoch;
+use slotlab_common::model::Epoch;
 
 #[test]
 fn a_restarted_node_knows_what_it_knew() {

@@ -2,14 +2,14 @@
 //!
 //! In Redis: `replicationSetMaster`, `disconnectAllBlockedClients`, `emptyData`, `delKeysInSlot`.
 
-use crate::data::Keyspace;
-use crate::model::Fact;
+use slotlab_keyspace::Keyspace;
+use slotlab_common::model::Fact;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::cluster::{Consequence, DataSide};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{Partners, Replication, SyncContext};
 use crate::node::step::StepContext;
-use crate::primitives::{HostPort, NodeId, Reply, Slot, SlotSet, Time};
+use slotlab_common::primitives::{HostPort, NodeId, Reply, Slot, SlotSet, Time};
 
 const ROLE_CHANGED: &str = "UNBLOCKED force unblock from blocking operation, instance state \
     changed (master -> replica?)";
@@ -115,7 +115,7 @@ impl OtherSubsystems<'_> {
                 if out.log.profile().rules().replicates_lost_slots {
                     self.clients
                         .effects
-                        .push(crate::primitives::Argv::new(["DEL".into(), key.clone()]));
+                        .push(slotlab_common::primitives::Argv::new(["DEL".into(), key.clone()]));
                 }
             }
             count += self.keyspace.clear_slot(slot);

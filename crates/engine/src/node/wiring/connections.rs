@@ -3,13 +3,13 @@
 //!
 //! In Redis: `freeClient`, `writeToClient` (networking.c).
 
-use crate::model::Cards;
-use crate::model::profile::Section;
-use crate::model::stream::ClientData;
+use slotlab_common::model::Cards;
+use slotlab_common::model::profile::Section;
+use slotlab_common::model::stream::ClientData;
 use crate::node::Node;
 use crate::node::clients::Client;
 use crate::node::io::{ConnId, Effect, Outbox};
-use crate::primitives::{NodeId, Reply, Time};
+use slotlab_common::primitives::{NodeId, Reply, Time};
 use std::net::SocketAddr;
 
 impl Node {
@@ -85,7 +85,6 @@ impl Node {
     }
 
     /// Sets up the outbound bus link to a known node as if it had been connected for a long time.
-    #[doc(hidden)]
     pub fn restore_link(&mut self, now: Time, peer: &NodeId, conn: ConnId, cards: &mut Cards) {
         let timeout = self.config.cluster_node_timeout;
         self.cluster.restore_link(now, peer, conn, timeout, &mut self.rng, cards);
@@ -93,7 +92,6 @@ impl Node {
 
     /// Sets up the inbound bus link from a known node as if it had been connected for a long time. `ends` are the
     /// peer's address and the local one.
-    #[doc(hidden)]
     pub fn restore_inbound(
         &mut self,
         now: Time,

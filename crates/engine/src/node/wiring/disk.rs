@@ -2,15 +2,15 @@
 //!
 //! In Redis: `main`, `serverCron` (server.c). Spec: replication 9, bus 9.
 
-use crate::model::Fact;
-use crate::model::fact::Role;
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::Role;
 use crate::node::Node;
 use crate::node::cluster::Cluster;
 use crate::node::io::Outbox;
 use crate::node::log::Level::Notice;
 use crate::node::persistence::{Disk, InMemory, Persistence, READY};
 use crate::node::replication::Replication;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 
 impl Node {
     /// The files that would remain if the process were killed now. Pass them to [`Node::boot`] to

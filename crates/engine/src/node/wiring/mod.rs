@@ -10,7 +10,7 @@ mod disk;
 mod stream;
 mod sync;
 
-use crate::data::Keyspace;
+use slotlab_keyspace::Keyspace;
 use crate::node::Node;
 use crate::node::clients::{ClientContext, Clients};
 use crate::node::cluster::{BusContext, Cluster, Consequence, DataSide};
@@ -19,7 +19,7 @@ use crate::node::migrate::{Migrated, Migrations};
 use crate::node::persistence::{DiskContext, InMemory, Persistence};
 use crate::node::replication::{Replication, SyncContext};
 use crate::node::step::StepContext;
-use crate::primitives::{HostPort, NodeId, Time};
+use slotlab_common::primitives::{HostPort, NodeId, Time};
 use cluster_effects::OtherSubsystems;
 
 impl Node {

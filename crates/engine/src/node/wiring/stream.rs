@@ -7,7 +7,7 @@
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::GETACK;
-use crate::primitives::{Argv, Time};
+use slotlab_common::primitives::{Argv, Time};
 
 impl Node {
     /// Appends an effective write to the stream and the append-only file.

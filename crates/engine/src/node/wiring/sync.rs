@@ -2,13 +2,13 @@
 //!
 //! In Redis: `replicationCron`, `readSyncBulkPayload`, `startBgsaveForReplication`. Spec: replication 3 and 4.
 
-use crate::data::Keyspace;
-use crate::model::stream::ClientData;
+use slotlab_keyspace::Keyspace;
+use slotlab_common::model::stream::ClientData;
 use crate::node::Node;
 use crate::node::dataset::Saved;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{FromMaster, LoadMode, Replication};
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 
 impl Node {
     /// Runs once a second, starting with the process's first cron tick.

@@ -1,10 +1,7 @@
 //! A node's files in a fingerprint. Every string here is part of the stored format.
 
 use super::encoder::{Encode, Encoder};
-use crate::model::config::{
-    Allowed, AppendFsync, ClientClass, Config, ConfigFile, EndpointType, Events, OutputLimit,
-    OutputLimits,
-};
+use slotlab_common::model::config::{Allowed, AppendFsync, ClientClass, Config, ConfigFile, EndpointType, Events, OutputLimit, OutputLimits};
 use crate::node::dataset::Saved;
 use crate::node::persistence::{AofFiles, Disk};
 

@@ -1,7 +1,7 @@
 //! Writes values in the text syntax that fingerprints are defined on, and hashes that text with FNV-1a as it is
 //! written.
 
-use crate::primitives::{Host, Millis, NodeId, SlotSet, Time};
+use slotlab_common::primitives::{Host, Millis, NodeId, SlotSet, Time};
 use bytes::Bytes;
 use std::fmt::{self, Display, Write};
 use std::net::IpAddr;

@@ -1,9 +1,9 @@
 //! Packets in flight in a fingerprint. Every string here is part of the stored format.
 
 use super::encoder::{Encode, Encoder};
-use crate::model::interned::CardNo;
-use crate::model::message::{Body, Epoch, Flags, Gossip, Header, Message, MessageKind};
-use crate::model::spec::Port;
+use slotlab_common::model::interned::CardNo;
+use slotlab_common::model::message::{Body, Epoch, Flags, Gossip, Header, Message, MessageKind};
+use slotlab_common::model::spec::Port;
 use crate::sim::{PacketId, PacketKind, PacketNote, Place};
 use std::num::NonZeroU32;
 

@@ -1,22 +1,20 @@
 //! Runs simulated applications in the world: manages their connections and timers, and records their calls in the
 //! history.
 
-#[doc(hidden)]
 pub mod keys;
 mod process;
-#[doc(hidden)]
 pub mod traffic;
 
 use super::{ClientEvent, ClientKind};
-use crate::cli::io::LinkId;
-use crate::client::machine::{CallId, ClientEffect, ClientInput, SendPurpose};
-use crate::client::{ClientState, NodeAddress};
-use crate::model::action::Place;
-use crate::model::application::ApplicationSpec;
-use crate::model::spec::ContainerIx;
-use crate::model::writer::Writer;
+use slotlab_client_tools::cli::io::LinkId;
+use slotlab_client_tools::client::machine::{CallId, ClientEffect, ClientInput, SendPurpose};
+use slotlab_client_tools::client::{ClientState, NodeAddress};
+use slotlab_common::model::action::Place;
+use slotlab_common::model::application::ApplicationSpec;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::writer::Writer;
 use crate::node::io::ConnId;
-use crate::primitives::{Argv, Time};
+use slotlab_common::primitives::{Argv, Time};
 use crate::sim::World;
 use crate::sim::access::MAX_RECORDED_ATTEMPTS;
 use crate::sim::entry::{EntryKind, Log, Trace, Who};

@@ -10,9 +10,9 @@
 //!
 //! The real sockets are in the `serve` crate. External clients never get the replication stream.
 
-use crate::model::action::{Place, Verdict};
-use crate::model::spec::ContainerIx;
-use crate::model::stream::ClientData;
+use slotlab_common::model::action::{Place, Verdict};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::stream::ClientData;
 use crate::node::io::{ConnId, Port};
 use crate::sim::World;
 use crate::sim::client::{ClientEvent, ClientKind};

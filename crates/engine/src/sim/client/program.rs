@@ -1,6 +1,6 @@
 //! Runs simulated client programs: `redis-cli` in all its modes, container shell scripts and workloads.
 //!
-//! A program makes one request at a time ([`crate::cli::io`]). The world performs it with simulated connections in
+//! A program makes one request at a time ([`slotlab_client_tools::cli::io`]). The world performs it with simulated connections in
 //! virtual time, and resumes the program with the result.
 
 mod operations;
@@ -9,13 +9,13 @@ mod start;
 mod stdin;
 
 use super::{ClientEvent, ClientKind};
-use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
-use crate::client::machine::ClientInput;
-use crate::manager::Process;
-use crate::model::action::Place;
-use crate::model::spec::{ContainerIx, Program};
+use slotlab_client_tools::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
+use slotlab_client_tools::client::machine::ClientInput;
+use slotlab_client_tools::manager::Process;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::{ContainerIx, Program};
 use crate::node::io::ConnId;
-use crate::primitives::{Millis, Reply, Time};
+use slotlab_common::primitives::{Millis, Reply, Time};
 use crate::sim::World;
 use crate::sim::entry::{Cause, EntryKind, Log, Trace, Who};
 use crate::sim::event_queue::Event;
@@ -132,7 +132,6 @@ impl World {
     }
 
     /// Whether a program waits for input with a connection whose network is gone. What it sends next is never answered.
-    #[doc(hidden)]
     pub fn has_dead_connection(&self, id: ClientId) -> bool {
         let Some(ClientKind::Program(program)) =
             self.clients.all.get(&id).map(|client| &client.kind)

@@ -5,11 +5,11 @@
 
 use super::record::AttemptId;
 use super::{ClientKind, Response};
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::ConnId;
 use crate::node::journal::JournalEvent;
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::sim::World;
 use crate::sim::connection::End;
 use crate::sim::ids::{ClientId, Pid};

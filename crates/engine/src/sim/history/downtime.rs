@@ -4,9 +4,9 @@
 //! retried or stalled in between. Writes to other shards do not end it.
 
 use super::{Attempt, ClientKind, Operation, Outcome, Response};
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Millis, Time};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Millis, Time};
 use crate::sim::World;
 use crate::sim::ids::ClientId;
 use std::cell::LazyCell;

@@ -4,10 +4,10 @@
 
 use super::record::AttemptId;
 use super::{Attempt, History, OperationId};
-use crate::data::Keyspace;
-use crate::model::spec::ContainerIx;
-use crate::primitives::Slot;
-use crate::primitives::write_id::WriteId;
+use slotlab_keyspace::Keyspace;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Slot;
+use slotlab_common::primitives::write_id::WriteId;
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use triomphe::Arc;

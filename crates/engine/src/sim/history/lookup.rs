@@ -4,7 +4,6 @@ use super::{History, Operation, OperationId};
 
 impl OperationId {
     /// How many operations began before this one.
-    #[doc(hidden)]
     pub fn number(self) -> u64 {
         self.0
     }
@@ -12,12 +11,10 @@ impl OperationId {
 
 impl History {
     /// The operation with this [number](OperationId::number), unless it was dropped.
-    #[doc(hidden)]
     pub fn numbered(&self, number: u64) -> Option<&Operation> {
         self.operations.get(number)
     }
     /// The number that the next operation will have.
-    #[doc(hidden)]
     pub fn end(&self) -> u64 {
         self.operations.end()
     }

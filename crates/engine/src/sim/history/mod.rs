@@ -4,11 +4,10 @@
 //! affect the simulation, and no stored format contains it.
 //!
 //! ```
-//! # use slotlab_engine as slotlab;
-//! use slotlab::model::{Config, ContainerIx};
-//! use slotlab::sim::World;
-//! use slotlab::sim::history::{Outcome, Survival};
-//! use slotlab::primitives::{Millis, Seed, Time};
+//! use slotlab_common::model::{Config, ContainerIx};
+//! use crate::sim::World;
+//! use crate::sim::history::{Outcome, Survival};
+//! use slotlab_common::primitives::{Millis, Seed, Time};
 //!
 //! let config = Config { cluster_enabled: true, ..Config::default() };
 //! let mut world = World::ready(Time::from_unix_s(1_700_000_000), 3, 3, &config, Seed(1));
@@ -46,7 +45,7 @@ pub(in crate::sim) use survival::SurvivalTracker;
 
 use super::World;
 use super::ids::EntryId;
-use crate::primitives::Time;
+use slotlab_common::primitives::Time;
 use paged::Paged;
 
 /// The estimated size above which the oldest operations are dropped: about 100,000 small writes.
@@ -161,7 +160,6 @@ impl World {
         self.history.limit_bytes = bytes;
     }
     /// A copy of the world with the history of another time, for checks that look back. It must not be run.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_history(&self, history: &History) -> World {
         World { history: history.clone(), ..self.clone() }

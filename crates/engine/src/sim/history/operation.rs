@@ -1,10 +1,10 @@
 //! One operation of a client: its command, its attempts and its outcome.
 
-use crate::data::row::CommandFlags;
-use crate::model::spec::ContainerIx;
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::commands::{command_of, keys_of};
-use crate::primitives::write_id::WriteId;
-use crate::primitives::{Argv, Reply, Slot, Time};
+use slotlab_common::primitives::write_id::WriteId;
+use slotlab_common::primitives::{Argv, Reply, Slot, Time};
 use crate::sim::ids::{ClientId, EntryId};
 use bytes::Bytes;
 

@@ -5,12 +5,12 @@ use super::{
     Applied, Attempt, Change, ChangeKind, ClientKind, Operation, OperationId, Outcome, Push,
     Response, SMALL_LIST_DIVISOR,
 };
-use crate::model::Fact;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::Fact;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::journal::TransactionState;
-use crate::primitives::resp::Protocol;
-use crate::primitives::write_id::WriteId;
-use crate::primitives::{Argv, Reply, Slot, Time};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::write_id::WriteId;
+use slotlab_common::primitives::{Argv, Reply, Slot, Time};
 use crate::sim::World;
 use crate::sim::entry::{EntryKind, Log, Trace, Who};
 use crate::sim::ids::{ClientId, EntryId};

@@ -1,12 +1,12 @@
 //! Predictions from the current state: which server a connection would reach, and which containers are about to start
 //! or stop.
 
-use crate::model::Config;
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::Config;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::clients::PausePurpose;
 use crate::node::io::Port;
-use crate::primitives::{Host, HostPort};
+use slotlab_common::primitives::{Host, HostPort};
 use crate::sim::World;
 use crate::sim::connection::End;
 use crate::sim::route::NetworkRoute;

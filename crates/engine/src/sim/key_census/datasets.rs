@@ -3,12 +3,12 @@
 
 use super::Viewpoint;
 use super::status::NodeKeys;
-use crate::data::Keyspace;
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
+use slotlab_keyspace::Keyspace;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::dataset::Saved;
-use crate::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use crate::sim::World;
 use crate::sim::service::SlotAnswer;
 use slotlab_persistence::data_files::data_files;

@@ -8,17 +8,16 @@
 
 mod datasets;
 mod slot_keys;
-#[doc(hidden)]
 pub mod status;
 
 use super::World;
 use super::history::expected_keys::SlotMove;
-use crate::data::key_tracking::SlotSummary;
-use crate::data::slot_table::{PAGE_SLOTS, PAGES, SlotTable, page_slots};
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Gather;
-use crate::primitives::{Slot, SlotSet};
+use slotlab_keyspace::key_tracking::SlotSummary;
+use slotlab_keyspace::slot_table::{PAGE_SLOTS, PAGES, SlotTable, page_slots};
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{Slot, SlotSet};
 use crate::sim::service::Service;
 use bytes::Bytes;
 use datasets::{Dataset, Routes, Storage, datasets, node_keys};

@@ -2,11 +2,11 @@
 
 use super::datasets::{Dataset, Routes, Storage};
 use super::status::{KeyCounts, KeyDetails, KeyState, KeyStatus};
-use crate::data::key_tracking::SlotSummary;
-use crate::data::{Keyspace, Value};
-use crate::model::spec::ContainerIx;
-use crate::primitives::Slot;
-use crate::primitives::order::Arrange;
+use slotlab_keyspace::key_tracking::SlotSummary;
+use slotlab_keyspace::{Keyspace, Value};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Slot;
+use slotlab_common::primitives::order::Arrange;
 use crate::sim::World;
 use bytes::Bytes;
 

@@ -1,7 +1,7 @@
 //! The result types of a key census: the state of a key, and counts by state and by node.
 
-use crate::model::spec::ContainerIx;
-use crate::primitives::{Slot, Time};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Slot, Time};
 use bytes::Bytes;
 use std::iter::Sum;
 use std::ops::{Add, AddAssign};

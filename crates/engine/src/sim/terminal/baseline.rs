@@ -5,9 +5,9 @@
 //! settings, host labels and no jobs. Whenever Docker reads the files again, only what the script has changed since the
 //! baseline is applied, as in a three-way merge.
 
-use crate::compose::{self, Caller, Diagnostic, Files, Reading};
-use crate::model::spec::{Container, Program};
-use crate::model::{Config, Spec};
+use slotlab_client_tools::compose::{self, Caller, Diagnostic, Files, Reading};
+use slotlab_common::model::spec::{Container, Program};
+use slotlab_common::model::{Config, Spec};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

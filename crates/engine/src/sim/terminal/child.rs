@@ -1,9 +1,9 @@
 //! The program that a script has started, and the output that it captures for that script.
 
-use crate::cli::{Note, Output, OutputStream};
-use crate::model::action::Place;
-use crate::primitives::Time;
-use crate::shell::SyscallResult;
+use slotlab_client_tools::cli::{Note, Output, OutputStream};
+use slotlab_common::model::action::Place;
+use slotlab_common::primitives::Time;
+use slotlab_client_tools::shell::SyscallResult;
 
 /// The maximum output of one program that a pipe captures. The shell's text limit rejects more.
 const MAX_CAPTURED_BYTES: usize = 4 << 20;

@@ -1,7 +1,7 @@
 //! Docker's ids, derived from names so that every replay shows the same.
 
-use crate::model::Spec;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::ContainerIx;
 use sha1::{Digest, Sha1};
 
 /// An id of 64 hexadecimal digits.

@@ -2,14 +2,14 @@
 
 use super::baseline::is_definition;
 use super::{Origin, TerminalState};
-use crate::cli::{Note, OutputPart};
-use crate::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
-use crate::model::action::{Action, Place};
-use crate::model::spec::ContainerIx;
-use crate::model::start::Start;
-use crate::primitives::Time;
-use crate::shell::ShellSession;
-use crate::shell::data_files::skipped_data_removal;
+use slotlab_client_tools::cli::{Note, OutputPart};
+use slotlab_client_tools::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
+use slotlab_common::model::action::{Action, Place};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::start::Start;
+use slotlab_common::primitives::Time;
+use slotlab_client_tools::shell::ShellSession;
+use slotlab_client_tools::shell::data_files::skipped_data_removal;
 use crate::sim::World;
 use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;
@@ -51,19 +51,16 @@ pub(super) fn absolute(folder: &str, path: &str) -> String {
 
 impl World {
     /// Where the project is on the simulated host.
-    #[doc(hidden)]
     pub fn project_folder(&self) -> String {
         format!("{HOME}/{}", self.spec.project)
     }
 
     /// The working directory and the variables that lines at `at` have left, if any has run there.
-    #[doc(hidden)]
     pub fn shell_session(&self, at: Place) -> Option<&ShellSession> {
         self.terminal.sessions.get(&at)
     }
 
     /// The actions that bring the host's copy of a project up to date, as far as `line` may read it.
-    #[doc(hidden)]
     pub fn file_updates(&self, files: &Files, line: &str, at: Place) -> Vec<Action> {
         let (root, copied) = (self.project_folder(), &self.terminal.copied);
         let words = || {
@@ -105,7 +102,6 @@ impl World {
     }
 
     /// The files that the shell has changed and that are still as they were copied, with their new texts.
-    #[doc(hidden)]
     pub fn shell_edits(&self, files: &Files) -> Vec<(String, String)> {
         let Some(session) = self.shell_session(Place::Host) else { return Vec::new() };
         let edit = |(path, copied): (&String, &Arc<str>)| {
@@ -122,7 +118,6 @@ impl World {
     }
 
     /// `files` with what shells on the host have written and removed.
-    #[doc(hidden)]
     pub fn changed_project(&self, files: &Files) -> Files {
         let (session, mut files) = (self.host_session(), files.clone());
         for path in self.terminal.copied.keys().chain(session.files().keys()) {
@@ -135,7 +130,6 @@ impl World {
     }
 
     /// Whether the host has files of the project.
-    #[doc(hidden)]
     pub fn has_project_files(&self) -> bool {
         !self.terminal.copied.is_empty()
     }
@@ -293,7 +287,6 @@ impl World {
     }
 
     /// The files of a server, whether or not it runs.
-    #[doc(hidden)]
     pub fn disk_of(&self, ix: ContainerIx) -> Option<crate::node::persistence::Disk> {
         self.node(ix).map(|node| node.disk()).or_else(|| {
             let server = self.server(ix)?;

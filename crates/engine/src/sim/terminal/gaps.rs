@@ -1,10 +1,10 @@
 //! Stops a procedure (a whole script run on the host) as not simulated if it restarts or recreates a server whose real
 //! files or release would give a different result.
 
-use crate::compose::Reading;
-use crate::compose::gaps::{GapKind, ServerGap, is_compatibility_simulated};
-use crate::model::Profile;
-use crate::model::spec::{Container, ContainerIx, Program, Server};
+use slotlab_client_tools::compose::Reading;
+use slotlab_client_tools::compose::gaps::{GapKind, ServerGap, is_compatibility_simulated};
+use slotlab_common::model::Profile;
+use slotlab_common::model::spec::{Container, ContainerIx, Program, Server};
 use crate::sim::World;
 
 /// The directives whose change is not simulated: a simulated disk has no paths, and no client is refused as remote.

@@ -3,11 +3,11 @@
 //! Invariant: a tag counts only if it selects the version that runs. A lab that runs Redis 7.0 under `redis:latest`
 //! therefore shows 7.0, and stays on it.
 
-use crate::compose::{self, Caller, Files, server_choice};
-use crate::model::Profile;
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
-use crate::shell::ShellSession;
+use slotlab_client_tools::compose::{self, Caller, Files, server_choice};
+use slotlab_common::model::Profile;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_client_tools::shell::ShellSession;
 use crate::sim::World;
 use std::collections::BTreeMap;
 use std::sync::Arc;

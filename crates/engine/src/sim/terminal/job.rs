@@ -6,11 +6,11 @@ use super::docker::task::DockerTask;
 use super::files::DataFile;
 use super::procedure::ProcedureEnd;
 use super::{Outcome, Spawn};
-use crate::cli::{Note, Output, OutputPart, OutputStream};
-use crate::model::action::{Place, ScriptMode};
-use crate::model::start::Start;
-use crate::primitives::{Millis, Time};
-use crate::shell::{Pause, ScriptRun, ShellSession, Syscall, SyscallResult, program};
+use slotlab_client_tools::cli::{Note, Output, OutputPart, OutputStream};
+use slotlab_common::model::action::{Place, ScriptMode};
+use slotlab_common::model::start::Start;
+use slotlab_common::primitives::{Millis, Time};
+use slotlab_client_tools::shell::{Pause, ScriptRun, ShellSession, Syscall, SyscallResult, program};
 use crate::sim::World;
 use crate::sim::client::ClientKind;
 use crate::sim::entry::{Cause, EntryKind, Log, Trace, Who};
@@ -70,7 +70,6 @@ impl ScriptJob {
 
 impl World {
     /// Whether a client is a line of the terminal's shell that still runs.
-    #[doc(hidden)]
     pub fn is_script(&self, client: ClientId) -> bool {
         self.clients.all.get(&client).is_some_and(|own| matches!(own.kind, ClientKind::Script(_)))
     }

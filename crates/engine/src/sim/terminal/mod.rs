@@ -16,23 +16,20 @@ mod files;
 mod gaps;
 mod image_tags;
 mod job;
-#[doc(hidden)]
 pub mod observed;
 pub mod procedure;
 mod processes;
 mod programs;
-#[doc(hidden)]
 pub mod script_errors;
-#[doc(hidden)]
 pub mod unmodelled;
 
 pub(in crate::sim) use job::ScriptJob;
 
-use crate::cli::{Note, OutputPart};
-use crate::compose::Caller;
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
-use crate::shell::{ShellSession, SyscallResult};
+use slotlab_client_tools::cli::{Note, OutputPart};
+use slotlab_client_tools::compose::Caller;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_client_tools::shell::{ShellSession, SyscallResult};
 use crate::sim::history::paged::Paged;
 use docker::task::DockerTask;
 use std::collections::{BTreeMap, BTreeSet};
@@ -66,7 +63,7 @@ pub(in crate::sim) struct TerminalState {
     errors: Vec<script_errors::ScriptError>,
     /// The start time of the last line that tried to remove an RDB or AOF file. It is recorded rather than printed,
     /// because a note would change stored runs.
-    skipped_data_removal: Option<crate::primitives::Time>,
+    skipped_data_removal: Option<slotlab_common::primitives::Time>,
 }
 
 /// How a command line read the project from which it created containers.

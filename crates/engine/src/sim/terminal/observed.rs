@@ -5,10 +5,10 @@ use super::baseline::Source;
 use super::gaps::{AT_RESTART, describe};
 use super::procedure::Procedure;
 use super::unmodelled::Unmodelled;
-use crate::model::config::AclUser;
-use crate::model::spec::{ContainerIx, Server};
+use slotlab_common::model::config::AclUser;
+use slotlab_common::model::spec::{ContainerIx, Server};
 use crate::node::Node;
-use crate::shell::Position;
+use slotlab_client_tools::shell::Position;
 use crate::sim::World;
 use std::sync::Arc;
 

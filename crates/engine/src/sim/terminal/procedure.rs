@@ -4,12 +4,12 @@
 
 use super::baseline::{Baseline, Source};
 use super::unmodelled::Unmodelled;
-use crate::cli::io::{CliAnswer, Output, OutputPart, OutputStream};
-use crate::compose::{Caller, Files, Reading};
-use crate::model::action::{Action, Place, ScriptMode};
-use crate::primitives::{Millis, Reply, Time};
-use crate::shell::data_files::data_pattern;
-use crate::shell::{Observation, Position, SyscallResult};
+use slotlab_client_tools::cli::io::{CliAnswer, Output, OutputPart, OutputStream};
+use slotlab_client_tools::compose::{Caller, Files, Reading};
+use slotlab_common::model::action::{Action, Place, ScriptMode};
+use slotlab_common::primitives::{Millis, Reply, Time};
+use slotlab_client_tools::shell::data_files::data_pattern;
+use slotlab_client_tools::shell::{Observation, Position, SyscallResult};
 use crate::sim::World;
 use crate::sim::ids::ClientId;
 use std::collections::BTreeMap;
@@ -128,7 +128,6 @@ impl Procedure {
 
 impl World {
     /// The procedure that was started last.
-    #[doc(hidden)]
     pub fn procedure(&self) -> Option<&Procedure> {
         self.terminal.procedure.as_ref()
     }

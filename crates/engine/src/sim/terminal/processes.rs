@@ -2,10 +2,10 @@
 //! them, as on Linux.
 
 use super::{Failure, Outcome};
-use crate::cli::OutputPart;
-use crate::model::action::{Action, Place};
-use crate::model::spec::ContainerIx;
-use crate::shell::SyscallResult;
+use slotlab_client_tools::cli::OutputPart;
+use slotlab_common::model::action::{Action, Place};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_client_tools::shell::SyscallResult;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;

@@ -4,11 +4,11 @@
 use super::docker::Context;
 use super::files::absolute;
 use super::{Failure, Outcome, Spawn};
-use crate::cli::Note;
-use crate::model::Spec;
-use crate::model::action::Place;
-use crate::model::profile::Section;
-use crate::shell::program;
+use slotlab_client_tools::cli::Note;
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::profile::Section;
+use slotlab_client_tools::shell::program;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
@@ -89,7 +89,7 @@ impl World {
                 Ok(Outcome::note(Note::new("shell-note-skipped", &[("line", name)])))
             }
             // The shell knows this program, but not the option or construct that was used.
-            (name, _) if crate::shell::is_program(name) => {
+            (name, _) if slotlab_client_tools::shell::is_program(name) => {
                 Err(Failure::NotSimulated(cx.call.argv.join(" ")))
             }
             _ => self

@@ -1,8 +1,8 @@
 //! Records the programs that fail inside typed command lines, because a loop, a pipeline or a later command hides them
 //! from the line's exit status.
 
-use crate::cli::OutputPart;
-use crate::primitives::Time;
+use slotlab_client_tools::cli::OutputPart;
+use slotlab_common::primitives::Time;
 use crate::sim::World;
 use crate::sim::ids::ClientId;
 

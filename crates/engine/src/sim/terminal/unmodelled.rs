@@ -1,7 +1,7 @@
 //! Detects steps of a procedure (a whole script run on the host) that have one result in the simulation but may have
 //! another on a real machine.
 
-use crate::model::spec::{ContainerIx, Namespace};
+use slotlab_common::model::spec::{ContainerIx, Namespace};
 use crate::sim::{ContainerState, World};
 
 /// A step whose real effect may differ from the simulated one. The procedure continues past it.

@@ -5,7 +5,7 @@
 use super::options::{NewId, StreamCommand, StreamOptions};
 use super::{id, trimming};
 use crate::arguments::{int, is};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::StreamMetadata;
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;

@@ -5,7 +5,7 @@
 
 use super::{entry_reply, id, id_reply, no_group, propagated, start};
 use crate::arguments::{int, is, text};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::{ConsumerGroup, PendingEntry};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;

@@ -4,7 +4,7 @@
 
 use super::{bound, id, no_group_of_key};
 use crate::arguments::{int, is, text};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, WRITE, data, help, key};
 use crate::stream::ConsumerGroup;
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};

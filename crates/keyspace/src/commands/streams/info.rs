@@ -4,7 +4,7 @@
 
 use super::{entry_reply, id_reply, no_group_of_key};
 use crate::arguments::{int, is, text};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, READ, data, help, key};
 use crate::stream::{Consumer, ConsumerGroup, PendingEntry};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};

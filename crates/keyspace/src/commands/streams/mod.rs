@@ -16,7 +16,7 @@ mod trimming;
 mod waiting;
 
 use crate::arguments::text;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use crate::row::{
     CommandFlags, CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE, WRITE_FAST, data, group,
     key,

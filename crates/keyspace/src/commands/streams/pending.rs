@@ -4,7 +4,7 @@
 
 use super::{end, id, id_reply, no_group, start};
 use crate::arguments::{int, is};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::{ConsumerGroup, PendingEntry};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;

@@ -4,7 +4,7 @@
 //! `XCLAIM`. In Redis: `streamPropagateXCLAIM`, `streamPropagateGroupID`, `streamPropagateConsumerCreation`.
 
 use crate::arguments::number_word;
-use crate::primitives::Argv;
+use slotlab_common::primitives::Argv;
 use crate::stream::{ConsumerGroup, PendingEntry};
 use bytes::Bytes;
 

@@ -4,7 +4,7 @@
 
 use super::{end, entry_reply, start};
 use crate::arguments::{int, is};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, Stream};
 
 pub(super) fn xrange(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> CommandResult {

@@ -6,7 +6,7 @@
 use super::id;
 use super::waiting::{by_stream, read};
 use crate::arguments::{int, is, text};
-use crate::primitives::{Argv, Millis, Reply};
+use slotlab_common::primitives::{Argv, Millis, Reply};
 use crate::wait::{BlockedOperation, GroupReader, KeyWait, StreamReader};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;

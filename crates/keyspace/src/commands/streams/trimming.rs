@@ -5,7 +5,7 @@
 
 use super::options::{StreamCommand, StreamOptions};
 use crate::arguments::number_word;
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::{Keep, Trim};
 use crate::{CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;

@@ -3,7 +3,7 @@
 //! In Redis: `serveClientsBlockedOnStreamKey` (blocked.c), `streamReplyWithRange` (t_stream.c).
 
 use super::{entry_reply, id_reply, propagated};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::{ConsumerGroup, PendingEntry, StreamId};
 use crate::wait::{GroupReader, StreamReader};
 use crate::{CommandError, Db, Stream};

@@ -3,10 +3,10 @@
 //! In Redis: `clusterLogCantFailover`, and the log calls of `clusterHandleSlaveFailover`.
 
 use super::Election;
-use crate::context::io::Outbox;
-use crate::context::log::Level;
-use crate::model::fact::CannotWhy;
-use crate::model::{Epoch, Fact};
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level;
+use slotlab_common::model::fact::CannotWhy;
+use slotlab_common::model::{Epoch, Fact};
 use crate::peer_ix::PeerIx;
 use crate::stamp::Stamp;
 use crate::{BusContext, Cluster};

@@ -6,8 +6,8 @@
 //! In Valkey: `clusterHandleReplicaFailover`.
 
 use super::{DELAY_UNIT_MS, Election, election_delay_ms};
-use crate::context::io::Outbox;
-use crate::context::log::Level;
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level;
 use crate::peer_ix::PeerIx;
 use crate::stamp::Stamp;
 use crate::{BusContext, Cluster};

@@ -8,10 +8,10 @@
 
 use super::Roster;
 use crate::bits::PeerBits;
-use crate::model::message::Flags;
-use crate::model::{Card, Epoch};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::{Card, Epoch};
 use crate::peer_ix::PeerIx;
-use crate::primitives::{Host, HostPort, NodeId, SlotSet};
+use slotlab_common::primitives::{Host, HostPort, NodeId, SlotSet};
 use crate::record::{BusLink, PeerRecord};
 use crate::relations::{Inbound, Outbound, PeerRelations};
 use crate::stamp::Stamp;

@@ -6,8 +6,8 @@
 //! Invariant: `offset` never goes back within one history.
 //! In Redis: `replid`, `replid2`, `second_replid_offset`, `master_repl_offset`. Spec: replication 1, 6.
 
-use crate::model::fact::FullWhy;
-use crate::primitives::{ReplId, Rng};
+use slotlab_common::model::fact::FullWhy;
+use slotlab_common::primitives::{ReplId, Rng};
 
 /// A position in a replication stream: the replication ID, the offset and the previous ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -31,14 +31,12 @@ pub struct Former {
 
 impl History {
     /// Creates a history with a random ID at offset 0.
-    #[doc(hidden)]
     pub fn begin(rng: &mut Rng) -> History {
         History { id: ReplId::random(rng), offset: 0, former: None }
     }
 
     /// Switches to a new random ID on promotion, keeping the current one as the previous ID. In Redis:
     /// `shiftReplicationId`.
-    #[doc(hidden)]
     pub fn shift(&mut self, rng: &mut Rng) {
         self.former = Some(Former { id: self.id, until: self.offset + 1 });
         self.id = ReplId::random(rng);
@@ -46,14 +44,12 @@ impl History {
 
     /// Switches to a new random ID and clears the previous one, so that no replica can resynchronize partially. In
     /// Redis: `changeReplicationId`, `clearReplicationId2`.
-    #[doc(hidden)]
     pub fn renew(&mut self, rng: &mut Rng) {
         self.id = ReplId::random(rng);
         self.former = None;
     }
 
     /// Adopts the master's new ID, keeping the current one as the previous ID.
-    #[doc(hidden)]
     pub fn rename(&mut self, id: ReplId) {
         if id != self.id {
             self.former = Some(Former { id: self.id, until: self.offset + 1 });

@@ -4,25 +4,22 @@
 
 use crate::log::Level::{Notice, Warning};
 use crate::log::{LogWriter, ServerLog};
-use crate::model::profile::RdbFormat;
-use crate::primitives::Time;
+use slotlab_common::model::profile::RdbFormat;
+use slotlab_common::primitives::Time;
 
 /// Logged when a node uses its own replication ID and offset to attempt a partial resynchronization: as a master that
 /// becomes a replica, or as a replica after a restart.
-#[doc(hidden)]
 pub const CACHED_MYSELF: &str = "Before turning into a replica, using my own master parameters to synthesize a cached master: I may be able to synchronize with the new master with just a partial transfer.";
 
 /// The copy-on-write memory of a child process, which is always below one megabyte here.
 const COW: &str = "current 0 MB, peak 0 MB, average 0 MB";
 
 /// Logs a child process's copy-on-write memory usage.
-#[doc(hidden)]
 pub fn log_fork_cow(log: &mut ServerLog, pid: u32, what: &str) {
     log.write_as(LogWriter::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
 }
 
 /// Logs the version, age and memory usage from the header of an RDB that is being loaded.
-#[doc(hidden)]
 pub fn log_rdb_header(
     log: &mut ServerLog,
     format: RdbFormat,
@@ -43,7 +40,6 @@ pub fn log_rdb_header(
 }
 
 /// Logs why a dataset is not loaded, and returns that line.
-#[doc(hidden)]
 pub fn log_rdb_refusal(log: &mut ServerLog, format: RdbFormat, is_aof: bool) -> String {
     if is_aof {
         log.write(Notice, "Reading RDB base file on AOF loading...");
@@ -60,14 +56,12 @@ pub fn log_rdb_refusal(log: &mut ServerLog, format: RdbFormat, is_aof: bool) -> 
 }
 
 /// Logs how many keys were loaded from an RDB, and how many had expired.
-#[doc(hidden)]
 pub fn log_keys_loaded(log: &mut ServerLog, loaded: u64, expired: u64) {
     let text = format!("Done loading RDB, keys loaded: {loaded}, keys expired: {expired}.");
     log.write(Notice, text);
 }
 
 /// Logs the key count and size of a saved RDB, in the versions that do so.
-#[doc(hidden)]
 pub fn log_keys_saved(
     log: &mut ServerLog,
     writer: LogWriter,

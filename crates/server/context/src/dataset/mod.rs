@@ -9,15 +9,14 @@ mod rdb;
 
 pub use history::{Former, History};
 pub use log::{CACHED_MYSELF, log_fork_cow, log_keys_loaded};
-#[doc(hidden)]
 pub use log::{log_keys_saved, log_rdb_header, log_rdb_refusal};
 pub use rdb::used_memory;
 
-use crate::data::Keyspace;
-use crate::model::Profile;
-use crate::model::profile::RdbFormat;
-use crate::model::stream::Dataset;
-use crate::primitives::{Millis, Time};
+use slotlab_keyspace::Keyspace;
+use slotlab_common::model::Profile;
+use slotlab_common::model::profile::RdbFormat;
+use slotlab_common::model::stream::Dataset;
+use slotlab_common::primitives::{Millis, Time};
 use std::fmt;
 use std::sync::Arc;
 
@@ -70,7 +69,6 @@ impl Saved {
     }
 }
 
-#[doc(hidden)]
 impl Saved {
     /// The same contents with another header.
     #[must_use]

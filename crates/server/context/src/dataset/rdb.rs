@@ -5,7 +5,7 @@
 
 use super::Snapshot;
 use crate::VERSION;
-use crate::data::dump;
+use slotlab_keyspace::dump;
 use bytes::Bytes;
 
 const MAGIC: &[u8] = b"REDIS0010";

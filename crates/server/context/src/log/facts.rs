@@ -5,12 +5,11 @@
 
 use super::Level::{Debug, Notice, Verbose, Warning};
 use super::ServerLog;
-use crate::model::Fact;
-use crate::model::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy};
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy};
 
 /// Writes the log line for a fact. The match has no wildcard arm, so that every new fact must decide whether it is
 /// logged.
-#[doc(hidden)]
 #[expect(clippy::too_many_lines, reason = "a table, one row a fact")]
 pub fn log_fact(log: &mut ServerLog, fact: &Fact) {
     match fact {

@@ -16,8 +16,8 @@ mod versions;
 
 pub use facts::log_fact;
 
-use crate::model::{Config, Profile};
-use crate::primitives::Time;
+use slotlab_common::model::{Config, Profile};
+use slotlab_common::primitives::Time;
 use std::fmt;
 use time::OffsetDateTime;
 

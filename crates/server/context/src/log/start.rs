@@ -5,14 +5,13 @@
 use super::Level::{Notice, Warning};
 use super::{LogWriter, PID, ServerLog};
 use crate::VERSION;
-use crate::model::Config;
+use slotlab_common::model::Config;
 
 /// The warning that Redis logs with default kernel settings, as on a Docker host.
 const OVERCOMMIT: &str = "WARNING Memory overcommit must be enabled! Without it, a background save or replication may fail under low memory condition. Being disabled, it can can also cause failures without low memory condition, see https://github.com/jemalloc/jemalloc/issues/1328. To fix this issue add 'vm.overcommit_memory = 1' to /etc/sysctl.conf and then reboot or run the command 'sysctl vm.overcommit_memory=1' for this to take effect.";
 
 impl ServerLog {
     /// Logs the first startup lines. `bare` means that no configuration file was given.
-    #[doc(hidden)]
     pub fn open(&mut self, bare: bool) {
         let early = LogWriter::Early;
         if self.profile().rules().checks_system_first {
@@ -33,7 +32,6 @@ impl ServerLog {
 
     /// Warns that `databases` is reduced to 1, in versions whose cluster mode has one database. This precedes all other
     /// lines.
-    #[doc(hidden)]
     pub fn warn_of_databases(&mut self, config: &Config) {
         if !(config.cluster_enabled && self.profile().rules().one_database) {
             return;
@@ -46,7 +44,6 @@ impl ServerLog {
     }
 
     /// Logs the running mode, in versions that do so before reading `nodes.conf`.
-    #[doc(hidden)]
     pub fn announce_early(&mut self, config: &Config) {
         if self.profile().rules().checks_system_first {
             self.write_mode(config);
@@ -54,7 +51,6 @@ impl ServerLog {
     }
 
     /// Logs the startup lines that follow reading `nodes.conf`.
-    #[doc(hidden)]
     pub fn announce(&mut self, config: &Config) {
         if self.profile().rules().checks_system_first {
             return self.write(Warning, "Server initialized");
@@ -70,7 +66,6 @@ impl ServerLog {
     }
 
     /// Warns that no password is required, in versions that do so. This follows the line that the server is ready.
-    #[doc(hidden)]
     pub fn warn_of_open_access(&mut self, config: &Config) {
         if !self.profile().rules().warns_without_password {
             return;

@@ -2,19 +2,17 @@
 //! version.
 
 use super::{Level, Line, LogWriter, ServerLog};
-use crate::model::Profile;
-use crate::model::profile::Section;
+use slotlab_common::model::Profile;
+use slotlab_common::model::profile::Section;
 use std::fmt;
 
 impl ServerLog {
     /// The version of the server that writes.
-    #[doc(hidden)]
     pub fn profile(&self) -> Profile {
         self.filter.profile
     }
 
     /// Writes a line without translating it, for lines that Redis 7.0.15 does not have.
-    #[doc(hidden)]
     pub fn write_verbatim(&mut self, level: Level, text: impl fmt::Display) {
         if self.is_heard(level) {
             self.lines.push(Line { level, writer: self.filter.writer, text: text.to_string() });

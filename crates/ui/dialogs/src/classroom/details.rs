@@ -3,7 +3,7 @@
 use super::send;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
 use slotlab_ui_protocol::view::classroom::ClassroomView;

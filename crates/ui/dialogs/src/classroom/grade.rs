@@ -8,7 +8,7 @@ use super::wrong_answers::WrongAnswers;
 use super::{ClassroomDialogProps, details, fold, gradebook};
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_ui_protocol::view::classroom::progress;

@@ -8,7 +8,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::author::AuthorMsg;
 use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};

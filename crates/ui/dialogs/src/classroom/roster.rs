@@ -4,7 +4,7 @@ use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMsg};
 use slotlab_ui_protocol::msg::{Message, ProjectMessage};

@@ -7,7 +7,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::classroom::ExerciseEditorMsg;
 use slotlab_ui_protocol::view::button::Button;

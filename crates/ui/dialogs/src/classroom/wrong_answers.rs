@@ -4,7 +4,7 @@ use crate::feedback::FeedbackProps;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::input::on_press;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
 use slotlab_ui_protocol::view::feedback::WrongAnswerRow;

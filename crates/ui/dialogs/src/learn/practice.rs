@@ -2,7 +2,7 @@
 
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::term::RichText;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::drill::DrillMsg;
 use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};

@@ -1,7 +1,7 @@
 //! Draws hosts, nodes and replication links. Positions are percentages, so nothing has to be measured.
 
 use super::gestures::{Gestures, item_id};
-use slotlab_ui_protocol::i18n::{Lang, text};
+use slotlab_common::i18n::{Lang, text};
 use slotlab_ui_protocol::view::design::{
     Board, BoardHost, BoardNode, Editing, Item, LabelSide, Target,
 };

@@ -4,7 +4,7 @@ use super::DesignProps;
 use crate::dispatch::use_dispatch;
 use crate::focus::step_among;
 use crate::result_row::{ResultMark, result_row};
-use slotlab_ui_protocol::i18n::word;
+use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::design::{DesignMessage, ResultRow};
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use crate::connection::download_sibling;
 use crate::picture;
 use js_sys::{Array, Uint8Array};
-use slotlab_ui_protocol::model::files::{split_encoding, zip};
+use slotlab_common::model::files::{split_encoding, zip};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::scorm;
 use std::cell::Cell;

@@ -1,7 +1,7 @@
 //! Fetches the lessons.
 
 use crate::connection::download_text;
-use slotlab_ui_protocol::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::class::ClassMsg;
 use wasm_bindgen_futures::spawn_local;

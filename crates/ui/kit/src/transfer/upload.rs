@@ -1,7 +1,7 @@
 //! Reads files and folders that were chosen or dropped, and sends them to the engine as uploads.
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use slotlab_ui_protocol::model::files::{UploadBatch, UploadError, is_noise, set_cp949_decoder};
+use slotlab_common::model::files::{UploadBatch, UploadError, is_noise, set_cp949_decoder};
 use slotlab_ui_protocol::msg::{Message, ProjectMessage};
 use slotlab_ui_protocol::{unpack, workbook};
 use std::collections::VecDeque;

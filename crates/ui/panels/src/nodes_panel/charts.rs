@@ -1,6 +1,6 @@
 //! The bars and the table of the Nodes panel. Lengths are SVG attributes, because the page allows no inline style.
 
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::nodes_panel::{
     Column, Comparison, MasterRow, MastersView, NodesMessage,

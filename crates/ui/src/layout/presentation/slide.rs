@@ -5,7 +5,7 @@ use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::term::RichText;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::class::ClassView;

@@ -10,7 +10,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::primitives::Slot;
+use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::bar::BarMessage;
 use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::data::{

@@ -7,7 +7,7 @@ use slotlab_ui_kit::focus::{step_among, trap_focus, use_field_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::input::value;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::requests::RequestsMsg;
 use slotlab_ui_protocol::msg::{Message, Navigation};
 use slotlab_ui_protocol::view::button::Button;

@@ -9,7 +9,7 @@ pub(crate) use picture::{Picture, exported, shape};
 use slotlab_ui_kit::choice::{self, ChoiceSelect};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::view::diagram::{Diagram, Table};
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! Writes the still of a figure: one SVG with a wide and a narrow drawing, of which the shape of its box chooses one.
 
 use super::animation::Frame;
-use slotlab_ui_protocol::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::view::figure::STILL_SIZES;
 use slotlab_ui_protocol::view::reel::Still;
 

@@ -15,7 +15,7 @@ use crate::stage::StageView;
 use animation::{Frame, animate};
 use markup::{MarkupNode, read};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::i18n::Lang;
+use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::page::Theme;
 use slotlab_ui_protocol::view::data::DataView;
 use slotlab_ui_protocol::view::diagram::Diagram;

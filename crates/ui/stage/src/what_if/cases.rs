@@ -5,7 +5,7 @@ use slotlab_ui_kit::browser;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::result_row::{ResultMark, result_row};
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
 use slotlab_ui_protocol::view::what_if::{CaseGroup, CaseRow};

@@ -1,6 +1,6 @@
 //! The reduced "What if" view for lessons: all results, but only the controls that run the analysis and play a failure.
 
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::view::what_if::WhatIfView;
 
 /// The number of failing cases that keep their Watch button.

@@ -5,7 +5,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::term::RichText;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::class::ClassMsg;
 use slotlab_ui_protocol::view::class::{CountedChoice, MomentLink, TaskView};

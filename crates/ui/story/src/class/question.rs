@@ -3,7 +3,7 @@
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::term::RichText;
-use slotlab_ui_protocol::i18n::{Lang, word};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::lesson::AnsweredQuestion;

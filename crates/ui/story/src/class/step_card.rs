@@ -12,7 +12,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
-use slotlab_ui_protocol::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::class::{ClassMsg, LessonLine};
 use slotlab_ui_protocol::msg::lesson::LessonMsg;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, ShareMessage};

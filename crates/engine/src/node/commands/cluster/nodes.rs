@@ -5,15 +5,15 @@
 //! `clusterCommand`. Spec: commands 3, failover 6.
 
 use super::known;
-use crate::data::arguments::{int, is, text};
-use crate::data::{CommandError, CommandResult};
-use crate::model::Epoch;
-use crate::model::fact::ManualMode;
+use slotlab_keyspace::arguments::{int, is, text};
+use slotlab_keyspace::{CommandError, CommandResult};
+use slotlab_common::model::Epoch;
+use slotlab_common::model::fact::ManualMode;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::Call;
 use crate::node::log::Level::Notice;
-use crate::primitives::Reply;
+use slotlab_common::primitives::Reply;
 use bytes::Bytes;
 use std::net::IpAddr;
 
@@ -61,7 +61,7 @@ fn too_many(call: &Call<'_>) -> CommandError {
 pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let peer = match known(node, &call.argv[2]) {
         Err(_)
-            if crate::primitives::NodeId::from_hex(&call.argv[2])
+            if slotlab_common::primitives::NodeId::from_hex(&call.argv[2])
                 .is_some_and(|id| node.cluster.was_forgotten(&id)) =>
         {
             return Ok(Reply::OK);

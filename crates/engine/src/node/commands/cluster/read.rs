@@ -4,17 +4,17 @@
 //! `addShardReplyForClusterShards`. Spec: commands 2.
 
 use super::known;
-use crate::data::arguments::int;
-use crate::data::{CommandError, CommandResult};
-use crate::model::config::EndpointType;
-use crate::model::message::{Flags, MessageKind};
+use slotlab_keyspace::arguments::int;
+use slotlab_keyspace::{CommandError, CommandResult};
+use slotlab_common::model::config::EndpointType;
+use slotlab_common::model::message::{Flags, MessageKind};
 use crate::node::Node;
 use crate::node::cluster::{Peer, PeerIx};
 use crate::node::commands::Call;
 use crate::node::route::endpoint;
-use crate::primitives::order::Arrange;
-use crate::primitives::{NodeId, SlotSet};
-use crate::primitives::{Reply, Slot};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{NodeId, SlotSet};
+use slotlab_common::primitives::{Reply, Slot};
 use bytes::Bytes;
 use std::fmt::Write;
 

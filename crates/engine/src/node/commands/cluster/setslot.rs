@@ -3,14 +3,14 @@
 //! In Redis: `clusterCommand`. In Valkey: `clusterCommandSetSlot`.
 
 use super::{find, known, slot};
-use crate::data::arguments::{is, lower, text};
-use crate::data::{CommandError, CommandResult};
+use slotlab_keyspace::arguments::{is, lower, text};
+use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::waits::{Wait, timeout};
 use crate::node::commands::{Call, Outcome};
 use crate::node::io::Outbox;
-use crate::primitives::{Argv, Reply, Slot, Time};
+use slotlab_common::primitives::{Argv, Reply, Slot, Time};
 
 /// How long Valkey waits for its replicas unless TIMEOUT says otherwise, in milliseconds.
 const DEFAULT_TIMEOUT: u64 = 2000;

@@ -1,12 +1,12 @@
 //! CLUSTER SLOT-STATS, with the one metric that is always on: `key-count`.
 
 use super::slot;
-use crate::data::arguments::{int, is, text};
-use crate::data::{CommandError, CommandResult};
+use slotlab_keyspace::arguments::{int, is, text};
+use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::commands::Call;
-use crate::primitives::order::Arrange;
-use crate::primitives::{Reply, Slot};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Reply, Slot};
 use bytes::Bytes;
 
 pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> CommandResult {

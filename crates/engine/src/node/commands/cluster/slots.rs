@@ -3,10 +3,10 @@
 //! All arguments are validated before any slot changes. In Redis: `clusterCommand`. Spec: commands 3.
 
 use super::slot;
-use crate::data::{CommandError, CommandResult};
+use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::commands::Call;
-use crate::primitives::{Reply, Slot, SlotSet};
+use slotlab_common::primitives::{Reply, Slot, SlotSet};
 use bytes::Bytes;
 
 /// Whether slots are being assigned or unassigned.

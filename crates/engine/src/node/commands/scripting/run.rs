@@ -5,8 +5,8 @@
 //! Spec: redirections 6.
 
 use super::syntax::{Expression, Operator, Statement};
-use crate::data::CommandError;
-use crate::data::row::CommandFlags;
+use slotlab_keyspace::CommandError;
+use slotlab_keyspace::row::CommandFlags;
 use crate::node::Node;
 use crate::node::commands::acl_log::{Context, check_and_log};
 use crate::node::commands::index::look_up;
@@ -15,7 +15,7 @@ use crate::node::commands::users::Denial;
 use crate::node::commands::{Call, Command, FEW_REPLICAS, Outcome};
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route};
-use crate::primitives::{Argv, Reply};
+use slotlab_common::primitives::{Argv, Reply};
 use bytes::Bytes;
 
 /// A Lua value. A missing key is `false`, not `nil`.

@@ -1,21 +1,19 @@
-//! Runs a container's shell script. [`crate::shell`] interprets it, and this file performs its `redis-cli` calls,
+//! Runs a container's shell script. [`slotlab_client_tools::shell`] interprets it, and this file performs its `redis-cli` calls,
 //! sleeps and network probes.
 //!
 //! Servers that the script starts are modelled as separate containers (`Container::inside`) that are already running. A
 //! script that starts one therefore continues at once, or blocks forever if it would wait for the server.
 
-use crate::cli::io::{
-    CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome,
-};
-use crate::cli::pins::CreatePins;
-use crate::manager::Process;
-use crate::model::Profile;
-use crate::model::action::Place;
-use crate::model::spec::{ContainerIx, Program};
-use crate::model::start::Start;
-use crate::pins;
-use crate::primitives::{Millis, Time};
-use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
+use slotlab_client_tools::cli::io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome};
+use slotlab_client_tools::cli::pins::CreatePins;
+use slotlab_client_tools::manager::Process;
+use slotlab_common::model::Profile;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::{ContainerIx, Program};
+use slotlab_common::model::start::Start;
+use slotlab_client_tools::pins;
+use slotlab_common::primitives::{Millis, Time};
+use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
@@ -240,7 +238,7 @@ impl World {
         let addresses = namespace.iter().flat_map(|space| &space.addresses);
         start.addresses = addresses.map(|(_, ip)| ip.to_string()).collect();
         start.hostname = own.name;
-        start.variables.retain(|name, _| !crate::compose::gaps::is_hidden(name));
+        start.variables.retain(|name, _| !slotlab_client_tools::compose::gaps::is_hidden(name));
         (start.argv, start.input) = (argv.to_vec(), stdin.unwrap_or_default().to_owned());
         if let Some(conf) = self.node(ix).and_then(|node| node.disk().nodes_conf) {
             start.files.insert(format!("{}/nodes.conf", start.folder), conf.to_string());

@@ -3,12 +3,12 @@
 
 use super::shell_script::{ContainerScript, with_password};
 use super::{Command, ProgramKind};
-use crate::cli::io::CliEnv;
-use crate::manager::Process;
-use crate::model::action::Place;
-use crate::model::spec::ContainerIx;
-use crate::model::start::Start;
-use crate::pins;
+use slotlab_client_tools::cli::io::CliEnv;
+use slotlab_client_tools::manager::Process;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::start::Start;
+use slotlab_client_tools::pins;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::{ClientId, EntryId};

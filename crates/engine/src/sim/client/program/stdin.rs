@@ -1,7 +1,7 @@
 //! A client program's standard input, read line by line from a terminal or as bytes from a pipe.
 
 use super::{ClientProgram, ProgramKind};
-use crate::cli::io::{CliAnswer, Request};
+use slotlab_client_tools::cli::io::{CliAnswer, Request};
 
 impl ClientProgram {
     /// The node that a `redis-cli` talks to.

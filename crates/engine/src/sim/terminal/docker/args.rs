@@ -240,7 +240,6 @@ impl Invocation {
     }
 
     /// Whether it is a `compose up` that follows the logs.
-    #[doc(hidden)]
     pub fn is_attached_up(&self) -> bool {
         self.verb == "up" && !self.has("detach") && !self.has("wait")
     }

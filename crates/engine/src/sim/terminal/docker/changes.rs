@@ -2,9 +2,9 @@
 //! recreates, and which changes are not simulated.
 
 use super::args::Invocation;
-use crate::compose::{Caller, Diagnostic, DiagnosticCode, Files, Reading};
-use crate::model::Profile;
-use crate::model::spec::{ContainerIx, Program};
+use slotlab_client_tools::compose::{Caller, Diagnostic, DiagnosticCode, Files, Reading};
+use slotlab_common::model::Profile;
+use slotlab_common::model::spec::{ContainerIx, Program};
 use crate::sim::terminal::baseline::Source;
 use crate::sim::terminal::unmodelled::Unmodelled;
 use crate::sim::{ClientId, World};

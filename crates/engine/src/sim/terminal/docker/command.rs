@@ -6,8 +6,8 @@
 use super::args::{DockerTool, Invocation};
 use super::template::Template;
 use super::{container, no_such};
-use crate::model::Spec;
-use crate::model::spec::ContainerIx;
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::ContainerIx;
 use crate::sim::terminal::Failure;
 
 /// A lifecycle operation on containers.

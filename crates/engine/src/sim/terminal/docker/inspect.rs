@@ -6,8 +6,8 @@ use super::json::{Json, object};
 use super::tables::cell;
 use super::template::Template;
 use super::{container_id, containers, long_id};
-use crate::model::spec::{ContainerIx, Network, Publish};
-use crate::primitives::order::Arrange;
+use slotlab_common::model::spec::{ContainerIx, Network, Publish};
+use slotlab_common::primitives::order::Arrange;
 use crate::sim::terminal::processes::FIRST_PID;
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
@@ -143,7 +143,7 @@ impl World {
             (
                 "Env",
                 Json::List(
-                    crate::compose::gaps::visible_variables(own)
+                    slotlab_client_tools::compose::gaps::visible_variables(own)
                         .map(|(name, value)| format!("{name}={value}").into())
                         .collect(),
                 ),

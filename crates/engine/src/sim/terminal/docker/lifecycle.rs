@@ -6,8 +6,8 @@
 use super::args::DockerTool;
 use super::command::{LifecycleCommand, Verb};
 use super::{id, no_such};
-use crate::compose::print::daemon_error;
-use crate::model::spec::ContainerIx;
+use slotlab_client_tools::compose::print::daemon_error;
+use slotlab_common::model::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, World};
 use std::collections::BTreeSet;
 

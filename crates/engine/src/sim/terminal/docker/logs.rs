@@ -1,12 +1,12 @@
 //! Simulates `docker logs` and `docker compose logs` in a script, printing the lines so far.
 
 use super::args::{DockerTool, Invocation};
-use crate::cli::{Note, OutputPart};
-use crate::compose::print;
-use crate::model::spec::ContainerIx;
-use crate::primitives::Time;
-use crate::primitives::order::Arrange;
-use crate::shell::SyscallResult;
+use slotlab_client_tools::cli::{Note, OutputPart};
+use slotlab_client_tools::compose::print;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_client_tools::shell::SyscallResult;
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
 

@@ -22,13 +22,13 @@ use super::container_id::{container_id, long_id};
 use super::files::DataFile;
 use super::unmodelled::Unmodelled;
 use super::{Failure, Outcome, Spawn};
-use crate::cli::Note;
-use crate::compose::print::daemon_error;
-use crate::model::Spec;
-use crate::model::action::{Action, Place};
-use crate::model::spec::ContainerIx;
-use crate::primitives::order::Gather;
-use crate::shell::{ProgramCall, ShellSession};
+use slotlab_client_tools::cli::Note;
+use slotlab_client_tools::compose::print::daemon_error;
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::{Action, Place};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Gather;
+use slotlab_client_tools::shell::{ProgramCall, ShellSession};
 use crate::sim::entry::Log;
 use crate::sim::{ClientId, ContainerState, World};
 use args::{DockerTool, Invocation};
@@ -66,13 +66,11 @@ pub fn containers(spec: &Spec) -> Vec<ContainerIx> {
 
 impl World {
     /// Whether Docker is available. It is not if the servers are plain processes on one machine.
-    #[doc(hidden)]
     pub fn has_docker(&self) -> bool {
         !self.spec.is_plain() || self.spec.containers.is_empty()
     }
 
     /// Whether every container belongs to the project in the shell's working directory.
-    #[doc(hidden)]
     pub fn has_one_project(&self) -> bool {
         let is_own = |origin: &std::sync::Arc<super::Origin>| {
             origin.project.as_ref() == Some(&self.spec.project)

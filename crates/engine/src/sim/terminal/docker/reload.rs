@@ -1,10 +1,10 @@
 //! Makes a restarting server pick up the current contents of its mounted configuration file.
 
 use super::Context;
-use crate::compose::{self, Reading};
-use crate::model::Spec;
-use crate::model::spec::{ContainerIx, Program, Server};
-use crate::shell::ShellSession;
+use slotlab_client_tools::compose::{self, Reading};
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::{ContainerIx, Program, Server};
+use slotlab_client_tools::shell::ShellSession;
 use crate::sim::terminal::baseline::is_definition;
 use crate::sim::terminal::files::DataFile;
 use crate::sim::{ClientId, Place, World};
@@ -12,7 +12,6 @@ use std::sync::Arc;
 
 impl World {
     /// The server in container `ix` with its configuration file reread. `None` if that changes nothing.
-    #[doc(hidden)]
     pub fn reloaded_server(&self, ix: ContainerIx, reading: &Reading) -> Option<Server> {
         let (found, new) = self.server_in(ix, reading)?;
         (reading.configs.contains_key(&found) && Some(&new) != self.server(ix)).then_some(new)

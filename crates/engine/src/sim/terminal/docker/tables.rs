@@ -6,9 +6,9 @@
 use super::args::{DockerTool, Invocation};
 use super::command::{ContainerTable, columns};
 use super::{containers, id};
-use crate::model::spec::{ContainerIx, Program};
-use crate::primitives::Time;
-use crate::primitives::order::Arrange;
+use slotlab_common::model::spec::{ContainerIx, Program};
+use slotlab_common::primitives::Time;
+use slotlab_common::primitives::order::Arrange;
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
 
@@ -230,7 +230,7 @@ pub(super) fn table(lines: &[String]) -> String {
             let width = if n + 1 == columns {
                 0
             } else {
-                widths[n].min(crate::compose::print::MAX_PADDING)
+                widths[n].min(slotlab_client_tools::compose::print::MAX_PADDING)
             };
             text += &format!("{cell:width$}");
         }

@@ -5,14 +5,14 @@ use super::args::DockerTool;
 use super::command::{LifecycleCommand, Verb};
 use super::container_id;
 use super::lifecycle::{LifecyclePlan, LifecycleStep, StepCompletion, plan};
-use crate::cli::{Note, OutputPart};
-use crate::compose::print::{self, RowProgress, UpRow};
-use crate::model::Spec;
-use crate::model::action::{Action, Place};
-use crate::model::spec::{ContainerIx, Program, Until};
-use crate::primitives::{Millis, Time};
-use crate::recording::check::{MAX_CONTAINERS, MAX_SERVERS};
-use crate::shell::SyscallResult;
+use slotlab_client_tools::cli::{Note, OutputPart};
+use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::{Action, Place};
+use slotlab_common::model::spec::{ContainerIx, Program, Until};
+use slotlab_common::primitives::{Millis, Time};
+use slotlab_client_tools::recording::check::{MAX_CONTAINERS, MAX_SERVERS};
+use slotlab_client_tools::shell::SyscallResult;
 use crate::sim::docker::refusal;
 use crate::sim::entry::Log;
 use crate::sim::terminal::{Failure, Origin, Outcome, Spawn, error_line, note_parts};
@@ -141,7 +141,7 @@ impl World {
             self.runtime_mut(old).forget();
             self.forget_shell(Place::Container(old));
         }
-        let is_new = |network: &&crate::model::spec::Network| {
+        let is_new = |network: &&slotlab_common::model::spec::Network| {
             self.find_network(&network.name).is_none() && self.is_project_network(network)
         };
         let made = spec

@@ -4,7 +4,7 @@ use super::StepCardProps;
 use slotlab_ui_kit::design_editor::TestButton;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
-use slotlab_ui_protocol::i18n::word;
+use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::class::ClassMsg;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::button::Button;

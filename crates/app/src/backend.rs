@@ -1,0 +1,477 @@
+//! The engine's end of the page protocol: owns the session, handles the page's requests, and decides how much of the
+//! view to rebuild.
+//!
+//! A frame rebuilds only the moment (clock, playhead, packets). The rest is rebuilt after a user action or a new event
+//! in the run, and periodically while the simulation plays.
+
+#[cfg(test)]
+mod round_trip;
+pub mod session_access;
+
+use crate::api::ArticleConnection;
+use crate::classroom::Classroom;
+use crate::controls::view::node_actions;
+use crate::effects::Effect;
+use crate::labs::view::sidebar;
+use crate::picture::stage::view::packets::Traffic;
+use crate::session::{diagnosis, newer_link};
+use crate::simulation::console::view::transcript;
+use crate::tools::builder::steps::Step;
+use crate::view::View;
+use crate::view::animation::{self, PictureFrames};
+use crate::view::{embed_figure, frame};
+use crate::{Session, view};
+use slotlab_engine::export;
+use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::msg::{Message, Request, ShareMessage};
+use slotlab_ui_protocol::update::{EmbedWork, Update, ViewChanges};
+use slotlab_ui_protocol::view::reel::PictureOptions;
+use slotlab_ui_protocol::{FrameCadence, Packed, UnloadEffects, UnloadUpdate, pack};
+use slotlab_engine::timeline::RecordingError;
+use slotlab_what_if::analysis::{Job, Output};
+use std::mem::take;
+
+/// Readings of the host machine. They affect how work is divided into frames, never what happens in a run.
+#[derive(Clone, Copy, Debug)]
+pub struct Gauges {
+    /// A monotonic wall clock, in microseconds.
+    pub wall: fn() -> u64,
+    /// The memory in use, in bytes.
+    pub memory: fn() -> u64,
+}
+
+/// The session state that can change during a frame. Any difference requires a full rebuild of the view.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct ViewInputs {
+    entries: usize,
+    chapters: usize,
+    /// The number of saved branches that have yet to be restored.
+    pending_branches: usize,
+    /// Whether the classroom has an exercise and has finished grading. A few submissions take less than a frame.
+    graded: bool,
+    /// The hop that the Requests view shows, and whether it is playing.
+    hop: Option<(usize, bool)>,
+    /// The step of `--cluster create` on the screen, which may be playing.
+    create_step: Option<Step>,
+    /// The revision of the "What if" results, which other workers deliver.
+    what_if: u64,
+    design: u64,
+    is_program_partial: bool,
+}
+
+/// The session, and the record of what was last sent to the page.
+#[derive(Debug)]
+pub struct Backend {
+    session: Session,
+    gauges: Gauges,
+    /// The connection to the article that embeds the page.
+    article: Option<ArticleConnection>,
+    /// The last full view, the state that it was built from, and the session's wall-clock time then.
+    drawn: Option<(View, ViewInputs, u64)>,
+    /// The time that building the last view took, in wall-clock microseconds.
+    drawing_took: u64,
+    /// The file revision and the language for which the files panel was last built.
+    edited: Option<(u64, Lang)>,
+    sent: ViewChanges,
+    /// The session's wall-clock time until which every animation frame is requested.
+    animate_until: u64,
+    /// The changes that the page's unload snapshot does not include yet.
+    unsaved: UnsavedChange,
+    /// The earliest wall-clock times, in microseconds, for the next unload snapshot: after an action, and when only
+    /// time has passed.
+    next_snapshot_at: (u64, u64),
+    /// See [`Update::embed_work`]. It is refreshed together with the unload snapshot.
+    embed_work: Option<EmbedWork>,
+}
+
+/// The most significant change since the last unload snapshot, which is what the page saves when it closes.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum UnsavedChange {
+    Nothing,
+    /// Time has passed.
+    Time,
+    /// The user acted, or the simulation stopped.
+    Act,
+}
+
+/// The shortest interval between view rebuilds during playback, in wall-clock microseconds. Offsets and ages change
+/// without any event.
+const REFRESH_US: u64 = 150_000;
+/// The interval between view rebuilds with reduced motion, in wall-clock microseconds.
+const STEP_US: u64 = 1_000_000;
+/// The time that one frame may spend replaying a recording or grading, in wall-clock microseconds. It bounds the input
+/// delay.
+const WORK_US: u64 = 80_000;
+/// The time that one frame may spend trying remedies during playback, in wall-clock microseconds: for missing results,
+/// and for refreshing them.
+const TRIAL_US: (u64, u64) = (28_000, 3_000);
+/// How long every frame is requested after something moved, in wall-clock microseconds.
+const ANIMATION_LINGER_US: u64 = 500_000;
+/// The most events that a small cluster's gossip causes in one frame.
+const FEW_EVENTS: u64 = 120;
+/// With more servers than this, some gossip is always in flight.
+const FEW_SERVERS: usize = 40;
+/// Optional work, such as refreshing the view or the unload snapshot, gets at most the time divided by this.
+const OPTIONAL_WORK_DIVISOR: u64 = 25;
+/// The engine's memory limit in bytes, above which a replay fails.
+const MAX_MEMORY: u64 = 1 << 30;
+/// An unload snapshot that takes less than this is not noticeable and is not throttled, in wall-clock microseconds.
+const QUICK_SNAPSHOT_US: u64 = 50_000;
+
+impl Backend {
+    /// Starts a session. The returned update has all parts of the view.
+    pub fn new(session: Session, gauges: Gauges) -> (Backend, Update) {
+        let mut backend = Backend {
+            session,
+            gauges,
+            article: None,
+            drawn: None,
+            drawing_took: 0,
+            edited: None,
+            sent: ViewChanges::default(),
+            animate_until: 0,
+            unsaved: UnsavedChange::Act,
+            next_snapshot_at: (0, 0),
+            embed_work: None,
+        };
+        let update = backend.build_update(true);
+        (backend, update)
+    }
+
+    /// The session.
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
+    /// The classroom, for other threads that help to grade its submissions.
+    pub fn classroom(&mut self) -> &mut Classroom {
+        &mut self.session.desk
+    }
+
+    /// Sets whether a worker pool runs the "What if" jobs. Returns whether there are jobs for it.
+    pub fn set_pool(&mut self, has_pool: bool) -> bool {
+        self.session.what_if.set_pool(has_pool);
+        self.session.what_if.is_running()
+    }
+
+    /// Sets whether parts of the program have yet to be downloaded. Returns whether remedies wait for them.
+    pub fn set_partial(&mut self, is_partial: bool) -> bool {
+        self.session.is_program_partial = is_partial;
+        is_partial && self.session.diagnosis.awaits_download
+    }
+
+    /// A job for a worker of the pool, with its id.
+    pub fn lend_job(&mut self) -> Option<(u64, Job)> {
+        self.session.what_if.lend()
+    }
+
+    /// Accepts the output of the job with this id.
+    pub fn accept_output(&mut self, id: u64, output: Output) {
+        self.session.what_if.accept(id, output);
+    }
+
+    /// Handles a request from the page and returns the resulting update.
+    pub fn handle(&mut self, request: Request) -> Update {
+        match request {
+            Request::Message(Message::Frame { elapsed }) => {
+                let began = (self.gauges.wall)();
+                let anew = self.frame(elapsed) | self.try_remedies(began);
+                if anew {
+                    self.unsaved = self.unsaved.max(if self.is_playing() {
+                        UnsavedChange::Time
+                    } else {
+                        UnsavedChange::Act
+                    });
+                }
+                return self.build_update(anew);
+            }
+            Request::Message(Message::Share(ShareMessage::Shoot { moves })) => {
+                return self.send_frames(animation::of_session(&self.session, moves));
+            }
+            Request::Message(Message::Share(ShareMessage::SaveStill)) => {
+                return self.send_frames(embed_figure::still(&self.session));
+            }
+            Request::Message(msg) => self.session.update(msg),
+            Request::NodeKey { node, key } => {
+                if let Some(message) = node_actions::for_key(&self.session, &node, &key) {
+                    self.session.update(message);
+                }
+            }
+            Request::ConnectArticle => self.article = Some(ArticleConnection::default()),
+            Request::Article(text) => {
+                if let Some(article) = &mut self.article {
+                    article.receive(&text, &mut self.session);
+                }
+            }
+        }
+        self.animate_until = self.session.playback.wall + ANIMATION_LINGER_US;
+        // Run an empty frame, so that the reply includes what the action starts. The state in between would flash for
+        // one frame.
+        if self.is_playing() {
+            self.session.update(Message::Frame { elapsed: 0 });
+        }
+        self.unsaved = UnsavedChange::Act;
+        self.build_update(true)
+    }
+
+    /// An update with the frames of a picture to export.
+    fn send_frames(&mut self, frames: Option<PictureFrames>) -> Update {
+        let mut update = self.build_update(false);
+        update.changes.reel = Packed::of(&frames);
+        // Forget that the frames were sent, so that the next view clears them.
+        self.sent.reel = Packed::default();
+        update
+    }
+
+    /// Advances the session by one frame. Returns whether more than the moment may have changed.
+    fn frame(&mut self, elapsed: u64) -> bool {
+        // Also rebuild the view in the frame in which background work ends, when playback stops however short it was,
+        // and when a toast expires during a pause.
+        let worked = self.has_background_work();
+        let before = (self.session.playback.playing, self.session.past.toast());
+        self.advance_playback(elapsed);
+        let until = (self.gauges.wall)() + WORK_US;
+        while self.has_background_work() && (self.gauges.wall)() < until {
+            self.session.update(Message::Frame { elapsed: 0 });
+            if MAX_MEMORY < (self.gauges.memory)() {
+                self.session.update(ShareMessage::Fail(RecordingError::TooMuch));
+            }
+        }
+        let Session { playback, past, page, .. } = &self.session;
+        // Refresh less often while grading: drawing a table of 200 rows takes as long as replaying several submissions.
+        let grades = self.session.desk.is_busy();
+        let least = if page.still || grades { STEP_US } else { REFRESH_US };
+        let every = (OPTIONAL_WORK_DIVISOR * self.drawing_took).clamp(least, STEP_US);
+        let stale = |(_, inputs, at): &(View, ViewInputs, u64)| {
+            let goes_on = self.cadence() != FrameCadence::Rests;
+            *inputs != self.view_inputs() || (goes_on && at + every <= playback.wall)
+        };
+        (worked && !grades)
+            || before != (playback.playing, past.toast())
+            || self.drawn.as_ref().is_none_or(stale)
+    }
+
+    /// Tries remedies for the rest of the frame that started at `began`, and for at least one slice. Returns whether
+    /// their list has changed.
+    fn try_remedies(&mut self, began: u64) -> bool {
+        let budget = match self.session.remedies() {
+            _ if !self.is_playing() => WORK_US / 2,
+            None => TRIAL_US.0,
+            Some(_) => TRIAL_US.1,
+        };
+        let mut has_changed = false;
+        while self.session.diagnosis.is_trying() {
+            has_changed |= diagnosis::advance(&mut self.session);
+            if began + budget <= (self.gauges.wall)() {
+                break;
+            }
+        }
+        has_changed
+    }
+
+    /// Advances playback, and requests every frame if it is slowed down, so that packets fly smoothly, or sped up or
+    /// busy, so that each frame stays short.
+    fn advance_playback(&mut self, elapsed: u64) {
+        let read = |session: &Session| {
+            let world = session.run.as_ref().map(|run| run.world());
+            world.map_or((0, 0), |world| (world.now().0, world.events_handled()))
+        };
+        let (then, handled) = read(&self.session);
+        self.session.update(Message::Frame { elapsed });
+        let (now, events) = read(&self.session);
+        let plain = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(then));
+        let is_crowd =
+            self.session.run.as_ref().is_some_and(|run| FEW_SERVERS < run.shown_servers().len());
+        if !plain || is_crowd || FEW_EVENTS < events.saturating_sub(handled) {
+            self.animate_until = self.session.playback.wall + ANIMATION_LINGER_US;
+        }
+    }
+
+    /// Whether background work, such as replaying or grading, needs more frames.
+    fn has_background_work(&self) -> bool {
+        self.session.is_opening()
+            || self.session.awaits_keys()
+            || self.session.design.is_working()
+            || self.session.challenges.is_replaying()
+            || self.session.desk.is_busy()
+            || self.session.replays.is_computing()
+            || self.session.what_if.needs_frames()
+    }
+
+    fn is_playing(&self) -> bool {
+        self.session.playback.playing && !self.session.is_held()
+    }
+
+    fn cadence(&self) -> FrameCadence {
+        let is_trying = self.session.diagnosis.is_trying();
+        let is_waiting = self.session.design.has_timer() || self.session.diagnosis.awaits_download;
+        if self.has_background_work()
+            || 0 < self.view_inputs().pending_branches
+            || self.article.as_ref().is_some_and(ArticleConnection::is_busy)
+        {
+            FrameCadence::Works
+        } else if is_waiting && !self.is_playing() {
+            FrameCadence::Drifts
+        } else if !self.is_playing() {
+            if is_trying { FrameCadence::Works } else { FrameCadence::Rests }
+        } else if is_trying || self.session.playback.wall <= self.animate_until {
+            FrameCadence::Plays
+        } else {
+            FrameCadence::Drifts
+        }
+    }
+
+    fn view_inputs(&self) -> ViewInputs {
+        let run = self.session.run.as_ref();
+        let (entries, pending_branches) =
+            run.map_or((0, 0), |run| (run.log().len(), run.pending_branch_count()));
+        let Session { playback, desk: classroom, .. } = &self.session;
+        let graded =
+            (classroom.chosen.is_some() || classroom.feedback.is_active()) && !classroom.is_busy();
+        let create_step = self.session.builder.steps().map(|steps| steps.step);
+        ViewInputs {
+            entries,
+            chapters: playback.director.told(),
+            pending_branches,
+            graded,
+            hop: self.session.navigation.requests.position(),
+            create_step,
+            what_if: self.session.what_if.revision,
+            design: self.session.design.revision,
+            is_program_partial: self.session.is_program_partial,
+        }
+    }
+
+    /// Builds the update for the page. With `anew` it rebuilds the whole view, and otherwise only the moment.
+    fn build_update(&mut self, anew: bool) -> Update {
+        let anew = self.session.follow_embed_work() || anew;
+        let article = self.article.as_mut().filter(|_| anew);
+        let replies =
+            article.map(|article| article.take_outgoing(&mut self.session)).unwrap_or_default();
+        if !replies.is_empty() {
+            // The article does not repeat an answered request after a reload, so the embed's lab must include it.
+            self.unsaved = UnsavedChange::Act;
+        }
+        // A request may have changed the lab.
+        self.session.follow_embed_work();
+        let effects = self
+            .session
+            .take_effects()
+            .into_iter()
+            .map(|effect| self.add_transcript(effect))
+            .collect();
+        let mut changes = if anew { self.draw() } else { ViewChanges::default() };
+        if anew || !self.session.page.still {
+            self.draw_moment(&mut changes);
+        }
+        changes.omit_sent(&mut self.sent);
+        let parting = self.unload_update(changes.moment.is_new());
+        let embed_work = self.embed_work.take();
+        let needs_update = newer_link::take_request(&mut self.session);
+        let (cadence, needs_persistence) = (self.cadence(), self.session.storage.needs_persistence);
+        Update {
+            changes,
+            effects,
+            parting,
+            embed_work,
+            replies,
+            cadence,
+            needs_update,
+            needs_persistence,
+            has_unsaved_work: self.session.has_unsaved_work(),
+        }
+    }
+
+    fn draw(&mut self) -> ViewChanges {
+        let began = (self.gauges.wall)();
+        diagnosis::sync(&mut self.session);
+        let session = &self.session;
+        let view = view::of(session);
+        let mut changes = view.pack();
+        changes.reel = Packed::of(&None);
+        self.drawing_took = (self.gauges.wall)().saturating_sub(began);
+        let edited = (session.bench.revision(), session.page.lang);
+        if self.edited.replace(edited) != Some(edited) {
+            changes.rail = Packed::of(&sidebar::draw(session));
+        }
+        self.drawn = Some((view, self.view_inputs(), session.playback.wall));
+        changes
+    }
+
+    fn draw_moment(&self, changes: &mut ViewChanges) {
+        let Some((view, ..)) = &self.drawn else { return };
+        let mut moment = frame::draw(&self.session, &view.stage, &view.taken, &view.timeline);
+        let mut packets = take(&mut moment.packets);
+        let moves = self.is_playing() && !self.session.page.still;
+        let traffic = if moves { packets.take_traffic() } else { Traffic::default() };
+        changes.moment = Packed::of(&moment);
+        changes.packets = Packed::of(&packets);
+        changes.traffic = Packed::of(&traffic);
+    }
+
+    /// Adds the run's transcript to the effects that need it.
+    fn add_transcript(&self, effect: Effect) -> Effect {
+        let text = || self.shared_transcript().unwrap_or_default();
+        match effect {
+            Effect::Transcript => {
+                Effect::HandOver { name: export::TRANSCRIPT.into(), text: text() }
+            }
+            // The builder's project has not run.
+            Effect::Pack { name, mut files } if name != crate::tools::builder::ARCHIVE => {
+                files.push((export::TRANSCRIPT.into(), text()));
+                Effect::Pack { name, files }
+            }
+            effect => effect,
+        }
+    }
+
+    /// The transcript as others may get it. If the redaction changes the run, its commands are played again, because
+    /// their output may quote what was taken out.
+    #[inline(never)]
+    fn shared_transcript(&self) -> Option<String> {
+        let (session, lang) = (&self.session, self.session.page.lang);
+        let shared = session.recording()?;
+        if Some(&shared) == session.own_recording().as_ref() {
+            return Some(transcript(lang, session.run.as_ref()?));
+        }
+        let look = PictureOptions { lang, theme: session.page.theme, moves: false };
+        let replayed = animation::open(&shared.to_json(), look).ok()?;
+        Some(transcript(lang, replayed.run.as_ref()?))
+    }
+
+    /// The data that lets a reload restore the shown moment: a full snapshot, or only the position. The position is not
+    /// sent while an action is missing from the snapshot.
+    fn unload_update(&mut self, moved: bool) -> Option<UnloadUpdate> {
+        if let Some(snapshot) = self.unload_snapshot() {
+            return Some(UnloadUpdate::Whole(snapshot));
+        }
+        let wanted = moved && self.unsaved < UnsavedChange::Act;
+        wanted.then(|| self.session.save_cursor_effect()).flatten().map(UnloadUpdate::Postscript)
+    }
+
+    /// A new unload snapshot, if one is due. One follows each action, but slow ones get at most a tenth of the time. If
+    /// only the clock advanced, it also waits one microsecond per byte: a lab of 100 nodes has a million bytes.
+    fn unload_snapshot(&mut self) -> Option<UnloadEffects> {
+        let from = match self.unsaved {
+            UnsavedChange::Nothing => return None,
+            // Do not save a branch that is only partly computed.
+            _ if self.session.replays.branch.is_some() => return None,
+            UnsavedChange::Act => self.next_snapshot_at.0,
+            UnsavedChange::Time => self.next_snapshot_at.1,
+        };
+        let began = (self.gauges.wall)();
+        if began < from {
+            return None;
+        }
+        let effects = self.session.last_effects();
+        let unanswered = self.article.as_ref().and_then(ArticleConnection::work_before_request);
+        self.embed_work = unanswered.cloned().or_else(|| self.session.embed_work());
+        let took = (self.gauges.wall)().saturating_sub(began);
+        let soonest = began + if took < QUICK_SNAPSHOT_US { 0 } else { 10 * took };
+        let bytes = pack(&effects).len() + pack(&self.embed_work).len();
+        self.unsaved = UnsavedChange::Nothing;
+        self.next_snapshot_at =
+            (soonest, soonest + (OPTIONAL_WORK_DIVISOR * took).max(bytes as u64));
+        Some(UnloadEffects(effects))
+    }
+}

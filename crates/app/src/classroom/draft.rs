@@ -1,0 +1,206 @@
+//! Turns a moment of the author's run into an exercise: a title, a task, and checks that are false at that moment.
+//!
+//! Each check is evaluated continuously at two points. It should be false at the start, or there is nothing to do. The
+//! author's later actions should make it true, or the exercise may be impossible. The suggested checks are in
+//! `classroom::view::draft`.
+
+pub use slotlab_ui_protocol::msg::author::{AuthorMsg, DraftCheck};
+
+use crate::effects::{Effect, Effects};
+use crate::labs::sharing::recording::SharedMoment;
+use crate::lessons::{Begin, with_check_context};
+use crate::simulation::run::Run;
+use crate::simulation::run::replay::played;
+use slotlab_common::primitives::Time;
+use slotlab_what_if::redact::Secrets;
+use slotlab_engine::sim::World;
+use slotlab_what_if::checks::{CheckContext, Expression, LessonError};
+use crate::formats::parse_exercise;
+use slotlab_engine::timeline::Recording;
+use serde::{Deserialize, Serialize};
+use std::cell::OnceCell;
+
+/// An exercise that a teacher is authoring.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct ExerciseDraft {
+    /// The exercise's title.
+    pub title: String,
+    /// The instructions for the student.
+    pub task: String,
+    /// The goals and rules that decide whether the exercise is solved.
+    pub checks: Vec<DraftCheck>,
+    /// The starting moment as a run link.
+    link: String,
+    /// The passwords that have placeholders in `link`, and so get them in the texts.
+    #[serde(default)]
+    secrets: Secrets,
+    /// The world at the starting moment. After a reload it is replayed from `link`.
+    #[serde(skip)]
+    world: OnceCell<Option<World>>,
+    /// The position of the starting moment in the run that `life` identifies.
+    begin: Begin,
+    pub(crate) life: u64,
+    /// Whether the draft has been added to the teacher's dialog for handing out.
+    pub(crate) is_handed_out: bool,
+}
+
+/// The status of one check in a draft.
+#[derive(Clone, PartialEq, Debug)]
+pub enum CheckStatus {
+    /// The check's expression cannot be parsed.
+    Wrong(LessonError),
+    /// Whether the check holds at the start, and whether it holds at the author's cursor. The latter is `None` unless
+    /// the cursor is later in the same run.
+    Known(bool, Option<bool>),
+}
+
+impl ExerciseDraft {
+    /// Creates a draft that starts at the cursor, to which `moment` links. It copies the text and checks of
+    /// `words_of`.
+    pub(crate) fn new(
+        run: &Run,
+        moment: SharedMoment,
+        words_of: Option<ExerciseDraft>,
+    ) -> ExerciseDraft {
+        let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
+        let (title, task, checks) =
+            words_of.map(|it| (it.title, it.task, it.checks)).unwrap_or_default();
+        let world = Some(run.world().clone()).into();
+        ExerciseDraft {
+            title,
+            task,
+            checks,
+            link: moment.link,
+            secrets: moment.secrets,
+            world,
+            begin,
+            life: run.instance_id(),
+            is_handed_out: false,
+        }
+    }
+
+    /// Changes or downloads the draft.
+    pub(crate) fn edit(&mut self, msg: AuthorMsg, effects: &mut Effects) {
+        match msg {
+            AuthorMsg::Title(title) => self.title = title,
+            AuthorMsg::Task(task) => self.task = task,
+            AuthorMsg::Add(check) => {
+                // Move the focus: the pressed suggestion is gone, and an empty check still has to be filled in.
+                let is_empty = check.ask.is_empty();
+                self.checks.push(check);
+                effects.push(if is_empty {
+                    Effect::Focus("last-check")
+                } else {
+                    Effect::See("author-other")
+                });
+            }
+            AuthorMsg::Says(nth, says) => {
+                self.checks.get_mut(nth).into_iter().for_each(|own| own.says.clone_from(&says));
+            }
+            AuthorMsg::Asks(nth, ask) => {
+                self.checks.get_mut(nth).into_iter().for_each(|own| own.ask.clone_from(&ask));
+            }
+            AuthorMsg::Drop(nth) if nth < self.checks.len() => {
+                self.checks.remove(nth);
+            }
+            AuthorMsg::Drop(_) => {}
+            AuthorMsg::Save => {
+                let text = self.text();
+                effects.push(Effect::Save { name: "exercise.md".into(), text });
+            }
+            AuthorMsg::HandOut => self.is_handed_out = true,
+            AuthorMsg::Open | AuthorMsg::Anew => {}
+        }
+    }
+
+    /// Whether the author can try the draft in this run: it began here, has checks and is not handed out.
+    pub(crate) fn is_tried(&self, run: &Run) -> bool {
+        self.life == run.instance_id() && !self.checks.is_empty() && !self.is_handed_out
+    }
+
+    /// Whether the author has not acted since the draft's starting moment, so that only time has passed.
+    pub(crate) fn only_waited(&self, run: &Run) -> bool {
+        let acts = run.acts_since(&self.begin.mark, self.begin.at);
+        acts.is_some_and(<[_]>::is_empty)
+    }
+
+    /// Evaluates the check expression `ask` at the draft's start and at the run's cursor.
+    pub(crate) fn check_status(&self, run: Option<&Run>, ask: &str) -> CheckStatus {
+        let ask = match Expression::read(ask, 1) {
+            Ok(ask) => ask,
+            Err(error) => return CheckStatus::Wrong(error),
+        };
+        let run = run.filter(|run| run.instance_id() == self.life);
+        let Some((run, world)) = run.zip(self.world()) else {
+            return CheckStatus::Known(false, None);
+        };
+        let (begin, now) = (self.begin, run.world().now());
+        let then = with_check_context(run, begin, |seen| {
+            ask.holds(&CheckContext { world, log: &[], now: begin.at, ..*seen })
+        });
+        let later = run.acts_since(&begin.mark, begin.at).filter(|_| begin.at < now);
+        CheckStatus::Known(
+            then,
+            later.map(|_| with_check_context(run, begin, |seen| ask.holds(seen))),
+        )
+    }
+}
+
+impl ExerciseDraft {
+    fn world(&self) -> Option<&World> {
+        let play = || Some(played(Recording::read(&self.link).ok()?)?.world().clone());
+        self.world.get_or_init(play).as_ref()
+    }
+    /// The moment of the author's run at which it begins.
+    pub(crate) fn begins_at(&self) -> Time {
+        self.begin.at
+    }
+    /// The draft as the text of an exercise file.
+    pub fn text(&self) -> String {
+        let line = |text: &str| {
+            self.secrets.replace(text).split_whitespace().collect::<Vec<_>>().join(" ")
+        };
+        let checks = self.checks.iter().map(|own| {
+            let (mark, says) = (if own.stays { '!' } else { '-' }, escape_braces(&line(&own.says)));
+            format!("{mark} {says} => {}\n", line(&own.ask))
+        });
+        let title = line(&self.title);
+        let task = self
+            .secrets
+            .replace(&self.task)
+            .lines()
+            .map(without_block_marks)
+            .collect::<Vec<_>>()
+            .join("\n");
+        let task = task.split("\n\n").map(escape_braces).collect::<Vec<_>>().join("\n\n");
+        let (link, checks) = (&self.link, checks.collect::<String>());
+        format!(
+            "---\ntitle: {title}\nrun: {link}\n---\n\n## {title}\n\n{task}\n\n```check\n{checks}```\n"
+        )
+    }
+    /// The error from parsing the draft as an exercise, if any.
+    pub fn error(&self) -> Option<LessonError> {
+        parse_exercise(&self.text()).err()
+    }
+}
+
+/// Strips leading marks from a line of the instructions, so that it starts neither a part nor a fenced block. It may
+/// still start with a code span.
+fn without_block_marks(line: &str) -> &str {
+    let is_mark = |c: char| c == '#' || c.is_whitespace();
+    let line = line.trim_start_matches(is_mark).trim_end();
+    if line.starts_with("```") { line.trim_start_matches(|c| c == '`' || is_mark(c)) } else { line }
+}
+
+/// Escapes the braces in a paragraph so that they are literal text. Braces in code spans need no escaping.
+fn escape_braces(paragraph: &str) -> String {
+    let (mut escaped, mut is_code) = (String::new(), false);
+    for letter in paragraph.chars() {
+        is_code ^= letter == '`';
+        if !is_code && matches!(letter, '{' | '}') {
+            escaped.push('\\');
+        }
+        escaped.push(letter);
+    }
+    escaped
+}

@@ -1,0 +1,106 @@
+//! The result of replaying a hand-in.
+
+use crate::formats::course::LessonRef;
+use crate::formats::{Exercise, HandIn, Lesson, PartError};
+use serde::{Deserialize, Serialize};
+
+/// The result of grading one hand-in.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Grade {
+    /// The hand-in that was graded.
+    pub hand: HandIn,
+    /// The result of each part that has an exercise.
+    pub tasks: Vec<TaskResult>,
+    /// The result of each prediction question.
+    pub guesses: Vec<Guess>,
+    /// Whether the run's seed belongs to a different student name, which suggests copied work.
+    pub is_borrowed: bool,
+}
+
+/// The result of replaying one exercise part.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct TaskResult {
+    /// The index of the part in the lesson.
+    pub part: usize,
+    /// Whether each goal is reached, followed by whether each graded question is answered correctly. The budget, the
+    /// limits of a design and its failure tests follow, if the task has them.
+    pub goals: Vec<bool>,
+    /// Whether each rule (a condition that must stay true) holds.
+    pub rules: Vec<bool>,
+    /// A short description of each action that the student took.
+    pub way: Vec<String>,
+    /// The first command that was rejected or action that broke a rule.
+    pub wrong: Option<TaskMistake>,
+    /// The simulated time that the part took, in microseconds.
+    pub took: u64,
+    /// Whether the replay reached the same state that the student saw; `None` if that is not known.
+    pub same: Option<bool>,
+    /// A link for watching the replayed run.
+    pub link: String,
+    /// Why the part could not be graded. With an error, no goal is reached and `way` and `link` are empty.
+    #[serde(default)]
+    pub error: Option<PartError>,
+}
+
+/// A student's mistake in an exercise part.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum TaskMistake {
+    /// A command that was rejected, and its error message.
+    Refused(String, String),
+    /// An action that broke a rule, and the index of that rule.
+    Broke(String, usize),
+}
+
+/// A student's prediction together with the actual outcome.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Guess {
+    /// The index of the part in the lesson.
+    pub part: usize,
+    /// The index of the choice that the student predicted, if any.
+    pub guess: Option<usize>,
+    /// The index of the choice that came true in this run.
+    pub happened: Option<usize>,
+}
+
+impl TaskResult {
+    /// Whether there are goals, all of them are reached and all rules hold.
+    pub fn is_solved(&self) -> bool {
+        !self.goals.is_empty() && self.goals.iter().chain(&self.rules).all(|holds| *holds)
+    }
+    /// Why this part could not be graded. A refused part is not solved.
+    pub fn refusal(&self) -> Option<PartError> {
+        self.error
+    }
+    /// The result of a part that was not replayed, because it has no work or was refused.
+    pub(super) fn unplayed(
+        lesson: &Lesson,
+        part: usize,
+        exercise: &Exercise,
+        error: Option<PartError>,
+    ) -> TaskResult {
+        let goals = lesson.goal_texts(part).len() + lesson.parts[part].conditions().count();
+        let (goals, rules) = (vec![false; goals], vec![true; exercise.rules.len()]);
+        TaskResult { part, goals, rules, error, ..TaskResult::default() }
+    }
+}
+
+impl Grade {
+    /// Whether every part is solved. Steps of the course without an exercise only ask for their predictions.
+    pub fn is_solved(&self) -> bool {
+        let has_predicted = LessonRef::decode(&self.hand.exercise).parts.is_some()
+            && self.guesses.iter().all(|it| it.guess.is_some());
+        (!self.tasks.is_empty() || has_predicted) && self.tasks.iter().all(TaskResult::is_solved)
+    }
+    /// The indexes of the solved parts.
+    pub(crate) fn solved(&self) -> Vec<usize> {
+        self.tasks.iter().filter(|task| task.is_solved()).map(|task| task.part).collect()
+    }
+    /// How many hints were opened.
+    pub fn hints(&self) -> usize {
+        self.hand.works.iter().map(|work| work.hints).fold(0, usize::saturating_add)
+    }
+    /// The first mistake in any part.
+    pub fn wrong(&self) -> Option<&TaskMistake> {
+        self.tasks.iter().find_map(|task| task.wrong.as_ref())
+    }
+}

@@ -1,0 +1,76 @@
+//! Recognizes the download of a group assignment, which cannot be graded by student.
+//!
+//! Moodle names a group's folder with the group's id, which may equal a participant number. Canvas names a group's file
+//! with the group's name and the ID of one member.
+
+use super::directory::Directory;
+use super::receipt::Identity;
+use super::roster::matching::shared_words;
+use super::senders::Received;
+use super::submission_path::default_group;
+use slotlab_common::primitives::order::Gather;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The name of the group for each receipt that is a group's, by the receipt's index.
+pub(super) fn find_groups(directory: &Directory, all: &[Received<'_>]) -> BTreeMap<usize, String> {
+    if directory.students.is_empty() {
+        return BTreeMap::new();
+    }
+    let unnumbered = all.iter().filter(|it| it.receipt.submitter.account.is_none());
+    let unnumbered =
+        unnumbered.filter_map(|it| Some((it.index, default_group(&it.receipt.path)?.to_owned())));
+    unnumbered
+        .chain(named_after_groups(directory, all))
+        .chain(
+            all.iter()
+                .filter_map(|it| Some((it.index, group_prefix(directory, &it.receipt.submitter)?))),
+        )
+        .chain(shared_by_members(directory, all))
+        .gather()
+}
+
+/// The files with a group's name. Any name counts as one if most files are named after no student.
+fn named_after_groups(directory: &Directory, all: &[Received<'_>]) -> Vec<(usize, String)> {
+    let submitters = all.iter().map(|it| (it, &it.receipt.submitter));
+    let named: Vec<_> =
+        submitters.filter(|(_, who)| who.account.is_some() && !who.name.is_empty()).collect();
+    let mut unlisted = named.clone();
+    unlisted.retain(|(it, who)| {
+        directory.roster.index().named(&who.name).is_empty()
+            && !shared_words(it.typed(), &who.name).1
+    });
+    let has_another_s_number = |who: &Identity| {
+        let student = directory.by_account(who).map(|row| &directory.students[row].name);
+        // With anonymous marking, all files have the same word for a name.
+        student.is_some_and(|name| !name.is_empty() && shared_words(name, &who.name).0 == 0)
+            && unlisted.iter().all(|(_, it)| it.name != who.name || it.account == who.account)
+    };
+    let are_groups =
+        named.len() < 2 * unlisted.len() && unlisted.iter().any(|it| has_another_s_number(it.1));
+    unlisted.retain(|(_, who)| are_groups || directory.roster.is_group_name(&who.name));
+    unlisted.into_iter().map(|(it, who)| (it.index, who.name.clone())).collect()
+}
+
+/// The group in `Owls-Ann Lee`, as an older Moodle names each member's copy of a group's work.
+fn group_prefix(directory: &Directory, who: &Identity) -> Option<String> {
+    let row = directory.by_account(who).filter(|_| directory.roster.is_worksheet())?;
+    let group = directory.roster.group_of(row);
+    let prefix = format!("{}-", group.replace('_', " "));
+    let is_added =
+        who.name.starts_with(&prefix) && !directory.students[row].name.starts_with(&prefix);
+    (is_added && !group.is_empty()).then_some(group)
+}
+
+/// Finds group work in a Moodle worksheet, which repeats a group's work for each member.
+fn shared_by_members(directory: &Directory, all: &[Received<'_>]) -> Vec<(usize, String)> {
+    let mut copies: BTreeMap<_, Vec<(usize, usize)>> = BTreeMap::new();
+    for Received { index, receipt, .. } in all.iter().filter(|_| directory.roster.is_worksheet()) {
+        let Some(row) = directory.by_account(&receipt.submitter) else { continue };
+        let group = directory.roster.group_of(row);
+        if !group.is_empty() && receipt.path.is_empty() {
+            copies.entry((group, &receipt.entries)).or_default().push((*index, row));
+        }
+    }
+    copies.retain(|_, all| 1 < all.iter().map(|it| it.1).gather::<BTreeSet<_>>().len());
+    copies.iter().flat_map(|((group, _), all)| all.iter().map(|it| (it.0, group.clone()))).collect()
+}

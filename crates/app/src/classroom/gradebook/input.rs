@@ -1,0 +1,389 @@
+//! Imports files and pasted text into a gradebook: hand-ins, exercises, assignments and rosters.
+//!
+//! Invariant: every file and every link in it gets an item in the report, and each item has exactly one status.
+//! Moodle's empty online text is no file of the student's.
+
+use super::directory::Directory;
+use super::submission_path::{is_empty_online_text, receipt_for};
+use super::{
+    ClassRoster, GradebookEntry, Grader, InputError, MAX_ENTRIES, Receipt, RosterOptions,
+    SavedAssignment, exercise_key,
+};
+use slotlab_common::model::files::Upload;
+use slotlab_common::primitives::order::Gather;
+use crate::formats::assignment::{ASSIGNMENT, AssignmentError};
+use crate::formats::hand_in::HandInError;
+use crate::formats::scan::{FoundLink, find_links};
+use crate::formats::{EXERCISE, Handout, Homework, Lesson, OWN, Submission, parse_exercise};
+use slotlab_what_if::checks::LessonError;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// The outcome of the files or the text that were added last.
+#[derive(Debug, Default)]
+pub(crate) struct InputReport {
+    /// The number of files; 0 for pasted text.
+    pub(crate) files: usize,
+    /// Whether the gradebook had a roster before, other than one of these files.
+    pub(crate) had_roster: bool,
+    /// Each item's source (a file, or a place in a text) and its outcome.
+    pub(crate) items: Vec<(String, InputOutcome)>,
+    /// The teacher's own exercises in the input, for the page to save, and whether each was a file.
+    pub(crate) exercises: Vec<(Lesson, bool)>,
+    /// The key of the last exercise in the input; see [`exercise_key`].
+    pub(crate) last_exercise: Option<String>,
+}
+
+#[derive(Debug)]
+pub(crate) enum InputOutcome {
+    /// A new hand-in: the typed name, and the index of its receipt (submission record).
+    Added(String, usize),
+    /// The same student's submission once more, as in a worksheet beside its zip.
+    Repeated,
+    /// A hand-in that the gradebook already had, with the student's name.
+    Duplicate(String),
+    /// An exercise or an assignment.
+    Handout,
+    /// A table of students, with its index among the uploads.
+    Roster {
+        upload: usize,
+        is_used: bool,
+    },
+    Unreadable(InputError),
+    BadExercise(LessonError),
+    BadAssignment(AssignmentError),
+}
+
+/// The status under which the report counts an item. The variants are in the report's order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum InputStatus {
+    Graded,
+    Pending,
+    /// It is a copy, or the teacher has to decide who did it.
+    Withheld,
+    Duplicate,
+    Handout,
+    Roster,
+    /// It is for exercises that were not selected.
+    OtherExercise,
+    UnknownExercise,
+    /// It was read, but cannot be replayed.
+    Refused,
+    Unreadable,
+}
+
+impl Grader {
+    /// Adds the hand-ins, exercises and assignments in these files. Pasted text has an empty path.
+    pub fn add(&mut self, uploads: &[Upload]) {
+        let files =
+            uploads.iter().filter(|it| !it.path.is_empty() && !is_empty_online_text(it)).count();
+        let roster = &self.book.roster;
+        let had_roster =
+            !roster.trim().is_empty() && uploads.iter().all(|it| it.text.as_ref() != Ok(roster));
+        self.report = InputReport { files, had_roster, ..InputReport::default() };
+        let mut ids: BTreeSet<u64> = self.book.entries.iter().map(|entry| entry.id).gather();
+        let uploads = uploads.iter().enumerate().filter(|it| !is_empty_online_text(it.1));
+        for (upload, Upload { path, text, .. }) in uploads {
+            let before = self.report.items.len();
+            let file = receipt_for(path);
+            // A later download has the student's newer file at this path, but Canvas reuses it in other assignments.
+            if file.submitter.account.is_some() && self.book.assignments.len() <= 1 {
+                self.book.unreadable.retain(|it| it.0.split(':').next() != Some(&file.path));
+            }
+            if let Ok(text) = text {
+                self.add_text(upload, &file, text, &mut ids);
+            }
+            if self.report.items.len() == before && !path.is_empty() {
+                let error = text.clone().map_or_else(InputError::File, |_| InputError::NoHandIn);
+                self.note(path, InputOutcome::Unreadable(error));
+            }
+        }
+        self.keep_unreadable();
+        self.schedule(None);
+    }
+
+    /// Whether the last files had an assignment or an exercise that cannot be read.
+    pub fn has_unreadable_handouts(&self) -> bool {
+        self.report.items.iter().any(|(_, it)| {
+            matches!(it, InputOutcome::BadAssignment(_) | InputOutcome::BadExercise(_))
+        })
+    }
+
+    fn note(&mut self, source: &str, outcome: InputOutcome) {
+        // Sources are printed in terminals and tables, so remove control characters.
+        self.report.items.push((source.replace(char::is_control, " "), outcome));
+    }
+    fn keep_unreadable(&mut self) {
+        let known: BTreeSet<String> =
+            self.book.unreadable.iter().map(|(source, _)| source.clone()).gather();
+        for (source, outcome) in &self.report.items {
+            if let (InputOutcome::Unreadable(error), false) = (outcome, known.contains(source)) {
+                self.book.unreadable.push((source.clone(), error.clone()));
+            }
+        }
+    }
+
+    fn add_text(&mut self, upload: usize, file: &Receipt, text: &str, ids: &mut BTreeSet<u64>) {
+        let (path, before) = (&file.path, self.report.items.len());
+        // A student's file must not add a roster or an exercise.
+        if file.submitter.account.is_some() {
+            return self.add_links(file, find_links(text), ids);
+        }
+        // Require two known headers, because one known word could also be the start of a note.
+        let table = (2 <= ClassRoster::known_headers(text))
+            .then(|| Directory::new(Arc::new(ClassRoster::new(text, &RosterOptions::default()))));
+        let is_worksheet = table.as_ref().is_some_and(|it| it.roster.is_worksheet());
+        let rows = table.as_ref().map(row_links).unwrap_or_default();
+        let mut links = Vec::new();
+        if !is_worksheet {
+            self.add_handouts(path, text);
+            links = find_links(text);
+        }
+        // A mail can look like a table, but its links are wrapped across the rows.
+        let is_read = |link: &&FoundLink| link.submission.is_ok();
+        let in_rows = rows.iter().flat_map(|row| &row.2).filter(is_read).count();
+        if rows.is_empty() || in_rows < links.iter().filter(is_read).count() {
+            self.add_links(file, links, ids);
+        } else {
+            for (place, receipt, mut links) in rows {
+                links.dedup_by(|a, b| a.submission == b.submission);
+                for link in links {
+                    self.add_link(&format!("{path}:{place}"), link.submission, &receipt, ids);
+                }
+            }
+        }
+        let is_roster = table.is_some_and(|it| !path.is_empty() || 0 < it.roster.system.rank());
+        if is_roster && (is_worksheet || self.report.items.len() == before) {
+            self.note(path, InputOutcome::Roster { upload, is_used: false });
+        }
+    }
+    fn add_links(&mut self, file: &Receipt, mut links: Vec<FoundLink>, ids: &mut BTreeSet<u64>) {
+        let path = file.path.as_str();
+        // A saved mail or web page holds its one link several times: as text, as HTML, as the target of a link.
+        if !path.is_empty() && links.windows(2).all(|two| two[0].submission == two[1].submission) {
+            links.truncate(1);
+        }
+        let is_alone = links.len() == 1;
+        for FoundLink { line, context, start, submission } in links {
+            let source = match path {
+                "" => format!("{context} {start}"),
+                _ if is_alone => path.to_owned(),
+                _ => format!("{path}:{line} {context}"),
+            };
+            self.add_link(source.trim(), submission, file, ids);
+        }
+    }
+    fn add_link(
+        &mut self,
+        source: &str,
+        submission: Result<Submission, HandInError>,
+        from: &Receipt,
+        ids: &mut BTreeSet<u64>,
+    ) {
+        let submission = match submission {
+            Ok(submission) => submission,
+            Err(why) => {
+                return self.note(source, InputOutcome::Unreadable(InputError::HandIn(why)));
+            }
+        };
+        let entries: Vec<_> = submission.attempts().iter().map(GradebookEntry::new).collect();
+        for entries in entries.chunk_by(|a, b| a.name == b.name) {
+            let receipt = Receipt {
+                entries: entries.iter().map(|entry| entry.id).collect(),
+                assignment: super::excerpt(&submission.assignment),
+                ..from.clone()
+            };
+            let outcome = self.add_entries(entries, receipt, ids);
+            self.note(source, outcome);
+        }
+    }
+    fn add_entries(
+        &mut self,
+        entries: &[GradebookEntry],
+        receipt: Receipt,
+        ids: &mut BTreeSet<u64>,
+    ) -> InputOutcome {
+        let (name, book) = (entries[0].name.clone(), &mut self.book);
+        let new = entries.iter().filter(|entry| !ids.contains(&entry.id)).count();
+        let (count, has_account) = (book.receipts.len(), receipt.submitter.account.is_some());
+        if MAX_ENTRIES < count.max(book.entries.len() + new) {
+            return InputOutcome::Unreadable(InputError::Full);
+        }
+        book.entries.extend(entries.iter().filter(|entry| ids.insert(entry.id)).cloned());
+        let index = receipt.add_to(&mut book.receipts);
+        match new {
+            0 if !has_account => InputOutcome::Duplicate(name),
+            0 if index < count => InputOutcome::Repeated,
+            _ => InputOutcome::Added(name, index),
+        }
+    }
+
+    fn add_handouts(&mut self, path: &str, text: &str) {
+        let links = |mark: &'static str| text.match_indices(mark).map(|(at, _)| &text[at..]);
+        let source = |link: &str| match path {
+            "" => link.chars().take(24).collect(),
+            _ => path.to_owned(),
+        };
+        for link in links(ASSIGNMENT) {
+            let outcome = match Homework::read(link) {
+                Some(Ok(assignment)) => self.add_assignment(assignment),
+                Some(Err(error)) => InputOutcome::BadAssignment(error),
+                None => continue,
+            };
+            self.note(&source(link), outcome);
+        }
+        let file = (!text.contains(EXERCISE)).then_some((text, true));
+        for (text, is_file) in links(EXERCISE).map(|link| (link, false)).chain(file) {
+            let Some(handout) = Handout::read(text) else { continue };
+            let outcome = match self.add_exercise(handout, is_file) {
+                Ok(key) => {
+                    self.report.last_exercise = Some(key);
+                    InputOutcome::Handout
+                }
+                Err(error) => InputOutcome::BadExercise(error),
+            };
+            self.note(&source(text), outcome);
+        }
+    }
+    fn add_assignment(&mut self, assignment: Homework) -> InputOutcome {
+        let Homework { title, exercises, id, withholds_solutions, has_points } = assignment;
+        // Reject an assignment with an unknown exercise, because its average would be too high without it.
+        if exercises
+            .iter()
+            .any(|it| matches!(it, Handout::Known(name) if self.catalog.lacks_lesson(name)))
+        {
+            return InputOutcome::BadAssignment(AssignmentError::Newer);
+        }
+        let keys = exercises.into_iter().map(|handout| self.add_exercise(handout, false));
+        let exercises: Vec<String> = match keys.collect() {
+            Ok(keys) => keys,
+            Err(error) => return InputOutcome::BadExercise(error),
+        };
+        let linked = SavedAssignment {
+            title,
+            exercises,
+            id,
+            withholds_solutions,
+            has_points,
+            ..SavedAssignment::default()
+        };
+        self.adopt_link(linked);
+        InputOutcome::Handout
+    }
+    /// Adds the assignment of a link, or makes the saved one agree with what the students got. An exercise that the link
+    /// lacks stays only if a student has handed it in, and so got another link.
+    fn adopt_link(&mut self, linked: SavedAssignment) {
+        let columns = |keys: &[String]| {
+            keys.iter().map(|key| self.column(key).to_owned()).collect::<Vec<_>>()
+        };
+        let wanted = columns(&linked.exercises);
+        let is_handed_in = |key: &&String| {
+            let mut work =
+                self.book.entries.iter().filter(|it| self.column(&it.exercise) == self.column(key));
+            work.any(|it| self.findings(it).is_none() || self.origin(it) == Some(linked.id))
+        };
+        let agreed = |(index, known): (usize, &SavedAssignment)| {
+            if known.id != linked.id || (linked.id == 0 && columns(&known.exercises) != wanted) {
+                return None;
+            }
+            let others =
+                known.exercises.iter().filter(|key| wanted.iter().all(|it| it != self.column(key)));
+            Some((
+                index,
+                linked.exercises.iter().chain(others.filter(is_handed_in)).cloned().collect(),
+            ))
+        };
+        let found: Vec<(usize, Vec<String>)> =
+            self.book.assignments.iter().enumerate().filter_map(agreed).collect();
+        if found.is_empty() {
+            self.book.assignments.push(linked);
+        }
+        for (index, exercises) in found {
+            let known = &mut self.book.assignments[index];
+            (known.exercises, known.is_draft) = (exercises, false);
+        }
+    }
+    /// Adds an exercise and returns its key. An old link in a chat never undoes a correction, but a file may bring new
+    /// wording.
+    fn add_exercise(&mut self, handout: Handout, is_file: bool) -> Result<String, LessonError> {
+        let exercise = match handout {
+            Handout::Known(name) => return Ok(name),
+            Handout::File(text) => parse_exercise(&text)?,
+        };
+        // The file of an earlier version of a built-in lesson is an exercise of the teacher's own.
+        let is_known = |it: &&Lesson| !is_file || it.id == OWN || it.digest == exercise.digest;
+        let found = self.catalog.find(&exercise.digest).filter(is_known);
+        let known = found.map(|it| it.digest == exercise.digest);
+        if known.is_none() && exercise.replaces().all(|old| self.only.iter().all(|it| it != old)) {
+            self.catalog.insert(exercise.clone());
+        }
+        let key = exercise_key(&exercise).to_owned();
+        if known.is_none_or(|is_current| is_current && is_file) {
+            self.report.exercises.push((exercise, is_file));
+        }
+        Ok(key)
+    }
+
+    /// The status of each item of the report, with the entry that decided it.
+    pub(crate) fn statuses(&self) -> Vec<(InputStatus, Option<&GradebookEntry>)> {
+        let by_id: BTreeMap<u64, &GradebookEntry> =
+            self.book.entries.iter().map(|entry| (entry.id, entry)).gather();
+        let owners = self.owners();
+        let rows = owners.receipts.iter().enumerate();
+        let rows: BTreeMap<usize, usize> =
+            rows.flat_map(|(row, receipts)| receipts.iter().map(move |it| (it.0, row))).gather();
+        let status = |(_, outcome): &(String, InputOutcome)| match outcome {
+            InputOutcome::Added(_, receipt) => {
+                let ids = self.book.receipts.get(*receipt).into_iter().flat_map(|it| &it.entries);
+                let counts = |id| {
+                    rows.get(receipt).is_none_or(|row| owners.rows_of(id).any(|it| it == *row))
+                };
+                let entries = ids.filter_map(|id| by_id.get(id).copied());
+                let all = entries.map(|entry| match self.status(entry) {
+                    InputStatus::Graded if !counts(entry.id) => (InputStatus::Withheld, None),
+                    status => (status, Some(entry)),
+                });
+                // A link with several exercises gets the worst status among the selected ones.
+                let rank = |(status, _): &(InputStatus, _)| {
+                    (*status != InputStatus::OtherExercise, *status)
+                };
+                all.max_by_key(rank).unwrap_or((InputStatus::Graded, None))
+            }
+            InputOutcome::Duplicate(_) | InputOutcome::Repeated => (InputStatus::Duplicate, None),
+            InputOutcome::Handout => (InputStatus::Handout, None),
+            InputOutcome::Roster { .. } => (InputStatus::Roster, None),
+            InputOutcome::Unreadable(_)
+            | InputOutcome::BadExercise(_)
+            | InputOutcome::BadAssignment(_) => (InputStatus::Unreadable, None),
+        };
+        self.report.items.iter().map(status).collect()
+    }
+    fn status(&self, entry: &GradebookEntry) -> InputStatus {
+        match (self.exercise(&entry.exercise), self.score(entry)) {
+            (None, _) if !self.only.is_empty() => InputStatus::OtherExercise,
+            (_, Some(score)) if score.parts.is_ok() => InputStatus::Graded,
+            (_, Some(_)) => InputStatus::Refused,
+            (Some(_), None) => InputStatus::Pending,
+            (None, None) => InputStatus::UnknownExercise,
+        }
+    }
+}
+
+/// Each row of a table: its number and student, a receipt without entries, and its links.
+fn row_links(table: &Directory) -> Vec<(String, Receipt, Vec<FoundLink>)> {
+    let roster = &table.roster;
+    let row = |(cells, number): (&Vec<String>, usize)| {
+        let links = cells.iter().flat_map(|cell| find_links(cell)).collect();
+        (number.to_string(), Receipt::default(), links)
+    };
+    let mut rows: Vec<_> = roster.sheet.rows.iter().zip(1..).map(row).collect();
+    for (nth, student) in roster.students.iter().enumerate() {
+        for &index in &student.rows {
+            let (place, receipt, _) = &mut rows[index];
+            *place += &format!(" {}", student.name);
+            (receipt.submitter, receipt.is_late) =
+                (table.students[nth].clone(), roster.is_late(nth));
+        }
+    }
+    rows
+}

@@ -1,0 +1,124 @@
+//! Finds the hand-ins that were done outside an assignment, which only count for it if the teacher accepts them.
+
+use super::acceptance::{Acceptance, merge_acceptances};
+use super::scoring::Scoring;
+use super::{GradebookEntry, Grader, ScoreTable, StudentScores};
+use slotlab_ui_protocol::msg::outside_work::AcceptWork;
+use slotlab_ui_protocol::msg::roster::ScoreSource;
+use crate::formats::points::percent;
+
+/// One student's hand-in from outside an assignment, or all hand-ins for an assignment that is missing.
+pub(crate) struct OutsideWork<'a> {
+    /// The id of the assignment for which it would count.
+    pub(crate) assignment: u32,
+    /// The rows of the students.
+    pub(crate) rows: Vec<usize>,
+    pub(crate) entries: Vec<&'a GradebookEntry>,
+    /// None if the teacher should decide.
+    pub(crate) is_accepted: Option<bool>,
+}
+
+impl OutsideWork<'_> {
+    pub(crate) fn decide(&self, is_accepted: bool) -> AcceptWork {
+        let entries = self.entries.iter().map(|it| it.id).collect();
+        AcceptWork { assignment: self.assignment, entries, is_accepted }
+    }
+}
+
+impl Grader {
+    pub(crate) fn accept(&mut self, work: &AcceptWork, date: u64) {
+        let AcceptWork { assignment, is_accepted, ref entries } = *work;
+        let date =
+            self.book.accepted.iter().map(|it| it.date.saturating_add(1)).fold(date, u64::max);
+        let new = entries.iter().map(|&entry| Acceptance { entry, assignment, is_accepted, date });
+        merge_acceptances(&mut self.book.accepted, &new.collect::<Vec<_>>());
+    }
+
+    /// The percentage that a hand-in has wherever it earns points.
+    pub(crate) fn worth(&self, entry: &GradebookEntry) -> usize {
+        self.findings(entry).and_then(|it| it.points).map_or(0, percent)
+    }
+
+    /// The outside work that would raise a score in an assignment, and that which the teacher has already decided on.
+    pub(crate) fn outside_work<'a>(&self, table: &ScoreTable<'a>) -> Vec<OutsideWork<'a>> {
+        let mut all = self.work_without_assignment(table);
+        for (index, assignment) in self.book.assignments.iter().enumerate() {
+            let is_chosen = !self.only.is_empty()
+                || self.book.roster_options.source == Some(ScoreSource::Assignment(index));
+            if assignment.has_points && (is_chosen || !self.is_unused(index)) {
+                let students = table.students.iter().enumerate();
+                all.extend(students.flat_map(|(row, it)| self.work_outside(index, row, it)));
+            }
+        }
+        all
+    }
+
+    fn work_outside<'a>(
+        &self,
+        index: usize,
+        row: usize,
+        student: &StudentScores<'a>,
+    ) -> Vec<OutsideWork<'a>> {
+        let assignment = &self.book.assignments[index];
+        let is_own = |entry: &&&GradebookEntry| self.origin(entry) == Some(assignment.id);
+        let has_own = student.entries.iter().flatten().any(|it| is_own(&it));
+        let mut all: Vec<OutsideWork<'a>> = Vec::new();
+        for column in &student.entries {
+            let best = column.iter().filter(is_own).map(|it| self.worth(it)).max().unwrap_or(0);
+            for &entry in column.iter().filter(|it| !is_own(it) && self.lists(assignment, it)) {
+                let (decision, origin) = (self.decision(entry, assignment.id), self.origin(entry));
+                if decision.is_none() && self.worth(entry) <= best {
+                    continue;
+                }
+                // It was handed in for another assignment, so the teacher does not have to decide.
+                let is_other = assignment.earlier_entries.contains(&entry.id)
+                    || has_own && self.scoring(entry) != Scoring::Outside;
+                let is_accepted = decision.or(is_other.then_some(false));
+                let is_same_hand_in = |it: &&mut OutsideWork<'a>| {
+                    origin.is_some()
+                        && (self.origin(it.entries[0]), it.is_accepted) == (origin, is_accepted)
+                        && it.entries.iter().all(|other| other.exercise != entry.exercise)
+                };
+                match all.iter_mut().find(is_same_hand_in) {
+                    Some(work) => work.entries.push(entry),
+                    None => all.push(OutsideWork {
+                        assignment: assignment.id,
+                        rows: vec![row],
+                        entries: vec![entry],
+                        is_accepted,
+                    }),
+                }
+            }
+        }
+        all
+    }
+
+    fn work_without_assignment<'a>(&self, table: &ScoreTable<'a>) -> Vec<OutsideWork<'a>> {
+        let mut all: Vec<OutsideWork<'a>> = Vec::new();
+        for (row, student) in table.students.iter().enumerate() {
+            for &entry in student.entries.iter().flatten() {
+                let Some(assignment) = self.unknown_origin(entry) else { continue };
+                let is_accepted = self.decision(entry, assignment).filter(|it| *it);
+                if is_accepted.is_none()
+                    && self.scoring(entry) != Scoring::MissingAssignment(assignment)
+                {
+                    continue;
+                }
+                match all
+                    .iter_mut()
+                    .find(|it| (it.assignment, it.is_accepted) == (assignment, is_accepted))
+                {
+                    Some(work) => {
+                        work.rows.extend((work.rows.last() != Some(&row)).then_some(row));
+                        work.entries.push(entry);
+                    }
+                    None => {
+                        let (rows, entries) = (vec![row], vec![entry]);
+                        all.push(OutsideWork { assignment, rows, entries, is_accepted });
+                    }
+                }
+            }
+        }
+        all
+    }
+}

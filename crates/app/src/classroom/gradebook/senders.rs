@@ -1,0 +1,220 @@
+//! Matches each receipt (submission record) to the student who sent it.
+//!
+//! The learning system's account decides, then a table's row, then a folder's or file's name, and last the name typed
+//! into the hand-in. Where these disagree or fit several students, no one is matched. `authors` decides who did the
+//! work.
+
+use super::directory::Directory;
+use super::receipt::{Account, Identity, Receipt, Sender};
+use super::roster::matching::{is_same_name, only, shared_words};
+use super::{GradebookEntry, student_key};
+use slotlab_common::primitives::order::Gather;
+use slotlab_ui_protocol::storage::checksum;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// More typed names under one unknown Canvas ID show that the files only look like Canvas's: `hw_2026_12_ann.txt`.
+const MAX_NAMES_PER_ACCOUNT: usize = 2;
+
+/// A receipt with its entries, of which there is at least one.
+pub(super) struct Received<'a> {
+    /// The index among the gradebook's receipts.
+    pub(super) index: usize,
+    pub(super) receipt: &'a Receipt,
+    pub(super) entries: Vec<&'a GradebookEntry>,
+}
+
+/// The evidence on which a match is based, the strongest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Basis {
+    Number,
+    Name,
+    TypedName,
+}
+
+/// A receipt with its sender.
+pub(super) struct Sent<'a> {
+    pub(super) received: &'a Received<'a>,
+    pub(super) sender: Sender,
+    /// The sender's row on the roster, if they were matched.
+    pub(super) row: Option<usize>,
+    /// The name that is shown for a sender who is not on the roster.
+    pub(super) label: String,
+    basis: Basis,
+}
+
+impl Received<'_> {
+    pub(super) fn typed(&self) -> &str {
+        &self.entries[0].name
+    }
+
+    /// The pairs of its assignment and each of its exercises. A student has only one account in each such scope.
+    fn scopes(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.entries.iter().map(|entry| (&*self.receipt.assignment, &*entry.exercise))
+    }
+
+    /// Each folder from the outermost, and then the file: its path and its name.
+    fn places(&self) -> impl Iterator<Item = (&str, &str)> {
+        let path = &self.receipt.path;
+        path.split(['/', '\\']).scan(0, move |end, name| {
+            *end += name.len() + 1;
+            Some((&path[..*end - 1], name))
+        })
+    }
+}
+
+impl Sent<'_> {
+    pub(super) fn account(&self) -> Option<Account> {
+        match self.sender {
+            Sender::Account(account, _) => Some(account),
+            Sender::Name(_) | Sender::Receipt(_) => None,
+        }
+    }
+
+    /// Whether nothing but the typed name says who sent it.
+    pub(super) fn is_typed(&self) -> bool {
+        self.basis == Basis::TypedName && self.account().is_none()
+    }
+}
+
+pub(super) fn find_senders<'a>(directory: &Directory, all: &'a [Received<'a>]) -> Vec<Sent<'a>> {
+    let mut in_place: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
+    let mut in_account: BTreeMap<Option<Account>, BTreeSet<String>> = BTreeMap::new();
+    let mut numbered = BTreeSet::new();
+    for received in all {
+        let (who, typed) = (&received.receipt.submitter, student_key(received.typed()));
+        for (path, _) in received.places() {
+            in_place.entry(path).or_default().insert(typed.clone());
+        }
+        in_account.entry(who.account).or_default().insert(typed);
+        if directory.by_account(who).is_some() {
+            numbered.extend(received.scopes());
+        }
+    }
+    let find = |received: &'a Received<'a>| {
+        let who = &received.receipt.submitter;
+        let is_real = |account: &Account| {
+            matches!(account, Account::Participant(_))
+                || in_account[&who.account].len() <= MAX_NAMES_PER_ACCOUNT
+                || directory.locate(who).is_some()
+        };
+        match who.account.filter(is_real) {
+            Some(account) => {
+                let is_numbered = received.scopes().any(|it| numbered.contains(&it));
+                from_account(directory, received, account, is_numbered)
+            }
+            // Ignore the name of a chat export or a folder that holds the work of several students.
+            None => without_account(directory, received, &|path| in_place[path].len() == 1),
+        }
+    };
+    let mut sent: Vec<Sent<'a>> = all.iter().map(find).collect();
+    separate_accounts(&mut sent, !directory.students.is_empty());
+    without_repeats(sent, !directory.students.is_empty())
+}
+
+/// With `is_numbered`, the roster has the numbers of this assignment, so a submitter with another number is not on it.
+fn from_account<'a>(
+    directory: &Directory,
+    received: &'a Received<'a>,
+    account: Account,
+    is_numbered: bool,
+) -> Sent<'a> {
+    let (Receipt { submitter: who, listed_as, .. }, typed) = (received.receipt, received.typed());
+    let earlier = listed_as.as_ref().map(|it| directory.locate(it));
+    let has_accounts = directory.has_accounts_like(account);
+    let (row, basis) = match (directory.by_identifier(who), directory.by_account(who), earlier) {
+        (Some(row), ..) => (Some(row), Basis::Number),
+        (_, Some(row), Some(Some(other))) if row != other => (None, Basis::Number),
+        (_, Some(row), _) => (Some(row), Basis::Number),
+        (_, None, Some(row)) => (row, Basis::Name),
+        _ if has_accounts && is_numbered => (None, Basis::Number),
+        _ => match directory.by_name(who) {
+            None if !has_accounts => {
+                let named = directory.roster.index().named(&who.name);
+                let fits = |row: &usize| named.is_empty() || named.contains(row);
+                (directory.roster.find(typed).filter(fits), Basis::TypedName)
+            }
+            row => (row, Basis::Name),
+        },
+    };
+    // Canvas writes a name without spaces and capitals.
+    let is_better = matches!(account, Account::Canvas(_)) && is_same_name(typed, &who.name);
+    let label = if is_better || who.name.is_empty() { typed } else { &who.name }.to_owned();
+    Sent { received, sender: Sender::Account(account, student_key(&who.name)), row, label, basis }
+}
+
+fn without_account<'a>(
+    directory: &Directory,
+    received: &'a Received<'a>,
+    is_personal: &dyn Fn(&str) -> bool,
+) -> Sent<'a> {
+    let (receipt, typed) = (received.receipt, received.typed());
+    let places = received.places().filter(|(path, _)| is_personal(path));
+    let mut in_path = places.map(|(_, name)| directory.in_file_name(name, typed));
+    let in_row = directory.locate(&receipt.submitter).map(|row| vec![row]);
+    let by_typed = directory.roster.find(typed);
+    let (row, basis) = match in_row.or_else(|| in_path.find(|rows| !rows.is_empty())) {
+        Some(rows) => {
+            let is_namesake = |row: &usize| directory.students[*row].namesake.is_some();
+            let among = by_typed.filter(|row| rows.contains(row) && rows.iter().all(is_namesake));
+            (only(&rows).or(among), Basis::Name)
+        }
+        None => (by_typed, Basis::TypedName),
+    };
+    let is_shared = row.is_none() && 1 < directory.roster.index().named(typed).len();
+    if basis == Basis::TypedName && !is_shared {
+        let sender = Sender::Name(student_key(typed));
+        return Sent { received, sender, row, label: typed.to_owned(), basis };
+    }
+    let Identity { name, id, email, .. } = &receipt.submitter;
+    let source = if basis == Basis::Name {
+        checksum(&format!("{}{name}{id}{email}", receipt.path))
+    } else {
+        0
+    };
+    let sum = receipt.entries.iter().fold(source, |sum, id| sum ^ id);
+    let label = format!("{typed} ({:06x})", sum & 0xff_ffff);
+    Sent { received, sender: Sender::Receipt(sum), row, label, basis }
+}
+
+/// Two accounts in one assignment are two students: they share neither a row of the roster nor a label.
+fn separate_accounts(all: &mut [Sent<'_>], has_roster: bool) {
+    let student = |sent: &Sent<'_>| {
+        let is_canvas = matches!(sent.account(), Some(Account::Canvas(_)));
+        (is_canvas, sent.row.ok_or_else(|| student_key(&sent.label)))
+    };
+    let mut claims: BTreeMap<_, Vec<(Account, Basis)>> = BTreeMap::new();
+    for sent in all.iter() {
+        for scope in sent.received.scopes() {
+            let claim = sent.account().map(|account| (account, sent.basis));
+            claims.entry((scope, student(sent))).or_default().extend(claim);
+        }
+    }
+    for sent in all {
+        let (Some(account), receipt) = (sent.account(), sent.received.receipt) else { continue };
+        let is_contested = (sent.received.scopes())
+            .flat_map(|scope| &claims[&(scope, student(sent))])
+            .any(|(other, basis)| *other != account && *basis <= sent.basis);
+        if is_contested && sent.basis != Basis::Number && receipt.listed_as.is_none() {
+            sent.row = None;
+        }
+        if is_contested || has_roster || receipt.submitter.name.is_empty() {
+            sent.label += &format!(" ({})", account.number());
+        }
+    }
+}
+
+/// Drops pasted links with an unknown name whose work also came from a known sender, so that they add no student.
+fn without_repeats(mut all: Vec<Sent<'_>>, has_roster: bool) -> Vec<Sent<'_>> {
+    let is_known = |it: &&Sent<'_>| {
+        !it.is_typed() && (has_roster || 0 < shared_words(it.received.typed(), &it.label).0)
+    };
+    let known: BTreeSet<u64> = all
+        .iter()
+        .filter(is_known)
+        .flat_map(|it| &it.received.entries)
+        .map(|it| it.work())
+        .gather();
+    let is_repeat = |it: &Sent<'_>| it.received.entries.iter().all(|it| known.contains(&it.work()));
+    all.retain(|it| !(it.is_typed() && it.row.is_none() && is_repeat(it)));
+    all
+}

@@ -1,0 +1,448 @@
+//! Grades a hand-in by replaying its actions from the start of the exercise and evaluating the checks on the result.
+//!
+//! A hand-in makes no claims about success, so none are trusted. The replay runs in pieces, in a hidden session.
+//! Invariants: grading always terminates, because each part has an event budget; and a part that is refused does not
+//! affect the others. The text of the results is in `classroom::view::results`.
+
+pub use super::grade::{Grade, Guess, TaskMistake, TaskResult};
+pub use super::grade_details::{GradeDetails, GradedAnswer};
+
+use super::action_summary::{describe_action, describe_actions, failed_with, refused};
+use crate::Session;
+use crate::labs::store::LabStore;
+use crate::lessons::{Begin, PartPhase, StudentAttempt, with_check_context};
+use crate::simulation::run::Run;
+use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::page::Page;
+use slotlab_engine::script::fingerprint;
+use crate::formats::hand_in::HandInError;
+use crate::formats::limits::MAX_PART_EVENTS;
+use crate::formats::question::key::AnswerKey;
+use crate::formats::{AnswerLog, AnswerValue, Exercise, ExerciseAttempt, HandIn, Lesson, OWN, PartError, RecordedAnswer, Task, Work, seed_of};
+use slotlab_what_if::checks::{CheckContext, Expression};
+use slotlab_engine::timeline::{Recording, Setting};
+use slotlab_what_if::analysis::failure_test::FailureTest;
+
+/// The state of one hand-in's replay.
+#[derive(Debug)]
+pub struct Grading {
+    exercise: Lesson,
+    session: Session,
+    grade: Grade,
+    log: AnswerLog,
+    details: GradeDetails,
+    /// The index of the next part to grade; `None` before grading has started.
+    next: Option<usize>,
+    playing: Option<Playing>,
+    replayed: Option<Replayed>,
+    /// The grade with the current version, while work that was carried over is replayed in the archived one.
+    current_grade: Option<(Grade, GradeDetails)>,
+}
+
+/// A part whose actions are being replayed.
+#[derive(Debug)]
+struct Playing {
+    work: Work,
+    begin: Begin,
+    /// The world's count of handled events at which the part's budget ends.
+    last_event: u64,
+    played: usize,
+    /// The description of the last action. It and `wrong` are paired with the microseconds since the part began.
+    last: Option<(String, u64)>,
+    wrong: Option<(TaskMistake, u64)>,
+    /// Which graded questions are answered correctly.
+    answers: Vec<bool>,
+}
+
+/// A part whose actions have been replayed, while its failures are tried.
+#[derive(Debug)]
+struct Replayed {
+    result: TaskResult,
+    begin: Begin,
+    test: Option<Box<FailureTest>>,
+}
+
+impl Grading {
+    /// Prepares the grading of a hand-in and its answers.
+    pub fn of(exercise: &Lesson, attempt: impl Into<ExerciseAttempt>) -> Grading {
+        let ExerciseAttempt { hand, log } = attempt.into();
+        let mut session = Session::empty(Page::default(), LabStore::default());
+        // An archived version has no hints or solutions, so the current one tells which were opened.
+        let details = GradeDetails::new(exercise, &hand, &log);
+        let exercise = exercise.archived(&hand.exercise).as_ref().unwrap_or(exercise).to_own();
+        (session.class.custom_exercise, session.class.is_headless) = (Some(exercise.clone()), true);
+        // Work that began in an earlier version keeps that version's seed.
+        let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand.name, digest));
+        let is_borrowed = exercise.seed_for(&hand.name) != hand.seed
+            && exercise.replaces().all(|digest| seed(digest) != hand.seed);
+        let grade = Grade { hand, is_borrowed, ..Grade::default() };
+        Grading {
+            exercise,
+            session,
+            grade,
+            log,
+            details,
+            next: None,
+            playing: None,
+            replayed: None,
+            current_grade: None,
+        }
+    }
+
+    /// Grades to the end without yielding, in pieces of `piece` events.
+    pub fn finish(self, piece: u64) -> Result<Grade, HandInError> {
+        self.finish_with_details(piece).map(|(grade, _)| grade)
+    }
+
+    /// Like [`Grading::finish`], with the graded answers.
+    pub fn finish_with_details(mut self, piece: u64) -> Result<(Grade, GradeDetails), HandInError> {
+        loop {
+            if let Some(came) = self.advance(piece) {
+                return Ok((came?, self.details));
+            }
+        }
+    }
+
+    /// The graded answers, once [`Grading::advance`] has returned the grade.
+    pub(crate) fn take_details(&mut self) -> GradeDetails {
+        std::mem::take(&mut self.details)
+    }
+
+    /// Replays about `events` more events. Returns the result once grading is complete.
+    pub fn advance(&mut self, events: u64) -> Option<Result<Grade, HandInError>> {
+        if let Some(replayed) = self.replayed.take() {
+            self.finish_part(replayed, events);
+            return None;
+        }
+        if let Some(playing) = self.playing.take() {
+            let part = playing.work.part;
+            if let Err(error) = self.play(playing, events) {
+                self.refuse(part, error);
+            }
+            return None;
+        }
+        let Some(part) = self.next else { return self.start().err().map(Err) };
+        let Some(own) = self.exercise.parts[..self.exercise.steps().end].get(part).cloned() else {
+            return self.conclude().map(Ok);
+        };
+        self.next = Some(part + 1);
+        match &own.task {
+            Task::Read => {}
+            Task::Predict(predict) => self.predict(part, predict.choices.len()),
+            Task::Exercise(exercise) => {
+                if let Err(error) = self.begin(part, exercise) {
+                    self.refuse(part, error);
+                }
+            }
+        }
+        if let Some(why) = own.follow_up() {
+            let answers = self.log.answers.iter().filter(|it| it.part == part);
+            self.details.add_choices(answers, AnswerValue::Why, why.choices.len(), Some(why.right));
+        }
+        None
+    }
+
+    /// Opens the exercise. In an individual one, the name decides the values and the seed, whatever the hand-in claims.
+    fn start(&mut self) -> Result<(), HandInError> {
+        let HandIn { name, exercise, seed, .. } = &self.grade.hand;
+        if self.exercise.versions().all(|digest| digest != exercise) {
+            return Err(HandInError::OtherExercise);
+        }
+        let seed = if self.exercise.is_individual() { self.exercise.seed_for(name) } else { *seed };
+        let hand = HandIn { name: name.clone(), seed, ..HandIn::default() };
+        let (variant, draw) = (self.log.variant.clone(), self.log.draw.clone());
+        let log = AnswerLog { variant, draw, ..AnswerLog::default() };
+        self.session.start_lesson(
+            OWN,
+            Some(StudentAttempt { hand, log, ..StudentAttempt::default() }),
+            None,
+        );
+        // An exercise that cannot begin is its author's mistake.
+        self.exercise = self.session.class.open_lesson().ok_or(HandInError::Impossible)?.0.clone();
+        self.next = Some(self.exercise.steps().start);
+        Ok(())
+    }
+
+    fn predict(&mut self, part: usize, choices: usize) {
+        self.session.replay_to_part(&self.exercise, part);
+        self.session.run_prediction();
+        let happened = match self.session.class.at.as_ref().map(|at| at.stage) {
+            Some(PartPhase::Watch(seeing)) => seeing.happened,
+            _ => None,
+        };
+        let guess = self.grade.hand.guesses.iter().find(|(own, _)| *own == part);
+        let guess = guess.map(|(_, choice)| *choice);
+        self.grade.guesses.push(Guess { part, guess, happened });
+        let first = guess.map(|it| RecordedAnswer::new(part, AnswerValue::Prediction(it)));
+        let answers = first.iter().chain(&self.log.answers).filter(|it| it.part == part);
+        self.details.add_choices(answers, AnswerValue::Prediction, choices, happened);
+    }
+
+    /// The grade after the last part, or None if another replay begins. Work that was carried over from an archived
+    /// version may have been done in either version, so each part gets the better of the two results.
+    fn conclude(&mut self) -> Option<Grade> {
+        let archived = self.earlier_version().and_then(|digest| self.exercise.archived(digest));
+        let grade = std::mem::take(&mut self.grade);
+        if let Some((mut current, mut details)) = self.current_grade.take() {
+            let rank = |task: &TaskResult| (task.is_solved(), task.same);
+            for (task, earlier) in current.tasks.iter_mut().zip(grade.tasks) {
+                if rank(task) < rank(&earlier) {
+                    details.mistakes.retain(|it| it.0 != task.part);
+                    details
+                        .mistakes
+                        .extend(self.details.mistakes.iter().filter(|it| it.0 == task.part));
+                    *task = earlier;
+                }
+            }
+            self.details = details;
+            return Some(current);
+        }
+        let Some(archived) = archived else { return Some(grade) };
+        let hand = HandIn { exercise: archived.digest.clone(), ..grade.hand.clone() };
+        let current_grade = Some((grade, self.take_details()));
+        *self = Grading {
+            current_grade,
+            ..Grading::of(&archived, ExerciseAttempt::new(hand, AnswerLog::default()))
+        };
+        None
+    }
+
+    /// The earlier version that the work began in. Work that was carried over has this version's digest, but still the
+    /// earlier seed.
+    fn earlier_version(&self) -> Option<&str> {
+        let hand = &self.grade.hand;
+        self.exercise
+            .replaces()
+            .find(|old| *old == hand.exercise || seed_of(&hand.name, old) == hand.seed)
+    }
+
+    /// The lesson as far as it has been replayed.
+    pub(crate) fn lesson_state(&self) -> crate::lessons::query::LessonState<'_> {
+        self.session.lesson_state()
+    }
+
+    fn refuse(&mut self, part: usize, error: PartError) {
+        if let Task::Exercise(exercise) = &self.exercise.parts[part].task {
+            self.grade.tasks.push(TaskResult::unplayed(
+                &self.exercise,
+                part,
+                exercise,
+                Some(error),
+            ));
+        }
+    }
+
+    fn begin(&mut self, part: usize, exercise: &Exercise) -> Result<(), PartError> {
+        let checks_actions = 0 < self.exercise.parts[part].goal_points() + exercise.rules.len();
+        if self.log.omitted.prevents_grading(part, checks_actions) {
+            return Err(PartError::Omitted);
+        }
+        let work = self.grade.hand.works.iter().find(|work| work.part == part).cloned();
+        let answers = || self.log.answers.iter().filter(|it| it.part == part);
+        let Some(work) =
+            work.or_else(|| answers().next().map(|_| Work { part, ..Work::default() }))
+        else {
+            self.grade.tasks.push(TaskResult::unplayed(&self.exercise, part, exercise, None));
+            return Ok(());
+        };
+        self.session.replay_to_part(&self.exercise, part);
+        let answers =
+            grade_typed(&self.log, part, &self.session.class.answer_keys(), &mut self.details);
+        let begin = self.session.class.at.as_ref().and_then(|at| at.begin());
+        let (Some(begin), Some(run)) = (begin, &mut self.session.run) else {
+            return Err(PartError::Impossible);
+        };
+        work.validate(run.world().spec(), 0)?;
+        run.rewind_to_mark(&begin.mark);
+        let last_event = run.world().events_handled() + MAX_PART_EVENTS;
+        self.playing =
+            Some(Playing { work, begin, last_event, played: 0, last: None, wrong: None, answers });
+        Ok(())
+    }
+
+    /// Continues the part's failure test. Once its verdict is known, it adds the part's conditions and score.
+    fn finish_part(&mut self, mut own: Replayed, events: u64) {
+        if let Some(test) =
+            own.test.as_mut().filter(|it| !it.is_done() && it.first_failure().is_none())
+        {
+            test.advance(u32::try_from(events).unwrap_or(u32::MAX));
+            self.replayed = Some(own);
+            return;
+        }
+        let Replayed { mut result, begin, test } = own;
+        let Some(run) = &self.session.run else { return };
+        let (part, survives) =
+            (&self.exercise.parts[result.part], test.is_some_and(|it| it.passed()));
+        with_check_context(run, begin, |seen| {
+            result.goals.extend(part.conditions().map(|it| it.holds(seen, survives)));
+            let score = part.score.as_ref().filter(|_| result.is_solved());
+            self.details.scores.extend(score.and_then(|it| Some((result.part, it.of(seen)?))));
+        });
+        self.details.add_points(&self.exercise, &result, (run, begin), survives);
+        self.grade.tasks.push(result);
+    }
+
+    /// Replays about `events` events of the student's actions in a part.
+    fn play(&mut self, mut own: Playing, mut events: u64) -> Result<(), PartError> {
+        let Some(Task::Exercise(exercise)) =
+            self.exercise.parts.get(own.work.part).map(|part| &part.task)
+        else {
+            return Err(PartError::Impossible);
+        };
+        let former =
+            self.exercise.former_goal.as_ref().filter(|_| self.earlier_version().is_some());
+        let Some(run) = &mut self.session.run else { return Err(PartError::Impossible) };
+        // A caller's piece may be larger than the whole budget.
+        events = events.min(MAX_PART_EVENTS);
+        while events != 0 {
+            let next = own.work.acts.get(own.played);
+            let at = own.begin.at.plus_micros(next.map_or(own.work.at, |(at, _)| *at));
+            let has_arrived = run.approach(at, &mut events);
+            if own.last_event < run.world().events_handled() {
+                return Err(PartError::TooManyEvents);
+            }
+            if !has_arrived {
+                break;
+            }
+            run.refresh_derived_state();
+            if own.wrong.is_none() {
+                own.wrong = broken(run, own.begin, exercise, own.last.as_ref());
+            }
+            let Some((time, action)) = next else {
+                let setting = setting(&self.exercise, &self.grade.hand.name);
+                let (part, begin) = (&self.exercise.parts[own.work.part], own.begin);
+                let (result, mistake) = judge(run, own, exercise, former, setting);
+                self.details.mistakes.extend(mistake.map(|at| (result.part, at)));
+                // This also bounds the size of the cluster that is copied.
+                let is_allowed = part.design.iter().all(|it| it.check_world(run.world()).is_ok());
+                let failures = part.failures.as_ref().filter(|_| is_allowed);
+                let test = failures
+                    .map(|it| Box::new(FailureTest::interleaved(run.world(), &run.hosts(), it)));
+                self.finish_part(Replayed { result, begin, test }, events);
+                return Ok(());
+            };
+            let did = describe_action(run, action);
+            run.replay_action(action).map_err(|_| PartError::Impossible)?;
+            own.last = did.map(|did| (did, *time)).or(own.last);
+            own.played += 1;
+            events = events.saturating_sub(10);
+        }
+        self.playing = Some(own);
+        Ok(())
+    }
+}
+
+/// Adds a part's typed answers to the details, and returns for each question whether one within its tries is right.
+fn grade_typed(
+    log: &AnswerLog,
+    part: usize,
+    keys: &[AnswerKey<'_>],
+    details: &mut GradeDetails,
+) -> Vec<bool> {
+    let by_question = keys.iter().enumerate().map(|(index, key)| {
+        let omitted = log.omitted.tries(part, index).0;
+        key.judge(log.typed(part, index), key.question.tries.saturating_sub(omitted))
+    });
+    let mut verdicts: Vec<_> = by_question.map(Vec::into_iter).collect();
+    let mut solved = vec![false; keys.len()];
+    for answer in log.answers.iter().filter(|it| it.part == part) {
+        if let AnswerValue::Typed(index, _) = answer.response
+            && let Some(verdict) = verdicts.get_mut(index).and_then(Iterator::next)
+        {
+            solved[index] |= verdict.is_right;
+            details.answers.push(GradedAnswer {
+                part,
+                response: answer.response.clone(),
+                expected: Some(AnswerValue::Typed(index, keys[index].expected.to_string())),
+                is_right: verdict.is_right,
+                named: verdict.canonical,
+                at: answer.at,
+            });
+        }
+    }
+    solved
+}
+
+/// The lab in which a student's run is watched.
+fn setting(exercise: &Lesson, student: &str) -> Box<Setting> {
+    let mut setting = match exercise.run.as_ref().and_then(|run| run.setting.clone()) {
+        Some(setting) => setting,
+        None if exercise.server.is_some() || exercise.starts_empty() => Box::new(Setting {
+            files: exercise.lab_files(slotlab_common::i18n::Lang::En).unwrap_or_default(),
+            ..Setting::default()
+        }),
+        None => Box::new(Setting { ready: exercise.lab.clone(), ..Setting::default() }),
+    };
+    // Name the lab after the student, so that a viewer sees whose run it is.
+    setting.name = format!("{student}: {}", exercise.title);
+    (setting.lang, setting.panels) = (String::new(), Vec::new());
+    setting
+}
+
+fn all(seen: &CheckContext<'_>, list: &[(String, Expression)]) -> Vec<bool> {
+    list.iter().map(|(_, ask)| ask.holds(seen)).collect()
+}
+
+/// The first broken rule, attributed to the command that got a forbidden error or else to the last action.
+fn broken(
+    run: &Run,
+    begin: Begin,
+    exercise: &Exercise,
+    last: Option<&(String, u64)>,
+) -> Option<(TaskMistake, u64)> {
+    let rules = with_check_context(run, begin, |seen| all(seen, &exercise.rules));
+    let broken = rules.iter().position(|holds| !holds)?;
+    let log = run.log();
+    let failed = exercise.rules[broken].1.terms().into_iter().find_map(|term| match term {
+        Expression::Answered(code) => failed_with(run, log.get(begin.log..)?, code),
+        _ => None,
+    });
+    let failed = failed.map(|(command, at)| (command, at.micros_since(begin.at)));
+    failed.as_ref().or(last).map(|(did, at)| (TaskMistake::Broke(did.clone(), broken), *at))
+}
+
+/// The part's result, and the time of its mistake.
+fn judge(
+    run: &mut Run,
+    own: Playing,
+    exercise: &Exercise,
+    former: Option<&Expression>,
+    setting: Box<Setting>,
+) -> (TaskResult, Option<u64>) {
+    run.finish_replay();
+    let begin = own.begin;
+    let (mut goals, rules) = with_check_context(run, begin, |seen| {
+        (all(seen, &exercise.goals), all(seen, &exercise.rules))
+    });
+    if former.is_some_and(|goal| with_check_context(run, begin, |seen| goal.holds(seen))) {
+        goals.fill(true);
+    }
+    goals.extend(own.answers);
+    let log = run.log();
+    let refused = refused(run, &log[begin.log.min(log.len())..]);
+    let refused =
+        refused.map(|(did, says, at)| (TaskMistake::Refused(did, says), at.micros_since(begin.at)));
+    // If one action is both, the broken rule explains the grade.
+    let (wrong, mistake) = own.wrong.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
+    let way = describe_actions(run, &own.work.acts);
+    let result = TaskResult {
+        part: own.work.part,
+        goals,
+        rules,
+        way,
+        wrong,
+        took: own.work.at,
+        same: own.work.seen.map(|seen| seen == fingerprint(run.world(), &[])),
+        link: link(run, begin.at, setting),
+        error: None,
+    };
+    (result, mistake)
+}
+
+/// A link for watching the run, with its clock starting where the part begins.
+fn link(run: &Run, zero: Time, setting: Box<Setting>) -> String {
+    let recording = run.timeline().recording();
+    let zero = zero.micros_since(run.start());
+    let setting = Some(setting);
+    Recording { zero, setting, ..recording }.to_link()
+}

@@ -1,0 +1,69 @@
+//! Serializable grading jobs and results, so that another thread or web worker can grade a hand-in.
+
+use super::grading::{Grade, GradeDetails, Grading};
+use crate::formats::hand_in::HandInError;
+use crate::formats::{ExerciseAttempt, Lesson, OWN};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+/// A grading job: everything that another thread needs to grade one hand-in.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct GradingJob {
+    pub(crate) number: u64,
+    /// The exercise's file.
+    pub(crate) exercise: String,
+    #[serde(serialize_with = "to_json", deserialize_with = "from_json")]
+    pub(crate) hand: Result<ExerciseAttempt, HandInError>,
+}
+
+/// Serializes the hand-in as a JSON string. It omits empty fields, which the binary format between workers cannot do.
+fn to_json<S: Serializer>(
+    hand: &Result<ExerciseAttempt, HandInError>,
+    to: S,
+) -> Result<S::Ok, S::Error> {
+    serde_json::to_string(hand).map_err(serde::ser::Error::custom)?.serialize(to)
+}
+
+fn from_json<'de, D: Deserializer<'de>>(
+    from: D,
+) -> Result<Result<ExerciseAttempt, HandInError>, D::Error> {
+    serde_json::from_slice(String::deserialize(from)?.as_bytes()).map_err(serde::de::Error::custom)
+}
+
+/// The result of a grading job.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct GradingResult {
+    pub(crate) number: u64,
+    /// The grade, or why the hand-in could not be graded.
+    pub(crate) came: Result<Grade, HandInError>,
+    pub(crate) details: GradeDetails,
+}
+
+/// The number of events that are replayed between two checks of the frame's time budget.
+pub(crate) const EVENTS_PER_PIECE: u64 = 1_500;
+
+impl GradingJob {
+    /// Grades the hand-in to the end.
+    pub fn grade(self) -> GradingResult {
+        let number = self.number;
+        match self.begin().and_then(|grading| grading.finish_with_details(EVENTS_PER_PIECE)) {
+            Ok((grade, details)) => GradingResult { number, came: Ok(grade), details },
+            Err(error) => {
+                GradingResult { number, came: Err(error), details: GradeDetails::default() }
+            }
+        }
+    }
+    /// The result to report if grading it panics.
+    pub fn refusal(&self) -> GradingResult {
+        GradingResult {
+            number: self.number,
+            came: Err(HandInError::Impossible),
+            details: GradeDetails::default(),
+        }
+    }
+    pub(crate) fn begin(self) -> Result<Grading, HandInError> {
+        let attempt = self.hand?;
+        let exercise = Lesson::parse(OWN, &self.exercise).expect("it was read before it was lent");
+        // The hand-in may be for an earlier version, whose digest also gave the student their seed.
+        Ok(Grading::of(&exercise.with_digest(&attempt.hand.exercise), attempt))
+    }
+}

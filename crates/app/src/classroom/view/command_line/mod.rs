@@ -1,0 +1,5 @@
+//! What `slotlab grade` does with a gradebook.
+
+pub mod results;
+pub mod roster;
+pub mod submitters;

@@ -1,0 +1,212 @@
+//! View data for authoring an exercise from a moment of a run: the suggested checks, and two indicators that show
+//! whether the exercise starts unsolved and can be solved.
+
+pub use slotlab_ui_protocol::view::author::AuthorView;
+
+use crate::Session;
+use crate::classroom::draft::{CheckStatus, DraftCheck, ExerciseDraft};
+use crate::simulation::playback::view::time_format::seconds;
+use crate::simulation::run::Run;
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::primitives::Slot;
+use slotlab_ui_protocol::page::Dialog;
+use slotlab_what_if::checks::{Predicate, TABLE};
+
+/// The authoring dialog, while it is open.
+pub fn draw(session: &Session) -> Option<AuthorView> {
+    if session.page.dialog != Some(Dialog::Author) {
+        return None;
+    }
+    let (lang, draft) = (session.page.lang, session.draft.as_ref()?);
+    let statuses = session.draft_check_statuses();
+    let known =
+        |which: fn(&CheckStatus) -> bool| statuses.iter().all(which) && !statuses.is_empty();
+    let goals = draft.checks.iter().zip(&statuses).filter(|(check, _)| !check.stays);
+    let open = goals.clone().any(|(_, status)| matches!(status, CheckStatus::Known(false, _)));
+    let kept = draft.checks.iter().zip(&statuses).filter(|(check, _)| check.stays);
+    let kept = kept.clone().all(|(_, status)| matches!(status, CheckStatus::Known(true, _)));
+    let solved = known(|status| matches!(status, CheckStatus::Known(_, Some(true))));
+    let is_unread = statuses.iter().any(|status| matches!(status, CheckStatus::Wrong(_)));
+    let begins = match (goals.count(), open, kept) {
+        _ if is_unread => "author-unread",
+        (0, ..) => "author-no-goal",
+        (_, false, _) => "author-true-already",
+        (_, _, false) => "author-broken-already",
+        _ => "author-false-good",
+    };
+    let ends = match (solved, open && session.only_waited()) {
+        (false, _) => "author-solve-it",
+        (true, true) => "author-by-itself",
+        (true, false) => "author-own-run",
+    };
+    let ends_well = open && ends == "author-own-run";
+    let says = |check: &DraftCheck, status: &CheckStatus| match status {
+        CheckStatus::Wrong(error) => {
+            let all: Vec<String> = TABLE.iter().map(Predicate::usage).collect();
+            let help = text(lang, "author-help", &[("all", all.join(", ").into())]);
+            let wrong = text(lang, "author-wrong", &[("why", error.why(lang).into())]);
+            if check.ask.trim().is_empty() { help } else { format!("{wrong}\n{help}") }
+        }
+        CheckStatus::Known(true, _) => word(lang, "author-true-now"),
+        CheckStatus::Known(false, _) => word(lang, "author-false-now"),
+    };
+    Some(AuthorView {
+        title: draft.title.clone(),
+        task: draft.task.clone(),
+        checks: draft
+            .checks
+            .iter()
+            .zip(&statuses)
+            .map(|(own, status)| (own.clone(), says(own, status)))
+            .collect(),
+        begins: begin(lang, session, draft),
+        offers: offers(session, draft),
+        lights: vec![
+            (begins == "author-false-good", word(lang, begins)),
+            (ends_well, word(lang, ends)),
+        ],
+        works: begins == "author-false-good" && draft.error().is_none(),
+    })
+}
+
+/// Why the draft in `view` cannot be handed out.
+#[inline(never)]
+pub(super) fn error(session: &Session, view: &AuthorView) -> Option<String> {
+    let (lang, draft) = (session.page.lang, session.draft.as_ref().filter(|_| !view.works)?);
+    if draft.title.trim().is_empty() {
+        return Some(word(lang, "author-no-title"));
+    }
+    match view.lights.first()? {
+        (false, start) => Some(start.clone()),
+        (true, _) => Some(text(lang, "author-wrong", &[("why", draft.error()?.why(lang).into())])),
+    }
+}
+
+/// Says at which time the exercise starts, because time may have passed since the failure that the author meant.
+fn begin(lang: Lang, session: &Session, draft: &ExerciseDraft) -> String {
+    let Some(run) = &session.run else { return String::new() };
+    text(lang, "author-begins", &[("at", seconds(run.zero(), draft.begins_at()).into())])
+}
+
+/// Suggests checks for the starting moment: conditions that are false there as goals, and some standard rules.
+fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
+    let (Some(run), lang) = (&session.run, session.page.lang) else { return Vec::new() };
+    let mut all = vec![
+        check(lang, "author-all-served", "state == ok", &[]),
+        check(lang, "author-no-open", "open_slots == 0", &[]),
+    ];
+    let names = names(run, session);
+    all.extend(key_checks(lang, run, draft));
+    all.extend(host_checks(lang, run, &names));
+    for name in &names {
+        let args = [("who", Arg::from(name.as_str()))];
+        let mut one = |id: &str, ask: String| all.push(check(lang, id, &ask, &args));
+        one("author-is-master", format!("role(\"{name}\") == master"));
+        one("author-is-replica", format!("role(\"{name}\") == replica"));
+        one("author-has-replica", format!("replicas(\"{name}\") > 0"));
+        one("author-no-slots", format!("slots(\"{name}\") == 0"));
+        one("author-has-key", format!("keys(\"{name}\") > 0"));
+    }
+    let stay = |id, ask: &str| DraftCheck { stays: true, ..check(lang, id, ask, &[]) };
+    let rules = [
+        stay("author-no-takeover", "not used TAKEOVER"),
+        stay("author-no-loss", "lost_writes == 0"),
+        stay("author-no-clusterdown", "never CLUSTERDOWN"),
+    ];
+    let is_new = |own: &DraftCheck| draft.checks.iter().all(|known| known.ask != own.ask);
+    let is_false = |own: &DraftCheck| {
+        matches!(session.draft_check_status(draft, &own.ask), CheckStatus::Known(false, _))
+    };
+    // List these first, because most exercises are about repairing a failure.
+    let back = names.iter().map(|name| {
+        let ask = format!("role(\"{name}\") != gone");
+        check(lang, "author-is-back", &ask, &[("who", name.as_str().into())])
+    });
+    back.chain(all).filter(is_false).chain(rules).filter(is_new).collect()
+}
+
+/// Checks on the keys that the instructions name, and on those that the cluster has at the cursor.
+fn key_checks(lang: Lang, run: &Run, draft: &ExerciseDraft) -> Vec<DraftCheck> {
+    const MAX_KEYS: usize = 4;
+    let nodes = run.shown_servers().iter().filter_map(|ix| run.world().node(*ix));
+    let stored = nodes.flat_map(|node| node.keyspace().entries().take(MAX_KEYS));
+    let stored = stored.filter_map(|(key, _)| str::from_utf8(key).ok());
+    let mut keys: Vec<&str> = Vec::new();
+    for key in named_keys(&draft.task).chain(stored) {
+        let is_plain = key.chars().all(|c| c.is_alphanumeric() || is_key_letter(c));
+        if is_plain && !key.is_empty() && keys.len() < MAX_KEYS && !keys.contains(&key) {
+            keys.push(key);
+        }
+    }
+    let mut checks = Vec::new();
+    for key in keys {
+        let (args, master) = ([("key", Arg::from(key))], format!("master_of(\"{key}\")"));
+        checks.push(check(lang, "author-key-exists", &format!("has({master}, \"{key}\")"), &args));
+        checks.push(check(lang, "author-key-served", &format!("serves(\"{key}\")"), &args));
+        if let Some(owner) = run.world().service().of(Slot::of(key.as_bytes())).owner {
+            let who = run.name_of(owner);
+            let args = [("key", key.into()), ("who", who.as_str().into())];
+            checks.push(check(lang, "author-key-on", &format!("{master} == \"{who}\""), &args));
+        }
+    }
+    checks.push(check(lang, "author-keys-together", "keys_together >= 3", &[]));
+    checks
+}
+
+fn is_key_letter(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || "{}:._-".contains(letter)
+}
+
+/// The words of a text that look like keys, such as `user:1` and `{user}`, but not like addresses.
+fn named_keys(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|c| !is_key_letter(c)).map(|word| word.trim_end_matches(['.', ':']));
+    words.filter(|word| {
+        word.contains([':', '}']) && word.starts_with(|c: char| c == '{' || c.is_alphabetic())
+    })
+}
+
+/// Checks on where replicas run, if there is more than one host.
+fn host_checks(lang: Lang, run: &Run, names: &[String]) -> Vec<DraftCheck> {
+    let hosts = run.hosts();
+    if hosts.len() < 2 {
+        return Vec::new();
+    }
+    let has_zones = hosts.iter().any(|host| host.zone != hosts[0].zone);
+    let mut checks = vec![
+        check(
+            lang,
+            "author-remote-replicas",
+            "masters > 0 and masters_with_remote_replica == masters",
+            &[],
+        ),
+        check(lang, "author-masters-apart", "masters_together == 1", &[]),
+    ];
+    let places = [("author-other-host", "host")]
+        .into_iter()
+        .chain(has_zones.then_some(("author-other-zone", "zone")));
+    for (id, place) in places {
+        checks.extend(names.iter().map(|name| {
+            let ask = format!(
+                r#"role("{name}") == replica and {place}("{name}") != {place}(follows("{name}"))"#
+            );
+            check(lang, id, &ask, &[("who", name.as_str().into())])
+        }));
+    }
+    checks
+}
+
+fn check(lang: Lang, id: &str, ask: &str, args: &[(&'static str, Arg)]) -> DraftCheck {
+    DraftCheck { says: text(lang, id, args), ask: ask.to_owned(), stays: false }
+}
+
+/// The servers to suggest checks for: all if there are few, otherwise the selected one or the first few.
+fn names(run: &Run, session: &Session) -> Vec<String> {
+    /// More servers would make the list too long to read.
+    const FEW: usize = 6;
+    let all = run.shown_servers().iter().copied();
+    let chosen = session.selected.filter(|_| FEW < run.shown_servers().len());
+    all.filter(|ix| chosen.is_none_or(|own| own == *ix))
+        .take(FEW)
+        .map(|ix| run.name_of(ix))
+        .collect()
+}

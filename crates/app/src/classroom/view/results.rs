@@ -1,0 +1,338 @@
+//! Formats the results of a class's hand-ins for one exercise as a table: for the page, a terminal or a spreadsheet.
+//!
+//! `classroom::grading` decides what counts as solved.
+
+pub(crate) use slotlab_ui_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
+
+use crate::classroom::feedback::wording::LessonWording;
+use crate::classroom::gradebook::scoring::CountedEntry;
+use crate::classroom::gradebook::{Grader, percent};
+use crate::classroom::grading::{Grade, Guess, TaskMistake};
+use crate::classroom::labels::names;
+use crate::classroom::results::{ClassMarks, GradedHandIn};
+
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_what_if::table_text::{aligned, csv_of};
+use crate::formats::hand_in::HandInError;
+use crate::formats::{Lesson, PartError, Task};
+use std::collections::BTreeMap;
+
+/// The message ids of the column headers, in order.
+pub(crate) const COLUMNS: [&str; 8] = [
+    "grade-name",
+    "grade-result",
+    "grade-way",
+    "grade-hints",
+    "grade-time",
+    "grade-predicted",
+    "grade-wrong",
+    "grade-notes",
+];
+
+/// A row for each hand-in.
+pub fn rows(
+    lang: Lang,
+    exercise: &Lesson,
+    marks: &ClassMarks,
+    scores: &[&[(usize, u64)]],
+) -> Vec<GradeRow> {
+    let related = RelatedRows::new(marks);
+    let texts: Vec<_> =
+        (0..exercise.parts.len()).map(|part| check_texts(lang, exercise, part)).collect();
+    let with_checks = |(nth, marked): (usize, &GradedHandIn)| {
+        let checks = marked.came.iter().flat_map(|grade| &grade.tasks).flat_map(|task| {
+            let texts = texts.get(task.part).into_iter().flatten().cloned();
+            texts.zip(task.goals.iter().chain(&task.rules).copied())
+        });
+        let mut row = GradeRow { checks: checks.collect(), ..row(lang, exercise, &related, nth) };
+        let scores = scores.get(nth).copied().unwrap_or_default();
+        row.notes.splice(..0, score_notes(lang, exercise, scores));
+        row
+    };
+    marks.0.iter().enumerate().map(with_checks).collect()
+}
+
+/// The lowest of these scores in each part, with its par.
+pub(super) fn score_notes(lang: Lang, exercise: &Lesson, scores: &[(usize, u64)]) -> Vec<String> {
+    let note = |part: usize| {
+        let score = exercise.parts[part].score.as_ref()?;
+        let best = scores.iter().filter(|it| it.0 == part).map(|it| it.1).min()?;
+        let args = [
+            ("label", plain(&score.label)),
+            ("score", best.to_string()),
+            ("par", score.par.to_string()),
+        ];
+        Some(text(lang, "grade-task-score", &args.map(|(name, it)| (name, Arg::from(it)))))
+    };
+    exercise.steps().filter_map(note).collect()
+}
+
+/// For each row, the others with the same run or the same name, found in one pass.
+struct RelatedRows<'a> {
+    marks: &'a ClassMarks,
+    same_run: Vec<Vec<usize>>,
+    by_name: BTreeMap<&'a str, Vec<usize>>,
+}
+
+impl RelatedRows<'_> {
+    fn new(marks: &ClassMarks) -> RelatedRows<'_> {
+        let mut same_run: Vec<Vec<usize>> = marks.0.iter().map(|own| own.like.clone()).collect();
+        let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for (nth, own) in marks.0.iter().enumerate() {
+            own.like.iter().for_each(|earlier| same_run[*earlier].push(nth));
+            by_name.entry(&own.from).or_default().push(nth);
+        }
+        RelatedRows { marks, same_run, by_name }
+    }
+}
+
+fn row(lang: Lang, exercise: &Lesson, related: &RelatedRows<'_>, nth: usize) -> GradeRow {
+    let GradedHandIn { from, came, .. } = &related.marks.0[nth];
+    match came {
+        Ok(grade) => graded(lang, exercise, related, nth, grade),
+        Err(error) => GradeRow {
+            nth,
+            name: from.clone(),
+            came: GradeOutcome::Refused,
+            result: word(lang, "grade-refused"),
+            way: self::hand_in_error_text(lang, error),
+            hints: 0,
+            seconds: 0,
+            time: String::new(),
+            predicted: String::new(),
+            wrong: String::new(),
+            notes: Vec::new(),
+            link: None,
+            checks: Vec::new(),
+        },
+    }
+}
+
+fn graded(
+    lang: Lang,
+    exercise: &Lesson,
+    related: &RelatedRows<'_>,
+    nth: usize,
+    grade: &Grade,
+) -> GradeRow {
+    let came = if grade.is_solved() { GradeOutcome::Solved } else { GradeOutcome::NotYet };
+    let ways: Vec<&str> =
+        grade.tasks.iter().flat_map(|task| &task.way).map(String::as_str).collect();
+    let right = grade.guesses.iter().filter(|own| own.guess.is_some() && own.guess == own.happened);
+    let args = [("right", Arg::from(right.count())), ("of", grade.guesses.len().into())];
+    let seconds = grade.hand.seconds;
+    GradeRow {
+        nth,
+        name: grade.hand.name.clone(),
+        came,
+        result: word(
+            lang,
+            if came == GradeOutcome::Solved { "grade-solved" } else { "grade-not-yet" },
+        ),
+        way: if ways.is_empty() { word(lang, "grade-nothing") } else { summarize_actions(&ways) },
+        hints: grade.hints(),
+        seconds,
+        time: format!("{}:{:02}", seconds / 60, seconds % 60),
+        predicted: if grade.guesses.is_empty() {
+            String::new()
+        } else {
+            text(lang, "grade-right", &args)
+        },
+        wrong: grade.wrong().map(|own| wrong(lang, exercise, grade, own)).unwrap_or_default(),
+        notes: notes(lang, related, nth, grade),
+        link: grade.tasks.iter().rev().find(|task| !task.link.is_empty()).map(|t| t.link.clone()),
+        checks: Vec::new(),
+    }
+}
+
+/// Joins the first few action descriptions, collapsing consecutive repeats into a count.
+fn summarize_actions(ways: &[&str]) -> String {
+    /// The maximum number of actions that are listed.
+    const MAX: usize = 6;
+    let mut said: Vec<(&str, usize)> = Vec::new();
+    for way in ways {
+        match said.last_mut() {
+            Some((last, count)) if last == way => *count += 1,
+            _ => said.push((way, 1)),
+        }
+    }
+    let more = MAX < said.len();
+    let one = |(way, count): &(&str, usize)| match count {
+        1 => (*way).to_owned(),
+        _ => format!("{way} (×{count})"),
+    };
+    let said: Vec<String> = said.iter().take(MAX).map(one).collect();
+    format!("{}{}", said.join(", "), if more { ", …" } else { "" })
+}
+
+fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &TaskMistake) -> String {
+    match wrong {
+        TaskMistake::Refused(did, says) => format!("{did}: {says}"),
+        TaskMistake::Broke(did, nth) => {
+            let rule = grade.tasks.iter().find(|task| task.wrong.as_ref() == Some(wrong));
+            let rule = rule.and_then(|task| match &exercise.parts.get(task.part)?.task {
+                Task::Exercise(own) => own.rules.get(*nth).map(|(says, _)| plain(says)),
+                _ => None,
+            });
+            let args =
+                [("did", Arg::from(did.as_str())), ("rule", rule.unwrap_or_default().into())];
+            text(lang, "grade-broke", &args)
+        }
+    }
+}
+
+fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Vec<String> {
+    let mut notes = Vec::new();
+    let like = &related.same_run[nth];
+    if !like.is_empty() {
+        let others = like.iter().map(|&other| related.marks.0[other].from.as_str());
+        let mut others: Vec<&str> = others.collect();
+        others.dedup();
+        let who = names(others.iter().copied(), others.len());
+        notes.push(text(lang, "grade-same", &[("who", who.into())]));
+    }
+    if grade.is_borrowed {
+        notes.push(word(lang, "grade-borrowed"));
+    }
+    if let Some(namesakes) = related.by_name.get(&*grade.hand.name).filter(|it| 1 < it.len()) {
+        let place = namesakes.partition_point(|other| *other <= nth);
+        let args = [("nth", place.into()), ("of", namesakes.len().into())];
+        notes.push(text(lang, "grade-again", &args));
+    }
+    for task in &grade.tasks {
+        notes.extend(task.refusal().map(|why| part_refused(lang, task.part, why)));
+    }
+    if grade.tasks.iter().any(|task| task.same == Some(false)) {
+        notes.push(word(lang, "grade-differs"));
+    }
+    notes
+}
+
+pub(super) fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
+    let why = crate::lessons::view::attempt_warnings::part_error(lang, why);
+    text(lang, "grade-part-refused", &[("part", (part + 1).into()), ("why", why.into())])
+}
+
+/// A part's goals, questions and rules, in the order of its grade.
+fn check_texts(lang: Lang, exercise: &Lesson, part: usize) -> Vec<String> {
+    let Task::Exercise(own) = &exercise.parts[part].task else { return Vec::new() };
+    let goals = exercise.graded_goals(lang, part);
+    goals.iter().chain(own.rules.iter().map(|it| &it.0)).map(|it| plain(it)).collect()
+}
+
+/// A sentence of a lesson without its markup.
+fn plain(says: &str) -> String {
+    LessonWording::default().plain(0, Some(&says.to_owned()))
+}
+
+/// The message that explains why a hand-in cannot be read or graded.
+pub(crate) fn hand_in_error_text(lang: Lang, error: &HandInError) -> String {
+    let id = match error {
+        HandInError::None => "grade-none",
+        HandInError::Damaged => "grade-damaged",
+        HandInError::OtherForm => "grade-other-form",
+        HandInError::TooMuch => "grade-too-much",
+        HandInError::Impossible => "grade-impossible",
+        HandInError::OtherExercise => "grade-other-exercise",
+    };
+    word(lang, id)
+}
+
+/// For each prediction question, how often each choice was predicted and how often it came true.
+pub(crate) fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<PredictionBars> {
+    let guesses: Vec<&Guess> =
+        marks.0.iter().filter_map(|own| own.came.as_ref().ok()).flat_map(|g| &g.guesses).collect();
+    let ask = |(part, own): (usize, &crate::formats::Part)| {
+        let Task::Predict(predict) = &own.task else { return None };
+        let here = || guesses.iter().filter(|guess| guess.part == part);
+        let choice = |(nth, (says, _)): (usize, &(String, _))| {
+            let guessed = here().filter(|guess| guess.guess == Some(nth)).count();
+            (plain(says), guessed, here().filter(|guess| guess.happened == Some(nth)).count())
+        };
+        let choices = predict.choices.iter().enumerate().map(choice).collect();
+        Some(PredictionBars {
+            question: plain(&format!("{}: {}", own.title, predict.question)),
+            choices,
+        })
+    };
+    exercise.parts.iter().enumerate().skip(exercise.steps().start).filter_map(ask).collect()
+}
+
+/// The table's headline, such as `Two masters down at once: 25 of 29 solved`.
+pub(crate) fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+    let args = [
+        ("title", Arg::from(exercise.title.as_str())),
+        ("solved", marks.solved().into()),
+        ("of", marks.0.len().into()),
+    ];
+    text(lang, "grade-headline", &args)
+}
+
+/// The table as a terminal shows it.
+pub(crate) fn results_text(
+    lang: Lang,
+    exercise: &Lesson,
+    marks: &ClassMarks,
+    scores: &[&[(usize, u64)]],
+) -> String {
+    let head = COLUMNS.map(|id| word(lang, id));
+    let rows = rows(lang, exercise, marks, scores);
+    let lines = [head].into_iter().chain(rows.iter().map(GradeRow::cells));
+    let lines: Vec<Vec<String>> = lines.map(Vec::from).collect();
+    format!("{}\n\n{}", headline(lang, exercise, marks), aligned(&lines))
+}
+
+/// The CSV table with the scores as they count in a gradebook.
+pub(crate) fn graded_csv(
+    lang: Lang,
+    exercise: &Lesson,
+    marks: &ClassMarks,
+    grader: &Grader,
+) -> String {
+    csv(lang, exercise, marks, &grader.task_scores(exercise), &grader.row_scores(exercise))
+}
+
+/// The table for a spreadsheet: `COLUMNS`, then the exercise and the score.
+pub fn csv(
+    lang: Lang,
+    exercise: &Lesson,
+    marks: &ClassMarks,
+    scores: &[&[(usize, u64)]],
+    counted: &[CountedEntry<'_>],
+) -> String {
+    let head = COLUMNS.iter().chain(&["grade-exercise", "grade-score"]).map(|id| word(lang, id));
+    let line = |mut row: GradeRow| {
+        let grade = marks.0[row.nth].came.as_ref().ok();
+        if grade.is_some() {
+            // A spreadsheet reads 0:30 as thirty minutes.
+            let seconds = row.seconds;
+            row.time = format!("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
+        }
+        let counted = counted.get(row.nth).copied();
+        row.notes.extend(counted.and_then(|it| super::outside_work::scoring_note(lang, it)));
+        let score = |grade: &Grade| {
+            counted.map_or(Some(percent(grade.solved_parts())), CountedEntry::percent)
+        };
+        let score = grade.and_then(score).map(|it| it.to_string());
+        row.cells().into_iter().chain([exercise.title.clone(), score.unwrap_or_default()]).collect()
+    };
+    let rows = rows(lang, exercise, marks, scores).into_iter().map(line);
+    csv_of(&[head.collect()].into_iter().chain(rows).collect::<Vec<_>>())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::summarize_actions;
+    use slotlab_engine::export::cell;
+
+    #[test]
+    fn repeated_actions_are_counted() {
+        assert_eq!(summarize_actions(&["start 7001", "get a", "get a"]), "start 7001, get a (×2)");
+    }
+
+    #[test]
+    fn a_name_is_no_formula() {
+        assert_eq!(cell("=1+1"), "\"'=1+1\"");
+        assert_eq!(cell("Ada \"the first\""), "\"Ada \"\"the first\"\"\"");
+    }
+}

@@ -1,0 +1,134 @@
+//! Builds the "Why is it down?" card: causes, evidence and remedies.
+
+mod remedies;
+
+pub(crate) use remedies::remedy_commands;
+
+use crate::Session;
+use crate::controls::diagnosis::Visibility;
+use crate::simulation::narration::view::outage;
+use crate::simulation::run::Run;
+use slotlab_client_tools::cli::args::ReplyFormat;
+use slotlab_client_tools::cli::format::{as_received, format};
+use slotlab_engine::diagnosis::{Cause, Evidence, Waiting, Wording};
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Reply};
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
+use slotlab_ui_protocol::view::diagnosis::{CardView, DiagnosisView, EvidenceView, FindingView};
+use slotlab_engine::sim::Place;
+use slotlab_what_if::analysis::credentials;
+use slotlab_what_if::analysis::size::MAX_AUTOMATIC;
+
+const MAX_FINDINGS: usize = 6;
+
+pub(crate) fn draw(session: &Session) -> Option<DiagnosisView> {
+    let (visibility, run) = (session.diagnosis_visibility()?, session.run.as_ref()?);
+    let title = if run.diagnosis().is_down { "down-title" } else { "down-title-serving" };
+    Some(DiagnosisView {
+        title: word(session.page.lang, title),
+        has_button: visibility == Visibility::Button,
+        card: (visibility == Visibility::Open).then(|| card(session, run)),
+    })
+}
+
+/// The message that returns to the original run, while a remedy is being watched on a copy.
+pub(crate) fn leave_copy(session: &Session) -> Option<Message> {
+    let watching = session.what_if.watching.as_ref().filter(|_| session.is_watching_remedy())?;
+    Some(Message::Shelf(LabStoreMsg::Run(watching.back)))
+}
+
+#[inline(never)]
+fn card(session: &Session, run: &Run) -> CardView {
+    let (lang, diagnosis) = (session.page.lang, run.diagnosis());
+    let wording = Wording { lang, name: &|ix| run.name_of(ix) };
+    let (step, has_output) = (run.next_step(), !run.is_as_pasted());
+    let evidence = |id: (usize, usize), it: &Evidence| {
+        let is_shown = has_output && session.diagnosis.shown == Some(id);
+        EvidenceView {
+            id,
+            text: wording.evidence(it),
+            has_output,
+            output: is_shown.then(|| output(lang, run, it)),
+        }
+    };
+    let findings =
+        diagnosis.findings.iter().take(MAX_FINDINGS).enumerate().map(|(finding, it)| FindingView {
+            cause: outage::cause_text(wording, run, &it.cause),
+            evidence: it
+                .evidence
+                .iter()
+                .enumerate()
+                .map(|(index, it)| evidence((finding, index), it))
+                .collect(),
+        });
+    let mut titles: Vec<_> = diagnosis.causes().skip(1).map(|it| wording.title(it)).collect();
+    titles.arrange(Ord::cmp);
+    titles.dedup();
+    let mut notes = Vec::new();
+    if let more @ 1.. = diagnosis.findings.len().saturating_sub(MAX_FINDINGS) {
+        notes.push(text(lang, "down-more", &[("count", more.into())]));
+    }
+    let has_no_majority = diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
+    if has_no_majority && diagnosis.waiting == Waiting::No && 0 < run.world().service().served() {
+        notes.push(word(lang, "down-not-noticed"));
+    }
+    if session.screen().follows_run && session.class.assignment_withholds_solutions() {
+        notes.push(word(lang, "down-withheld"));
+    }
+    if step.is_none() {
+        notes.extend(outage_assumptions(run.built()).iter().map(|it| it.message(lang)));
+    }
+    let offers_trials =
+        step.is_none() && !session.hides_remedies() && session.remedies_await_request(run);
+    notes.extend(
+        offers_trials.then(|| text(lang, "what-if-fix-large", &[("max", MAX_AUTOMATIC.into())])),
+    );
+    notes.extend(session.diagnosis.awaits_download.then(|| word(lang, "down-awaits-download")));
+    let trials = session.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
+    CardView {
+        findings: findings.collect(),
+        further: text(lang, "down-further", &[("causes", titles.join(", ").into())]),
+        waiting: wording.waiting(diagnosis.waiting),
+        notes,
+        next_step: step
+            .map(|it| it.sentences(wording, run.built(), &diagnosis))
+            .unwrap_or_default(),
+        command: step.and_then(|it| it.command(run.built())),
+        offers_trials,
+        remedies: trials.map(|it| remedies::draw(session, run, it)),
+    }
+}
+
+/// A node's host and port, as they were pasted or as the host reaches it.
+fn address(run: &Run, node: ContainerIx) -> (String, u16) {
+    let listed = run.world().spec().container(node).and_then(|it| it.listed_address());
+    let own = run.world().door_from(Place::Host, node);
+    listed.map_or((own.ip().to_string(), own.port()), |(host, port)| (host.to_owned(), port))
+}
+
+fn output(lang: Lang, run: &Run, evidence: &Evidence) -> String {
+    let (host, port) = address(run, evidence.node);
+    let reply = reply(run, evidence).unwrap_or_else(|| word(lang, "down-no-reply"));
+    let note =
+        if run.is_pasted() { word(lang, "down-simulated-reply") + "\n" } else { String::new() };
+    format!("{note}{host}:{port}> {}\n{}", evidence.command(), reply.trim_end())
+}
+
+/// Runs the evidence command on a copy of the world, so that it is not recorded in the run and works while paused.
+fn reply(run: &Run, evidence: &Evidence) -> Option<String> {
+    let mut world = run.world().clone();
+    let login = credentials(world.node(evidence.node)?.config());
+    let client = world.open(evidence.node);
+    if !login.is_empty() {
+        world.call(client, Argv::new(["AUTH".to_owned()].into_iter().chain(login)))?;
+    }
+    let reply = world.call(client, evidence.command())?;
+    let is_raw = matches!(reply, Reply::Verbatim(_));
+    let printed = format(&as_received(reply, Protocol::Resp2), ReplyFormat::Standard, is_raw);
+    Some(String::from_utf8_lossy(&printed).replace('\r', ""))
+}

@@ -1,0 +1,101 @@
+//! Describes the active faults, each with the button that ends it.
+
+use crate::controls::failures::active::{self, ActiveFault};
+use crate::controls::network_commands;
+use crate::controls::view::node_actions::NodeActionBuilder;
+use crate::simulation::partition::Cut;
+use crate::simulation::run::Run;
+use crate::simulation::run::view::server_state::Members;
+use slotlab_common::i18n::{Lang, text};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::msg::partition::{CutDirection, Scope};
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultRow};
+use slotlab_engine::sim::{Action, Place, Rule, Verdict};
+
+/// The maximum number of nodes named in one list of names.
+const MAX_NAMES: usize = 6;
+
+pub(super) struct FaultList<'a> {
+    pub(super) lang: Lang,
+    pub(super) run: &'a Run,
+    pub(super) members: &'a Members<'a>,
+}
+
+impl FaultList<'_> {
+    pub(super) fn row(&self, fault: &ActiveFault) -> FaultRow {
+        let (id, verb, who) = match fault {
+            ActiveFault::Down(node) => ("active-down", "active-start", self.names(&[*node])),
+            ActiveFault::Frozen(node) => ("active-frozen", "active-resume", self.names(&[*node])),
+            ActiveFault::PowerLost(all) => ("active-no-power", "active-power-on", self.names(all)),
+            ActiveFault::NetworkLost(all) => ("active-no-network", "act-restart", self.names(all)),
+            ActiveFault::WrongClock(node) => {
+                ("active-clock", "deed-clock-right", self.names(&[*node]))
+            }
+            ActiveFault::Network(rule) => match isolated_node(rule) {
+                Some(node) => ("active-cut-off", "active-reconnect", self.names(&[node])),
+                None => (rule_id(rule), "line-heal", self.sides(rule)),
+            },
+        };
+        let say = |id| text(self.lang, id, &[("who", who.as_str().into())]);
+        FaultRow { text: say(id), restore: self.button(say(verb), std::slice::from_ref(fault)) }
+    }
+
+    pub(super) fn button(&self, label: String, faults: &[ActiveFault]) -> Button {
+        let actions = active::restore(self.run, faults);
+        let commands = actions.iter().filter_map(|action| self.command(action)).collect();
+        Button {
+            commands,
+            ..Button::new(label, Message::Failures(FailuresMessage::Restore(actions)))
+        }
+    }
+
+    fn command(&self, action: &Action) -> Option<String> {
+        let at = |ix| {
+            Some(NodeActionBuilder::new(self.lang, self.run, self.members, self.members.get(ix)?))
+        };
+        Some(match action {
+            Action::Start(ix) | Action::Restart(ix) => match at(*ix) {
+                Some(server) => server.start_command(),
+                None => format!("docker start {}", self.run.container_name(*ix)),
+            },
+            Action::Resume(ix) => at(*ix)?.pause().commands.concat(),
+            Action::Clock { node, .. } => at(*node)?.correct_clock().commands.concat(),
+            Action::Lift(rule) => network_commands::of(self.lang, self.run, rule, false),
+            _ => return None,
+        })
+    }
+
+    /// Formats both sides of a rule, such as `7001, 7004 ↔ 7002, 7003`. A side without a server is the client.
+    fn sides(&self, rule: &Rule) -> String {
+        let [from, to] = [&rule.from, &rule.to].map(|group| {
+            let mut servers = self.run.shown_servers().to_vec();
+            servers.retain(|ix| group.has(Place::Container(*ix)));
+            if servers.is_empty() { text(self.lang, "client", &[]) } else { self.names(&servers) }
+        });
+        if rule.both_ways { CutDirection::Both } else { CutDirection::Out }.between(&from, &to)
+    }
+
+    fn names(&self, nodes: &[ContainerIx]) -> String {
+        let names = nodes.iter().take(MAX_NAMES).map(|ix| self.run.name_of(*ix));
+        names.chain((MAX_NAMES < nodes.len()).then(|| "…".into())).collect::<Vec<_>>().join(", ")
+    }
+}
+
+/// The isolated node, if the rule drops all packets to and from exactly one node.
+fn isolated_node(rule: &Rule) -> Option<ContainerIx> {
+    let drops_all = rule.verdict == Verdict::Drop && rule.both_ways && rule.port.is_none();
+    let cut = Cut::of(rule)
+        .filter(|cut| drops_all && cut.scope == Scope::Others && cut.rule() == *rule)?;
+    cut.behind.first().copied().filter(|_| cut.behind.len() == 1)
+}
+
+fn rule_id(rule: &Rule) -> &'static str {
+    match rule.verdict {
+        Verdict::Drop | Verdict::Reject | Verdict::Reset => "active-partition",
+        Verdict::Slow(_) => "active-latency",
+        Verdict::Lossy(_) => "active-loss",
+        Verdict::Pass => "active-exception",
+    }
+}

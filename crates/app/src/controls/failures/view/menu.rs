@@ -1,0 +1,178 @@
+//! Builds the node menu: at most six actions, and the rest in a More submenu. A lesson or an embed omits the actions
+//! that it does not allow.
+
+use crate::Session;
+use crate::controls::nodes::cluster::Blocker;
+use crate::controls::nodes::view::verbs::verbs;
+use crate::controls::view::node_actions::{NodeActionBuilder, allows, is_unlimited};
+use crate::controls::view::node_menu;
+use crate::numbers::grouped;
+use crate::simulation::run::Run;
+use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
+use slotlab_common::i18n::{text, word};
+use slotlab_common::model::fault::FAULTS;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage};
+use slotlab_ui_protocol::page::Panel;
+use slotlab_ui_protocol::view::bar::{ControlTab, Section};
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::disc::Disc;
+use slotlab_ui_protocol::view::failures_panel::FaultKind;
+use slotlab_ui_protocol::view::node_menu::{MenuItem, NodeMenu};
+use crate::formats::part_view::Control;
+
+const MAX_VERBS: usize = 6;
+
+/// The faults that every menu offers first.
+const USUAL_FAULTS: [FaultKind; 3] = [FaultKind::Kill, FaultKind::Freeze, FaultKind::CutOff];
+
+/// Items, each with the section that allows it.
+type Items = Vec<(Section, MenuItem)>;
+
+pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<NodeMenu> {
+    let (lang, run) = (session.page.lang, session.run.as_ref()?);
+    let (member, mut view) = node_menu::heading(session, members, discs)?;
+    let node =
+        Node { session, run, member, at: NodeActionBuilder::new(lang, run, members, member) };
+    (view.items, view.shortcuts) = (node.items(), node.at.shortcuts(session));
+    let slots = member.myself().map_or(0, |me| usize::from(me.slots.len()));
+    if 0 < slots && member.answers() && !run.world().service().is_off(Some(member.ix)) {
+        view.summary =
+            text(lang, "menu-slots", &[("count", slots.into()), ("slots", grouped(slots).into())]);
+    }
+    Some(view)
+}
+
+struct Node<'a> {
+    session: &'a Session,
+    run: &'a Run,
+    member: &'a Member<'a>,
+    at: NodeActionBuilder<'a>,
+}
+
+impl Node<'_> {
+    fn word(&self, id: &str) -> String {
+        word(self.session.page.lang, id)
+    }
+
+    fn items(&self) -> Vec<MenuItem> {
+        let (mut first, mut more) = self.pages();
+        let mut footer = Vec::new();
+        if is_unlimited(self.session) {
+            more.push(
+                Button::new(
+                    self.word("act-terminal"),
+                    Message::Console(ConsoleMessage::OpenTerminal(self.member.ix)),
+                )
+                .into(),
+            );
+            let details = Button::new(
+                self.word("deeds-details"),
+                Message::Page(PageMessage::Show(Panel::Node)),
+            );
+            footer = vec![details.into(), MenuItem::ShowCommands];
+        }
+        // A lesson keeps the first page short.
+        if !self.session.screen().follows_run {
+            more.append(&mut footer);
+        }
+        if !more.is_empty() {
+            first.extend((!first.is_empty()).then_some(MenuItem::Separator));
+            first.push(MenuItem::Submenu(self.word("menu-more"), more));
+        } else if first.is_empty() {
+            first.push(Button { label: self.word("menu-empty"), ..Button::default() }.into());
+        }
+        [first, footer].concat()
+    }
+
+    /// Splits the actions into the first page and the More submenu.
+    fn pages(&self) -> (Vec<MenuItem>, Vec<MenuItem>) {
+        let groups = [self.layout(), self.usual_faults(), self.others()];
+        let leading = self.leading_sections();
+        let (mut first, mut more) = ([Vec::new(), Vec::new()], Vec::new());
+        for (group, items) in groups.into_iter().enumerate() {
+            for (section, item) in items.into_iter().filter(|it| allows(self.session, it.0)) {
+                let is_usual = group < 2 || self.member.answers();
+                let leads = if leading.is_empty() { is_usual } else { leading.contains(&section) };
+                if leads && first[0].len() + first[1].len() < MAX_VERBS {
+                    first[group.min(1)].push(item);
+                } else {
+                    more.push(item);
+                }
+            }
+        }
+        let first: Vec<_> = first.into_iter().filter(|it| !it.is_empty()).collect();
+        (first.join(&MenuItem::Separator), more)
+    }
+
+    /// The sections to which a lesson limits the first page, if it does.
+    fn leading_sections(&self) -> &'static [Section] {
+        match self.session.class.part_view().filter(|_| is_unlimited(self.session)) {
+            Some(part) if part.offers(Control::Roles) => &[Section::Promote, Section::MoveReplica],
+            Some(part) if part.offers(Control::Replicate) => &[Section::MoveReplica],
+            _ => &[],
+        }
+    }
+
+    /// The actions that change the cluster's topology. Without the Nodes tab, these include a replica's other masters
+    /// and a new node's next step.
+    fn layout(&self) -> Items {
+        let mut items = Items::from_iter(self.at.promote().map(|it| (Section::Promote, it)));
+        if !self.session.has_tab(ControlTab::Nodes) {
+            items.extend(self.at.join().into_iter().map(|it| (Section::AddMaster, it.into())));
+            let mut masters: Vec<_> =
+                self.at.other_masters().into_iter().map(MenuItem::from).collect();
+            if !masters.is_empty() && self.leading_sections().is_empty() {
+                masters = vec![MenuItem::Submenu(self.word("nodes-move-replica"), masters)];
+            }
+            items.extend(masters.into_iter().map(|it| (Section::MoveReplica, it)));
+        }
+        let waits = self.session.layout_blocker().is_some_and(Blocker::is_temporary);
+        for (section, mut verb) in verbs(self.session, self.run, self.member) {
+            if waits && verb.message.is_none() {
+                verb.reason = format!("{} {}", verb.reason, self.word("menu-pauses-time"));
+            }
+            items.push((section, verb.into()));
+        }
+        items
+    }
+
+    /// The common faults, or the actions that end them if the node already has them.
+    fn usual_faults(&self) -> Items {
+        let fault = |kind| (Section::FailNode, self.at.fault(kind).into());
+        let restore = |button: Button| (Section::Restore, MenuItem::from(button));
+        let mut items = match self.member.state {
+            ProcessState::Off => vec![restore(self.at.restart())],
+            ProcessState::Paused => vec![restore(self.at.pause()), fault(FaultKind::Kill)],
+            ProcessState::Up | ProcessState::Loading => {
+                vec![fault(FaultKind::Kill), fault(FaultKind::Freeze)]
+            }
+        };
+        let can_fail = allows(self.session, Section::FailNode);
+        let section = if can_fail { Section::FailNode } else { Section::CutNetwork };
+        items.push(if self.member.isolated {
+            restore(self.at.isolate())
+        } else if self.session.has_tab(ControlTab::Failures) {
+            (section, self.at.fault(FaultKind::CutOff).into())
+        } else {
+            (section, self.at.isolate().into())
+        });
+        items
+    }
+
+    fn others(&self) -> Items {
+        let hand_over = self.at.failover_to_replica().filter(|_| is_unlimited(self.session));
+        let mut items = Items::from_iter(hand_over.map(|it| (Section::Promote, it.into())));
+        if self.run.world().clock_error(self.member.ix) != 0 {
+            items.push((Section::Restore, self.at.correct_clock().into()));
+        }
+        // Only the Failures tab can end a fault of replication.
+        let has_replication = self.session.has_tab(ControlTab::Failures) && self.at.has_master();
+        let kinds =
+            FAULTS.iter().map(|it| it.kind).filter(|it| !USUAL_FAULTS.contains(it)).filter(|it| {
+                has_replication
+                    || !matches!(it, FaultKind::CutReplication | FaultKind::SlowReplication)
+            });
+        items.extend(kinds.map(|kind| (Section::FailNode, self.at.fault(kind).into())));
+        items
+    }
+}

@@ -1,0 +1,78 @@
+//! A network partition that the user is still drawing: the nodes to cut off, and the effect on their traffic.
+//!
+//! Playback is suspended during drawing. The finished partition is stored only as a network rule, so it can be changed,
+//! moved and healed like one that was created in any other way.
+
+pub use slotlab_ui_protocol::msg::partition::PartitionMsg;
+
+use super::slot_selection;
+use crate::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
+use crate::simulation::run::Run;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use std::collections::BTreeSet;
+
+/// A partition that is being drawn and has not been applied yet.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct PartitionDraft {
+    /// The nodes that will be cut off.
+    pub marked: BTreeSet<ContainerIx>,
+    /// The chosen scope. It only applies when exactly two nodes are marked.
+    pub(super) scope: Scope,
+    /// The directions of traffic that will be affected.
+    pub way: CutDirection,
+    /// The effect on packets.
+    pub harm: PartitionEffect,
+    /// Whether the client will be cut off together with the marked nodes.
+    pub(crate) has_client: bool,
+}
+
+impl PartitionDraft {
+    /// The effective scope: `Scope::Pair` is only possible with exactly two marked nodes.
+    pub fn scope(&self) -> Scope {
+        if self.marked.len() == 2 { self.scope } else { Scope::Others }
+    }
+    pub(super) fn cut(&self) -> Cut {
+        let behind = self.marked.iter().copied().collect();
+        Cut { behind, scope: self.scope(), way: self.way, harm: Some(self.harm) }
+    }
+    /// Marks `nodes`, or unmarks them if all of them are already marked.
+    pub(super) fn mark(&mut self, nodes: &[ContainerIx]) {
+        if nodes.iter().all(|ix| self.marked.contains(ix)) {
+            self.marked.retain(|ix| !nodes.contains(ix));
+        } else {
+            self.marked.extend(nodes);
+        }
+    }
+}
+
+/// Returns all servers of the shard in which the stage draws the server `of`.
+pub(super) fn shard(run: &Run, of: ContainerIx) -> Vec<ContainerIx> {
+    let (parts, servers) = (run.shown_seats().parts(), run.shown_servers());
+    let host = |ix: ContainerIx| {
+        let place = servers.iter().position(|&server| server == ix)?;
+        parts.get(place).map(|part| part.host(place))
+    };
+    servers.iter().copied().filter(|&ix| host(ix) == host(of)).collect()
+}
+
+impl PartitionDraft {
+    /// Translates a stage message into an edit of this draft. This is decided here and not in the input handler,
+    /// because the view on the screen may lag behind the session.
+    pub(crate) fn intercept(&self, msg: &Message) -> Option<PartitionMsg> {
+        Some(match msg {
+            Message::Selection(SelectionMessage::Pick(ix) | SelectionMessage::Menu(ix)) => {
+                PartitionMsg::Mark(*ix)
+            }
+            Message::Selection(SelectionMessage::Unfold(Some(ix))) => PartitionMsg::Shard(*ix),
+            Message::Selection(SelectionMessage::EnterShard(ix)) if !self.marked.contains(ix) => {
+                PartitionMsg::Shard(*ix)
+            }
+            Message::Selection(SelectionMessage::Enter(_) | SelectionMessage::EnterShard(_)) => {
+                PartitionMsg::Cut
+            }
+            Message::Slots(slot_selection::SlotsMsg::Take { at, .. }) => PartitionMsg::Slot(*at),
+            _ => return None,
+        })
+    }
+}

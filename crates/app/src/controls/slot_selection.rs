@@ -1,0 +1,135 @@
+//! The slots that the user has selected on the ring in order to move them to another master.
+//!
+//! The user drags them to the target or picks the target in a card. Playback is suspended meanwhile. The migration
+//! itself is in `slot_migration`.
+
+pub use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+
+use crate::simulation::run::Run;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Slot;
+use slotlab_engine::sim::ContainerState;
+
+/// The number of slots selected from a longer range: few enough to migrate in seconds, and enough to be visible on the
+/// ring.
+pub(crate) const DEFAULT_SELECTION_SIZE: u16 = 500;
+
+/// A partial selection starts at a multiple of this, which is easier to read.
+const SELECTION_ALIGNMENT: u16 = 100;
+
+/// A range of slots selected for migration.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SlotSelection {
+    /// The first and last selected slot.
+    pub slots: (u16, u16),
+    /// The owner's contiguous slot range that contains the selection.
+    pub run: (u16, u16),
+    /// The selected key, if the user picked a key instead of slots.
+    pub key: Option<String>,
+    /// The master that owns the slots, or `None` if no running node claims them.
+    pub owner: Option<ContainerIx>,
+    /// The masters that can receive the slots.
+    pub takers: Vec<ContainerIx>,
+    /// The master among `takers` that is currently the drop target.
+    pub over: Option<ContainerIx>,
+    /// Whether the slots are being dragged with a pointer.
+    pub carried: bool,
+    /// The slot at which the selection was made.
+    pub(super) at: u16,
+}
+
+impl SlotSelection {
+    pub(super) fn take(run: &Run, at: u16, key: Option<String>) -> SlotSelection {
+        let at = at.min(Slot::COUNT - 1);
+        let owner = Slot::new(at).and_then(|slot| owner(run, slot));
+        let ranges = owner.and_then(|ix| run.world().node(ix)).map(|node| {
+            let ranges = node.cluster().me().slots().ranges();
+            ranges.into_iter().map(|(first, last)| (first.number(), last.number()))
+        });
+        let own =
+            ranges.and_then(|mut all| all.find(|(first, last)| (*first..=*last).contains(&at)));
+        let run_of = own.unwrap_or((at, at));
+        SlotSelection {
+            slots: if key.is_some() { (at, at) } else { default_selection(run_of, at) },
+            run: run_of,
+            key,
+            owner,
+            takers: owner.map(|from| eligible_targets(run, from)).unwrap_or_default(),
+            over: None,
+            carried: false,
+            at,
+        }
+    }
+    /// Selects the slots that change their master if the boundary at which these were taken moves by `offset`.
+    pub(crate) fn shift_boundary(&mut self, run: &Run, offset: i16) {
+        let (after, before) = (self.at, self.at.checked_sub(1).unwrap_or(Slot::COUNT - 1));
+        let (from, to) = if offset < 0 { (before, after) } else { (after, before) };
+        let (taken, more) =
+            (SlotSelection::take(run, from, None), offset.unsigned_abs().saturating_sub(1));
+        let slots = if offset < 0 {
+            (from.saturating_sub(more).max(taken.run.0), from)
+        } else {
+            (from, (from + more).min(taken.run.1))
+        };
+        let target =
+            Slot::new(to).and_then(|slot| owner(run, slot)).filter(|it| taken.takers.contains(it));
+        let (takers, over) = (target.into_iter().collect(), target.filter(|_| offset != 0));
+        *self = SlotSelection { slots, takers, over, carried: true, at: after, ..taken };
+    }
+    /// Whether the default selection covers only a part of the owner's contiguous range.
+    pub fn is_part(&self) -> bool {
+        self.key.is_none() && default_selection(self.run, self.at) != self.run
+    }
+}
+
+/// Returns `DEFAULT_SELECTION_SIZE` slots of a range around the slot `at`, or the whole range if it is short.
+pub(super) fn default_selection((first, last): (u16, u16), at: u16) -> (u16, u16) {
+    let count = last - first + 1;
+    // Take the whole range instead of leaving a small remainder.
+    if count <= DEFAULT_SELECTION_SIZE + DEFAULT_SELECTION_SIZE / 2 {
+        return (first, last);
+    }
+    let begin =
+        at.saturating_sub(DEFAULT_SELECTION_SIZE / 2) / SELECTION_ALIGNMENT * SELECTION_ALIGNMENT;
+    let begin = begin.clamp(first, last + 1 - DEFAULT_SELECTION_SIZE);
+    (begin, begin + DEFAULT_SELECTION_SIZE - 1)
+}
+
+/// Returns the master that claims `slot`. If several do, the one with the highest config epoch wins.
+pub fn owner(run: &Run, slot: Slot) -> Option<ContainerIx> {
+    let claims = run.world().nodes().filter(|(_, node)| {
+        let me = node.cluster().me();
+        me.is_master() && me.slots().contains(slot)
+    });
+    claims.max_by_key(|(_, node)| node.cluster().me().config_epoch()).map(|(ix, _)| ix)
+}
+
+/// Returns the running masters that know `from` and can therefore receive its slots. Empty unless `from` is running.
+pub(crate) fn eligible_targets(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
+    let world = run.world();
+    let Some(id) = world.node(from).map(|node| node.cluster().myself()) else { return Vec::new() };
+    let runs = |ix: ContainerIx| world.state(ix) == ContainerState::Running;
+    let takes = |ix: &ContainerIx| {
+        let knows = world.node(*ix).is_some_and(|node| {
+            let cluster = node.cluster();
+            cluster.me().is_master() && cluster.peers().any(|(_, peer)| peer.id() == id)
+        });
+        *ix != from && knows && runs(*ix)
+    };
+    let all = run.shown_servers().iter().copied();
+    all.filter(|ix| takes(ix) && runs(from)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_default_selection_is_aligned_and_stays_within_its_range() {
+        assert_eq!(default_selection((0, 5460), 2730), (2400, 2899));
+        assert_eq!(default_selection((0, 5460), 10), (0, 499));
+        assert_eq!(default_selection((5461, 10922), 5470), (5461, 5960));
+        assert_eq!(default_selection((5461, 10922), 10922), (10423, 10922));
+        assert_eq!(default_selection((100, 700), 300), (100, 700), "a short range is taken whole");
+    }
+}

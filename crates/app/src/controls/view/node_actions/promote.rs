@@ -1,0 +1,33 @@
+//! The three kinds of manual failover that a replica offers.
+
+use super::NodeActionBuilder;
+use crate::controls::cluster_commands::cli;
+use crate::simulation::run::view::server_state::Member;
+use slotlab_common::i18n::word;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::view::node_menu::MenuItem;
+
+impl NodeActionBuilder<'_> {
+    /// The submenu Promote; None unless the node is a running replica.
+    pub(crate) fn promote(&self) -> Option<MenuItem> {
+        self.member.myself().filter(|_| self.member.answers())?.master?;
+        let world = self.run.world();
+        let service = world.service();
+        let is_reachable =
+            |it: &Member| it.answers() && !it.isolated && !service.is_off(Some(it.ix));
+        let master = self.members.master_of(self.member).map(|place| &self.members.0[place]);
+        let cut_off = (!is_reachable(self.member)).then_some("promote-cut-off");
+        let no_master = (!master.is_some_and(is_reachable)).then_some("promote-no-master");
+        let kinds = [
+            ("promote-planned", "promote-planned-says", "", cut_off.or(no_master)),
+            ("promote-force", "promote-force-says", " force", cut_off),
+            ("promote-takeover", "promote-takeover-says", " takeover", cut_off),
+        ];
+        let items = kinds.map(|(label, says, option, why_not)| {
+            let command = format!("{} cluster failover{option}", cli(world, self.ix()));
+            let msg = Message::Console(ConsoleMessage::Say(command.clone()));
+            MenuItem::from(self.unless(why_not, self.action(label, says, command, msg)))
+        });
+        Some(MenuItem::Submenu(word(self.lang, "promote"), items.into()))
+    }
+}

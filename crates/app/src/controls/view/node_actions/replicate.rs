@@ -1,0 +1,31 @@
+//! The buttons that give a replica another master, so that nobody has to type a node id.
+
+use super::NodeActionBuilder;
+use crate::controls::cluster_commands::replicate;
+use crate::simulation::run::view::server_state::Member;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::view::button::Button;
+
+/// A larger cluster gets no buttons, since they would fill the menu.
+const MAX_MASTERS: usize = 6;
+
+/// Returns a button for each other master with slots, or none unless the node is a running replica.
+pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> Vec<Button> {
+    let Some(own) = at.members.master_of(at.member).filter(|_| at.member.answers()) else {
+        return Vec::new();
+    };
+    let has_slots =
+        |other: &&Member| other.answers() && other.myself().is_some_and(|me| !me.slots.is_empty());
+    let masters: Vec<&Member> = at.members.0.iter().filter(has_slots).collect();
+    let button = |master: &&Member| {
+        let command = replicate(at.run.world(), at.ix(), master.ix)
+            .filter(|_| master.ix != at.members.0[own].ix)?;
+        let (label, says, msg) = (
+            "act-replicate",
+            "act-replicate-says",
+            Message::Console(ConsoleMessage::Say(command.clone())),
+        );
+        Some(at.action_with(label, says, command, msg, &[master.ix]))
+    };
+    masters.iter().filter(|_| masters.len() <= MAX_MASTERS).filter_map(button).collect()
+}

@@ -1,0 +1,190 @@
+//! Builds the partition card beside the ring. It shows which nodes are cut off, what they can still do, and how to heal
+//! the partition. While a partition is being drawn, it shows instructions instead.
+
+use slotlab_ui_protocol::view::button::Button;
+pub use slotlab_ui_protocol::view::partition::PartitionNote;
+
+use super::partition_effects::PartitionExplainer;
+use crate::Session;
+use crate::controls::network_commands;
+use crate::controls::partition_draft::{PartitionDraft, PartitionMsg};
+use crate::simulation::client_side;
+use crate::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
+use crate::simulation::playback::view::buttons::is_past;
+use crate::simulation::playback::view::time_format::seconds;
+use crate::simulation::run::Run;
+use crate::simulation::run::view::blocked_links::BlockedLinks;
+use crate::simulation::run::view::server_state::Members;
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::bar::ControlTab;
+use slotlab_ui_protocol::view::disc::Disc;
+use slotlab_ui_protocol::view::stage::Stage;
+
+/// Builds the card if a partition exists or is being drawn.
+pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<PartitionNote> {
+    match &session.drawing {
+        Some(draft) => Some(drawing(session, draft, stage)),
+        None => Some(existing_partition_card(
+            session,
+            session.run.as_ref()?,
+            members,
+            &session.active_partition()?,
+        )),
+    }
+}
+
+/// The shell commands equivalent to the card's first button, which creates or heals the partition.
+pub(crate) fn commands(session: &Session) -> Vec<String> {
+    let Some(run) = &session.run else { return Vec::new() };
+    let rule = match &session.drawing {
+        Some(draft) => (!draft.marked.is_empty()).then(|| draft.cut().rule()),
+        None => run.world().rules().find(|rule| Cut::of(rule).is_some()).cloned(),
+    };
+    let (lang, is_added) = (session.page.lang, session.drawing.is_some());
+    rule.iter().map(|rule| network_commands::of(lang, run, rule, is_added)).collect()
+}
+
+fn step(step: PartitionMsg) -> Option<Message> {
+    Some(Message::Partition(step))
+}
+
+/// Builds the option rows for effect, direction and scope. `pair` holds the node names if there are exactly two. During
+/// drawing the scope row is shown even before two nodes are marked.
+fn choices(
+    lang: Lang,
+    (harm, way, scope): (Option<PartitionEffect>, CutDirection, Scope),
+    pair: Option<(String, String)>,
+    drawing: bool,
+) -> Vec<Vec<Button>> {
+    let choice = |label, step: PartitionMsg, on| Button {
+        is_on: on,
+        ..Button::new(label, Message::Partition(step))
+    };
+    let named = |id, step, on| choice(word(lang, id), step, on);
+    let harms = [
+        (PartitionEffect::Stop, "harm-stop"),
+        (PartitionEffect::Slow, "harm-slow"),
+        (PartitionEffect::Lose, "harm-lose"),
+    ];
+    let harms = harms.map(|(own, id)| named(id, PartitionMsg::Harm(own), Some(own) == harm));
+    let ways = match &pair {
+        Some((one, other)) if scope == Scope::Pair => {
+            let ways = [CutDirection::Both, CutDirection::Out, CutDirection::In];
+            ways.map(|own| choice(own.between(one, other), PartitionMsg::Way(own), own == way))
+        }
+        _ => [
+            (CutDirection::Both, "way-both"),
+            (CutDirection::Out, "way-out"),
+            (CutDirection::In, "way-in"),
+        ]
+        .map(|(own, id)| named(id, PartitionMsg::Way(own), own == way)),
+    };
+    let mut all = vec![harms.to_vec(), ways.to_vec()];
+    if drawing || pair.is_some() {
+        let scopes = [(Scope::Others, "scope-others"), (Scope::Pair, "scope-pair")];
+        let mut scopes = scopes.map(|(own, id)| named(id, PartitionMsg::Scope(own), own == scope));
+        scopes[1].message = scopes[1].message.take().filter(|_| pair.is_some());
+        all.push(scopes.to_vec());
+    }
+    all
+}
+
+fn direction_description(lang: Lang, way: CutDirection, harm: Option<PartitionEffect>) -> String {
+    match (way, harm) {
+        (_, Some(PartitionEffect::Slow)) => word(lang, "harm-slow-says"),
+        (_, Some(PartitionEffect::Lose)) => word(lang, "harm-lose-says"),
+        (CutDirection::Both, _) => word(lang, "way-both-says"),
+        (CutDirection::Out | CutDirection::In, _) => word(lang, "way-one-says"),
+    }
+}
+
+fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> PartitionNote {
+    let lang = session.page.lang;
+    // A disc that represents a whole shard is named with the number of its other nodes.
+    let name = |disc: &Disc| match disc.count {
+        Some(count) => {
+            let args = [("name", Arg::from(disc.name.as_str())), ("count", (count - 1).into())];
+            text(lang, "line-shard", &args)
+        }
+        None => disc.name.clone(),
+    };
+    let marked = stage.discs.iter().filter(|disc| draft.marked.contains(&disc.ix));
+    let names: Vec<String> = marked.map(name).collect();
+    let shards = stage.discs.iter().any(|disc| disc.count.is_some());
+    let marked: Vec<ContainerIx> = draft.marked.iter().copied().collect();
+    let pair = session.run.as_ref().and_then(|run| pair(run, &marked));
+    let act = |id, done: PartitionMsg, may: bool| Button {
+        label: word(lang, id),
+        message: step(done).filter(|_| may),
+        ..Button::default()
+    };
+    PartitionNote {
+        drawing: true,
+        since: word(lang, "line-name"),
+        title: word(lang, "line-title"),
+        text: word(lang, if shards { "line-how-shards" } else { "line-how" }),
+        keys: word(lang, if shards { "line-keys-shards" } else { "line-keys" }),
+        past: if is_past(session) { word(lang, "line-past") } else { String::new() },
+        who: if names.is_empty() {
+            word(lang, "line-behind-none")
+        } else {
+            text(lang, "line-behind", &[("who", names.join(", ").into())])
+        },
+        does: word(lang, "line-does"),
+        choices: choices(lang, (Some(draft.harm), draft.way, draft.scope()), pair, true),
+        way_says: direction_description(lang, draft.way, Some(draft.harm)),
+        acts: vec![
+            act("line-cut", PartitionMsg::Cut, !names.is_empty()),
+            act("line-cancel", PartitionMsg::Draw, true),
+        ],
+        clients: Vec::new(),
+    }
+}
+
+fn existing_partition_card(
+    session: &Session,
+    run: &Run,
+    members: &Members,
+    cut: &Cut,
+) -> PartitionNote {
+    let lang = session.page.lang;
+    let act = |id, done| Button { label: word(lang, id), message: step(done), ..Button::default() };
+    let pair = pair(run, &cut.behind);
+    let explainer = PartitionExplainer { lang, run, members, cut, cuts: BlockedLinks::of(run) };
+    let (title, text) = explainer.explain();
+    let mut acts = vec![act("line-move", PartitionMsg::Move)];
+    // The Failures tab has Restore all and Cut network… for these.
+    if !session.has_tab(ControlTab::Failures) {
+        acts.insert(0, act("line-heal", PartitionMsg::Heal));
+        acts.push(act("line-another", PartitionMsg::Draw));
+    }
+    PartitionNote {
+        drawing: false,
+        since: since(session, cut),
+        title,
+        text,
+        keys: String::new(),
+        past: String::new(),
+        who: String::new(),
+        does: word(lang, "line-does"),
+        choices: choices(lang, (cut.harm, cut.way, cut.scope), pair, false),
+        way_says: direction_description(lang, cut.way, cut.harm),
+        acts,
+        clients: explainer.clients(),
+    }
+}
+
+/// The names of `nodes`, if there are exactly two.
+fn pair(run: &Run, nodes: &[ContainerIx]) -> Option<(String, String)> {
+    let &[one, other] = nodes else { return None };
+    Some((run.name_of(one), run.name_of(other)))
+}
+
+fn since(session: &Session, cut: &Cut) -> String {
+    let Some(run) = &session.run else { return String::new() };
+    let at = client_side::cut_since(run, cut).map(|at| seconds(run.zero(), at)).unwrap_or_default();
+    let others = run.world().rules().filter(|rule| Cut::of(rule).is_some()).count() - 1;
+    text(session.page.lang, "line-since", &[("at", at.into()), ("others", others.into())])
+}

@@ -1,0 +1,203 @@
+//! Judges typed answers, for the student's page and for grading.
+//!
+//! An answer is first parsed into a canonical form, and then compared. Parsing depends on the kind of the right answer
+//! but not on its value, so input that is rejected without using a try reveals nothing about that value.
+
+mod legacy;
+
+use super::names::{NameIndex, ServerNames};
+use super::words::{Meaning, Unclear, has, single, split};
+use super::{ExpectedAnswer, NONE, TypedQuestion, free_text, normalized_answer, quantities};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_what_if::checks::ask::Expression;
+use slotlab_what_if::checks::evaluated::Evaluated;
+use slotlab_what_if::checks::topology::NameKind;
+use std::cell::OnceCell;
+
+/// The kind of value that a question expects.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum AnswerKind {
+    YesOrNo,
+    Number,
+    Duration,
+    Name(NameKind),
+    Names(NameKind),
+    /// A range, or a list of numbers and ranges.
+    Ranges,
+    /// One of [`TypedQuestion::options`].
+    Option,
+    Text,
+}
+
+/// A recorded answer with its verdict.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Verdict {
+    /// The answer in canonical form. `None` if it cannot be parsed, which a saved file from an older release may
+    /// contain.
+    pub(crate) canonical: Option<String>,
+    pub(crate) is_right: bool,
+    /// False if the answer cannot be parsed or repeats an earlier one.
+    pub(crate) uses_try: bool,
+}
+
+/// A question, its right answer, and the names of the servers that an answer may refer to.
+pub(crate) struct AnswerKey<'a> {
+    pub(crate) question: &'a TypedQuestion,
+    pub(crate) expected: &'a ExpectedAnswer,
+    pub(crate) kind: AnswerKind,
+    servers: &'a [ServerNames],
+    index: OnceCell<NameIndex<'a>>,
+}
+
+impl TypedQuestion {
+    /// Its choices, or else the few values that its expression can have.
+    pub(crate) fn options(&self) -> Vec<&str> {
+        match &self.value {
+            Expression::Call(word, _) if self.choices.is_empty() => word.values.to_vec(),
+            _ => self.choices.iter().map(String::as_str).collect(),
+        }
+    }
+}
+
+impl<'a> AnswerKey<'a> {
+    pub(crate) fn new(
+        question: &'a TypedQuestion,
+        expected: &'a ExpectedAnswer,
+        servers: &'a [ServerNames],
+    ) -> AnswerKey<'a> {
+        let kind = match expected {
+            ExpectedAnswer::YesOrNo(_) => AnswerKind::YesOrNo,
+            ExpectedAnswer::Number(_) => AnswerKind::Number,
+            ExpectedAnswer::Duration(_) => AnswerKind::Duration,
+            ExpectedAnswer::Exact(_) => AnswerKind::Text,
+            ExpectedAnswer::Text(text) => kind_of_text(question, text, servers),
+        };
+        AnswerKey { question, expected, kind, servers, index: OnceCell::new() }
+    }
+
+    /// Judges a question's recorded answers in order, and stops when `tries` tries are used.
+    #[inline(never)]
+    pub(crate) fn judge<'t>(
+        &self,
+        answers: impl Iterator<Item = &'t str>,
+        mut tries: usize,
+    ) -> Vec<Verdict> {
+        let mut verdicts = Vec::<Verdict>::new();
+        for text in answers {
+            if tries == 0 {
+                break;
+            }
+            let named = self.read(text).ok().or_else(|| self.read_legacy(text));
+            // Older releases judge with `accepts` alone, so anything that it takes must stay right.
+            let is_right = self.accepts(text) || named.as_ref().is_some_and(|it| self.is_right(it));
+            let uses_try = named.is_some() && verdicts.iter().all(|it| it.canonical != named);
+            tries -= usize::from(uses_try);
+            verdicts.push(Verdict { canonical: named, is_right, uses_try });
+        }
+        verdicts
+    }
+
+    /// Parses a typed answer into its canonical form, so that equivalent answers compare equal.
+    pub(crate) fn read(&self, text: &str) -> Result<String, Unclear> {
+        if self.question.choices.iter().any(|it| it == text) {
+            return Ok(text.to_owned());
+        }
+        match self.kind {
+            AnswerKind::YesOrNo => yes_or_no(text),
+            AnswerKind::Number => Ok(quantities::number(text)?.to_string()),
+            AnswerKind::Duration => Ok(format!("{}us", quantities::duration(text)?)),
+            AnswerKind::Name(_) | AnswerKind::Option => Ok(self.index().one(text)?.to_owned()),
+            AnswerKind::Names(_) => {
+                Ok(self.joined(self.index().list(text)?.into_iter().map(str::to_owned).collect()))
+            }
+            AnswerKind::Ranges => Ok(self.joined(quantities::ranges(text)?)),
+            AnswerKind::Text => self.read_text(text),
+        }
+    }
+
+    fn read_text(&self, text: &str) -> Result<String, Unclear> {
+        let (expected, is_exact) =
+            (self.expected.to_string(), matches!(self.expected, ExpectedAnswer::Exact(_)));
+        if text == expected {
+            return Ok(expected);
+        }
+        let mut readings = free_text::readings(text, !expected.contains(char::is_whitespace))?;
+        let is_none = |text: &str| matches!(&split(text)[..], [word] if word.text == NONE);
+        // The bus port of an address is optional.
+        let address =
+            expected.split('@').next().filter(|it| it.parse::<std::net::SocketAddr>().is_ok());
+        let is_synonym = |it: &str| expected == NONE && is_none(it) || address == Some(it);
+        if readings.iter().any(|it| self.accepts(it) || !is_exact && is_synonym(it)) {
+            return Ok(expected);
+        }
+        let shortest = readings.pop().ok_or(Unclear::Nothing)?;
+        Ok(if is_exact { shortest } else { normalized_answer(&shortest) })
+    }
+
+    fn accepts(&self, text: &str) -> bool {
+        self.expected.accepts(text) == Some(true)
+    }
+
+    fn is_right(&self, named: &str) -> bool {
+        self.accepts(named) || self.read(&self.expected.to_string()).is_ok_and(|it| it == named)
+    }
+
+    /// Joins list items into canonical form. Their order matters unless the right answer is written with `and`.
+    fn joined(&self, mut items: Vec<String>) -> String {
+        if has(&split(&self.expected.to_string()), Meaning::And) {
+            items.arrange(Ord::cmp);
+            items.dedup();
+        }
+        items.join(", ")
+    }
+
+    fn index(&self) -> &NameIndex<'a> {
+        self.index.get_or_init(|| match self.kind {
+            AnswerKind::Name(kind) | AnswerKind::Names(kind) => {
+                NameIndex::of_cluster(self.servers, kind)
+            }
+            _ => NameIndex::of_choices(self.question.options()),
+        })
+    }
+}
+
+/// Infers the kind of a textual answer: from the declared result of a check function, or else from the form of the
+/// text.
+fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -> AnswerKind {
+    let is_name = |kind, name: &str| servers.iter().any(|it| it.name_of(kind) == name);
+    let items: Vec<&str> = text.split([',', ' ']).filter(|it| !["", "and"].contains(it)).collect();
+    let named = match &question.value {
+        Expression::Call(word, _) => {
+            word.result_name.filter(|it| text == NONE || is_name(*it, text))
+        }
+        Expression::Just(Evaluated::Text(_)) if !items.is_empty() => {
+            [NameKind::Node, NameKind::Host, NameKind::Zone]
+                .into_iter()
+                .find(|kind| is_name(*kind, text) || items.iter().all(|it| is_name(*kind, it)))
+        }
+        _ => None,
+    };
+    let is_range = |it: &&str| it.split('-').all(|it| it.parse::<u32>().is_ok());
+    let is_option = |it: &&str| ExpectedAnswer::Text(text.into()).accepts(it) == Some(true);
+    match named {
+        Some(kind) if text == NONE || is_name(kind, text) => AnswerKind::Name(kind),
+        Some(kind) => AnswerKind::Names(kind),
+        None if question.options().iter().any(is_option) => AnswerKind::Option,
+        None if ["yes", "no"].contains(&text) => AnswerKind::YesOrNo,
+        None if text.parse::<i64>().is_ok() => AnswerKind::Number,
+        None if !items.is_empty() && items.iter().all(is_range) => AnswerKind::Ranges,
+        None => AnswerKind::Text,
+    }
+}
+
+/// Parses a yes-or-no answer. A negation is allowed only after a leading no, as in `No, it does not`.
+fn yes_or_no(text: &str) -> Result<String, Unclear> {
+    let words = split(text);
+    if has(&words, Meaning::Unknown) {
+        return Err(Unclear::Nothing);
+    }
+    if has(&words, Meaning::Not) && words[0].meaning != Meaning::No {
+        return Err(Unclear::Indirect);
+    }
+    single(words.into_iter().map(|it| it.text).filter(|it| it == "yes" || it == "no"))
+}

@@ -1,0 +1,135 @@
+//! Evaluates one formula of a lesson's `values` block. Formulas use the same tokens as checks, but are evaluated before
+//! the cluster exists.
+
+use super::{DrawnValues, MAX_VALUE_BYTES, ValueStatement, functions};
+use slotlab_common::primitives::Rng;
+use slotlab_what_if::checks::error::LessonError;
+use slotlab_what_if::checks::evaluated::Evaluated::{self, Number, Span, Text, Truth};
+use slotlab_what_if::checks::tokens::ExpressionToken;
+use std::mem::discriminant;
+
+/// The binary operators, from the lowest precedence to the highest.
+const OPERATORS: [&[&str]; 5] =
+    [&["or"], &["and"], &["==", "!=", "<=", ">=", "<", ">"], &["+", "-"], &["*", "/", "%"]];
+
+pub(super) fn evaluate(
+    statement: &ValueStatement<'_>,
+    values: &DrawnValues<'_>,
+    rng: &mut Rng,
+) -> Result<Evaluated, LessonError> {
+    let mut formula = Formula { rest: &statement.formula, line: statement.line, values, rng };
+    let value = formula.binary(0)?;
+    if formula.rest.is_empty() { Ok(value) } else { Err(formula.error("wrong-values-line")) }
+}
+
+struct Formula<'a> {
+    rest: &'a [ExpressionToken],
+    line: usize,
+    values: &'a DrawnValues<'a>,
+    rng: &'a mut Rng,
+}
+
+impl Formula<'_> {
+    fn error(&self, id: &'static str) -> LessonError {
+        LessonError::new(self.line, id)
+    }
+
+    fn eat(&mut self, word: &str) -> bool {
+        let is_next = match self.rest.first() {
+            Some(ExpressionToken::Name(name)) => name == word,
+            Some(ExpressionToken::Sign(sign)) => *sign == word,
+            _ => false,
+        };
+        self.rest = &self.rest[usize::from(is_next)..];
+        is_next
+    }
+
+    fn binary(&mut self, level: usize) -> Result<Evaluated, LessonError> {
+        let Some(operators) = OPERATORS.get(level) else { return self.term() };
+        let mut left = self.binary(level + 1)?;
+        while let Some(operator) = operators.iter().find(|it| self.eat(it)) {
+            let right = self.binary(level + 1)?;
+            left = self.apply(&left, operator, &right)?;
+        }
+        Ok(left)
+    }
+
+    fn apply(
+        &self,
+        a: &Evaluated,
+        operator: &str,
+        b: &Evaluated,
+    ) -> Result<Evaluated, LessonError> {
+        let shown = |value: &Evaluated| match value {
+            Text(text) => format!("\"{text}\""),
+            _ => value.to_plain(),
+        };
+        compute(a, operator, b).ok_or_else(|| {
+            let found = format!("{} {operator} {}", shown(a), shown(b));
+            self.error("wrong-values-operands").with("found", found)
+        })
+    }
+
+    fn term(&mut self) -> Result<Evaluated, LessonError> {
+        let (token, rest) = self.rest.split_first().ok_or(self.error("wrong-values-line"))?;
+        self.rest = rest;
+        match token {
+            ExpressionToken::Number(number) => Ok(Number(*number)),
+            ExpressionToken::Span(micros) => Ok(Span(*micros)),
+            ExpressionToken::Text(template) => {
+                let mut text = String::new();
+                self.values.interpolate(self.line, template, &mut text, MAX_VALUE_BYTES)?;
+                Ok(Text(text))
+            }
+            ExpressionToken::Name(name)
+                if self.rest.first() == Some(&ExpressionToken::Sign("(")) =>
+            {
+                let args = self.arguments()?;
+                functions::call(self.line, name, &args, self.rng)
+            }
+            ExpressionToken::Name(name) => self.values.get(self.line, name).cloned(),
+            ExpressionToken::Sign("-") => {
+                let value = self.term()?;
+                self.apply(&Number(0), "-", &value)
+            }
+            ExpressionToken::Sign("(") => {
+                let value = self.binary(0)?;
+                if self.eat(")") { Ok(value) } else { Err(self.error("wrong-open-bracket")) }
+            }
+            ExpressionToken::Sign(sign) => Err(self.error("wrong-sign").with("found", *sign)),
+        }
+    }
+
+    fn arguments(&mut self) -> Result<Vec<Evaluated>, LessonError> {
+        let mut args = Vec::new();
+        self.eat("(");
+        while !self.eat(")") {
+            if !args.is_empty() && !self.eat(",") {
+                return Err(self.error("wrong-open-bracket"));
+            }
+            args.push(self.binary(0)?);
+        }
+        Ok(args)
+    }
+}
+
+/// None for operands of the wrong type, an overflow or a division by zero.
+fn compute(a: &Evaluated, operator: &str, b: &Evaluated) -> Option<Evaluated> {
+    Some(match (a, operator, b) {
+        _ if discriminant(a) != discriminant(b) => return None,
+        (Truth(a), "or", Truth(b)) => Truth(*a || *b),
+        (Truth(a), "and", Truth(b)) => Truth(*a && *b),
+        (Number(a), "+", Number(b)) => Number(a.checked_add(*b)?),
+        (Number(a), "-", Number(b)) => Number(a.checked_sub(*b)?),
+        (Number(a), "*", Number(b)) => Number(a.checked_mul(*b)?),
+        (Number(a), "/", Number(b)) => Number(a.checked_div(*b)?),
+        (Number(a), "%", Number(b)) => Number(a.checked_rem(*b)?),
+        (_, "==", _) => Truth(a == b),
+        (_, "!=", _) => Truth(a != b),
+        (_, "<=", _) => Truth(a <= b),
+        (_, ">=", _) => Truth(a >= b),
+        (_, "<", _) => Truth(a < b),
+        (_, ">", _) => Truth(a > b),
+        _ => return None,
+    })
+}

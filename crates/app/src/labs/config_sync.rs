@@ -1,0 +1,157 @@
+//! Copies an edit of one server's `redis.conf` to the other servers' files, since a cluster-wide setting appears in
+//! each of them.
+//!
+//! Changes are compared by setting, not by line. A change is only copied to a file that had the same value before,
+//! because ports and names differ on purpose. Compose files are not handled.
+
+use crate::labs::editor::Workbench;
+use crate::labs::undo::history::{Transition, UndoHistory};
+use crate::labs::undo::user_action::UserAction;
+use std::collections::BTreeSet;
+
+/// The result of copying an edit to the other servers' configuration files.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ConfigSync {
+    /// The path and new text of each file that would change.
+    pub files: Vec<(String, String)>,
+    /// The total number of configuration files, if all of them would then agree on the changed settings.
+    pub all: Option<usize>,
+    /// The changed settings as configuration lines. A removed setting appears as its name alone.
+    pub settings: Vec<String>,
+}
+
+/// A changed setting with all its lines before and after, since some settings occur several times.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct Change<'a> {
+    name: String,
+    before: Vec<&'a str>,
+    after: Vec<&'a str>,
+}
+
+/// Finds the changes in the open file that can be copied to the other servers' files.
+pub(crate) fn spread(bench: &Workbench, past: &UndoHistory) -> Option<ConfigSync> {
+    let open = bench.open_file();
+    let configs: BTreeSet<&str> = bench.reading().configs.values().map(String::as_str).collect();
+    let others: Vec<&str> = configs.iter().copied().filter(|path| *path != open).collect();
+    if others.len() == configs.len() {
+        return None;
+    }
+    let now = bench.files().get(open)?;
+    let changes = changes(before(past, open)?, now);
+    let (mut files, mut agree, mut settings) = (Vec::new(), 0, Vec::new());
+    for path in &others {
+        let Some(text) = bench.files().get(path) else { continue };
+        let applied: Vec<&Change<'_>> = changes.iter().filter(|change| change.fits(text)).collect();
+        let new = applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, now));
+        for said in applied.iter().flat_map(|change| change.new_lines()) {
+            if !settings.contains(&said) {
+                settings.push(said);
+            }
+        }
+        agree += usize::from(changes.iter().all(|change| change.is_in(&new)));
+        if !applied.is_empty() {
+            files.push(((*path).to_owned(), new));
+        }
+    }
+    let all = (agree == others.len()).then_some(configs.len());
+    (!files.is_empty()).then_some(ConfigSync { files, all, settings })
+}
+
+/// The text of a file before the user's first edit since changes were last copied to the other files.
+fn before<'a>(past: &'a UndoHistory, file: &str) -> Option<&'a str> {
+    let spread = past.done.iter().rposition(|step| matches!(step.deed, UserAction::Spread(_)));
+    past.done.iter().skip(spread.map_or(0, |at| at + 1)).find_map(|step| {
+        match (&step.deed, &step.way) {
+            (UserAction::Edited(edited), Transition::Files(snapshot)) if edited == file => {
+                snapshot.text(file)
+            }
+            _ => None,
+        }
+    })
+}
+
+/// The name of the setting in a line of a redis.conf; None if there is none.
+fn name(line: &str) -> Option<String> {
+    let first = line.split_whitespace().next().filter(|word| !word.starts_with('#'))?;
+    Some(first.to_lowercase())
+}
+
+fn lines_of<'a>(text: &'a str, setting: &str) -> Vec<&'a str> {
+    text.lines().filter(|line| name(line).as_deref() == Some(setting)).map(str::trim).collect()
+}
+
+/// The settings that differ, in order of appearance.
+fn changes<'a>(before: &'a str, after: &'a str) -> Vec<Change<'a>> {
+    let mut changes: Vec<Change<'a>> = Vec::new();
+    for name in after.lines().chain(before.lines()).filter_map(name) {
+        let (old, new) = (lines_of(before, &name), lines_of(after, &name));
+        if old != new && changes.iter().all(|change| change.name != name) {
+            changes.push(Change { name, before: old, after: new });
+        }
+    }
+    changes
+}
+
+impl Change<'_> {
+    fn is_in(&self, text: &str) -> bool {
+        lines_of(text, &self.name) == self.after
+    }
+    fn fits(&self, text: &str) -> bool {
+        lines_of(text, &self.name) == self.before
+    }
+    fn new_lines(&self) -> Vec<String> {
+        if self.after.is_empty() {
+            vec![self.name.clone()]
+        } else {
+            self.after.iter().map(|line| (*line).to_owned()).collect()
+        }
+    }
+    /// Returns `text` with this change applied. A new setting goes below the same line as in `model`, if `text` has
+    /// that line.
+    fn apply(&self, text: &str, model: &str) -> String {
+        let is_mine = |line: &&str| name(line).as_deref() == Some(&self.name);
+        let lines: Vec<&str> = text.lines().collect();
+        let above = || {
+            let at = model.lines().position(|line| is_mine(&line))?;
+            let above = model.lines().take(at).filter(|line| !line.trim().is_empty()).last()?;
+            lines.iter().position(|line| *line == above).map(|place| place + 1)
+        };
+        let place = lines.iter().position(&is_mine).or_else(above);
+        let place = place.unwrap_or(lines.len());
+        let rest = |lines: &[&str]| -> Vec<String> {
+            lines.iter().filter(|line| !is_mine(line)).map(|line| (*line).to_owned()).collect()
+        };
+        let mut new = rest(&lines[..place]);
+        new.extend(self.after.iter().map(|line| (*line).to_owned()));
+        new.extend(rest(&lines[place..]));
+        new.join("\n") + if text.ends_with('\n') || text.is_empty() { "\n" } else { "" }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::changes;
+
+    /// Returns `other` after applying the change from `before` to `after` to it.
+    fn same(before: &str, after: &str, other: &str) -> String {
+        let changes = changes(before, after);
+        let fitting = changes.iter().filter(|change| change.fits(other));
+        fitting.fold(other.to_owned(), |text, change| change.apply(&text, after))
+    }
+
+    #[test]
+    fn a_setting_is_changed_made_and_removed_where_the_files_agreed() {
+        let before = "port 7001\n\n# slow\ntimeout 5\nsave 60 1\nsave 300 10\n";
+        let other = before.replace("7001", "7002");
+        let changed = |after: &str| same(before, after, &other);
+        assert_eq!(
+            changed("port 7001\n\n# slow\ntimeout 2\nsave 60 1\nsave 300 10\n"),
+            "port 7002\n\n# slow\ntimeout 2\nsave 60 1\nsave 300 10\n"
+        );
+        assert_eq!(
+            changed("port 7001\n\n# slow\nmaxmemory 1mb\ntimeout 5\n"),
+            "port 7002\n\n# slow\nmaxmemory 1mb\ntimeout 5\n"
+        );
+        assert_eq!(changed(&before.replace("7001", "8001")), other, "a port is its own");
+    }
+}

@@ -1,0 +1,83 @@
+//! Places uploaded or dropped files at the right paths in a project.
+//!
+//! Files that are dropped one by one arrive without their directory. Each is moved to the path at which the project
+//! lacks a file of that name. Files that arrived before their Compose file are added once it arrives.
+
+use crate::labs::editor::Workbench;
+use slotlab_client_tools::compose::lab::LAB_FILE;
+use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, Files, Reading};
+
+/// The path of the file whose absence a diagnostic reports.
+pub(crate) fn missing_path(diagnostic: &Diagnostic) -> Option<String> {
+    if diagnostic.code == DiagnosticCode::NoComposeFile {
+        return Some("docker-compose.yml".into());
+    }
+    diagnostic.missing_file().map(|file| file.trim_start_matches("./").to_owned())
+}
+
+/// The paths of the files that a project refers to but lacks.
+fn missing_paths(project: &Reading) -> Vec<String> {
+    project.diagnostics.iter().filter_map(missing_path).collect()
+}
+
+/// Finds the path in `missed` that equals `path`, or else the only one that ends with it.
+fn place<'a>(path: &str, missed: &'a [String]) -> Option<&'a String> {
+    if let Some(same) = missed.iter().find(|missed| *missed == path) {
+        return Some(same);
+    }
+    let below = format!("/{path}");
+    let mut places = missed.iter().filter(|missed| missed.ends_with(&below));
+    places.next().filter(|place| places.all(|other| other == *place))
+}
+
+/// Moves each file to its matching path in `missed`, if there is one.
+fn in_place(files: &Files, missed: &[String]) -> Files {
+    files.iter().fold(Files::new(), |placed, (path, text)| {
+        placed.with(place(path, missed).map_or(path, String::as_str), text)
+    })
+}
+
+/// Adds those of the previously dropped `loose` files that the project lacks.
+pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
+    if !loose.is_empty() {
+        let missed = missing_paths(&compose::read(&files));
+        for (path, text) in in_place(loose, &missed).iter() {
+            if missed.iter().any(|missed| missed == path) {
+                files.insert(path, text);
+            }
+        }
+    }
+    files
+}
+
+/// Moves incoming files to the paths at which the project lacks them or has an older version.
+pub(crate) fn placed(files: &Files, bench: &Workbench) -> Files {
+    let files = in_place(files, &missing_paths(bench.reading()));
+    let own: Vec<String> = bench.files().iter().map(|(path, _)| path.to_owned()).collect();
+    in_place(&files, &own)
+}
+
+/// Records the folder's name in `lab.json` as the project name, if the names of containers or networks depend on it.
+pub(crate) fn with_project_name(files: Files, folder: Option<&str>) -> Files {
+    let is_plain = |name: &&str| {
+        name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_. ".contains(letter))
+    };
+    let Some(folder) = folder.filter(is_plain).filter(|_| files.get(LAB_FILE).is_none()) else {
+        return files;
+    };
+    let reading = compose::read(&files);
+    let (default, network) =
+        (format!("{}-", reading.lab.project), format!("{}_", folder.to_lowercase()));
+    let names_containers = reading
+        .spec
+        .iter()
+        .flat_map(|spec| &spec.containers)
+        .any(|own| own.name.starts_with(&default));
+    if reading.spec.is_some()
+        && !names_containers
+        && !files.iter().any(|(_, text)| text.contains(&network))
+    {
+        return files;
+    }
+    files.with(LAB_FILE, format!("{{ \"project\": \"{folder}\" }}\n"))
+}

@@ -1,0 +1,60 @@
+//! Renders a URL as a QR code, so that an audience can open a projected link on their phones.
+
+pub use slotlab_ui_protocol::view::qr::QrCodeView;
+
+use slotlab_common::i18n::{Lang, text};
+use qrcodegen::{QrCode, QrCodeEcc};
+use std::fmt::Write;
+
+/// The maximum URL length. Longer ones make modules too small to scan from the back of a room.
+const LONGEST: usize = 900;
+
+/// The code of an address; None if it is too long.
+pub fn of(address: &str) -> Option<QrCodeView> {
+    /// The quiet zone that the QR standard requires, in modules.
+    const QUIET: i32 = 4;
+    let short = Some(address).filter(|address| address.len() <= LONGEST)?;
+    let code = QrCode::encode_text(short, QrCodeEcc::Low).ok()?;
+    let mut path = String::new();
+    for y in 0..code.size() {
+        let mut x = 0;
+        while x < code.size() {
+            let length = (x..code.size()).take_while(|x| code.get_module(*x, y)).count() as i32;
+            if length != 0 {
+                // Writing to a string cannot fail.
+                _ = write!(path, "M{} {}h{length}v1h-{length}z", x + QUIET, y + QUIET);
+            }
+            x += length.max(1);
+        }
+    }
+    Some(QrCodeView { side: code.size() + 2 * QUIET, path })
+}
+
+/// Why an address has no code, to show in its place; None if it has one.
+pub(crate) fn why_missing(lang: Lang, address: &str) -> Option<String> {
+    let args = [("count", address.len().into()), ("most", LONGEST.into())];
+    (LONGEST < address.len()).then(|| text(lang, "qr-too-long", &args))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{LONGEST, Lang, of, why_missing};
+
+    #[test]
+    fn an_address_has_either_a_code_or_a_reason() {
+        let (longest, longer) = ("a".repeat(LONGEST), "a".repeat(LONGEST + 1));
+        assert!(of(&longest).is_some() && of(&longer).is_none());
+        for lang in Lang::ALL {
+            assert_eq!(why_missing(lang, &longest), None);
+            assert!(why_missing(lang, &longer).is_some_and(|why| why.contains("901")));
+        }
+    }
+
+    #[test]
+    fn a_short_address_has_a_code_and_a_long_one_has_none() {
+        let code = of("https://x.org/#exercise=two-masters").expect("it is short");
+        // The finder pattern in the corner begins with seven dark squares.
+        assert!(code.path.starts_with("M4 4h7v1h-7z"), "{}", code.path);
+        assert_eq!(of(&"a".repeat(2000)), None);
+    }
+}

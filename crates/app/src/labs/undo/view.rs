@@ -1,0 +1,279 @@
+//! Builds the labels of the Undo and Redo buttons, and the toast that follows an action, an undo or a redo.
+
+pub(crate) use slotlab_ui_protocol::view::undo::{Toast, Undo};
+
+use super::history::{Transition, UndoToast};
+use super::page_steps::{PageStep, Settings};
+use super::user_action::UserAction;
+use crate::Session;
+use crate::controls::slot_migration::Arrival;
+use crate::simulation::narration::view::log_sentence;
+use crate::simulation::run::Run;
+use crate::simulation::run::action_impact::changes;
+use crate::simulation::run::log_importance::{Weight, weight};
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage, UndoMessage};
+use slotlab_engine::sim::{Action, Entry, EntryKind};
+
+/// Undo and redo of a session.
+pub(crate) fn draw(session: &Session) -> Undo {
+    let said = |action: Option<&UserAction>| action.map(|action| describe_action(session, action));
+    let undo = several_actions(session).or_else(|| said(session.past.last()));
+    let redo = said(session.past.next());
+    let toast = toast(session, undo.as_deref(), redo.as_deref());
+    let replay = || word(session.page.lang, "card-replay");
+    let is_open = session.replays.comparison.is_some();
+    let redo = session.replays.undone.last().map(|_| replay()).or(redo.filter(|_| !is_open));
+    let (steps, depth) = (&session.past.page, session.undo_depth());
+    let named = |step| page_step(session.page.lang, step);
+    Undo {
+        undo: steps.last(depth).map(named).or(is_open.then(replay)).or(undo),
+        redo: steps.next(depth).map(named).or(redo),
+        toast,
+    }
+}
+
+/// The feedback for the last action besides its effect on the run: a note about a new branch, or else a confirmation.
+pub(crate) fn beside_run(session: &Session, undo: &Undo) -> (Option<String>, String) {
+    let (past, says) = (&session.past, undo.toast.as_ref().map(|it| it.says.clone()));
+    let changes_run = matches!(past.last(), Some(UserAction::Acted(_) | UserAction::Slots { .. }));
+    match past.toast() {
+        Some(UndoToast::Parted(_)) => (says, String::new()),
+        Some(UndoToast::Done) if past.parted().or(past.kept()).is_some() => (says, String::new()),
+        Some(UndoToast::Done) if changes_run => (None, String::new()),
+        Some(UndoToast::Arrived(_)) => (None, String::new()),
+        _ => (None, says.unwrap_or_default()),
+    }
+}
+
+fn page_step(lang: Lang, step: &PageStep) -> String {
+    if step.is_edit() && matches!(step.after.settings, Settings::Design(_)) {
+        return word(lang, "board-edited");
+    }
+    let (before, after) = (step.before.location, step.after.location);
+    let (id, name) = if before.topic != after.topic {
+        ("deed-navigated", after.topic.label())
+    } else if before.view != after.view {
+        ("deed-navigated", after.view.label())
+    } else {
+        ("deed-changed-topic", after.topic.label())
+    };
+    text(lang, id, &[("name", word(lang, name).into())])
+}
+
+/// A sentence that describes a user action.
+fn describe_action(session: &Session, action: &UserAction) -> String {
+    let lang = session.page.lang;
+    let on = |id: &str, name: &str| text(lang, id, &[("name", name.into())]);
+    match action {
+        UserAction::Acted(entry) => {
+            let run = session.run.as_ref();
+            run.and_then(|run| acted(lang, run, entry)).unwrap_or_else(|| word(lang, "deed-before"))
+        }
+        UserAction::Slots { slots: (first, last), to } => {
+            let who = session.run.as_ref().map(|run| run.name_of(*to)).unwrap_or_default();
+            let args = [
+                ("first", u64::from(*first).into()),
+                ("last", u64::from(*last).into()),
+                ("count", u64::from(last - first + 1).into()),
+                ("who", who.into()),
+            ];
+            text(lang, "deed-slots", &args)
+        }
+        UserAction::Booted => word(lang, "deed-booted"),
+        UserAction::Server(version) => {
+            text(lang, "deed-server", &[("version", version.as_str().into())])
+        }
+        UserAction::Opened => word(lang, "deed-opened"),
+        UserAction::Switched(branch) => {
+            let number = session.run.as_ref().map_or(0, |run| run.number_of(*branch));
+            text(lang, "deed-switched", &[("number", number.into())])
+        }
+        UserAction::Edited(file) => on("deed-edited", file),
+        UserAction::Made(file) => on("deed-made", file),
+        UserAction::Moved(from, to) => {
+            text(lang, "deed-moved", &[("from", from.as_str().into()), ("to", to.as_str().into())])
+        }
+        UserAction::Removed(file) => on("deed-removed", file),
+        UserAction::Joined(count) => text(lang, "deed-joined", &[("count", (*count).into())]),
+        UserAction::Spread(count) => text(lang, "deed-spread", &[("count", (*count).into())]),
+        UserAction::Named(name) => on("deed-named", name),
+        UserAction::Deleted(name) => on("deed-deleted", name),
+        UserAction::Copied(name) => on("deed-copied", name),
+        UserAction::Restored(name) => on("deed-restored", name),
+    }
+}
+
+/// Describes an action in the run. Some have no log sentence: the log shows an application's end but not the request to
+/// stop it, and only the output of a `redis-cli`.
+fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
+    match &entry.kind {
+        EntryKind::Action(Action::CloseClient(_)) => Some(word(lang, "deed-application-stopped")),
+        EntryKind::Action(Action::RunJob { stdin: Some(lines), .. }) => {
+            Some(text(lang, "deed-piped", &[("count", lines.lines().count().into())]))
+        }
+        EntryKind::Action(Action::OpenClient { argv, .. }) => {
+            Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
+        }
+        EntryKind::Action(Action::Script { line, .. }) => {
+            Some(text(lang, "did-type", &[("line", line.as_str().into())]))
+        }
+        _ => log_sentence::of(lang, run, entry),
+    }
+}
+
+fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<Toast> {
+    let lang = session.page.lang;
+    let parted = done.and_then(|done| parted(session, done));
+    let done = parted.as_deref().or(done);
+    // The greeting of a shared run already says that another lab is open, and links back.
+    if session.guest.as_ref().is_some_and(|guest| guest.greets) {
+        return None;
+    }
+    let still = session.waits_for_play();
+    match session.past.toast()? {
+        UndoToast::Done if still && session.past.needs_time() => {
+            Some(play(lang, text(lang, "toast-still", &[("deed", done?.into())])))
+        }
+        UndoToast::Parted(branch) => {
+            let number = session.run.as_ref()?.number_of(branch);
+            let on = |id| text(lang, id, &[("number", number.into())]);
+            let (says, button) = (on("toast-parted"), on("toast-to-run"));
+            Some(Toast {
+                says,
+                button,
+                keys: "Alt B",
+                msg: Message::Playback(PlaybackMessage::Lane(branch)),
+            })
+        }
+        UndoToast::Asked => {
+            (still && session.is_busy()).then(|| play(lang, word(lang, "toast-asked-still")))
+        }
+        // Always announce a new branch, however small the action.
+        UndoToast::Done if parted.is_some() || deserves_toast(session.past.last()?) => {
+            Some(undo(lang, done?.to_owned()))
+        }
+        UndoToast::Done => None,
+        UndoToast::Undone { stays } => {
+            let id = if stays { "toast-undone-stays" } else { "toast-undone" };
+            let says = text(lang, id, &[("deed", undone?.into())]);
+            Some(Toast {
+                says,
+                button: word(lang, "redo"),
+                keys: "Ctrl Y",
+                msg: Message::Undo(UndoMessage::Redo),
+            })
+        }
+        UndoToast::Arrived(arrival) => Some(arrived(session, &arrival)),
+        UndoToast::Redone => {
+            Some(undo(lang, text(lang, "toast-redone", &[("deed", done?.into())])))
+        }
+    }
+}
+
+/// A step keeps only its main action, but one press may have started several nodes or run several commands.
+fn several_actions(session: &Session) -> Option<String> {
+    let (past, run) = (&session.past, session.run.as_ref()?);
+    let (UserAction::Acted(main), Transition::Without(mark)) =
+        (past.last()?, past.undo_transition()?)
+    else {
+        return None;
+    };
+    let started = |entry: &Entry| match entry.action()? {
+        Action::Start(ix) => Some(run.name_of(*ix)),
+        _ => None,
+    };
+    let (lang, actions) = (session.page.lang, run.actions_since(mark));
+    if let Some((_, node)) = run.last_removed().filter(|(at, _)| main.at <= *at) {
+        return Some(text(lang, "nodes-you-removed", &[("who", run.name_of(node).into())]));
+    }
+    let is_command = |entry: &Entry| {
+        matches!(entry.action(), Some(Action::Command { .. } | Action::RunJob { .. }))
+    };
+    let count = actions.iter().filter(|it| it.action().is_some_and(changes)).count();
+    if is_command(main) && 1 < count {
+        return Some(text(lang, "toast-commands", &[("count", count.into())]));
+    }
+    started(main)?;
+    let names: Vec<_> = actions.into_iter().filter_map(started).collect();
+    match names.len() {
+        0 | 1 => None,
+        2..=4 => Some(text(lang, "did-start", &[("who", names.join(", ").into())])),
+        count => Some(text(lang, "toast-started-nodes", &[("count", count.into())])),
+    }
+}
+
+/// The action's description, with the branch that keeps what came after it or was undone before it.
+fn parted(session: &Session, done: &str) -> Option<String> {
+    let (past, run) = (&session.past, session.run.as_ref()?);
+    let after = past.parted().map(|branch| ("deed-parted", branch));
+    let (id, branch) = after.or_else(|| Some(("deed-kept", past.kept()?)))?;
+    let number = run.number_of(branch);
+    Some(text(session.page.lang, id, &[("deed", done.into()), ("number", number.into())]))
+}
+
+/// The toast for a finished slot move. It offers Undo unless something else was done since.
+fn arrived(session: &Session, Arrival { slots, from, to, keys }: &Arrival) -> Toast {
+    let name = |ix| session.run.as_ref().map(|run| run.name_of(ix)).unwrap_or_default();
+    let args = [
+        ("count", Arg::from(u64::from(slots.1 - slots.0) + 1)),
+        ("first", u64::from(slots.0).into()),
+        ("last", u64::from(slots.1).into()),
+        ("from", name(*from).into()),
+        ("to", name(*to).into()),
+        ("keys", (*keys).into()),
+    ];
+    let says = text(session.page.lang, "toast-arrived", &args);
+    let is_last =
+        matches!(session.past.last(), Some(UserAction::Slots { slots: own, .. }) if own == slots);
+    if is_last && session.past.can_extend() {
+        undo(session.page.lang, says)
+    } else {
+        Toast { says, button: String::new(), keys: "", msg: Message::Undo(UndoMessage::Undo) }
+    }
+}
+
+fn undo(lang: Lang, says: String) -> Toast {
+    Toast {
+        says,
+        button: word(lang, "undo"),
+        keys: "Ctrl Z",
+        msg: Message::Undo(UndoMessage::Undo),
+    }
+}
+
+/// A toast with a Play button, for an action that has no effect until time advances.
+fn play(lang: Lang, says: String) -> Toast {
+    Toast {
+        says,
+        button: word(lang, "toast-play"),
+        keys: "Space",
+        msg: Message::Playback(PlaybackMessage::TogglePlay),
+    }
+}
+
+/// Whether the action gets a toast. A command does not, because its reply appears in the console.
+fn deserves_toast(action: &UserAction) -> bool {
+    match action {
+        UserAction::Acted(entry) => {
+            // Piped commands leave no line in the console.
+            let piped = matches!(entry.action(), Some(Action::RunJob { stdin: Some(_), .. }));
+            piped || Weight::Major <= weight(entry)
+        }
+        UserAction::Edited(_)
+        | UserAction::Made(_)
+        | UserAction::Named(_)
+        | UserAction::Switched(_) => false,
+        UserAction::Slots { .. }
+        | UserAction::Booted
+        | UserAction::Server(_)
+        | UserAction::Opened
+        | UserAction::Moved(..)
+        | UserAction::Removed(_)
+        | UserAction::Joined(_)
+        | UserAction::Spread(_)
+        | UserAction::Deleted(_)
+        | UserAction::Copied(_)
+        | UserAction::Restored(_) => true,
+    }
+}

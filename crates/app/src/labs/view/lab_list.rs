@@ -1,0 +1,122 @@
+//! Builds the lab menu: the name of the open lab, and the lists of built-in, saved and deleted labs.
+
+pub use slotlab_ui_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
+
+use crate::Session;
+use crate::labs::storage::ReadError;
+use crate::labs::storage::lab_format::{Lab, SavedRun};
+use crate::labs::storage::open_lab::MAX_ACTIONS;
+use crate::simulation::ids::{LabId, RunRef};
+use crate::simulation::playback::view::time_format::seconds;
+use slotlab_client_tools::compose::labs::{LABS, ReadyLab};
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::msg::lab::EMPTY_LAB;
+
+/// Builds the lab menu. The lists are only included while they are shown.
+pub fn draw(session: &Session) -> LabMenu {
+    let (lang, open) = (session.page.lang, session.shelf.open());
+    let name = session.shelf.get(open.lab).map(|lab| lab.title(lang)).unwrap_or_default();
+    let unreadable = |(key, error): (&str, &ReadError)| {
+        (key.to_owned(), reason(lang, error, ["storage-newer", "storage-damaged"]))
+    };
+    let list = session.shelf.listed.then(|| LabListing {
+        ready: LABS.iter().map(|project| ready(lang, project)).chain([empty(lang)]).collect(),
+        mine: session.shelf.used().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
+        gone: session.bin.labs().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
+        storage: storage_status(lang, session),
+        unreadable: session.storage.unreadable().into_iter().map(unreadable).collect(),
+    });
+    LabMenu { name, list, unsaved: session.storage.has_unsaved() || session.has_unsaved_run() }
+}
+
+fn storage_status(lang: Lang, session: &Session) -> String {
+    let storage = &session.storage;
+    let imported = storage.imported.as_ref().map(|result| match result {
+        Ok(count) => text(lang, "storage-imported", &[("count", (*count).into())]),
+        Err(error) => reason(lang, error, ["storage-import-newer", "storage-import-damaged"]),
+    });
+    let state = match (storage.has_unsaved(), storage.is_forbidden) {
+        (true, true) => Some("notice-forbidden"),
+        (true, false) => Some("notice-full"),
+        (false, _) => (!storage.is_persistent).then_some("storage-evictable"),
+    };
+    let args = [("most", MAX_ACTIONS.into())];
+    let too_long = session.has_unsaved_run().then(|| text(lang, "storage-run-too-long", &args));
+    imported
+        .into_iter()
+        .chain(too_long)
+        .chain(state.map(|id| word(lang, id)))
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+fn reason(lang: Lang, error: &ReadError, [newer, damaged]: [&str; 2]) -> String {
+    match error {
+        ReadError::Newer(version) => text(lang, newer, &[("version", version.to_string().into())]),
+        ReadError::Damaged(cause) => text(lang, damaged, &[("reason", cause.as_str().into())]),
+        ReadError::UnknownKind => word(lang, "storage-unknown"),
+    }
+}
+
+fn ready(lang: Lang, project: &ReadyLab) -> BuiltInLabRow {
+    let learn = match project.name {
+        "tutorial-6" => "learn-tutorial-6",
+        "three-hosts" => "learn-three-hosts",
+        "bus-port-forgotten" => "learn-bus-port-forgotten",
+        "by-hand" => "learn-by-hand",
+        "three-masters" => "learn-three-masters",
+        "three-zones" => "learn-three-zones",
+        _ => "learn-other",
+    };
+    BuiltInLabRow { name: project.name, title: word(lang, project.title), learn: word(lang, learn) }
+}
+
+fn empty(lang: Lang) -> BuiltInLabRow {
+    BuiltInLabRow {
+        name: EMPTY_LAB,
+        title: word(lang, "lab-empty"),
+        learn: word(lang, "learn-empty"),
+    }
+}
+
+fn mine(session: &Session, id: LabId, lab: &Lab) -> OwnLabRow {
+    let lang = session.page.lang;
+    let describe = |run: &SavedRun| describe_run(lang, run, session.shelf.date());
+    let mut runs = lab.runs.iter().rev();
+    let last = runs.next();
+    let says = last.map_or_else(|| ago(lang, lab.date, session.shelf.date()), describe);
+    let spot = |run: &SavedRun| RunRef { lab: id, run: run.nth };
+    OwnLabRow {
+        id,
+        title: lab.title(lang),
+        says,
+        open: session.shelf.open().lab == id,
+        earlier: runs.map(|run| (spot(run), describe(run))).collect(),
+    }
+}
+
+fn describe_run(lang: Lang, run: &SavedRun, now: u64) -> String {
+    // Format the clock as the page does, with a minus sign before the run's zero.
+    let zero = Time(u64::MAX / 2);
+    let clock = seconds(zero, Time(zero.0.saturating_add_signed(run.clock)));
+    let id = if run.stopped { "lab-run-stopped" } else { "lab-run" };
+    let args = [
+        ("ago", ago(lang, run.date, now).into()),
+        ("at", clock.into()),
+        ("count", run.acts.into()),
+    ];
+    text(lang, id, &args)
+}
+
+/// Formats how long ago `date` was.
+fn ago(lang: Lang, date: u64, now: u64) -> String {
+    let minutes = now.saturating_sub(date) / 60_000;
+    let (id, count) = match minutes {
+        0 => ("ago-now", 0),
+        1..60 => ("ago-minutes", minutes),
+        60..1440 => ("ago-hours", minutes / 60),
+        _ => ("ago-days", minutes / 1440),
+    };
+    text(lang, id, &[("count", count.into())])
+}

@@ -1,0 +1,165 @@
+//! Builds the Lab sidebar: the file tabs, the open file with its diagnostics, and the Boot button.
+
+pub use slotlab_ui_protocol::view::files_panel::{
+    DiagnosticView, FileTab, FilesPanelView, SourceLine, SpreadView,
+};
+
+use crate::Session;
+use crate::labs::incoming_files::missing_path;
+use crate::labs::missing_conf;
+use crate::simulation::run::view::next_step;
+use slotlab_client_tools::compose::{Diagnostic, Severity};
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::model::files::split_encoding;
+
+/// The maximum number of servers that are listed by name.
+const MAX_NAMES: usize = 8;
+/// The maximum file size for syntax highlighting, in bytes. Larger files would make the view data enormous.
+const MAX_HIGHLIGHTED_BYTES: usize = 200_000;
+
+/// Builds the sidebar.
+pub fn draw(session: &Session) -> FilesPanelView {
+    let bench = &session.bench;
+    let diagnostics = &missing_conf::diagnoses(bench.reading());
+    let mut views: Vec<_> =
+        diagnostics.iter().map(|it| diagnostic_view(session.page.lang, it)).collect();
+    if let paths @ [_, _, ..] = &bench.missing_confs()[..] {
+        views[0].says = next_step::missing_sentence(session.page.lang, paths);
+        views[0].more = word(session.page.lang, "next-conf-effect");
+    }
+    let open = bench.open_file().to_owned();
+    let source = split_encoding(bench.files().get(&open).unwrap_or_default()).1.to_owned();
+    let (boot, boot_says) = match (&session.run, session.is_changed()) {
+        (None, _) => ("boot", "boot-says"),
+        (Some(_), true) => ("boot-changed", "boot-keeps"),
+        (Some(_), false) => ("boot-anew", "boot-keeps"),
+    };
+    FilesPanelView {
+        files: bench.files().iter().map(|(path, _)| file_tab(path, &open, diagnostics)).collect(),
+        lines: lines(&open, &source, diagnostics),
+        text: source,
+        open,
+        readers: readers(session),
+        gravest: (0..diagnostics.len()).min_by_key(|&nth| diagnostics[nth].severity()),
+        remarks: views,
+        line: bench.line(),
+        spread: spread(session),
+        boot: word(session.page.lang, boot),
+        boot_says: word(session.page.lang, boot_says),
+    }
+}
+
+/// The maximum number of settings that are listed by name.
+const MAX_SETTINGS: usize = 2;
+
+fn spread(session: &Session) -> Option<SpreadView> {
+    let spread = session.config_edit_to_copy()?;
+    let count = spread.all.unwrap_or(spread.files.len());
+    let id = if spread.all.is_some() { "file-spread-all" } else { "file-spread" };
+    let mut settings = spread.settings;
+    if MAX_SETTINGS < settings.len() {
+        settings.truncate(MAX_SETTINGS);
+        settings.push("…".into());
+    }
+    let label = text(session.page.lang, id, &[("count", count.into())]);
+    Some(SpreadView { label, settings: settings.join(", ") })
+}
+
+/// Says which servers read the open file. Servers often have similar files, and an edit of one affects only its
+/// readers.
+fn readers(session: &Session) -> String {
+    let lang = session.page.lang;
+    let (mine, others) = session.bench.readers();
+    let count = mine.len() + others.len();
+    let list = |names: &[String]| match names.len() {
+        0..=MAX_NAMES => names.join(", "),
+        _ => format!("{}, …", names[..MAX_NAMES].join(", ")),
+    };
+    let args = [
+        ("count", Arg::from(count)),
+        ("readers", mine.len().into()),
+        ("names", list(&mine).into()),
+        ("others", list(&others).into()),
+    ];
+    match (mine.is_empty(), others.is_empty()) {
+        (true, _) => String::new(),
+        (false, true) => text(lang, "file-read-by-all", &args),
+        (false, false) => text(lang, "file-read-by", &args),
+    }
+}
+
+fn class(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Error => "error",
+        Severity::Warning => "warning",
+        Severity::Hint => "hint",
+    }
+}
+
+fn file_tab(path: &str, open: &str, diagnostics: &[Diagnostic]) -> FileTab {
+    let mine: Vec<Severity> =
+        diagnostics.iter().filter(|r| &*r.at.file == path).map(Diagnostic::severity).collect();
+    FileTab {
+        path: path.to_owned(),
+        open: path == open,
+        remarks: mine.iter().min().map(|&gravest| (mine.len(), class(gravest))),
+    }
+}
+
+fn lines(path: &str, source: &str, diagnostics: &[Diagnostic]) -> Vec<SourceLine> {
+    if MAX_HIGHLIGHTED_BYTES < source.len() {
+        return Vec::new();
+    }
+    let yaml = path.ends_with(".yml") || path.ends_with(".yaml");
+    let at = |line: u32| {
+        let here = diagnostics.iter().filter(|r| &*r.at.file == path && r.at.line == line);
+        here.map(Diagnostic::severity).min().map_or("", class)
+    };
+    source
+        .split('\n')
+        .zip(1..)
+        .map(|(line, number)| SourceLine { pieces: pieces(line, yaml), remark: at(number) })
+        .collect()
+}
+
+/// Splits a line into key, value and comment for simple syntax highlighting.
+fn pieces(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
+    let comment =
+        line.find('#').filter(|&at| line[..at].trim().is_empty() || line[..at].ends_with(' '));
+    let (code, comment) = line.split_at(comment.unwrap_or(line.len()));
+    let mut pieces = Vec::new();
+    let key = if yaml {
+        code.find(": ")
+            .map(|at| at + 1)
+            .or_else(|| code.trim_end().strip_suffix(':').map(|k| k.len() + 1))
+    } else {
+        code.find([' ', '='])
+    };
+    let (key, value) = code.split_at(key.unwrap_or(0).min(code.len()));
+    for (class, piece) in [("key", key), ("", value), ("cm", comment)] {
+        if !piece.is_empty() {
+            pieces.push((class, piece.to_owned()));
+        }
+    }
+    pieces
+}
+
+fn diagnostic_view(lang: Lang, diagnostic: &Diagnostic) -> DiagnosticView {
+    let localized = diagnostic.localize(lang);
+    let file = diagnostic.at.file.to_string();
+    DiagnosticView {
+        severity: class(diagnostic.severity()),
+        says: localized.says,
+        more: localized.more.join(" "),
+        make: missing_path(diagnostic).map(|file| {
+            let make = text(lang, "file-make", &[("name", file.as_str().into())]);
+            (file, make)
+        }),
+        place: match diagnostic.at.line {
+            0 => file.clone(),
+            line => format!("{file}:{line}"),
+        },
+        file,
+        line: diagnostic.at.line,
+    }
+}

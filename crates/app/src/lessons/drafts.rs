@@ -1,0 +1,82 @@
+//! Checks the answers that a student has typed or selected without pressing Check.
+//!
+//! The result is computed apart from the attempt, so that a page which stores the work can have it ready for the moment
+//! when the student leaves.
+
+use super::query::LessonState;
+use super::scoring::Solution;
+use super::{LessonVisit, PartPhase, StudentAttempt};
+use crate::formats::omitted::AnswerVerdict;
+use crate::formats::{AnswerValue, RecordedAnswer};
+
+/// What pressing Check for each draft of a part would add to the attempt.
+#[derive(Clone, Debug)]
+pub(crate) struct CheckedDrafts {
+    part: usize,
+    hints: usize,
+    answers: Vec<RecordedAnswer>,
+    /// The questions whose drafts cannot be read. They use no try, and stay.
+    unreadable: Vec<usize>,
+    verdicts: Vec<AnswerVerdict>,
+    /// How many of the part's questions are then answered correctly.
+    right: usize,
+    solution: Option<Solution>,
+}
+
+impl StudentAttempt {
+    /// The unsolved parts that have a draft.
+    pub(crate) fn parts_with_drafts(&self, steps: std::ops::Range<usize>) -> Vec<usize> {
+        let has_draft = |part: &usize| {
+            self.drafts.iter().any(|((own, _), draft)| own == part && !draft.trim().is_empty())
+        };
+        steps.filter(|part| has_draft(part) && !self.has_solved(*part)).collect()
+    }
+
+    pub(crate) fn add_checked(&mut self, checked: CheckedDrafts) {
+        let CheckedDrafts { part, hints, answers, unreadable, verdicts, right, solution } = checked;
+        answers.into_iter().for_each(|answer| self.log.record(answer));
+        self.add_verdicts(verdicts);
+        for ((own, question), draft) in &mut self.drafts {
+            if *own == part && !unreadable.contains(question) {
+                draft.clear();
+            }
+        }
+        if self.log.has_points {
+            self.points.parts.entry(part).or_default().answers = right;
+        }
+        if let Some(Solution { score, work }) = solution {
+            self.solve(part, hints, work, score);
+        }
+    }
+}
+
+impl LessonState<'_> {
+    /// Checks the drafts of the open part, without changing anything.
+    #[inline(never)]
+    pub(crate) fn check_drafts(self) -> Option<CheckedDrafts> {
+        let at = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work)?;
+        let (mut answers, mut unreadable) = (Vec::new(), Vec::new());
+        for (index, question) in self.questions().iter().enumerate().filter(|it| it.1.is_open()) {
+            let text = super::answers::plain(question.draft.unwrap_or_default());
+            match question.is_new(&text) {
+                Some(true) => answers.extend(self.recorded(AnswerValue::Typed(index, text))),
+                Some(false) => {}
+                None => unreadable.push(index),
+            }
+        }
+        let mut given = self.given()?.clone();
+        answers.iter().for_each(|answer| given.log.record(answer.clone()));
+        let visit = LessonVisit { given: Some(Box::new(given)), ..LessonVisit::default() };
+        let after = LessonState { visit: Some(&visit), ..self };
+        let has_passed = !self.has_failures() || self.given()?.points.of(at.part).survives;
+        Some(CheckedDrafts {
+            part: at.part,
+            hints: at.hints,
+            answers,
+            unreadable,
+            verdicts: after.verdicts(at.part),
+            right: after.questions().iter().filter(|it| it.is_right).count(),
+            solution: after.candidate().filter(|_| has_passed),
+        })
+    }
+}

@@ -1,0 +1,64 @@
+//! State and message handling for drills: an endless series of generated multiple-choice questions.
+
+pub use slotlab_ui_protocol::msg::drill::DrillMsg;
+
+use slotlab_common::primitives::Seed;
+use crate::formats::drill::{Drill, Topic};
+
+/// The current question of a drill, and the score so far.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Practice {
+    /// The chosen topic, or `None` to cycle through all topics.
+    pub topic: Option<Topic>,
+    /// The question.
+    pub drill: Drill,
+    /// The index of the chosen answer, once the question is answered.
+    pub answer: Option<usize>,
+    /// The number of questions answered.
+    pub answered: u32,
+    /// The number of questions answered correctly.
+    pub right: u32,
+}
+
+/// Handles the messages of a drill.
+pub(crate) struct DrillHandler<'a> {
+    pub(crate) practice: &'a mut Option<Practice>,
+    /// How many questions this visit has asked.
+    pub(crate) question_count: &'a mut u64,
+    /// Milliseconds since 1970.
+    pub(crate) date: u64,
+    /// Makes the next question.
+    pub(crate) question: &'a dyn Fn(Topic, Seed) -> Drill,
+}
+
+impl DrillHandler<'_> {
+    pub(crate) fn practise(&mut self, step: DrillMsg) {
+        match (step, &mut *self.practice) {
+            (DrillMsg::Begin(topic), before) => {
+                // Changing the topic keeps the score.
+                let (answered, right) =
+                    before.as_ref().map_or((0, 0), |before| (before.answered, before.right));
+                self.next_drill(topic, answered, right);
+            }
+            (DrillMsg::Answer(answer), Some(practice)) if practice.answer.is_none() => {
+                practice.answer = Some(answer);
+                practice.answered += 1;
+                practice.right += u32::from(answer == practice.drill.right);
+            }
+            (DrillMsg::Next, Some(practice)) => {
+                let (topic, answered, right) = (practice.topic, practice.answered, practice.right);
+                self.next_drill(topic, answered, right);
+            }
+            (DrillMsg::Answer(_) | DrillMsg::Next, _) => {}
+        }
+    }
+
+    fn next_drill(&mut self, topic: Option<Topic>, answered: u32, right: u32) {
+        *self.question_count += 1;
+        let of = topic.unwrap_or(Topic::ALL[answered as usize % Topic::ALL.len()]);
+        // The seed includes the date, so that each visit gets different questions.
+        let seed = Seed(self.date.wrapping_mul(1000).wrapping_add(*self.question_count));
+        let drill = (self.question)(of, seed);
+        *self.practice = Some(Practice { topic, drill, answer: None, answered, right });
+    }
+}

@@ -1,0 +1,137 @@
+//! Tracks the learner's progress in each lesson. Here parts are identified by index; `saved_progress` stores them by
+//! name.
+
+use super::PartPhase;
+use super::assignment::tasks;
+use super::saved_progress::{ProgressKey, SavedLesson, SavedProgress};
+use crate::effects::Effect;
+use crate::lessons::handler::LessonHandler;
+use crate::lessons::query::LessonState;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The ID of the single storage record that holds all progress.
+const ID: &str = "lessons";
+
+/// The learner's progress in one lesson.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct LessonProgress {
+    /// The index of the next part.
+    pub part: usize,
+    /// The total number of parts.
+    pub of: usize,
+    /// Whether the learner has reached the end of the lesson.
+    pub done: bool,
+    /// The parts whose exercise was skipped and has not been solved since.
+    pub unsolved: BTreeSet<usize>,
+    /// The time of the last change, in milliseconds since 1970.
+    pub date: u64,
+}
+
+impl LessonProgress {
+    /// The part at which to continue. After the end of the lesson, that is the first skipped exercise.
+    pub(crate) fn next_part(&self) -> usize {
+        let left = self.unsolved.first().filter(|_| self.done && self.part == 0);
+        left.copied().unwrap_or(self.part)
+    }
+}
+
+/// The progress in each started lesson, by name, and in each chapter of the course, under keys such as `course/1`.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Progress(pub BTreeMap<String, LessonProgress>);
+
+impl Progress {
+    /// The progress in a lesson, or `None` if it was not started.
+    pub fn of(&self, id: &str) -> Option<&LessonProgress> {
+        self.0.get(id)
+    }
+    /// The most recently used lesson, preferring unfinished ones.
+    pub fn last(&self) -> Option<&str> {
+        let lessons = self
+            .0
+            .iter()
+            .filter(|(id, _)| matches!(ProgressKey::decode(id), ProgressKey::Lesson(_)));
+        lessons.max_by_key(|(_, done)| (!done.done, done.date)).map(|(id, _)| id.as_str())
+    }
+    /// The unfinished lesson of the library, if that is what the learner worked on last.
+    pub(crate) fn interrupted_lesson(&self) -> Option<(&str, &LessonProgress)> {
+        let (id, latest) = self.0.iter().max_by_key(|(_, own)| own.date)?;
+        let ProgressKey::Lesson(id) = ProgressKey::decode(id) else { return None };
+        (!latest.done).then_some((id, latest))
+    }
+}
+
+impl LessonState<'_> {
+    /// Whether an earlier part has an exercise that was left unsolved.
+    pub(crate) fn has_skipped(self, part: usize) -> bool {
+        let Some((lesson, at)) = self.class.open_lesson() else { return false };
+        match self.given() {
+            Some(given) => tasks(lesson).any(|task| task == part) && !given.has_solved(part),
+            None if at.presented.is_some() => false,
+            None => self.class.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part)),
+        }
+    }
+}
+
+impl LessonHandler<'_> {
+    /// Loads and merges the saved copies. For each lesson the latest entry wins.
+    pub(crate) fn load_progress(&mut self) {
+        for saved in self.storage.load::<SavedProgress>().into_iter().rev() {
+            self.class.merge_progress(saved);
+        }
+    }
+
+    /// Downloads the progress as a file, so that the learner can continue in another browser.
+    pub(crate) fn export_progress(&mut self) {
+        let (name, text) = ("slotlab-progress.json".into(), self.class.saved_progress.to_file());
+        self.cx.effects.push(Effect::Save { name, text });
+    }
+
+    /// Saves a lesson as the one that the learner worked on last.
+    pub(crate) fn touch_progress(&mut self, id: &str) {
+        let date = self.class.saved_progress.next_date(self.date);
+        if let Some(known) = self.class.saved_progress.lessons.get_mut(id) {
+            known.date = date;
+            self.persist_progress();
+        }
+    }
+
+    /// Updates the derived progress and writes the saved progress to the browser's storage.
+    pub(crate) fn persist_progress(&mut self) {
+        self.class.refresh_progress();
+        let progress = self.class.saved_progress.clone();
+        self.records().save_record(ID, &progress);
+    }
+
+    /// Records that the parts before `part` are passed. Assigned exercises and presentations are not saved as the
+    /// learner's own progress.
+    pub(crate) fn note_progress(&mut self, part: usize) {
+        let Some(at) = &mut self.class.at else { return };
+        let (was_behind, part) = (at.part < at.passed, part.max(at.passed));
+        at.passed = part;
+        if self.lesson_state().given().is_some() || self.class.presented().is_some() {
+            return;
+        }
+        let Some((lesson, at)) = self.class.open_lesson().filter(|it| !it.0.is_excerpt()) else {
+            return;
+        };
+        let (id, of) = (at.id.clone(), lesson.parts.len());
+        let mut known = self.class.progress.of(&id).cloned().unwrap_or_default();
+        match at.stage {
+            PartPhase::Work if at.part < part && !was_behind => _ = known.unsolved.insert(at.part),
+            stage if stage.is_over() => _ = known.unsolved.remove(&at.part),
+            _ => {}
+        }
+        let done = LessonProgress {
+            part: part % of,
+            of,
+            done: known.done || of <= part,
+            unsolved: known.unsolved,
+            date: self.class.saved_progress.next_date(self.date),
+        };
+        let saved = SavedLesson::new(&done, &lesson.part_names());
+        self.class.saved_progress.lessons.insert(id, saved);
+        self.persist_progress();
+    }
+}

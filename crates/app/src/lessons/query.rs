@@ -1,0 +1,99 @@
+//! Read-only queries about the open lesson: its checks, its parts and the student's attempt.
+
+use crate::labs::storage::Storage;
+use crate::lessons::{LessonVisit, Lessons, PartPhase, StudentAttempt, When, with_check_context};
+use crate::simulation::run::Run;
+use slotlab_what_if::checks::CheckContext;
+use crate::formats::Task;
+
+/// Read-only access to the lesson state and the run.
+#[derive(Clone, Copy)]
+pub(crate) struct LessonState<'a> {
+    pub(crate) class: &'a Lessons,
+    /// Present if the open lab belongs to a lesson.
+    pub(crate) visit: Option<&'a LessonVisit>,
+    pub(crate) run: &'a Option<Run>,
+    pub(crate) storage: &'a Storage,
+    /// Whether the commands that move a range of slots have not all been sent.
+    pub(crate) is_moving_range: bool,
+}
+
+impl<'a> LessonState<'a> {
+    /// The student's attempt, if the open lesson is an exercise that was handed out.
+    pub(crate) fn given(self) -> Option<&'a StudentAttempt> {
+        self.visit?.given.as_deref()
+    }
+
+    /// Whether a prediction's pre-simulated run is being played, during which nothing may reveal its outcome.
+    pub(crate) fn is_watching_prediction(self) -> bool {
+        self.class.at.as_ref().is_some_and(|at| matches!(at.stage, PartPhase::Watch(_)))
+    }
+
+    /// Calls `look` with the run at the cursor, as this part's checks see it.
+    pub(crate) fn with_seen<T>(self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
+        let (run, at) = (self.run.as_ref()?, self.class.at.as_ref()?);
+        Some(with_check_context(run, at.begin()?, look))
+    }
+
+    /// Like `with_seen`, but for the moment `when`, wherever the cursor is.
+    pub(crate) fn with_seen_at<T>(
+        self,
+        when: When,
+        look: impl FnOnce(&CheckContext<'_>) -> T,
+    ) -> Option<T> {
+        let seeing = match when {
+            When::Now => return self.with_seen(look),
+            When::Begin => {
+                return self
+                    .with_seen(|seen| look(&CheckContext { now: seen.since, log: &[], ..*seen }));
+            }
+            When::End(seeing) => seeing,
+        };
+        let run = self.run.as_ref()?;
+        let (log, services) =
+            (run.timeline().log_of(seeing.lane), run.timeline().services_of(seeing.lane));
+        let end = log.partition_point(|entry| entry.at <= seeing.end);
+        self.with_seen(|seen| {
+            let begin = (run.log().len() - seen.log.len()).min(end);
+            let log = &log[begin..end];
+            let world = &seen.world.with_history(run.timeline().history_of(seeing.lane));
+            look(&CheckContext { world, log, services, now: seeing.end, ..*seen })
+        })
+    }
+
+    /// Evaluates the part's goals (which must become true) and rules (which must stay true) at the cursor.
+    pub(crate) fn checks(self) -> Option<(Vec<bool>, Vec<bool>)> {
+        let (lesson, at) = self.class.open_lesson()?;
+        let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
+        self.with_seen(|seen| {
+            let all = |list: &[(String, slotlab_what_if::checks::Expression)]| {
+                list.iter().map(|(_, ask)| ask.holds(seen)).collect()
+            };
+            (all(&exercise.goals), all(&exercise.rules))
+        })
+    }
+
+    pub(super) fn took_too_long(self) -> Option<bool> {
+        let (lesson, at) = self.class.open_lesson()?;
+        let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
+        let mut checks = exercise.goals.iter().chain(&exercise.rules);
+        self.with_seen(|seen| checks.any(|(_, ask)| matches!(ask.miss(seen), Some((.., true)))))
+    }
+
+    /// The number of parts passed. A student who has reached the hand-in has passed all of them.
+    pub(crate) fn parts_passed(self) -> usize {
+        let Some((lesson, at)) = self.class.open_lesson() else { return 0 };
+        match self.given() {
+            Some(given) if given.was_at_end => lesson.parts.len(),
+            _ if at.presented.is_some() => at.part,
+            _ => at.passed.max(at.part),
+        }
+    }
+
+    /// In a replay without a viewer, the index of the part that follows a running prediction. No action can come after
+    /// the prediction there, so that part starts from its end.
+    pub(crate) fn foreseen(self) -> Option<usize> {
+        let at = self.class.at.as_ref().filter(|_| self.class.is_headless)?;
+        matches!(at.stage, PartPhase::Watch(_)).then_some(at.part + 1)
+    }
+}

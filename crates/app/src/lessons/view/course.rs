@@ -1,0 +1,103 @@
+//! Builds the card that offers the course, and the header above a course step. The card needs only the saved progress,
+//! not the lessons.
+
+use super::steps;
+use crate::Session;
+use crate::lessons::{ClassMsg, Lessons};
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_ui_protocol::msg::class::AssignmentMsg;
+use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::course::{CourseLink, CourseView};
+use crate::formats::course::CourseStep;
+
+/// How many chapters the card shows before the course is loaded. A test compares it with the file.
+const CHAPTER_COUNT: usize = 8;
+
+pub(crate) fn draw(session: &Session) -> CourseView {
+    let (mut view, class) = (CourseView::default(), &session.class);
+    let progress = progress(class);
+    if session.lesson_visit().is_none() && session.screen().has_site_links {
+        view.offer = Some(offer(session, &progress));
+    }
+    if let Some((at, (nth, of))) = class.course_step().zip(steps::position(session)) {
+        (view.header, view.step) = (Some(header(session, at, &progress)), format!("{nth}/{of}"));
+    }
+    if session.open_attempt().is_none() {
+        view.progress = progress;
+    }
+    view
+}
+
+/// For each chapter, how many steps are done, and of how many.
+pub(crate) fn progress(class: &Lessons) -> Vec<(usize, usize)> {
+    let chapters = &class.course.chapters;
+    let count = if chapters.is_empty() { CHAPTER_COUNT } else { chapters.len() };
+    let share = |nth: usize| {
+        let saved = class.progress.chapter(nth);
+        let (done, of) =
+            saved.map_or((0, 1), |it| (it.of.saturating_sub(it.unsolved.len()), it.of));
+        let of = chapters.get(nth).map_or(of, |chapter| chapter.steps.len());
+        (done.min(of), of.max(1))
+    };
+    (0..count).map(share).collect()
+}
+
+pub(crate) fn button(label: String, msg: Message) -> Button {
+    Button::new(label, msg)
+}
+
+pub(crate) fn numbered(lang: Lang, id: &str, index: usize, of: usize) -> String {
+    text(lang, id, &[("nth", Arg::from(index.saturating_add(1))), ("of", of.into())])
+}
+
+/// Builds the card that starts the course, or continues the course or library lesson that the learner worked on last.
+fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
+    let (lang, saved) = (session.page.lang, &session.class.progress);
+    let say = |id: &str| word(lang, id);
+    if let Some((id, lesson)) = saved.interrupted_lesson() {
+        let open = button(say("course-continue-lesson"), CourseMsg::Lesson(id.into(), None).into());
+        let step = numbered(lang, "course-step", lesson.part, lesson.of);
+        return CourseLink::new(say("course-welcome-back"), open, step);
+    }
+    let Some(at) = saved.course_position().filter(|at| at.chapter < progress.len()) else {
+        let start = button(say("course-offer"), CourseMsg::Continue.into());
+        return CourseLink::new(say("course-offer-for"), start, say("course-offer-detail"));
+    };
+    if progress.iter().all(|(done, of)| done == of) {
+        let open = button(say("course-explore"), CourseMsg::Ending.into());
+        return CourseLink::new(say("course-complete"), open, say("course-explore-detail"));
+    }
+    let label = numbered(lang, "course-continue", at.chapter, progress.len());
+    let step = numbered(lang, "course-step", at.step, progress[at.chapter].1);
+    CourseLink::new(say("course-welcome-back"), button(label, CourseMsg::Continue.into()), step)
+}
+
+#[inline(never)]
+fn header(session: &Session, at: CourseStep, progress: &[(usize, usize)]) -> CourseLink {
+    let (msg, detail) = match (session.open_attempt(), session.assigned_position()) {
+        (None, _) => (
+            Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))),
+            time_left(session, progress),
+        ),
+        (Some(given), assigned) => {
+            let msg =
+                assigned.map_or(ClassMsg::HandIn, |_| ClassMsg::Assignment(AssignmentMsg::List));
+            (Message::Class(msg), super::hand_in::place(session, given))
+        }
+    };
+    let id = if session.page.is_tight() { "course-chapter-short" } else { "course-chapter" };
+    let title = session.class.course.chapters[at.chapter].title.clone();
+    let prefix = numbered(session.page.lang, id, at.chapter, progress.len());
+    CourseLink::new(prefix, button(title, msg), detail)
+}
+
+pub(crate) fn time_left(session: &Session, progress: &[(usize, usize)]) -> String {
+    let chapters = session.class.course.chapters.iter().zip(progress);
+    match chapters.map(|(it, (done, of))| (it.minutes * (of - done)).div_ceil(*of)).sum::<usize>() {
+        0 => String::new(),
+        minutes => text(session.page.lang, "course-time-left", &[("minutes", minutes.into())]),
+    }
+}

@@ -1,0 +1,122 @@
+//! Builds the view of the first tour: the state of the keys, the next step, and the button that performs it.
+
+mod lab_tours;
+
+use slotlab_ui_protocol::view::button::Button;
+pub use slotlab_ui_protocol::view::steps::{Step, StepStatus, StepsView};
+
+use crate::Session;
+use crate::controls::keys::{DEFAULT_PATTERN, actions};
+use crate::lessons::first_steps::TourStep;
+use crate::numbers::grouped;
+use crate::simulation::run::Run;
+use crate::simulation::run::view::server_state::Members;
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_client_tools::key_set::KeySet;
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::view::rich::{self, Rich};
+use slotlab_engine::sim::Action;
+use slotlab_engine::sim::service::SlotAnswer;
+use std::cmp::Ordering;
+
+const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];
+
+/// Builds the tour of the open lab. Returns `None` if it was closed or no step describes the run.
+pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
+    // Hide the tour beside a hand-in, where its steps would be mistaken for the student's.
+    let run = session.run.as_ref().filter(|_| session.steps.shown && !session.shows_hand_in())?;
+    // Hide it in a copy of a lesson's run too, since the user did not get there by following the tour.
+    if session.class.screen.original(&session.shelf).is_some() {
+        return None;
+    }
+    let own_tour = lab_tours::draw(session);
+    if own_tour.is_some() || session.steps.is_dismissed {
+        return own_tour;
+    }
+    let (lang, step) = (session.page.lang, TourStep::of(run)?);
+    let done = match step {
+        TourStep::AddKeys | TourStep::Adding => 0,
+        TourStep::Kill(_) => 1,
+        TourStep::Watch(_) => 2,
+        TourStep::Done { .. } => TITLES.len(),
+    };
+    let steps = TITLES.iter().enumerate().map(|(index, title)| {
+        let (stands, button) = match index.cmp(&done) {
+            Ordering::Less => (StepStatus::Done, None),
+            Ordering::Equal => (StepStatus::Current, button(lang, run, step)),
+            Ordering::Greater => (StepStatus::Later, None),
+        };
+        Step { stands, title: word(lang, title), says: String::new(), button }
+    });
+    let steps: Vec<Step> = steps.collect();
+    Some(StepsView {
+        says: status(session, run, members, step),
+        news: 0 < done,
+        nth: nth(lang, &steps),
+        done: done == TITLES.len(),
+        goes_on: false,
+        steps,
+    })
+}
+
+/// Formats the position in the tour, such as `Step 2 of 3`.
+pub(crate) fn nth(lang: Lang, steps: &[Step]) -> String {
+    let done = steps.iter().filter(|step| step.stands == StepStatus::Done).count();
+    let nth = (done + 1).min(steps.len());
+    text(lang, "steps-nth", &[("nth", nth.into()), ("of", steps.len().into())])
+}
+
+fn status(session: &Session, run: &Run, members: &Members, step: TourStep) -> Rich {
+    let census = run.key_census();
+    let keys = census.total();
+    let number = |count: u32| Arg::from(grouped(count as usize));
+    let name = |ix| Arg::from(run.name_of(ix));
+    let (id, count, mut args) = match step {
+        TourStep::AddKeys | TourStep::Adding if session.screen().is_framed => {
+            let lines = members.0.iter().filter_map(|member| member.myself());
+            let masters = lines.filter(|line| !line.slots.is_empty()).count();
+            ("steps-intro", 0, vec![("masters", masters.into())])
+        }
+        TourStep::AddKeys | TourStep::Adding => ("steps-welcome", 0, Vec::new()),
+        TourStep::Kill(master) => {
+            ("steps-holds", census.node(master).dbsize.unwrap_or(0), vec![("master", name(master))])
+        }
+        TourStep::Watch(_) if 0 < keys.unavailable && has_rejecting_master(run) => {
+            ("steps-rejected", keys.unavailable, Vec::new())
+        }
+        TourStep::Watch(_) => ("steps-unavailable", keys.unavailable, Vec::new()),
+        TourStep::Done { master, successor } => {
+            let id = if keys.lost == 0 { "steps-served" } else { "steps-lost" };
+            let (master, successor) = (("master", name(master)), ("successor", name(successor)));
+            (id, keys.served, vec![master, successor, ("lost", number(keys.lost))])
+        }
+    };
+    args.extend([("count", u64::from(count).into()), ("number", number(count))]);
+    rich::text(session.page.lang, id, &args)
+}
+
+/// Whether a running master rejects commands. That explains why more keys can be unavailable than the failed master
+/// had.
+fn has_rejecting_master(run: &Run) -> bool {
+    let rejects = |it: SlotAnswer| matches!(it, SlotAnswer::Refused(_)) && !it.is_read_only();
+    run.world().service().spans.iter().any(|span| rejects(span.answer))
+}
+
+fn button(lang: Lang, run: &Run, step: TourStep) -> Option<Button> {
+    let (label, msg) = match step {
+        TourStep::AddKeys => {
+            let keys = KeySet::parse(DEFAULT_PATTERN).ok()?;
+            let label = text(lang, "step-add-button", &[("count", u64::from(keys.count()).into())]);
+            (label, Message::Act(actions::add_action(run, keys)))
+        }
+        TourStep::Adding => {
+            (word(lang, "step-adding"), Message::Playback(PlaybackMessage::Continue))
+        }
+        TourStep::Kill(master) => {
+            let label = text(lang, "step-kill-button", &[("master", run.name_of(master).into())]);
+            (label, Message::Act(Action::KillProcess(master)))
+        }
+        TourStep::Watch(_) | TourStep::Done { .. } => return None,
+    };
+    Some(Button { is_destructive: matches!(step, TourStep::Kill(_)), ..Button::new(label, msg) })
+}

@@ -1,0 +1,122 @@
+//! Renders a lesson's paragraphs, buttons, output blocks and follow-up questions, filling in values from the run.
+
+pub use slotlab_ui_protocol::view::class::PieceView;
+
+use crate::Session;
+use crate::lessons::input::view::submit_label;
+use crate::lessons::output::matching_lines;
+use crate::lessons::query::LessonState;
+use crate::lessons::{ClassMsg, When};
+use crate::simulation::console::view::so_far;
+use slotlab_common::i18n::text;
+use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::view::rich::Rich;
+use slotlab_engine::sim::{Action, EntryKind};
+use crate::formats::part_view::Control;
+use crate::formats::{ClientLine, LessonLine, Piece, Why};
+use slotlab_what_if::checks::Expression;
+
+/// Renders lesson text with the values at one moment of the run.
+pub(super) struct Prose<'a> {
+    pub(super) session: &'a Session,
+    pub(super) when: When,
+    /// Whether the text explains a finished part, whose values may have been frozen.
+    pub(super) is_result: bool,
+}
+
+impl Prose<'_> {
+    pub(super) fn pieces(&self, pieces: &[Piece], answer: Option<usize>) -> Vec<PieceView> {
+        let piece = |piece: &Piece| match piece {
+            Piece::Text(text) => vec![PieceView::Text(self.rich(text))],
+            Piece::Do(lines) => self.do_block(lines),
+            Piece::Output(words) => vec![PieceView::Output(self.output(words))],
+            Piece::Why(why) => vec![self.why(why, answer)],
+        };
+        pieces.iter().flat_map(piece).collect()
+    }
+    /// A list of buttons, interrupted by the code of each `settings` line.
+    fn do_block(&self, lines: &[LessonLine]) -> Vec<PieceView> {
+        let settings = |line: &LessonLine| match ClientLine::of(line)? {
+            ClientLine::Settings(config) => Some(config),
+            ClientLine::Application(_) | ClientLine::Playground(_) => None,
+        };
+        let pieces = |group: &[LessonLine]| match settings(&group[0]) {
+            Some(config) => super::clients::settings(self.session, &config),
+            None => {
+                let effect =
+                    self.reply(group).or_else(|| super::clients::in_use(self.session, group));
+                [self.lines(group)].into_iter().chain(effect).collect()
+            }
+        };
+        lines
+            .chunk_by(|a, b| settings(a).is_none() && settings(b).is_none())
+            .flat_map(pieces)
+            .collect()
+    }
+    /// The reply to whichever of these lines was run last, in a part that has no prompt to show it.
+    fn reply(&self, lines: &[LessonLine]) -> Option<PieceView> {
+        let class = &self.session.class;
+        let run = self.session.run.as_ref().filter(|_| !class.allows(Control::Prompt))?;
+        let entry = run.log().get(*run.index().typed().last()?)?;
+        let EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }) = &entry.kind
+        else {
+            return None;
+        };
+        let is_own = class.at.as_ref()?.begin()?.at < entry.at
+            && lines.contains(&LessonLine::Type(line.clone()));
+        is_own.then(|| PieceView::Output(so_far(self.session)))
+    }
+    pub(super) fn lines(&self, lines: &[LessonLine]) -> PieceView {
+        let line = |line: &LessonLine| {
+            let (says, works) = super::line(self.session.page.lang, line);
+            let says = submit_label(self.session, line).unwrap_or(says);
+            (says, works.then(|| Message::Class(ClassMsg::Do(line.clone()))))
+        };
+        PieceView::Do(lines.iter().map(line).collect())
+    }
+    fn why(&self, why: &Why, answer: Option<usize>) -> PieceView {
+        let selected = answer.or(self.session.class.screen.selected_answer);
+        let choices = why.choices.iter().enumerate();
+        PieceView::Why {
+            question: self.rich(&why.question),
+            choices: choices.map(|(nth, text)| (self.rich(text), selected == Some(nth))).collect(),
+            says: answer.map(|answer| match why.choices.get(why.right) {
+                Some(right) if answer != why.right => {
+                    let args = [("answer", right.trim_end_matches('.').into())];
+                    let right = text(self.session.page.lang, "lesson-right", &args);
+                    (false, self.rich(&format!("{right} {}", why.says)))
+                }
+                _ => (true, self.rich(&why.says)),
+            }),
+        }
+    }
+
+    /// The lines printed so far that contain one of `words`.
+    fn output(&self, words: &[String]) -> Vec<String> {
+        let Some(run) = &self.session.run else { return Vec::new() };
+        matching_lines(run, words)
+    }
+
+    /// Parses a sentence's markup, after replacing its expressions in braces with values from the run.
+    pub(super) fn rich(&self, text: &str) -> Rich {
+        let fill = if self.is_result { LessonState::filled_result } else { LessonState::filled };
+        Rich::marked(&fill(self.session.lesson_state(), self.session.page.lang, self.when, text))
+    }
+    /// How far a check is from holding.
+    pub(super) fn miss(&self, ask: &Expression) -> String {
+        let lang = self.session.page.lang;
+        self.session.with_seen(|seen| super::checks::progress(lang, ask, seen)).unwrap_or_default()
+    }
+}
+
+/// Replaces the commands on buttons with the labels that the part gives them, in order.
+pub(super) fn label_buttons<'a>(
+    pieces: &mut [PieceView],
+    labels: &mut impl Iterator<Item = &'a str>,
+) {
+    for piece in pieces {
+        let PieceView::Do(lines) = piece else { continue };
+        let buttons = lines.iter_mut().filter(|(_, msg)| matches!(msg, Some(Message::Class(_))));
+        buttons.zip(&mut *labels).for_each(|((text, _), label)| label.clone_into(text));
+    }
+}

@@ -1,0 +1,74 @@
+//! Checks whether a layout survives the loss of a host or a zone, based on where its nodes run.
+
+use crate::tools::builder::layout::ClusterLayout;
+use crate::tools::builder::plan::Plan;
+use slotlab_what_if::design::Design;
+use slotlab_what_if::design::project::host_name;
+use slotlab_common::i18n::{Lang, text, word};
+
+/// Whether the check passes, its heading and its explanation.
+type Check = (bool, String, String);
+
+pub(super) fn draw(lang: Lang, layout: &ClusterLayout, design: &Design, plan: &Plan) -> Vec<Check> {
+    let host = |node: usize| host_name(design.nodes[node].host);
+    let zone = |node: usize| layout.zone_of(design.nodes[node].host);
+    let mut checks = vec![replicas(lang, design, plan)];
+    if design.masters().count() < design.nodes.len() {
+        checks.push(loss(lang, plan, &host, "build-any-host"));
+        checks.extend((1 < layout.zones).then(|| loss(lang, plan, &zone, "build-any-zone")));
+    }
+    checks
+}
+
+fn replicas(lang: Lang, design: &Design, plan: &Plan) -> Check {
+    let beside_master = |(node, master): (usize, Option<usize>)| {
+        master
+            .filter(|master| design.nodes[*master].host == design.nodes[node].host)
+            .map(|master| (node, master))
+    };
+    let shared: Vec<_> = plan.result().into_iter().enumerate().filter_map(beside_master).collect();
+    let (replica, master) = shared.first().copied().unwrap_or_default();
+    let id = match shared.len() {
+        _ if design.masters().count() == design.nodes.len() => "build-no-replicas",
+        0 => "build-apart",
+        _ => "build-shared-host",
+    };
+    let args = [
+        ("count", shared.len().into()),
+        ("replica", plan.nodes[replica].port.as_str().into()),
+        ("master", plan.nodes[master].port.as_str().into()),
+        ("host", host_name(design.nodes[master].host).into()),
+    ];
+    (id == "build-apart", text(lang, id, &args), text(lang, &format!("{id}.says"), &args))
+}
+
+/// Whether all slots get a master again after losing any one place: a host or a zone.
+fn loss(lang: Lang, plan: &Plan, place: &dyn Fn(usize) -> String, passed: &str) -> Check {
+    let (masters, pairs) = (plan.masters(), plan.result());
+    let left =
+        |master: usize| masters.iter().filter(|other| place(**other) != place(master)).count();
+    let has_replica_elsewhere = |master: usize| {
+        (0..pairs.len()).any(|node| pairs[node] == Some(master) && place(node) != place(master))
+    };
+    let worst = masters.iter().copied().min_by_key(|master| left(*master)).unwrap_or(0);
+    let needed = masters.len() / 2 + 1;
+    let (id, master) = match masters.iter().find(|master| !has_replica_elsewhere(**master)) {
+        _ if left(worst) < needed => ("build-loses-majority", worst),
+        Some(master) if !pairs.contains(&Some(*master)) => ("build-loses-master", *master),
+        Some(master) => ("build-loses-shard", *master),
+        None => ("build-keeps-majority", worst),
+    };
+    let args = [
+        ("place", place(master).into()),
+        ("master", plan.nodes[master].port.as_str().into()),
+        ("left", left(master).into()),
+        ("masters", masters.len().into()),
+        ("needed", needed.into()),
+    ];
+    let passes = id == "build-keeps-majority";
+    (
+        passes,
+        if passes { word(lang, passed) } else { text(lang, "build-fatal-loss", &args) },
+        text(lang, id, &args),
+    )
+}

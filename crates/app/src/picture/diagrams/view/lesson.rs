@@ -1,0 +1,162 @@
+//! Adapts a diagram for a lesson: it fills the stage, highlights what the lesson part names, and has fewer controls.
+
+use super::canvas::{Frame, MARGIN, STATIC, at, described, pill, rounded};
+use super::live::LiveCluster;
+use super::slot_ring::label_shapes;
+use super::{hash_steps, hosts, lesson_hosts, memory, of_cluster, slots};
+use crate::Session;
+use crate::picture::stage::view::label_layout::{LabelLayout, around};
+use crate::picture::stage::view::slot_labels::{self, NamedSlot};
+use crate::simulation::run::Run;
+use crate::simulation::run::forecast::FutureRole;
+use crate::simulation::run::view::server_state::Members;
+use slotlab_common::i18n::word;
+use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::page::{StageKind, Topic};
+use slotlab_ui_protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
+use slotlab_engine::sim::service::SlotAnswer;
+use crate::formats::part_view::{Control, Detail, LessonPicture, PartView};
+
+/// The stage size, in pixels, above which the diagram is scaled up.
+const UNSCALED: (f64, f64) = (740.0, 430.0);
+
+/// The open part's view, while the stage shows the lesson's cluster.
+pub(crate) fn part(session: &Session) -> Option<&PartView> {
+    session.class.part_view().filter(|_| session.navigation.topic == Topic::Failover)
+}
+
+/// The space for the lesson's diagram. The heights of the caption, the hops and the status line match the style sheets.
+fn frame(session: &Session, part: &PartView) -> Frame {
+    let plain = super::frame(session);
+    let (caption, row) = if plain.is_narrow() { (26.0, 48.0) } else { (56.0, 52.0) };
+    let has_row = match session.stage_kind() {
+        StageKind::Requests => !part.offers(Control::Prompt),
+        kind => kind == StageKind::Beliefs,
+    };
+    let height = (session.page.stage.1 - caption - if has_row { row } else { 2.0 }).max(160.0);
+    let scale = (plain.width / UNSCALED.0).min(height / UNSCALED.1).max(1.0);
+    Frame {
+        width: plain.width / scale,
+        height: (height / scale).floor() - 1.0,
+        is_lesson: true,
+        ..plain
+    }
+}
+
+#[inline(never)]
+pub(super) fn draw(session: &Session, run: &Run, members: &Members, part: &PartView) -> Diagram {
+    let (frame, kind) = (frame(session, part), session.stage_kind());
+    let cluster = LiveCluster::new(frame, session, run, members, part);
+    let named = || slot_labels::of_part(session, run, part);
+    let mut diagram = match (kind, part.picture) {
+        (StageKind::Ring, Some(LessonPicture::Hash)) => hash_steps::draw(session, &cluster),
+        (StageKind::Ring, Some(LessonPicture::Create)) => {
+            let steps = session.navigation.picture.create.as_ref();
+            super::builder::lesson::draw(frame, run, steps, part, &named(), &facts(&cluster))
+        }
+        (StageKind::Ring, Some(LessonPicture::Memory)) => memory::draw(&cluster),
+        (StageKind::Ring, None) => ring_tables(&cluster, &named()),
+        (StageKind::Hosts, _) => hosts_by_role(&cluster),
+        (StageKind::Slots, _) => slot_map(&cluster, &named()),
+        _ => of_cluster(session, &cluster),
+    };
+    if !matches!(kind, StageKind::Requests | StageKind::Beliefs) {
+        diagram.status.clear();
+    }
+    (diagram.buttons, diagram.menus) = (Vec::new(), Vec::new());
+    if frame.is_text && part.offers(Control::Nodes) {
+        diagram
+            .menus
+            .push(hosts::node_menu(frame.lang, &hosts::grid(&cluster, &run.hosts(), false)));
+    }
+    diagram.targets.iter_mut().for_each(|target| restrict(frame, part, target));
+    if 0.0 < diagram.size.0 {
+        // The style sheet stretches a picture with this background to the stage's width.
+        diagram.size.0 = diagram.size.0.max(frame.width);
+        diagram.shapes.insert(0, rounded("lesson-ground", at(0.0, 0.0), diagram.size, 0.0));
+    }
+    diagram
+}
+
+fn restrict(frame: Frame, part: &PartView, target: &mut Target) {
+    if target.node.as_ref().is_some_and(|name| part.highlights(name)) {
+        target.class += " highlighted";
+        target.label += &format!(", {}", word(frame.lang, "picture-highlighted"));
+    }
+    if !(matches!(target.msg, Message::Selection(SelectionMessage::Pick(_)))
+        && part.offers(Control::Nodes))
+        && target.class != STATIC
+    {
+        target.class += &format!(" {STATIC}");
+    }
+}
+
+fn ring_tables(cluster: &LiveCluster, named: &[NamedSlot]) -> Diagram {
+    let mut tables = hosts_by_role(cluster).tables;
+    if !cluster.part.hides(Detail::Slots) {
+        tables.extend(slot_map(cluster, named).tables);
+    }
+    Diagram {
+        title: word(cluster.frame.lang, StageKind::Ring.label()),
+        tables,
+        ..Diagram::default()
+    }
+}
+
+fn hosts_by_role(cluster: &LiveCluster) -> Diagram {
+    let mut grid = hosts::grid(cluster, &cluster.run.hosts(), false);
+    for (index, node) in grid.nodes.iter_mut().enumerate() {
+        let was_master =
+            matches!(cluster.part_start.roles.get(index), Some(FutureRole::Master { .. }));
+        if cluster.part.hides(Detail::Roles) {
+            // Placing the node by role, or marking it as refusing, would reveal that it is a master.
+            node.row = 0;
+            continue;
+        }
+        node.row = usize::from(!was_master);
+        let answer = cluster.run.world().answer_beside(cluster.members.0[index].ix);
+        let is_refusing = matches!(answer, SlotAnswer::Refused(_)) && !answer.is_read_only();
+        let mark = &mut node.mark;
+        if is_refusing && mark.role == "master" && mark.state.is_empty() {
+            (mark.state, mark.note) = ("refusing", word(cluster.frame.lang, "picture-refuses"));
+            mark.spoken += &format!(", {}", mark.note);
+        }
+    }
+    lesson_hosts::draw(cluster.frame, grid, cluster.part, &facts(cluster))
+}
+
+/// Returns the name and the label of each visible node for which the lesson part shows a fact.
+fn facts(cluster: &LiveCluster) -> Vec<[String; 2]> {
+    let shown = (0..cluster.len()).filter(|node| cluster.is_shown(*node));
+    shown
+        .map(|node| &cluster.members.0[node])
+        .filter_map(|member| Some([member.name.clone(), cluster.facts.of(member.ix)?]))
+        .collect()
+}
+
+/// Draws the Slots view with labels on the named slots instead of a cursor.
+fn slot_map(cluster: &LiveCluster, named: &[NamedSlot]) -> Diagram {
+    let (frame, mut map) = (cluster.frame, slots::map(cluster, None));
+    map.has_no_cursor = true;
+    let mut diagram = map.draw(frame);
+    let Some(grid) = diagram.slot_grid.take() else {
+        diagram.tables.extend(slot_labels::table(frame, named));
+        return diagram;
+    };
+    let side = grid.cell * f64::from(SLOTS_PER_ROW);
+    let mut layout = LabelLayout::new(grid.origin.x + side + MARGIN, diagram.size.1);
+    for it in named {
+        let [column, row] = [it.slot.number() % SLOTS_PER_ROW, it.slot.number() / SLOTS_PER_ROW];
+        let [x, y] = [column, row].map(|index| grid.cell * (f64::from(index) + 0.5));
+        let center = at(grid.origin.x + x, grid.origin.y + y);
+        let mut shapes = vec![pill("cursor", center, 12.0, 12.0)];
+        let spots = [8.0, 24.0].map(|gap| around(center, gap, grid.origin)).concat();
+        if let Some(label) = layout.place(&it.words(frame.lang, true), &spots) {
+            let area = label.area.grown(3.0);
+            shapes.push(rounded("card", at(area.x, area.y), (area.width, area.height), 6.0));
+            shapes.extend(label_shapes(&label));
+        }
+        diagram.targets.push(described(it.spoken(frame.lang), shapes));
+    }
+    diagram
+}

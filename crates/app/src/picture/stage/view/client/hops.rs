@@ -1,0 +1,319 @@
+//! Draws the hops of one request: numbered arrows between the client and the nodes, and from a master to its replicas.
+
+use super::Source;
+use super::side_label::{self, aside};
+use crate::picture::diagrams::view::canvas::{arrow_path, at, label, line, pill};
+use crate::picture::stage::view::geometry::Point;
+use crate::picture::stage::view::label_layout::{Area, LabelLayout, meets_ring};
+use crate::picture::stage::view::layout::{Ring, Seat};
+use crate::simulation::requests::hops::{Hop, HopKind};
+use crate::simulation::requests::wording::RequestText;
+use crate::text_width::{Typeface, fit, width};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::view::data::{ClientDrawing, DrawnHop, Travel};
+use slotlab_ui_protocol::view::diagram::Shape;
+
+/// The diameter of a hop's number, in pixels.
+const BADGE: f64 = 17.0;
+/// The distance between two arrows to the same node, in pixels.
+const LANE: f64 = 9.0;
+/// A shorter gap between two discs gets a curved arrow beside it. In pixels.
+const MIN_STRAIGHT: f64 = 44.0;
+/// The least gaps between an arrow and its label, in pixels: the usual one, and one that passes a disc.
+const NEAR: f64 = 4.0;
+const BEYOND_DISC: f64 = 36.0;
+
+type Line = (Point, Point);
+
+/// The arrows of one hop, before its label is placed.
+#[derive(Default)]
+struct Arrows {
+    nodes: Vec<ContainerIx>,
+    shapes: Vec<Shape>,
+    lines: Vec<Line>,
+}
+
+#[inline(never)]
+pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mut LabelLayout) {
+    let (run, requests) = (source.run, &source.session.navigation.requests);
+    let Some(request) = RequestText::of(source.scene.lang, run, requests) else { return };
+    let hops = &request.hops;
+    let arrows: Vec<Arrows> =
+        (0..hops.len()).map(|index| arrows(source, &request, index, layout)).collect();
+    arrows.iter().flat_map(|it| &it.lines).for_each(|it| layout.avoid(it.0, it.1));
+    // All labels are placed at once, so that none moves when a later hop appears. A lost write comes first.
+    let mut order: Vec<usize> = (0..hops.len()).collect();
+    order.arrange_by(|it| !matches!(hops[*it].kind, HopKind::Lost | HopKind::NotReplicated));
+    let mut places = vec![None; hops.len()];
+    for index in order {
+        let texts = texts(source, &request, index);
+        places[index] = arrows[index].lines.first().and_then(|line| place(*line, &texts, layout));
+    }
+    for (index, (hop, Arrows { nodes, shapes, lines })) in hops.iter().zip(arrows).enumerate() {
+        let (texts, tone) = (texts(source, &request, index), request.tone(hop).class());
+        let placed = places[index].take();
+        if requests.position() == Some((index, true)) {
+            // The label that travels stays inside the stage.
+            let (margin, width) = (size(&texts[1]).0 / 2.0 + 7.0, source.scene.size.0);
+            let inside = |it: Point| at(it.x.min(width - margin).max(margin), it.y);
+            drawing.travel = Some(Travel {
+                id: (request.operation.id.number(), index),
+                shapes: token(index, &texts[1], tone),
+                paths: lines.into_iter().map(|(from, to)| (inside(from), inside(to))).collect(),
+                is_slow: !hop.replicas.is_empty(),
+                is_fast: requests.is_fast(),
+            });
+        }
+        let label = placed.iter().flat_map(|(area, text)| {
+            backing(source, *area).into_iter().chain(numbered(index, text, tone, *area, "halo"))
+        });
+        let label = label.collect();
+        let [text, _] = texts;
+        drawing.hops.push(DrawnHop {
+            nodes,
+            text,
+            arrows: shapes,
+            label,
+            label_area: placed.map(|it| it.0),
+        });
+    }
+    drawing.hops.truncate(requests.position().map_or(hops.len(), |it| it.0 + 1));
+    drawing.spoken = request.sentences();
+}
+
+/// A long and a short text. They name the node if its disc does not.
+fn texts(source: &Source<'_>, request: &RequestText<'_>, index: usize) -> [String; 2] {
+    let hop = &request.hops[index];
+    let [long, short] = request.labels(index).map(|it| fit(&it, Typeface::SmallBold, 150.0));
+    let target = hop.replicas.first().copied().or(hop.node.filter(|_| hop.kind.is_request()));
+    let is_unnamed = |node: &ContainerIx| {
+        source.seat(*node).is_some_and(|it| {
+            2.0 * it.radius < width(&source.run.name_of(*node), Typeface::MonoSmall)
+        })
+    };
+    match target.filter(is_unnamed) {
+        Some(node) => [format!("{short} → {}", source.run.name_of(node)), short],
+        None => [long, short],
+    }
+}
+
+fn arrows(
+    source: &Source<'_>,
+    request: &RequestText<'_>,
+    index: usize,
+    layout: &LabelLayout,
+) -> Arrows {
+    let (hop, mut all) = (&request.hops[index], Arrows::default());
+    let class = format!("hop {}", request.tone(hop).class());
+    let seat = hop.node.and_then(|it| source.seat(it));
+    match (hop.kind, seat) {
+        (HopKind::Replicate | HopKind::NotReplicated, Some(master)) => {
+            for (node, replica) in
+                hop.replicas.iter().filter_map(|it| Some((*it, source.seat(*it)?)))
+            {
+                all.nodes.push(node);
+                all.add_copy(
+                    source,
+                    &class,
+                    [master, replica],
+                    hop.kind == HopKind::Replicate,
+                    layout,
+                );
+            }
+        }
+        (HopKind::Lost | HopKind::LateWrite, Some(seat)) => {
+            all.shapes.push(pill(
+                &format!("{class} reply"),
+                seat.at,
+                2.0 * seat.radius + 9.0,
+                2.0 * seat.radius + 9.0,
+            ));
+            all.lines
+                .push(across(source.center, seat.at.step_to(source.center, seat.radius + 4.0)));
+        }
+        (_, Some(seat)) => all.add_exchange(source, request, index, seat),
+        // It concerns the client alone, or a node that is not drawn.
+        (_, None) => all.lines.push(across(
+            at(source.center.x, source.center.y + 999.0),
+            at(source.center.x, source.center.y - source.radius),
+        )),
+    }
+    all.nodes.extend(hop.node.filter(|_| hop.replicas.is_empty()));
+    all
+}
+
+/// A short line through `point`, whose right side faces `toward`.
+fn across(toward: Point, point: Point) -> Line {
+    let way = (point, toward);
+    (aside(point, way, 30.0), aside(point, way, -30.0))
+}
+
+fn cross(point: Point) -> Shape {
+    Shape::Path("cross".into(), format!("M{}m-5-5l10 10m0-10l-10 10", point.svg()))
+}
+
+impl Arrows {
+    /// A command or its reply. Each keeps to its right, and a later one runs farther out.
+    fn add_exchange(
+        &mut self,
+        source: &Source<'_>,
+        request: &RequestText<'_>,
+        index: usize,
+        seat: Seat,
+    ) {
+        let (hop, center) = (&request.hops[index], source.center);
+        let is_reply = |it: &Hop| it.kind.is_response() || it.kind == HopKind::WaitReply;
+        let is_sent = |it: &Hop| it.kind.is_request() || it.kind == HopKind::Wait;
+        let is_parallel = |it: &&Hop| {
+            it.node == hop.node && if is_reply(hop) { is_reply(it) } else { is_sent(it) }
+        };
+        let offset = LANE * (0.7 + request.hops[..index].iter().filter(is_parallel).count() as f64);
+        let has_reply =
+            request.operation.attempts.get(hop.attempt).is_some_and(|it| it.reply().is_some());
+        let is_blocked = !has_reply
+            && hop.node.is_some_and(|it| source.is_blocked(it))
+            && hop.kind != HopKind::Wait
+            && hop.kind != HopKind::WaitReply;
+        let near = center.step_to(seat.at, source.radius + 3.0);
+        let far = if is_blocked || hop.kind == HopKind::Unsent {
+            center.step_to(seat.at, source.blocked_at())
+        } else {
+            seat.at.step_to(center, seat.radius + 5.0)
+        };
+        let way = if is_reply(hop) { (far, near) } else { (near, far) };
+        let (from, to) = (aside(way.0, way, offset), aside(way.1, way, offset));
+        let class = format!(
+            "hop {} {}",
+            if is_reply(hop) { "reply" } else { "" },
+            request.tone(hop).class()
+        );
+        match hop.kind {
+            HopKind::ConnectionFailed | HopKind::NoReply => {
+                self.shapes.push(cross(from.step_to(to, 6.0)))
+            }
+            _ if is_blocked => self.shapes.extend([line(&class, from, to), cross(to)]),
+            _ => self
+                .shapes
+                .extend([line(&class, from, to), head(request.tone(hop).class(), from, to)]),
+        }
+        self.lines.push((from, to));
+    }
+
+    /// The copy to a replica. One that has not arrived ends halfway.
+    fn add_copy(
+        &mut self,
+        source: &Source<'_>,
+        class: &str,
+        [master, replica]: [Seat; 2],
+        has_arrived: bool,
+        layout: &LabelLayout,
+    ) {
+        let (way, (width, height)) = ((master.at, replica.at), source.scene.size);
+        let middle = master.at.toward(replica.at, 0.5);
+        let is_straight =
+            MIN_STRAIGHT <= master.at.distance(replica.at) - master.radius - replica.radius;
+        let bulge = if is_straight { 0.0 } else { master.radius.max(replica.radius) + 30.0 };
+        let is_inside = |it: Point| (0.0..width).contains(&it.x) && (0.0..height).contains(&it.y);
+        let room = |side: f64| {
+            let point = aside(middle, way, side * 36.0);
+            let is_clear =
+                [master.at, replica.at].iter().all(|it| !layout.crosses_text((*it, point)));
+            (is_inside(point), is_clear, point.distance(source.center) as u32)
+        };
+        let side = if room(1.0) < room(-1.0) { -1.0 } else { 1.0 };
+        let bend = aside(middle, way, side * bulge);
+        let (from, to) = (
+            master.at.step_to(bend, master.radius + 2.0),
+            replica.at.step_to(bend, replica.radius + 3.0),
+        );
+        let bend = if is_straight { from.toward(to, 0.5) } else { bend };
+        let top = from.toward(to, 0.5).toward(bend, 0.5);
+        if has_arrived {
+            let tip = arrow_path(to.step_to(bend, 7.0), to);
+            self.shapes.push(Shape::Path(
+                class.into(),
+                format!("M{}Q{} {}{tip}", from.svg(), bend.svg(), to.svg()),
+            ));
+        } else {
+            let half = format!("M{}Q{} {}", from.svg(), from.toward(bend, 0.5).svg(), top.svg());
+            self.shapes.extend([Shape::Path(class.into(), half), pill("ping-end", top, 8.0, 8.0)]);
+        }
+        let shift = |it: Point| at(it.x + top.x - middle.x, it.y + top.y - middle.y);
+        self.lines.push((shift(master.at), shift(if has_arrived { replica.at } else { middle })));
+    }
+}
+
+/// An arrowhead, which stays solid on a dashed line.
+fn head(tone: &str, from: Point, to: Point) -> Shape {
+    Shape::Path(format!("hop {tone}"), arrow_path(to.step_to(from, 7.0), to))
+}
+
+fn size(text: &str) -> (f64, f64) {
+    (if text.is_empty() { BADGE } else { BADGE + 4.0 + width(text, Typeface::SmallBold) }, BADGE)
+}
+
+/// Reserves room for the longest text that fits beside the line, or else for the number alone.
+fn place(
+    line: Line,
+    [long, short]: &[String; 2],
+    layout: &mut LabelLayout,
+) -> Option<(Area, String)> {
+    let find = |text: &str, side: f64, gap: f64, is_clear: bool| {
+        let (width, height) = size(text);
+        let spots = side_label::spots(line, side, gap, (width, height)).into_iter();
+        let mut areas = spots.map(|it| Area {
+            x: it.at.x - width / 2.0,
+            y: it.at.y - height / 2.0,
+            width,
+            height,
+        });
+        let fits =
+            |area: &Area| if is_clear { layout.is_clear(area) } else { layout.is_free(area) };
+        Some((areas.find(fits)?, text.to_owned()))
+    };
+    let attempts = [
+        (&long[..], 1.0, NEAR, true),
+        (short, 1.0, NEAR, true),
+        (short, 1.0, NEAR, false),
+        (short, -1.0, NEAR, true),
+        (short, -1.0, NEAR, false),
+        (short, 1.0, BEYOND_DISC, false),
+        (short, -1.0, BEYOND_DISC, false),
+        ("", 1.0, NEAR, false),
+        ("", -1.0, NEAR, false),
+    ];
+    let placed = attempts
+        .into_iter()
+        .find_map(|(text, side, gap, is_clear)| find(text, side, gap, is_clear))?;
+    layout.keep(placed.0);
+    Some(placed)
+}
+
+/// A background for a label that lies on the ring's band, where it could not be read otherwise.
+fn backing(source: &Source<'_>, area: Area) -> Option<Shape> {
+    let Ring { center, radius, band, .. } = source.scene.layout.ring;
+    let is_on_band = meets_ring(&area, (center, radius - band / 2.0, radius + band / 2.0));
+    is_on_band.then(|| pill("hop-backing", area.middle(), area.width + 6.0, area.height + 4.0))
+}
+
+fn numbered(index: usize, text: &str, tone: &str, area: Area, class: &str) -> Vec<Shape> {
+    let center = at(area.x + BADGE / 2.0, area.middle().y);
+    vec![
+        pill(&format!("hop-badge {tone}"), center, BADGE, BADGE),
+        label("hop-number b mid", at(center.x, center.y + 4.2), (index + 1).to_string()),
+        label(
+            &format!("hop-text b {class} {tone}"),
+            at(area.x + BADGE + 4.0, center.y + 4.2),
+            text,
+        ),
+    ]
+}
+
+/// The label that travels along a hop.
+fn token(index: usize, text: &str, tone: &str) -> Vec<Shape> {
+    let (width, height) = size(text);
+    let area = Area { x: -width / 2.0, y: -height / 2.0, width, height };
+    let back = pill(&format!("hop-token {tone}"), at(1.0, 0.0), width + 10.0, height + 8.0);
+    [vec![back], numbered(index, text, tone, area, "")].concat()
+}

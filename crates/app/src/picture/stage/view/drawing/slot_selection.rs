@@ -1,0 +1,112 @@
+//! Draws the slots that the user has picked up from the ring: their outline, the drag text, and the card that asks for
+//! the target master.
+
+pub use slotlab_ui_protocol::view::slot_selection::{MoveCard, SlotSelectionView};
+
+use crate::controls::slot_selection::{DEFAULT_SELECTION_SIZE, SlotSelection};
+use crate::controls::view::node_menu;
+use crate::picture::stage::view::geometry;
+use crate::picture::stage::view::geometry::Point;
+use crate::picture::stage::view::node_angles::angle_of;
+use crate::picture::stage::view::scene::Scene;
+use slotlab_common::i18n::{Arg, text, word};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_ui_protocol::msg::{Message, OperationMessage};
+
+/// The height of a card with some masters, in pixels; with many it scrolls.
+const HEIGHT: f64 = 300.0;
+
+pub(super) fn draw(scene: &Scene<'_>) -> Option<SlotSelectionView> {
+    let selection = scene.hand?;
+    let ring = &scene.layout.ring;
+    let (first, last) = selection.slots;
+    let (from, to) = (angle_of(first), angle_of(last + 1));
+    // One slot is thinner than a line.
+    let middle = (from + to) / 2.0;
+    let least = (6.0 / ring.radius).to_degrees();
+    let (from, to) = (from.min(middle - least), to.max(middle + least));
+    let half = ring.band / 2.0 + 4.0;
+    let at = ring.center.polar(middle, ring.radius);
+    Some(SlotSelectionView {
+        path: geometry::band(ring.center, ring.radius, half, (from, to)),
+        says: says(scene, selection),
+        card: (!selection.carried).then(|| card(scene, selection, at)),
+    })
+}
+
+/// The title of the selection: a range such as `Slots 2400–2899`, or the key's name.
+fn title(scene: &Scene<'_>, selection: &SlotSelection) -> String {
+    let (first, last) = selection.slots;
+    let args = [
+        ("first", Arg::from(u64::from(first))),
+        ("last", u64::from(last).into()),
+        ("count", u64::from(last - first + 1).into()),
+    ];
+    selection.key.clone().unwrap_or_else(|| text(scene.lang, "hand-slots", &args))
+}
+
+fn name(scene: &Scene<'_>, ix: ContainerIx) -> String {
+    scene.members.get(ix).map(|member| member.name.clone()).unwrap_or_default()
+}
+
+fn says(scene: &Scene<'_>, selection: &SlotSelection) -> String {
+    let what = title(scene, selection);
+    match selection.over {
+        Some(to) => format!("{what} → {}", name(scene, to)),
+        None if selection.takers.is_empty() => why_not(scene, selection),
+        None => text(scene.lang, "hand-drop", &[("what", what.into())]),
+    }
+}
+
+fn why_not(scene: &Scene<'_>, selection: &SlotSelection) -> String {
+    match selection.owner {
+        Some(_) => word(scene.lang, "hand-no-taker"),
+        None => word(scene.lang, "hand-no-owner"),
+    }
+}
+
+fn card(scene: &Scene<'_>, selection: &SlotSelection, at: Point) -> MoveCard {
+    let lang = scene.lang;
+    let (first, last) = selection.slots;
+    let owner = selection.owner.map(|ix| name(scene, ix)).unwrap_or_default();
+    let args = [
+        ("owner", Arg::from(owner)),
+        ("slot", u64::from(first).into()),
+        ("first", u64::from(selection.run.0).into()),
+        ("last", u64::from(selection.run.1).into()),
+    ];
+    let sub = if selection.key.is_some() { "hand-key-of" } else { "hand-part-of" };
+    let all = selection.slots == selection.run;
+    let much = |chosen: bool, count: u16| {
+        let label = text(lang, "hand-count", &[("count", u64::from(count).into())]);
+        (label, chosen == all, Message::Slots(SlotsMsg::All(chosen)))
+    };
+    let whole = selection.run.1 - selection.run.0 + 1;
+    MoveCard {
+        title: title(scene, selection),
+        key: selection.key.clone(),
+        sub: if selection.owner.is_some() { text(lang, sub, &args) } else { String::new() },
+        says: if selection.takers.is_empty() {
+            why_not(scene, selection)
+        } else {
+            word(lang, "hand-says")
+        },
+        takers: selection
+            .takers
+            .iter()
+            .map(|&to| {
+                (
+                    name(scene, to),
+                    Message::Operation(OperationMessage::MoveSlots { first, last, to }),
+                )
+            })
+            .collect(),
+        much: if selection.is_part() && !selection.takers.is_empty() {
+            vec![much(false, DEFAULT_SELECTION_SIZE), much(true, whole)]
+        } else {
+            Vec::new()
+        },
+        at: node_menu::beside(scene.size, at, scene.layout.ring.band, HEIGHT),
+    }
+}

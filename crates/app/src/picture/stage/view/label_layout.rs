@@ -1,0 +1,344 @@
+//! Places text labels on the stage so that they do not collide with nodes or with each other.
+//!
+//! Labels are placed one at a time, the most important first. Each has a list of candidate positions in order of
+//! preference, and takes the one that covers the least. No label covers a node or another label, or crosses the stage's
+//! edge. A label without such a position is omitted; its text is also in a tooltip and in the screen reader text.
+
+pub use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
+
+use super::geometry::Point;
+use crate::text_width::{Typeface, width};
+
+/// A shape that labels must not cover.
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Obstacle {
+    Disc(Point, f64),
+    Text(Area),
+}
+
+/// The occupied parts of the stage, updated as labels are placed.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct LabelLayout {
+    size: (f64, f64),
+    obstacles: Vec<Obstacle>,
+    lines: Vec<(Point, Point)>,
+    /// The ring's centre, inner radius and outer radius.
+    ring: (Point, f64, f64),
+}
+
+/// The cost of covering the ring. Crossing one line costs 1.
+const RING_COST: u32 = 3;
+/// The margin around a label, in pixels.
+const LABEL_MARGIN: f64 = 3.0;
+/// The horizontal and vertical padding of a pill, in pixels.
+const PILL: (f64, f64) = (10.0, 4.0);
+
+/// Whether the area covers a part of the ring with this centre, inner radius and outer radius.
+pub(super) fn meets_ring(area: &Area, (center, inner, outer): (Point, f64, f64)) -> bool {
+    area.distance(center) < outer && inner < area.reach(center)
+}
+
+impl LabelLayout {
+    /// An empty layout for a stage of this size.
+    pub fn new(width: f64, height: f64) -> LabelLayout {
+        LabelLayout { size: (width, height), ..LabelLayout::default() }
+    }
+    /// Reserves a disc that no label may cover.
+    pub(crate) fn keep_disc(&mut self, at: Point, radius: f64) {
+        self.obstacles.push(Obstacle::Disc(at, radius));
+    }
+    /// Reserves an area that no label may cover.
+    pub fn keep(&mut self, area: Area) {
+        self.obstacles.push(Obstacle::Text(area));
+    }
+    /// Adds a line that labels cover only if no other position is free.
+    pub fn avoid(&mut self, from: Point, to: Point) {
+        self.lines.push((from, to));
+    }
+    /// Sets the ring, which labels cover only if no other position is free.
+    pub(crate) fn avoid_ring(&mut self, center: Point, inner: f64, outer: f64) {
+        self.ring = (center, inner, outer);
+    }
+    /// Whether the area is inside the stage and covers no node and no other label.
+    pub fn is_free(&self, area: &Area) -> bool {
+        let padded = area.grown(LABEL_MARGIN);
+        let inside = 0.0 <= padded.x
+            && 0.0 <= padded.y
+            && padded.x + padded.width <= self.size.0
+            && padded.y + padded.height <= self.size.1;
+        inside
+            && !self.obstacles.iter().any(|obstacle| match obstacle {
+                Obstacle::Disc(at, radius) => area.is_nearer(*at, radius + LABEL_MARGIN),
+                Obstacle::Text(other) => padded.meets(other),
+            })
+    }
+    /// Whether the area is nearer to the disc at `own` than to any other. Both its nearest point and its centre are
+    /// tested, because a long label can reach from one disc to the next.
+    fn is_beside(&self, area: &Area, own: Point) -> bool {
+        /// How much nearer to the label's centre another disc may be, in pixels.
+        const SLACK: f64 = 12.0;
+        let away = |obstacle: &Obstacle| match obstacle {
+            Obstacle::Disc(at, radius) => {
+                Some((*at, [area.distance(*at) - radius, area.middle().distance(*at) - radius]))
+            }
+            Obstacle::Text(_) => None,
+        };
+        let discs = || self.obstacles.iter().filter_map(away);
+        let Some((_, mine)) = discs().find(|(at, _)| at.distance(own) < 1.0) else { return true };
+        let nearer = |other: [f64; 2]| mine[0] < other[0] && mine[1] < other[1] + SLACK;
+        discs().all(|(at, other)| at.distance(own) < 1.0 || nearer(other))
+    }
+    /// The leader line from a label to the disc at `own`, if it is long enough to be visible.
+    fn tail(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
+        /// The minimum length of a leader line, in pixels.
+        const SEEN: f64 = 7.0;
+        let radius = self.obstacles.iter().find_map(|obstacle| match obstacle {
+            Obstacle::Disc(at, radius) if at.distance(own) < 1.0 => Some(*radius),
+            _ => None,
+        })?;
+        let near = area.nearest(own);
+        let away = near.distance(own);
+        (radius + SEEN < away).then(|| (near, own.toward(near, radius / away)))
+    }
+    /// Whether the area is free and also touches no line and not the ring.
+    pub fn is_clear(&self, area: &Area) -> bool {
+        self.is_free(area) && self.cost(area) == 0
+    }
+    /// Whether the line runs through a label or another reserved area.
+    pub(crate) fn crosses_text(&self, line: (Point, Point)) -> bool {
+        self.obstacles.iter().any(|it| matches!(it, Obstacle::Text(area) if area.is_crossed(line)))
+    }
+    /// The cost of the lines and the ring that the area covers.
+    fn cost(&self, area: &Area) -> u32 {
+        let crossed = self.lines.iter().filter(|line| area.is_crossed(**line)).count() as u32;
+        crossed + if meets_ring(area, self.ring) { RING_COST } else { 0 }
+    }
+    /// Places `words` at the best of these positions and reserves its area; `None` if none is acceptable.
+    pub fn place(&mut self, words: &LabelWords, spots: &[LabelSpot]) -> Option<Label> {
+        self.place_where(words, spots, &|_| true)
+    }
+    /// Like `place`, among the areas that `fits` accepts.
+    pub(crate) fn place_where(
+        &mut self,
+        words: &LabelWords,
+        spots: &[LabelSpot],
+        fits: &dyn Fn(&Area) -> bool,
+    ) -> Option<Label> {
+        let size = words.size();
+        let areas = spots.iter().map(|spot| (spot, words.area(size, spot)));
+        let free = areas.filter(|(_, area)| {
+            self.is_free(area) && fits(area) && words.of.is_none_or(|own| self.is_beside(area, own))
+        });
+        let mut cheapest = None;
+        for (spot, area) in free {
+            let cost = self.cost(&area);
+            if cheapest.is_none_or(|(least, _, _)| cost < least) {
+                cheapest = Some((cost, spot, area));
+            }
+            if cost == 0 {
+                break;
+            }
+        }
+        let (cost, spot, area) = cheapest?;
+        if words.max_cost < cost {
+            return None;
+        }
+        let tail = words.of.filter(|_| words.is_pill()).and_then(|own| self.tail(&area, own));
+        self.keep(area);
+        Some(Label { tail, ..words.at(area, spot.anchor) })
+    }
+}
+
+/// A candidate position for a label.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct LabelSpot {
+    /// The anchor point.
+    pub at: Point,
+    /// The horizontal position of the anchor point in the label: start, middle or end.
+    pub anchor: Anchor,
+    /// The vertical position of the anchor point in the label: 0 is the top, 0.5 the middle and 1 the bottom.
+    pub down: f64,
+}
+
+pub(crate) fn square(center: Point, half: f64) -> Area {
+    Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.grown(half)
+}
+
+/// Eight positions around a disc, starting on the side that faces away from `center`.
+pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelSpot> {
+    let (right, below) = (center.x <= disc.x + 1.0, center.y <= disc.y);
+    let side = |right: bool, rise: f64| {
+        let (way, anchor) = if right { (1.0, Anchor::Start) } else { (-1.0, Anchor::End) };
+        let (x, y) = (radius * (1.0 - rise.abs() * 0.3) + 9.0, rise * radius);
+        LabelSpot {
+            at: Point { x: disc.x + way * x, y: disc.y + y },
+            anchor,
+            down: 0.5 - rise * 0.5,
+        }
+    };
+    let over = |below: bool| {
+        let (way, down) = if below { (1.0, 0.0) } else { (-1.0, 1.0) };
+        let at = Point { x: disc.x, y: disc.y + way * (radius + 5.0) };
+        LabelSpot { at, anchor: Anchor::Middle, down }
+    };
+    let away = if below { 1.0 } else { -1.0 };
+    vec![
+        side(right, 0.0),
+        over(below),
+        side(right, away),
+        side(!right, 0.0),
+        side(right, -away),
+        over(!below),
+        side(!right, away),
+        side(!right, -away),
+    ]
+}
+
+/// The text of a label that has not been placed yet, with its placement constraints.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LabelWords {
+    lines: Vec<LabelLine>,
+    pill: Option<&'static str>,
+    /// The highest acceptable cost. Important labels may cover lines; others are omitted instead.
+    max_cost: u32,
+    /// The centre of the disc that the label describes. The label must be nearer to it than to any other disc.
+    of: Option<Point>,
+    /// A single word to show if the full text does not fit.
+    brief: Option<&'static str>,
+    /// The size of the stage, if the text is shifted to stay inside it.
+    bounds: Option<(f64, f64)>,
+}
+
+impl LabelWords {
+    /// A label with these lines of text. It may cover lines and the ring if there is no other room.
+    pub fn new(lines: Vec<LabelLine>) -> LabelWords {
+        LabelWords { lines, pill: None, max_cost: u32::MAX, of: None, brief: None, bounds: None }
+    }
+    /// A word in a pill.
+    pub fn pill(text: String, class: &'static str, tone: &'static str) -> LabelWords {
+        LabelWords {
+            pill: Some(class),
+            ..LabelWords::new(vec![LabelLine::new(text, Typeface::SmallBold, tone)])
+        }
+    }
+    /// Whether it is a word in a pill.
+    pub(crate) fn is_pill(&self) -> bool {
+        self.pill.is_some()
+    }
+    /// Omits the label rather than let it cover a line or the ring.
+    #[must_use]
+    pub(crate) fn without_overlap(self) -> LabelWords {
+        LabelWords { max_cost: 0, ..self }
+    }
+    /// A copy that may not cover the ring.
+    #[must_use]
+    pub(crate) fn off_ring(&self) -> LabelWords {
+        LabelWords { max_cost: self.max_cost.min(RING_COST - 1), ..self.clone() }
+    }
+    /// Attaches the label to the disc with this centre.
+    #[must_use]
+    pub fn beside(self, disc: Point) -> LabelWords {
+        LabelWords { of: Some(disc), ..self }
+    }
+    /// Sets a fallback word to show if the full text does not fit.
+    #[must_use]
+    pub(crate) fn or_only(self, word: &'static str) -> LabelWords {
+        LabelWords { brief: Some(word), ..self }
+    }
+    /// A shorter variant: the fallback word if there is one, or else the text without its last line. `None` if neither
+    /// exists.
+    pub fn shorter(&self) -> Option<LabelWords> {
+        if let (Some(word), Some(line)) = (self.brief, self.lines.first()) {
+            let line = LabelLine { text: word.to_owned(), ..line.clone() };
+            return Some(LabelWords { lines: vec![line], brief: None, ..self.clone() });
+        }
+        let (_, rest) = self.lines.split_last()?;
+        (!rest.is_empty()).then(|| LabelWords { lines: rest.to_vec(), ..self.clone() })
+    }
+
+    pub(crate) fn lines(&self) -> &[LabelLine] {
+        &self.lines
+    }
+    /// Shifts the label as needed to keep it inside a stage of this size.
+    pub(crate) fn inside(self, size: (f64, f64)) -> LabelWords {
+        LabelWords { bounds: Some(size), ..self }
+    }
+
+    fn around(&self) -> (f64, f64) {
+        if self.pill.is_some() { PILL } else { (0.0, 0.0) }
+    }
+    fn size(&self) -> (f64, f64) {
+        let (side, top) = self.around();
+        let wide = self.lines.iter().map(|line| width(&line.text, line.face)).fold(0.0, f64::max);
+        (
+            wide + 2.0 * side,
+            self.lines.iter().map(|line| line.face.height()).sum::<f64>() + 2.0 * top,
+        )
+    }
+    fn area(&self, (wide, high): (f64, f64), spot: &LabelSpot) -> Area {
+        let x = match spot.anchor {
+            Anchor::Start => spot.at.x,
+            Anchor::Middle => spot.at.x - wide / 2.0,
+            Anchor::End => spot.at.x - wide,
+        };
+        let y = spot.at.y - high * spot.down;
+        let within = |at: f64, room: f64| at.min(room - LABEL_MARGIN - 0.5).max(LABEL_MARGIN + 0.5);
+        let (x, y) =
+            self.bounds.map_or((x, y), |it| (within(x, it.0 - wide), within(y, it.1 - high)));
+        Area { x, y, width: wide, height: high }
+    }
+    fn at(&self, area: Area, anchor: Anchor) -> Label {
+        let (side, top) = self.around();
+        // Text in a pill is centred.
+        let anchor = if self.pill.is_some() { Anchor::Middle } else { anchor };
+        let x = match anchor {
+            Anchor::Start => area.x + side,
+            Anchor::Middle => area.x + area.width / 2.0,
+            Anchor::End => area.x + area.width - side,
+        };
+        let mut y = area.y + top;
+        let mut lines = self.lines.clone();
+        for line in &mut lines {
+            line.at = Point { x, y: y + line.face.ascent() };
+            y += line.face.height();
+        }
+        Label { area, lines, anchor, pill: self.pill, tail: None }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn words(text: &str) -> LabelWords {
+        LabelWords::new(vec![LabelLine::new(text, Typeface::Small, "sec")])
+    }
+
+    #[test]
+    fn words_go_to_the_next_place_when_the_best_is_taken() {
+        let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
+        let mut taken = LabelLayout::new(300.0, 200.0);
+        taken.keep_disc(disc, 20.0);
+        let spots = around(disc, 20.0, center);
+        let first = taken.place(&words("first"), &spots).expect("there is room");
+        let second = taken.place(&words("second"), &spots).expect("there is more room");
+        assert!(!first.area.meets(&second.area), "{first:?} {second:?}");
+        assert!(disc.x < first.area.x, "the best place looks away from the middle");
+    }
+
+    #[test]
+    fn words_without_a_free_place_are_left_out() {
+        let mut taken = LabelLayout::new(60.0, 20.0);
+        let spots = around(Point { x: 30.0, y: 10.0 }, 8.0, Point::default());
+        assert_eq!(taken.place(&words("far too long for this"), &spots), None);
+    }
+
+    #[test]
+    fn words_lie_on_a_rail_only_if_nothing_else_is_free() {
+        let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
+        let mut taken = LabelLayout::new(300.0, 200.0);
+        taken.avoid(Point { x: 120.0, y: 100.0 }, Point { x: 300.0, y: 100.0 });
+        let label = taken.place(&words("beside"), &around(disc, 20.0, center)).expect("room");
+        assert!(label.area.distance(Point { x: 150.0, y: 100.0 }) > 0.0, "{label:?}");
+    }
+}

@@ -1,0 +1,136 @@
+//! Reads the user's recent commands from the run: the last command and its reply for the client's sign on the stage,
+//! and the keys that the commands used. Also formats refused actions.
+
+use crate::Session;
+use crate::picture::stage::view::client_sign;
+use crate::picture::stage::view::layout::Layout;
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::until;
+use slotlab_common::i18n::{text, word};
+use slotlab_common::primitives::{Slot, Time};
+use slotlab_ui_protocol::view::client::ClientSign;
+use slotlab_engine::script;
+use slotlab_engine::sim::history::{Operation, Outcome};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Refusal, Who};
+
+/// Builds the client's sign on the stage, with the last command and its reply.
+pub(crate) fn client(session: &Session, layout: &Layout) -> ClientSign {
+    let Some(run) = session.run.as_ref() else { return ClientSign::default() };
+    let lang = session.page.lang;
+    let client = client_sign::draw(session.page.stage, layout, "redis-cli");
+    let log = run.log();
+    let Some((place, who, line)) = typed(run).next() else {
+        let says = match session.asked() {
+            Some(ix) => text(lang, "client-says", &[("who", run.name_of(ix).into())]),
+            None => word(lang, "client-unconnected-says"),
+        };
+        return ClientSign { says, ..client };
+    };
+    let shown = until(run.index().terminals(), log.len()).iter().rev();
+    let after = shown.map(|&place| &log[place]).take_while(|entry| log[place].id < entry.id);
+    let reply = after.filter_map(|entry| printed(entry, Who::Client(who))).next();
+    let args = [("line", line.into()), ("reply", reply.unwrap_or_default().into())];
+    ClientSign { says: text(lang, "client-asked", &args), ..client }
+}
+
+/// The typed lines, newest first, each with its log index and its client.
+fn typed(run: &Run) -> impl Iterator<Item = (usize, ClientId, &str)> {
+    let log = run.log();
+    let places = until(run.index().typed(), log.len()).iter().rev();
+    places.filter_map(|&place| match &log[place].kind {
+        EntryKind::Action(Action::Type { client, line }) => Some((place, *client, line.as_str())),
+        _ => None,
+    })
+}
+
+fn printed(entry: &Entry, who: Who) -> Option<String> {
+    match &entry.kind {
+        EntryKind::Output(output) if entry.source == who => {
+            let text = String::from_utf8_lossy(&output.bytes);
+            text.lines().rfind(|line| !line.trim().is_empty()).map(str::to_owned)
+        }
+        _ => None,
+    }
+}
+
+/// The number of recent commands that are searched for keys.
+const LAST_COMMANDS: usize = 64;
+const MAX_KEYS: usize = 16;
+
+/// The operations of the last commands that were typed at a prompt, the last first.
+fn typed_operations(run: &Run) -> impl Iterator<Item = &Operation> {
+    let lines: Vec<_> = typed(run).take(LAST_COMMANDS).collect();
+    let first = lines.last().map(|(place, ..)| run.log()[*place].id);
+    let all = run.world().history().operations().rev();
+    all.take_while(move |it| first.is_some_and(|first| first <= it.after))
+        .filter(move |it| !it.is_auxiliary && lines.iter().any(|(_, who, _)| *who == it.client))
+}
+
+/// The keys of recent commands up to `until` that a client can still find, with their slots, for display on the ring. A
+/// key whose master is down is still included.
+pub(crate) fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
+    let (world, service) = (run.world(), run.world().service());
+    let is_found = |key: &str| {
+        let slot = Slot::of(key.as_bytes());
+        let owner = service.of(slot).owner.and_then(|owner| world.node(owner));
+        owner.is_none_or(|owner| {
+            let leaves = owner.cluster().all_migrating().any(|(own, _)| own == slot);
+            leaves || owner.keyspace().get(key.as_bytes()).is_some()
+        })
+    };
+    // If the slot's owner is not running, the key is not known to be lost.
+    let is_silent = |key: &str| {
+        let owner = service.of(Slot::of(key.as_bytes())).owner;
+        owner.is_some_and(|owner| world.node(owner).is_none())
+    };
+    keys(run, until, |key, operation| {
+        let known = is_there(run, key) || is_silent(key) && was_stored(operation);
+        known && is_found(key)
+    })
+}
+
+/// The keys of recent commands up to `until` that have existed: a node has them now, or acknowledged a write to them.
+pub(crate) fn known_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
+    keys(run, until, |key, operation| is_there(run, key) || was_stored(operation))
+}
+
+/// Whether the learner has written to one of these keys since `since`, so that its presence proves nothing about
+/// earlier writes.
+pub(crate) fn writes_since(run: &Run, since: Time, keys: &[String]) -> bool {
+    let is_one = |key: &[u8]| keys.iter().any(|own| own.as_bytes() == key);
+    let mut later = typed_operations(run).take_while(|operation| since <= operation.started_at);
+    later.any(|it| 0 < it.times_applied() && it.keys().iter().any(|key| is_one(key)))
+}
+
+/// Whether a typed write to this key was lost since a moment.
+pub(crate) fn lost_a_write_to(run: &Run, key: &str, since: Time) -> bool {
+    typed_operations(run)
+        .any(|it| Some(since) <= it.lost_at() && it.keys().iter().any(|own| own == key))
+}
+
+fn is_there(run: &Run, key: &str) -> bool {
+    run.world().nodes().any(|(_, node)| node.keyspace().get(key.as_bytes()).is_some())
+}
+
+fn was_stored(operation: &Operation) -> bool {
+    operation.outcome == Outcome::Acknowledged && 0 < operation.times_applied()
+}
+
+fn keys(run: &Run, until: Time, is: impl Fn(&str, &Operation) -> bool) -> Vec<(String, u16)> {
+    let mut keys: Vec<(String, u16)> = Vec::new();
+    for operation in typed_operations(run).filter(|it| it.started_at <= until).take(LAST_COMMANDS) {
+        for key in operation.keys().iter().filter_map(|key| str::from_utf8(key).ok()) {
+            let is_new = keys.iter().all(|(known, _)| known != key) && keys.len() < MAX_KEYS;
+            if is_new && is(key, operation) {
+                keys.push((key.to_owned(), Slot::of(key.as_bytes()).number()));
+            }
+        }
+    }
+    keys
+}
+
+/// Formats the reason why an action was refused, with the container's name.
+pub(crate) fn refusal(session: &Session, refusal: &Refusal) -> String {
+    let name = |ix| session.run.as_ref().map(|run| run.name_of(ix)).unwrap_or_default();
+    script::refusal(session.page.lang, refusal, &name)
+}

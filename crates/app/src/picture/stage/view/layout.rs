@@ -1,0 +1,390 @@
+//! Computes the size of the ring and the position of each node on the stage.
+//!
+//! Angles come from the servers' roles (`current_roles`), and pixels from the stage's size. Discs never overlap, and
+//! adding a node without a role moves no other node.
+
+pub use slotlab_ui_protocol::view::stage::Ring;
+
+use super::geometry::Point;
+use super::node_angles;
+use super::node_angles::Home;
+use crate::simulation::run::forecast::FutureRole;
+use crate::text_width::{Typeface, width};
+
+/// The maximum radius of the ring, in pixels.
+const MAX_RING_RADIUS: f64 = 420.0;
+/// The radius at which the ring, with its band, is 260 pixels across, so that keys and labels can be told apart.
+const READABLE_RADIUS: f64 = 125.0;
+/// A stage narrower than this many pixels is a phone or a small embed.
+const MIN_WIDE: f64 = 600.0;
+/// A stage lower than this many pixels has no room for replicas above the ring.
+const MIN_HIGH: f64 = 340.0;
+/// With more nodes, shards are always ticks.
+const MAX_DISCS: usize = 60;
+/// The minimum gap between two discs, in pixels.
+const GAP: f64 = 5.0;
+/// The minimum gap between a disc and the stage's edge, in pixels.
+const EDGE: f64 = 6.0;
+/// The radius of a disc that has room for four digits, in pixels.
+const PORT: f64 = 17.5;
+/// The radius of a disc without a name, in pixels.
+const SMALL: f64 = 8.0;
+
+/// How much of each shard is drawn.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Density {
+    /// Every disc is named.
+    Named,
+    /// Replicas are small discs around their master.
+    SmallReplicas,
+    /// A shard is one tick.
+    Ticks,
+}
+
+pub(crate) fn is_narrow((width, _): (f64, f64)) -> bool {
+    width < MIN_WIDE
+}
+
+/// A ring of this radius at the origin.
+fn ring_of(density: Density, radius: f64) -> Ring {
+    let (band, large) = ((radius * 0.088).clamp(8.0, 24.0), (radius * 0.132).clamp(PORT, 32.0));
+    let medium = (large * 0.82).max(PORT);
+    let (master, replica) = match density {
+        Density::Named => (large, medium),
+        Density::SmallReplicas => (medium, SMALL),
+        Density::Ticks => (SMALL, SMALL),
+    };
+    // Around a tiny ring, the angle between a replica and its master needs a longer radius.
+    let out = (radius * 0.3).clamp(52.0, 78.0).max(108.0 - radius);
+    Ring { center: Point::default(), radius, band, master, replica, out }
+}
+
+/// The nodes that have to be placed on a stage.
+struct Placement<'a> {
+    density: Density,
+    size: (f64, f64),
+    parts: &'a [FutureRole],
+    homes: Vec<Home>,
+    host: Vec<usize>,
+    /// The room that names need on each side of the ring, in pixels.
+    margin: f64,
+}
+
+impl<'a> Placement<'a> {
+    fn new(
+        density: Density,
+        size: (f64, f64),
+        parts: &'a [FutureRole],
+        moved: &[(usize, usize)],
+        is_low: bool,
+    ) -> Placement<'a> {
+        let host =
+            |node: usize| if density == Density::Ticks { parts[node].host(node) } else { node };
+        let mut homes = node_angles::homes(parts, &|node| host(node) == node, is_low);
+        // A position that a node has left stays empty, because a node there would be mistaken for the one that left.
+        let mut left = Vec::new();
+        for &(node, to) in moved {
+            let others = [&homes[..node], &homes[node + 1..], &left].concat();
+            left.extend((parts[node] != FutureRole::Joined).then_some(homes[node]));
+            if let (Home::Outside(_), Some(near)) =
+                (homes[node], node_angles::beside(homes[to], &others))
+            {
+                homes[node] = near;
+            }
+        }
+        Placement {
+            density,
+            size,
+            parts,
+            homes,
+            host: (0..parts.len()).map(host).collect(),
+            margin: 0.0,
+        }
+    }
+
+    /// The nodes that decide the ring's size. It does not shrink for those that joined later.
+    fn founders(&self) -> impl Iterator<Item = usize> {
+        (0..self.parts.len())
+            .filter(|it| self.host[*it] == *it && self.parts[*it] != FutureRole::Joined)
+    }
+
+    /// The largest radius that leaves room for labels.
+    fn max_radius(&self) -> f64 {
+        let (width, height) = self.size;
+        let (beside, above) = match self.density {
+            Density::Named => (self.margin, 0.0),
+            Density::SmallReplicas => (104.0, 0.0),
+            Density::Ticks => (92.0, (height * 0.2).min(68.0)),
+        };
+        let within_labels = (width / 2.0 - beside).min(height / 2.0 - above);
+        // A small stage gives up margin to keep the ring readable.
+        let small = (height * 0.43).min(width * 0.36).min(READABLE_RADIUS);
+        (height * 0.4).min(width * 0.31).max(small).min(within_labels).clamp(24.0, MAX_RING_RADIUS)
+    }
+
+    fn ring(&self, radius: f64) -> Ring {
+        let (ring, (width, height)) = (ring_of(self.density, radius.floor()), self.size);
+        let edge = ring.radius + ring.band / 2.0;
+        // Named replicas move closer to the ring where the stage ends.
+        let seats = self.founders().map(|node| self.seat(&ring, node));
+        let (up, down) = seats
+            .filter(|it| it.on_ring || it.radius < PORT)
+            .fold((edge, edge), |(up, down), it| {
+                (up.max(it.radius - it.at.y), down.max(it.at.y + it.radius))
+            });
+        // A constant centre keeps the keys in place while nodes move.
+        let middle = height * if self.founders().count() <= 6 { 0.475 } else { 0.5 };
+        let y = middle.min(height - down - EDGE).max(up + EDGE);
+        Ring { center: Point { x: width / 2.0, y }, ..ring }
+    }
+
+    /// The largest ring on which all discs have their full size, and no replica lies on the band.
+    fn fitting_ring(&self) -> Option<Ring> {
+        let mut rings =
+            (0..20).map(|step| self.ring(self.max_radius() * (1.0 - 0.02 * f64::from(step))));
+        rings.find(|ring| {
+            let seats: Vec<Seat> = self.founders().map(|node| self.seat(ring, node)).collect();
+            let inside: Vec<Seat> = seats.iter().map(|seat| self.inside(*seat)).collect();
+            let fits = |(seat, inside): (&Seat, &Seat)| {
+                if seat.on_ring || seat.radius < PORT {
+                    seat.at.distance(inside.at) < 0.5
+                } else {
+                    ring.radius + ring.band / 2.0 + seat.radius + 2.0
+                        < inside.at.distance(ring.center)
+                }
+            };
+            seats.iter().zip(&inside).all(fits) && 1.0 <= disc_scale(&inside)
+        })
+    }
+
+    /// Where a node stands if the stage is large enough. A master's disc ends at the inner edge of the band.
+    fn seat(&self, ring: &Ring, node: usize) -> Seat {
+        /// The angle between the small replicas of a master, seen from that master.
+        const FAN: f64 = 40.0;
+        let (Home::Ring(angle) | Home::Outside(angle)) = self.homes[node];
+        let lift = if self.density == Density::Ticks { ring.band / 2.0 } else { -ring.band / 2.0 };
+        let on_band = |angle| ring.center.polar(angle, ring.radius + ring.master + lift);
+        if self.homes[node] == Home::Ring(angle) {
+            return Seat { at: on_band(angle), radius: ring.master, angle, on_ring: true };
+        }
+        let outside = ring.center.polar(angle, ring.radius + ring.out);
+        let FutureRole::ReplicaOf(master) = self.parts[node] else {
+            return Seat { at: outside, radius: ring.replica.max(PORT), angle, on_ring: false };
+        };
+        let (Home::Ring(axis) | Home::Outside(axis)) = self.homes[master];
+        let (master, apart) = (on_band(axis), ring.master + ring.replica + 8.0);
+        let at = if self.density == Density::Named {
+            master.toward(outside, (apart / master.distance(outside)).max(1.0))
+        } else {
+            let siblings = |parts: &[FutureRole]| {
+                parts.iter().filter(|it| **it == self.parts[node]).count() as f64
+            };
+            master.polar(
+                axis + FAN * (siblings(&self.parts[..node]) - (siblings(self.parts) - 1.0) / 2.0),
+                apart,
+            )
+        };
+        Seat { at, radius: ring.replica, angle, on_ring: false }
+    }
+
+    fn inside(&self, seat: Seat) -> Seat {
+        let inside = |at: f64, size: f64| at.min(size - seat.radius - EDGE).max(seat.radius + EDGE);
+        Seat {
+            at: Point { x: inside(seat.at.x, self.size.0), y: inside(seat.at.y, self.size.1) },
+            ..seat
+        }
+    }
+
+    /// The ring does not shrink for a node without slots, so one that the stage's edge pushes onto it moves sideways.
+    fn clear_of_band(&self, ring: &Ring, seats: &[Seat], node: usize) -> Seat {
+        let seat = seats[node];
+        let is_off_band = |it: &Seat| {
+            ring.radius + ring.band / 2.0 + it.radius + 2.0 < it.at.distance(ring.center)
+        };
+        let is_free = |it: &Seat| {
+            let mut others = seats.iter().enumerate().filter(|(index, _)| *index != node);
+            is_off_band(it)
+                && others
+                    .all(|(_, other)| it.radius + other.radius + GAP < it.at.distance(other.at))
+        };
+        let turned = |turn: i32| {
+            let angle = seat.angle + f64::from(if turn % 2 == 0 { turn } else { -turn }) * 1.5;
+            self.inside(Seat {
+                at: ring.center.polar(angle, ring.radius + ring.out),
+                angle,
+                ..seat
+            })
+        };
+        if is_off_band(&seat) { seat } else { (1..120).map(turned).find(is_free).unwrap_or(seat) }
+    }
+
+    fn layout(self, ring: Ring) -> Layout {
+        let mut seats: Vec<Seat> =
+            self.host.iter().map(|host| self.inside(self.seat(&ring, *host))).collect();
+        for node in (0..seats.len()).filter(|it| self.parts[*it] == FutureRole::Joined) {
+            seats[node] = self.clear_of_band(&ring, &seats, node);
+        }
+        let own = (0..seats.len()).filter(|node| self.host[*node] == *node);
+        let scale = disc_scale(&own.map(|node| seats[node]).collect::<Vec<_>>());
+        seats.iter_mut().for_each(|seat| seat.radius *= scale);
+        Layout { ring, seats, host: self.host }
+    }
+}
+
+/// The position and size of a node's disc.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Seat {
+    /// The middle of its disc.
+    pub at: Point,
+    /// Its disc's radius, in pixels.
+    pub radius: f64,
+    /// Its angle, in degrees.
+    pub angle: f64,
+    /// Whether it sits on the ring.
+    pub on_ring: bool,
+}
+
+/// The ring and the positions of all nodes.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Layout {
+    /// The ring.
+    pub ring: Ring,
+    /// A seat for each server. Where a shard is one disc, its servers share one.
+    pub seats: Vec<Seat>,
+    /// For each server, the index of the server whose seat it uses: its own, unless its shard is drawn as one disc.
+    pub host: Vec<usize>,
+}
+
+impl Layout {
+    /// Lays out servers with the roles `parts` on a stage of this size in pixels. `moved` pairs each server that has
+    /// changed shard with a server of its new shard.
+    pub fn new(width: f64, height: f64, parts: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
+        Layout::of((width, height), parts, moved, height < MIN_HIGH && height < width, 0.0)
+    }
+
+    /// Like `new`, but as on a low stage, no replica stands above the ring if there is room beside it. The
+    /// ring leaves room there for the widest of `names` that costs it little.
+    pub(crate) fn with_replicas_aside<'a>(
+        size: (f64, f64),
+        parts: &[FutureRole],
+        names: impl Iterator<Item = &'a str>,
+    ) -> Layout {
+        /// The room beside a name, and the most that a name gets with it, in pixels.
+        const NAME_ROOM: (f64, f64) = (16.0, 70.0);
+        let margins = names.map(|it| width(it, Typeface::MonoSmall) + NAME_ROOM.0);
+        Layout::of(
+            size,
+            parts,
+            &[],
+            true,
+            margins.filter(|it| *it <= NAME_ROOM.1).fold(0.0, f64::max),
+        )
+    }
+
+    fn of(
+        size: (f64, f64),
+        parts: &[FutureRole],
+        moved: &[(usize, usize)],
+        is_low: bool,
+        margin: f64,
+    ) -> Layout {
+        let shards = parts.iter().filter(|it| matches!(it, FutureRole::Master { .. })).count();
+        let limits = if is_narrow(size) { [4, 6] } else { [6, 12] };
+        for (density, limit) in [Density::Named, Density::SmallReplicas].into_iter().zip(limits) {
+            if shards <= limit && parts.len() <= MAX_DISCS {
+                let placement =
+                    Placement { margin, ..Placement::new(density, size, parts, moved, is_low) };
+                if let Some(ring) = placement.fitting_ring() {
+                    return placement.layout(ring);
+                }
+            }
+        }
+        let placement = Placement::new(Density::Ticks, size, parts, &[], is_low);
+        let ring = placement.ring(placement.max_radius());
+        placement.layout(ring)
+    }
+
+    pub(crate) fn density(&self) -> Density {
+        match (self.ring.master < PORT, self.ring.replica < PORT) {
+            (true, _) => Density::Ticks,
+            (false, true) => Density::SmallReplicas,
+            (false, false) => Density::Named,
+        }
+    }
+
+    /// Expands the shard of server `of` if it is drawn as one disc: its replicas are placed inside the ring, next to
+    /// their master. No other node moves.
+    #[must_use]
+    pub fn unfolded(self, of: usize) -> Layout {
+        self.unfolded_aside(of, None)
+    }
+
+    /// Like `unfolded`. With `first`, a row begins that many places beside the master instead of being centred on it.
+    pub(super) fn unfolded_aside(mut self, of: usize, first: Option<f64>) -> Layout {
+        /// The maximum number of replicas in a row.
+        const SIDE_BY_SIDE: usize = 5;
+        let Some(&master) = self.host.get(of) else { return self };
+        let hidden = |place: &usize| *place != master && self.host[*place] == master;
+        let replicas: Vec<usize> = (0..self.host.len()).filter(hidden).collect();
+        let (ring, seat) = (self.ring, self.seats[master]);
+        let radius = (ring.radius * 0.16).clamp(SMALL, PORT);
+        for (row, replicas) in replicas.chunks(SIDE_BY_SIDE).enumerate() {
+            let apart = 2.0 * radius + 2.0 * GAP;
+            let deep = ring.band / 2.0 + radius + GAP + row as f64 * apart;
+            let inner = (ring.radius - deep).max(radius);
+            for (nth, &place) in replicas.iter().enumerate() {
+                let aside = nth as f64 + first.unwrap_or(-((replicas.len() - 1) as f64) / 2.0);
+                let angle = seat.angle + aside * (apart / inner).to_degrees();
+                let at = ring.center.polar(angle, inner);
+                self.seats[place] = Seat { at, radius, angle, on_ring: false };
+                self.host[place] = place;
+            }
+        }
+        self
+    }
+}
+
+/// The factor by which all discs must be scaled so that no two touch.
+fn disc_scale(seats: &[Seat]) -> f64 {
+    /// The fraction of the distance between two centres that their discs may always fill.
+    const SHARE: f64 = 0.7;
+    let mut scale: f64 = 1.0;
+    for (place, seat) in seats.iter().enumerate() {
+        for other in &seats[..place] {
+            if (seat.radius + other.radius) * scale < (seat.at.x - other.at.x).abs() * SHARE {
+                continue;
+            }
+            let room = (seat.at.distance(other.at) - GAP).max(seat.at.distance(other.at) * SHARE);
+            scale = scale.min(room / (seat.radius + other.radius));
+        }
+    }
+    scale
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn three_shards() -> Vec<FutureRole> {
+        let mut parts = vec![
+            FutureRole::Master { first: 0, last: 5460 },
+            FutureRole::Master { first: 5461, last: 10922 },
+            FutureRole::Master { first: 10923, last: 16383 },
+        ];
+        parts.extend((0..3).map(FutureRole::ReplicaOf));
+        parts
+    }
+
+    #[test]
+    fn a_joining_node_moves_no_other() {
+        let mut parts = three_shards();
+        let before = Layout::new(1040.0, 660.0, &parts, &[]);
+        parts.extend([FutureRole::Joined, FutureRole::Joined]);
+        let after = Layout::new(1040.0, 660.0, &parts, &[]);
+        let places = |layout: &Layout| -> Vec<Point> {
+            layout.seats[..6].iter().map(|seat| seat.at).collect()
+        };
+        assert_eq!(places(&before), places(&after));
+        assert!(after.seats[6].at.distance(after.seats[7].at) > 50.0);
+    }
+}

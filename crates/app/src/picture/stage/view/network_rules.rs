@@ -1,0 +1,312 @@
+//! Draws the network rules: an outline around the client's side of a partition, or a crossed line between two nodes.
+//!
+//! Every rule is drawn, regardless of its origin. An outline crosses no node, and it shows which direction is open.
+
+pub use slotlab_ui_protocol::view::wall::{Arrow, Wall};
+
+use super::client_sign;
+use super::contour;
+use super::geometry::Point;
+use super::label_layout::{Anchor, LabelLayout, LabelLine, LabelSpot, LabelWords};
+use super::layout::Seat;
+use super::partition_line::PartitionBoundary;
+use super::scene::Scene;
+use crate::simulation::run::view::blocked_links::{WallKind, rule_effect};
+use crate::text_width::Typeface;
+use slotlab_common::i18n::{Arg, text, word};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::{Place, Rule};
+
+/// A partition between one group of servers and all the others.
+struct Partition {
+    /// Whether each server is on the smaller side.
+    inside: Vec<bool>,
+    /// Whether the client is on the smaller side; `None` if it reaches both.
+    has_client: Option<bool>,
+    harm: WallKind,
+    /// Whether it affects traffic that leaves the smaller side. `into` is for traffic that enters it.
+    out: bool,
+    into: bool,
+}
+
+impl Partition {
+    fn is_complete(&self) -> bool {
+        self.harm == WallKind::Stops && self.out && self.into
+    }
+
+    /// Whether the outline surrounds the smaller side.
+    fn surrounds_inside(&self) -> bool {
+        self.has_client != Some(false)
+    }
+
+    fn says(&self, scene: &Scene<'_>) -> String {
+        let side: Vec<usize> = (0..self.inside.len()).filter(|it| self.inside[*it]).collect();
+        let way = match (self.out, self.into) {
+            (true, false) => "out",
+            (false, true) => "in",
+            _ => "both",
+        };
+        says(scene, &side, self.harm, way)
+    }
+}
+
+/// Builds the walls and their labels for all rules.
+pub(crate) fn draw(scene: &Scene<'_>, client: Place, taken: &mut LabelLayout) -> Vec<Wall> {
+    let mut partitions: Vec<Partition> = Vec::new();
+    let mut walls = Vec::new();
+    for rule in &scene.cuts.rules {
+        let Some(harm) = rule_effect(rule) else { continue };
+        match partition(&scene.cuts.servers, rule, harm, client) {
+            Some(new) => {
+                let same = |old: &&mut Partition| old.inside == new.inside && old.harm == new.harm;
+                match partitions.iter_mut().find(same) {
+                    Some(old) => (old.out, old.into) = (old.out | new.out, old.into | new.into),
+                    None => partitions.push(new),
+                }
+            }
+            None => walls.push(crossed(scene, rule, harm, taken)),
+        }
+    }
+    // All that block both directions share one outline, around the nodes that the client still reaches.
+    let (complete, partial): (Vec<_>, Vec<_>) =
+        partitions.iter().partition(|it| it.is_complete() && it.has_client.is_some());
+    walls.extend(wall(scene, &complete, taken));
+    walls.extend(partial.into_iter().filter_map(|it| wall(scene, &[it], taken)));
+    walls
+}
+
+/// The partition that a rule makes, if it separates some servers from all the others.
+fn partition(
+    servers: &[ContainerIx],
+    rule: &Rule,
+    harm: WallKind,
+    client: Place,
+) -> Option<Partition> {
+    let side = |group: &slotlab_engine::sim::Group| -> Vec<bool> {
+        servers.iter().map(|&ix| group.has(Place::Container(ix))).collect()
+    };
+    let (mut from, mut to) = (side(&rule.from), side(&rule.to));
+    let all = |side: &[bool]| side.iter().all(|is| *is);
+    // If one end of the rule matches all servers, that end stands for the remaining ones.
+    let others = |side: &[bool]| side.iter().map(|is| !is).collect::<Vec<bool>>();
+    match (all(&from), all(&to)) {
+        (true, true) => return None,
+        (true, false) => from = others(&to),
+        (false, true) => to = others(&from),
+        (false, false) => {}
+    }
+    if from != others(&to) || rule.port.is_some() {
+        return None;
+    }
+    let count = |side: &[bool]| side.iter().filter(|is| **is).count();
+    let leaves = count(&from) < count(&to) || count(&from) == count(&to) && !from[0];
+    let (inside, out, into) =
+        if leaves { (from, true, rule.both_ways) } else { (to, rule.both_ways, true) };
+    let has_client = match servers.iter().position(|it| Place::Container(*it) == client) {
+        Some(server) => Some(inside[server]),
+        None => {
+            (rule.from.has(client) != rule.to.has(client)).then(|| rule.from.has(client) == leaves)
+        }
+    };
+    (0 < count(&inside)).then_some(Partition { inside, has_client, harm, out, into })
+}
+
+/// The most pairs of nodes that one rule is drawn between.
+const MAX_PAIRS: usize = 12;
+
+/// Draws a rule that is not a full partition: a line for each pair of nodes, with a cross halfway if traffic is
+/// blocked.
+fn crossed(scene: &Scene<'_>, rule: &Rule, harm: WallKind, taken: &mut LabelLayout) -> Wall {
+    let servers = scene.cuts.servers.iter().enumerate();
+    let places = |group: &slotlab_engine::sim::Group| -> Vec<usize> {
+        let has = |&(_, &ix): &(usize, &ContainerIx)| group.has(Place::Container(ix));
+        servers.clone().filter(has).map(|(place, _)| place).collect()
+    };
+    let (from, to) = (places(&rule.from), places(&rule.to));
+    let seat = |place: usize| scene.layout.seats[place].at;
+    let pairs = from.iter().flat_map(|&a| to.iter().map(move |&b| (a, b)));
+    let pairs: Vec<(usize, usize)> = pairs.filter(|(a, b)| a != b).take(MAX_PAIRS).collect();
+    let halfway: Vec<Point> = pairs.iter().map(|&(a, b)| seat(a).toward(seat(b), 0.5)).collect();
+    let line = |&(a, b): &(usize, usize)| format!("M{}L{}", seat(a).svg(), seat(b).svg());
+    let path = pairs.iter().map(line).collect();
+    pairs.iter().for_each(|&(a, b)| taken.avoid(seat(a), seat(b)));
+    let middle = halfway.first().copied().unwrap_or(scene.layout.ring.center);
+    let words = effect_label(scene, harm)
+        .map(|words| LabelWords::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]));
+    let labels = words.and_then(|words| taken.place(&words, &beside(middle, 10.0)));
+    Wall {
+        path,
+        lines: Vec::new(),
+        rounds: Vec::new(),
+        class: if harm == WallKind::Stops { "link" } else { "link harms" },
+        crosses: if harm == WallKind::Stops { halfway } else { Vec::new() },
+        arrows: Vec::new(),
+        labels: labels.into_iter().collect(),
+        says: {
+            let ways = if rule.both_ways { "both" } else { "out" };
+            let says = match harm {
+                WallKind::Stops => "link-stops",
+                WallKind::Slows(_) => "link-slows",
+                WallKind::Loses(_) => "link-loses",
+            };
+            let args = [
+                ("one", Arg::from(names(scene, &from))),
+                ("other", names(scene, &to).into()),
+                ("way", ways.into()),
+                ("much", harm.amount().into()),
+            ];
+            text(scene.lang, says, &args)
+        },
+        tip_at: scene.tip_at(middle, 8.0),
+    }
+}
+
+/// The names of the first four of these servers.
+fn names(scene: &Scene<'_>, side: &[usize]) -> String {
+    let names: Vec<&str> =
+        side.iter().take(4).map(|&place| scene.members.0[place].name.as_str()).collect();
+    names.join(", ")
+}
+
+/// The description of a wall. `way` is `out`, `in` or `both`, as seen from the servers inside.
+fn says(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> String {
+    let id = match harm {
+        WallKind::Stops => "wall-stops",
+        WallKind::Slows(_) => "wall-slows",
+        WallKind::Loses(_) => "wall-loses",
+    };
+    let who = Arg::from(names(scene, side));
+    let args = [("who", who), ("much", harm.amount().into()), ("way", way.into())];
+    text(scene.lang, id, &args)
+}
+
+#[inline(never)]
+fn wall(scene: &Scene<'_>, partitions: &[&Partition], taken: &mut LabelLayout) -> Option<Wall> {
+    let partition = partitions.first()?;
+    // Servers that share a seat are on the side of the one that is drawn there.
+    let drawn = |node: usize| {
+        Some(scene.layout.host[node]).filter(|it| *it < scene.layout.seats.len()).unwrap_or(node)
+    };
+    let is_surrounded =
+        |node: usize| partitions.iter().all(|it| it.inside[drawn(node)] == it.surrounds_inside());
+    let surrounded: Vec<bool> = (0..partition.inside.len()).map(is_surrounded).collect();
+    let client = partition.has_client.map(|_| client_sign::radius(scene.client) + 6.0);
+    let boundary = PartitionBoundary::new(scene.layout, &surrounded, client, scene.size);
+    let longest = boundary.lines.first()?;
+    for pair in boundary.lines.iter().flat_map(|line| line.windows(2)) {
+        taken.avoid(pair[0], pair[1]);
+    }
+    let mut wall = Wall {
+        path: boundary.lines.iter().map(|line| contour::smooth(line)).collect(),
+        lines: boundary.lines.clone(),
+        rounds: boundary.rounds(),
+        class: if partition.harm == WallKind::Stops { "wall stops" } else { "wall harms" },
+        crosses: Vec::new(),
+        arrows: Vec::new(),
+        labels: Vec::new(),
+        says: partitions.iter().map(|it| it.says(scene)).collect::<Vec<_>>().join(" "),
+        tip_at: scene.tip_at(longest[longest.len() / 2], 8.0),
+    };
+    signs(scene, partition, &boundary, taken, &mut wall);
+    Some(wall)
+}
+
+/// Adds arrows and labels for what the wall lets through and what it blocks, where there is room.
+fn signs(
+    scene: &Scene<'_>,
+    partition: &Partition,
+    boundary: &PartitionBoundary<'_>,
+    taken: &mut LabelLayout,
+    wall: &mut Wall,
+) {
+    let lang = scene.lang;
+    if partition.is_complete() {
+        return;
+    }
+    let mut spots = places(scene, boundary);
+    if let Some(words) = effect_label(scene, partition.harm) {
+        let label = LabelWords::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]);
+        wall.labels.extend(spots.find_map(|(at, _)| taken.place(&label, &beside(at, 10.0))));
+        return;
+    }
+    for (stopped, outward, ids) in [
+        (partition.out, true, ["wall-out-open", "wall-out-closed"]),
+        (partition.into, false, ["wall-into-open", "wall-into-closed"]),
+    ] {
+        let Some((at, inner)) = spots.next() else { return };
+        let (start, end) = (at.toward(inner, 1.0), at.toward(inner, -1.0));
+        let (start, end) =
+            if outward == partition.surrounds_inside() { (start, end) } else { (end, start) };
+        let end = if stopped { at.step_to(start, 8.0) } else { end };
+        let turn = (end.y - start.y).atan2(end.x - start.x).to_degrees();
+        wall.arrows.push(Arrow {
+            path: format!("M{}L{}", start.svg(), end.svg()),
+            head: format!("{} rotate({turn:.0})", end.translate()),
+            open: !stopped,
+        });
+        if stopped {
+            wall.crosses.push(at);
+        }
+        taken.avoid(start, end);
+        let tone = if stopped { "bad" } else { "" };
+        let line = LabelLine::new(word(lang, ids[usize::from(stopped)]), Typeface::SmallBold, tone);
+        wall.labels.extend(taken.place(&LabelWords::new(vec![line]), &beside(inner, 6.0)));
+    }
+}
+
+/// Positions for signs: points of the wall that are clear of all nodes, each paired with a point on its inner side.
+/// They are at least 40 pixels apart, starting from the middle of the wall.
+fn places(
+    scene: &Scene<'_>,
+    boundary: &PartitionBoundary<'_>,
+) -> impl Iterator<Item = (Point, Point)> {
+    let (half, line) = (boundary.room(), boundary.lines.first().map_or(&[][..], Vec::as_slice));
+    let ring = scene.layout.ring;
+    let clear = |at: &Point| {
+        let far = |seat: &Seat| seat.radius + half * 0.8 < seat.at.distance(*at);
+        let off = (ring.center.distance(*at) - ring.radius).abs();
+        scene.layout.seats.iter().all(far) && ring.band / 2.0 + 12.0 < off
+    };
+    let mut found: Vec<(Point, Point)> = Vec::new();
+    let middle = line.len() / 2;
+    let order =
+        (0..line.len()).map(|n| if n % 2 == 0 { middle + n / 2 } else { middle - n.div_ceil(2) });
+    for nth in order.filter(|nth| 0 < *nth && *nth + 1 < line.len()) {
+        let (at, along) = (line[nth], (line[nth - 1], line[nth + 1]));
+        if !clear(&at) || found.iter().any(|(other, _)| other.distance(at) < 40.0) {
+            continue;
+        }
+        let side = Point { x: along.0.y - along.1.y, y: along.1.x - along.0.x };
+        let length = side.x.hypot(side.y).max(0.1);
+        let aside =
+            |by: f64| Point { x: at.x + side.x / length * by, y: at.y + side.y / length * by };
+        found.push((at, aside(if boundary.holds(aside(half / 2.0)) { half } else { -half })));
+    }
+    found.into_iter()
+}
+
+fn beside(at: Point, off: f64) -> Vec<LabelSpot> {
+    let spot = |x: f64, y: f64, anchor, down| LabelSpot {
+        at: Point { x: at.x + x, y: at.y + y },
+        anchor,
+        down,
+    };
+    vec![
+        spot(off, 0.0, Anchor::Start, 0.5),
+        spot(-off, 0.0, Anchor::End, 0.5),
+        spot(0.0, off, Anchor::Middle, 0.0),
+        spot(0.0, -off, Anchor::Middle, 1.0),
+        spot(off, 16.0, Anchor::Start, 0.5),
+        spot(-off, 16.0, Anchor::End, 0.5),
+    ]
+}
+
+/// The label for a rule's delay or loss rate; `None` if the rule blocks all traffic.
+fn effect_label(scene: &Scene<'_>, harm: WallKind) -> Option<String> {
+    let id = match harm {
+        WallKind::Stops => return None,
+        WallKind::Slows(_) => "wall-slow",
+        WallKind::Loses(_) => "wall-lossy",
+    };
+    Some(text(scene.lang, id, &[("much", harm.amount().into())]))
+}

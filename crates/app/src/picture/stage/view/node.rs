@@ -1,0 +1,232 @@
+//! Builds the disc of each node on the stage, with the classes, marks and screen reader text for its role and state.
+
+pub use slotlab_ui_protocol::view::disc::{Disc, DiscMark};
+
+use super::geometry;
+use super::geometry::Point;
+use super::layout::Seat;
+use super::scene::Scene;
+use crate::simulation::run::view::server_state::{Member, Opinions, ProcessState};
+use crate::simulation::run::view::slot_owners;
+use crate::simulation::run::view::slot_owners::OwnedSlots;
+use crate::text_width::{Typeface, width};
+use slotlab_common::i18n::{Arg, text, word};
+use slotlab_common::model::message::Flags;
+use slotlab_common::primitives::order::Arrange;
+
+/// The discs of all nodes, ordered by their angle on the ring.
+pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
+    let mut discs: Vec<(f64, Disc)> = Vec::new();
+    for place in 0..scene.members.0.len() {
+        if scene.layout.host[place] != place {
+            continue;
+        }
+        let sharing: Vec<usize> =
+            (0..scene.layout.host.len()).filter(|&at| scene.layout.host[at] == place).collect();
+        let slots = |at: usize| -> u32 {
+            runs.iter().filter(|run| run.owner == Some(at)).map(OwnedSlots::len).sum()
+        };
+        // A shard that is one disc is drawn as the node that serves its slots.
+        let shown = sharing.iter().copied().max_by_key(|&at| (slots(at), at == place));
+        let subject = Subject::new(scene, shown.unwrap_or(place), slots(shown.unwrap_or(place)));
+        let seat = scene.layout.seats[place];
+        let count = (1 < sharing.len()).then_some(sharing.len());
+        let disc = subject.draw(seat);
+        let spoken = match count {
+            Some(count) => {
+                let args = [("is", Arg::from(disc.spoken.as_str())), ("count", count.into())];
+                let id = if scene.drawing.is_some() { "spoken-shard-all" } else { "spoken-shard" };
+                text(scene.lang, id, &args)
+            }
+            None => disc.spoken.clone(),
+        };
+        discs.push((seat.angle, Disc { count, spoken, ..disc }));
+    }
+    discs.arrange(|a, b| a.0.total_cmp(&b.0));
+    discs.into_iter().map(|(_, disc)| disc).collect()
+}
+
+/// One member and all that its drawing depends on.
+struct Subject<'a> {
+    scene: &'a Scene<'a>,
+    member: &'a Member<'a>,
+    place: usize,
+    shard: Option<usize>,
+    opinions: Opinions,
+    /// Whether any observer flags it as FAIL.
+    failed: bool,
+    master: bool,
+    slots: u32,
+}
+
+impl<'a> Subject<'a> {
+    fn new(scene: &'a Scene<'a>, place: usize, slots: u32) -> Subject<'a> {
+        let member = &scene.members.0[place];
+        let opinions = scene.opinions(place);
+        let line = scene.members.line(member);
+        Subject {
+            scene,
+            member,
+            place,
+            shard: scene.shards[place],
+            opinions,
+            failed: opinions.fail > 0,
+            master: line.is_some_and(|line| line.flags.has(Flags::MASTER)),
+            slots,
+        }
+    }
+
+    fn draw(&self, seat: Seat) -> Disc {
+        let radius = seat.radius;
+        Disc {
+            ix: self.member.ix,
+            at: seat.at,
+            radius,
+            class: self.class(),
+            name: self.member.name.clone(),
+            face: face(&self.member.name, radius),
+            count: None,
+            selected: self.scene.selected == Some(self.member.ix),
+            pressed: match self.scene.drawing {
+                Some(_) => self.is_behind(),
+                None => self.scene.selected == Some(self.member.ix),
+            },
+            marks: self.marks(radius),
+            spoken: self.spoken(),
+            tip_at: self.scene.tip_at(seat.at, radius),
+        }
+    }
+
+    fn class(&self) -> String {
+        let role = match (self.member.state, self.master, self.slots) {
+            (ProcessState::Off, _, 0) if self.member.id.is_none() => "none",
+            (_, true, 0) => "none",
+            (_, true, _) => "master",
+            (_, false, _) => "replica",
+        };
+        let state = match (self.failed, self.member.state) {
+            (true, _) => " fail",
+            (_, ProcessState::Off) => " off",
+            (_, ProcessState::Paused) => " paused",
+            (_, ProcessState::Up | ProcessState::Loading) if self.scene.is_cut_off(self.place) => {
+                " cutoff"
+            }
+            (_, ProcessState::Up | ProcessState::Loading) => "",
+        };
+        format!("node {role} {}{state}", slot_owners::hue(self.shard))
+    }
+
+    /// Whether the user has marked it as behind the partition line being drawn.
+    fn is_behind(&self) -> bool {
+        self.scene.drawing.is_some_and(|draft| draft.marked.contains(&self.member.ix))
+    }
+
+    /// Whether it is a replica that is still synchronizing with a responding master.
+    fn copies(&self) -> bool {
+        let master = self.scene.members.master_of(self.member);
+        let answers = |at: usize| self.scene.members.0[at].answers();
+        !self.member.linked && self.member.answers() && master.is_some_and(answers)
+    }
+
+    fn marks(&self, radius: f64) -> Vec<DiscMark> {
+        let mut marks = Vec::new();
+        if self.failed {
+            marks.push(DiscMark::Fail {
+                hatch: format!("url(#hatch-{})", slot_owners::hue(self.shard)),
+            });
+        }
+        if !self.failed && self.opinions.pfail > 0 {
+            marks.push(DiscMark::Pfail);
+        }
+        if self.member.state == ProcessState::Paused && !self.failed {
+            marks.push(DiscMark::Bars);
+        }
+        if self.member.state == ProcessState::Loading || self.copies() {
+            marks.push(DiscMark::Part(geometry::arc(Point::default(), radius + 6.0, 0.0, 250.0)));
+        }
+        if self.shard.is_some_and(|shard| shard >= 8) {
+            marks.push(DiscMark::Second);
+        }
+        if self.is_behind() {
+            marks.push(DiscMark::Behind);
+        }
+        if let Some(hand) = self.scene.hand.filter(|hand| hand.takers.contains(&self.member.ix)) {
+            marks.push(DiscMark::Takes(hand.over == Some(self.member.ix)));
+        }
+        if let Some(candidate) = self.member.candidate {
+            let needed = candidate.needed.clamp(1, 60);
+            let each = 360.0 / f64::from(needed);
+            for vote in 0..needed {
+                let from = -90.0 + f64::from(vote) * each + 4.0;
+                let path = geometry::arc(Point::default(), radius + 8.0, from, from + each - 8.0);
+                marks.push(DiscMark::Vote(path, vote < candidate.votes));
+            }
+        }
+        marks
+    }
+
+    fn spoken(&self) -> String {
+        let lang = self.scene.lang;
+        let master = self.scene.members.master_of(self.member);
+        let of = master.map(|place| self.scene.members.0[place].name.clone()).unwrap_or_default();
+        let args = [
+            ("name", Arg::from(self.member.name.as_str())),
+            ("slots", u64::from(self.slots).into()),
+            ("of", of.into()),
+        ];
+        let mut parts = vec![match master {
+            _ if self.master => text(lang, "spoken-master", &args),
+            Some(_) => text(lang, "spoken-replica", &args),
+            None if self.member.answers() => text(lang, "spoken-replica-without-master", &args),
+            None => self.member.name.clone(),
+        }];
+        if let Some(badge) = self.scene.observers().fail_badge(lang, self.place, &self.opinions) {
+            parts.push(badge);
+        } else if self.opinions.pfail > 0 {
+            parts.push(suspected(self.scene, &self.opinions));
+        }
+        match self.member.state {
+            ProcessState::Off => parts.push(word(lang, "tag-off")),
+            ProcessState::Paused => parts.push(word(lang, "tag-paused")),
+            ProcessState::Loading => parts.push(word(lang, "tag-loading")),
+            ProcessState::Up if self.scene.is_cut_off(self.place) => {
+                parts.push(word(lang, "cut-off"))
+            }
+            ProcessState::Up if self.copies() => parts.push(word(lang, "copying")),
+            ProcessState::Up => {}
+        }
+        // While a partition line is being drawn, announce only the marking, not the selection.
+        if self.scene.selected == Some(self.member.ix) && self.scene.drawing.is_none() {
+            parts.push(word(lang, "spoken-selected"));
+        }
+        if self.is_behind() {
+            parts.push(word(lang, "spoken-behind"));
+        }
+        parts.join(", ")
+    }
+}
+
+/// The typeface in which a name fits into a disc of this radius, taking letters to be 10 px high.
+fn face(name: &str, radius: f64) -> Option<Typeface> {
+    [Typeface::MonoBold, Typeface::MonoSmall].into_iter().find(|&face| {
+        let half = 5.0;
+        let room = (radius - 2.0).powi(2) - half * half;
+        0.0 < room && width(name, face) <= 2.0 * room.sqrt() + 1.0
+    })
+}
+
+/// The text of the PFAIL badge: who suspects the node, and how many masters are needed for FAIL.
+pub(crate) fn suspected(scene: &Scene<'_>, opinions: &Opinions) -> String {
+    let who = opinions.only.map(|place| scene.members.0[place].name.as_str());
+    let args = [
+        ("who", Arg::from(who.unwrap_or_default())),
+        ("count", Arg::from(u64::from(opinions.masters))),
+        ("needed", u64::from(opinions.needed).into()),
+    ];
+    let id = match who {
+        _ if opinions.needed <= opinions.masters => "tag-pfail-enough",
+        Some(_) => "tag-pfail-only",
+        None => "tag-pfail",
+    };
+    text(scene.lang, id, &args)
+}

@@ -1,0 +1,93 @@
+//! The votes of an election as arrows that stay on the ring, so that the result of a lesson or a figure shows who decided.
+
+use super::drawing::Stage;
+use super::geometry::Chord;
+use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
+use super::replication_links::Stem;
+use super::scene::Scene;
+use crate::picture::diagrams::view::canvas::arrow_path;
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::until;
+use slotlab_common::i18n::{text, word};
+use slotlab_common::model::Fact;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
+
+/// The number of a node's latest log entries that are searched for votes.
+const RECENT_ENTRIES: usize = 4096;
+
+pub(super) struct Election {
+    candidate: ContainerIx,
+    voters: Vec<ContainerIx>,
+}
+
+/// The last election in which a vote arrived after the log had `since` entries.
+pub(super) fn last(run: &Run, since: usize) -> Option<Election> {
+    let elections = run.shown_servers().iter().filter_map(|it| last_of(run, *it, since));
+    elections.max_by_key(|(index, _)| *index).map(|(_, it)| it)
+}
+
+/// The election with which this replica was promoted at that time.
+pub(super) fn of_promotion(run: &Run, (by, at): (ContainerIx, Time)) -> Option<Election> {
+    let log = run.log();
+    // A takeover wins no election, but may follow one that has failed.
+    let mut promotion =
+        log[log.partition_point(|it| it.at < at)..].iter().take_while(|it| it.at == at);
+    promotion.find(|it| matches!(it.fact(), Some(Fact::ElectionWon { .. })))?;
+    Some(last_of(run, by, 0)?.1)
+}
+
+/// The last election of one candidate, with the log index of its last vote.
+fn last_of(run: &Run, candidate: ContainerIx, since: usize) -> Option<(usize, Election)> {
+    let log = run.log();
+    let entries = until(run.index().of(candidate), log.len()).iter().rev().take(RECENT_ENTRIES);
+    let is_later = |index: &&usize| {
+        since <= **index && !matches!(log[**index].fact(), Some(Fact::ElectionStarted { .. }))
+    };
+    let vote = |index: &usize| match log[*index].fact()? {
+        Fact::VoteReceived { from, .. } => Some((*index, run.world().had_id(*from)?)),
+        _ => None,
+    };
+    let (indexes, voters): (Vec<usize>, _) = entries.take_while(is_later).filter_map(vote).unzip();
+    Some((*indexes.first()?, Election { candidate, voters }))
+}
+
+impl Election {
+    pub(super) fn draw(
+        &self,
+        scene: &Scene<'_>,
+        run: &Run,
+        stage: &mut Stage,
+        layout: &mut LabelLayout,
+    ) {
+        let seat = |ix| stage.seats.iter().find(|seat| seat.0 == ix).copied();
+        let Some((_, to, radius)) = seat(self.candidate) else { return };
+        let is_on_ring = scene.layout.seats.iter().any(|it| it.at == to && it.on_ring);
+        let first_share = if is_on_ring { 0.45 } else { 0.25 };
+        for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| seat(*ix)) {
+            // To a candidate outside the ring they cross it at the candidate's angle, clear of its failed master.
+            let bend = stage.ring.center.toward(to, 0.25);
+            let curve = if is_on_ring {
+                Chord::new(from, to, stage.ring.center)
+            } else {
+                Chord::through(from, bend, to).around(stage.ring.center)
+            };
+            let curve = curve.trimmed(from_radius + 6.0, radius + 10.0);
+            let (at, tip) = (|share| curve.at(share), curve.at(1.0));
+            let path = curve.path() + &arrow_path(tip.step_to(at(0.9), 8.0), tip);
+            stage.stems.push(Stem { hue: "vote-arrow", path, ends: (from, to) });
+            let args = [
+                ("voter", run.name_of(voter).into()),
+                ("candidate", run.name_of(self.candidate).into()),
+            ];
+            stage.spoken += &format!(" {}.", text(scene.lang, "picture-voted", &args));
+            let spots = [first_share, 0.35, 0.15, 0.45, 0.55].map(|it| LabelSpot {
+                at: at(it),
+                anchor: Anchor::Middle,
+                down: 0.5,
+            });
+            let words = LabelWords::pill(word(scene.lang, "picture-vote"), "plain", "");
+            stage.labels.extend(layout.place(&words, &spots));
+        }
+    }
+}

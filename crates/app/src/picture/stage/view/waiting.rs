@@ -1,0 +1,109 @@
+//! Draws what the nodes wait for: an arc around a node that fills with its timer, and a master's unanswered ping.
+
+use super::drawing::Stage;
+use super::geometry::{self, Chord};
+use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
+use super::layout::{Density, is_narrow};
+use super::scene::Scene;
+use crate::picture::diagrams::view::canvas::pill;
+use crate::simulation::run::Run;
+use crate::simulation::run::view::timers::{self, Timer, TimerKind};
+use slotlab_common::i18n::{text, word};
+use slotlab_common::primitives::Millis;
+use slotlab_ui_protocol::view::diagram::Shape;
+
+/// The distance between a disc and the middle of its arc, in pixels.
+const GAP: f64 = 3.5;
+/// In a large cluster, only this many silent nodes are looked up in each master's table.
+const MAX_SILENT: usize = 8;
+
+/// The timers that are drawn, each with the index of its member. Above six shards there is only the fullest one.
+pub(super) fn timers(run: &Run, scene: &Scene<'_>) -> Vec<(usize, Timer)> {
+    let (members, is_large) = (scene.members, scene.layout.density() != Density::Named);
+    let all = 0..members.0.len();
+    let is_silent = |it: &usize| !members.0[*it].answers() || scene.is_cut_off(*it);
+    let peers: Vec<usize> = if is_large {
+        all.clone().filter(is_silent).take(MAX_SILENT).collect()
+    } else {
+        all.clone().collect()
+    };
+    let drawn = all.filter(|it| !peers.is_empty() && scene.layout.host[*it] == *it);
+    let timers = drawn.filter_map(|node| Some((node, timers::of(run, members, node, &peers)?)));
+    if is_large {
+        timers.max_by_key(|(_, it)| (it.elapsed < it.total, it.elapsed)).into_iter().collect()
+    } else {
+        timers.collect()
+    }
+}
+
+/// The second line of the node's label. Tenths are rounded down, so that a full timer is really full.
+pub(super) fn label(scene: &Scene<'_>, timer: Timer) -> String {
+    let lang = scene.lang;
+    let seconds = |span: Millis| format!("{}.{}", span.0 / 1000, span.0 % 1000 / 100);
+    match timer.kind {
+        TimerKind::Ping(_) => {
+            let total = (timer.total.0 as f64 / 1e3).to_string();
+            let elapsed =
+                if timer.elapsed < timer.total { seconds(timer.elapsed) } else { total.clone() };
+            let id = if is_narrow(scene.size) { "timer-ping.short" } else { "timer-ping" };
+            text(lang, id, &[("elapsed", elapsed.into()), ("total", total.into())])
+        }
+        TimerKind::Election { rank } => {
+            let args = [("delay", seconds(timer.total).into()), ("rank", u64::from(rank).into())];
+            text(
+                lang,
+                if is_narrow(scene.size) { "timer-election.short" } else { "timer-election" },
+                &args,
+            )
+        }
+    }
+}
+
+/// The arcs. They lie in the margin that labels keep from a disc.
+pub(super) fn arcs(scene: &Scene<'_>, timers: &[(usize, Timer)]) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for (node, timer) in timers {
+        let (seat, share) =
+            (scene.layout.seats[*node], timer.elapsed.0 as f64 / timer.total.0.max(1) as f64);
+        let arc = |to: f64| geometry::arc(seat.at, seat.radius + GAP, 0.0, to);
+        let kind = if matches!(timer.kind, TimerKind::Ping(_)) { "ping" } else { "election" };
+        shapes.push(Shape::Path("timer-track".into(), arc(360.0)));
+        shapes.push(Shape::Path(format!("timer {kind}"), arc(360.0 * share)));
+    }
+    shapes
+}
+
+/// A dashed line for each unanswered ping, and the same in words for a screen reader.
+pub(super) fn pings(
+    scene: &Scene<'_>,
+    timers: &[(usize, Timer)],
+    stage: &mut Stage,
+    layout: &mut LabelLayout,
+) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for (node, timer) in timers {
+        let TimerKind::Ping(peer) = timer.kind else { continue };
+        let (from, member) = (scene.layout.seats[*node], &scene.members.0[*node]);
+        let Some(to) =
+            scene.layout.seats.get(scene.layout.host[peer]).filter(|it| it.at != from.at)
+        else {
+            continue;
+        };
+        let path = Chord::new(from.at, to.at, stage.ring.center)
+            .trimmed(from.radius + GAP + 2.0, to.radius + 8.0);
+        shapes.push(Shape::Path("ping-line".into(), path.path()));
+        shapes.push(pill("ping-end", path.at(1.0), 7.0, 7.0));
+        let spots = [0.5, 0.4, 0.6].map(|it| LabelSpot {
+            at: path.at(it),
+            anchor: Anchor::Middle,
+            down: 0.5,
+        });
+        let words = LabelWords::pill(word(scene.lang, "timer-unanswered"), "plain", "wrn");
+        stage.labels.extend(layout.place(&words, &spots));
+        if let Some(disc) = stage.discs.iter_mut().find(|it| it.ix == member.ix) {
+            let args = [("who", scene.members.0[peer].name.as_str().into())];
+            disc.spoken += &format!(", {}", text(scene.lang, "timer-spoken", &args));
+        }
+    }
+    shapes
+}

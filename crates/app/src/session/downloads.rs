@@ -1,0 +1,33 @@
+//! Takes the run out of this page: as a file, as a project, or into a new window.
+
+use crate::Session;
+use crate::effects::Effect;
+use slotlab_engine::export;
+use slotlab_ui_protocol::links::with_short_query;
+
+impl Session {
+    /// Downloads the run up to this moment as a JSON file.
+    pub(super) fn save(&mut self) {
+        if let Some(recording) = self.recording() {
+            self.effects
+                .push(Effect::Save { name: "slotlab-run.json".into(), text: recording.to_json() });
+        }
+    }
+
+    /// Downloads this run as a zipped project that works without this page.
+    pub(crate) fn export(&mut self) {
+        let Some(run) = &self.run else { return };
+        let lang = self.page.lang;
+        let files = export::folder(self.bench.files(), run.world(), run.log(), lang);
+        self.effects.push(Effect::Pack { name: "slotlab-lab.zip".into(), files });
+    }
+
+    /// Opens this moment in the full page in a new window, where the run is saved.
+    pub(crate) fn open_in_new_window(&mut self) {
+        let link =
+            self.own_recording().map(|recording| recording.to_short_link()).unwrap_or_default();
+        let pins = self.pins.query('?');
+        self.effects
+            .push(Effect::Window(with_short_query(&format!("{}{pins}{link}", self.page.address))));
+    }
+}

@@ -1,0 +1,72 @@
+//! Handles the messages of the Failures panel.
+
+use crate::Session;
+use crate::controls::failures::active;
+use crate::effects::Effect;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::view::bar::ControlTab;
+use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
+use slotlab_engine::sim::{Action, Group};
+
+/// The element that takes the focus when the pressed button disappears.
+const PANEL_ID: &str = "failures-panel";
+
+pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
+    session.controls().close_menu();
+    if session.drawing.is_some() || msg == FailuresMessage::TogglePartition {
+        session.route(Message::Partition(PartitionMsg::Draw));
+    }
+    let (panel, mut cx) = session.failures_panel();
+    match msg {
+        FailuresMessage::ListNodes(is_open) => panel.lists_nodes = is_open,
+        FailuresMessage::TogglePartition => panel.lists_nodes = false,
+        FailuresMessage::CutOff(node) => cut_off(session, node),
+        FailuresMessage::PowerOff(node) => {
+            panel.lists_nodes = false;
+            let servers = cx.run.iter().flat_map(|run| run.servers_beside(node)).collect();
+            cx.effects.push(Effect::Focus(PANEL_ID));
+            session.route(Message::Act(Action::LosePower(servers)));
+        }
+        FailuresMessage::AddRule(rule) => {
+            if cx.run.as_ref().is_some_and(|run| run.world().rules().all(|it| *it != rule)) {
+                session.route(Message::Act(Action::Rule(rule)));
+            }
+        }
+        FailuresMessage::Restore(actions) => {
+            panel.lists_nodes = false;
+            let is_done = active::apply(&mut cx, actions);
+            cx.playback.play_if(is_done);
+            cx.effects.push(Effect::Focus(PANEL_ID));
+        }
+    }
+}
+
+/// Closes the list of nodes when a message opens a node's menu, which replaces it.
+pub(super) fn close_list_on_menu(session: &mut Session, message: &Message) {
+    if matches!(
+        message,
+        Message::Selection(
+            SelectionMessage::Menu(_) | SelectionMessage::Pick(_) | SelectionMessage::Enter(_)
+        )
+    ) {
+        session.failures_panel.lists_nodes = false;
+    }
+}
+
+fn cut_off(session: &mut Session, node: ContainerIx) {
+    let Some(run) = &session.run else { return };
+    let cut = Action::partition(Group::of([node]), Group::all_but([node]), true);
+    if run.world().rules().any(|rule| matches!(&cut, Action::Rule(own) if own == rule)) {
+        return;
+    }
+    session.context().act(cut);
+    if super::pins::follow_cut_off(session) {
+        // The master accepts writes only until its node timeout ends.
+        session.waits = false;
+        session.playback.pause();
+        session.navigation.show_tab(ControlTab::Failures);
+        session.effects.push(Effect::Focus(PANEL_ID));
+    }
+}

@@ -1,0 +1,279 @@
+//! Records changes of topic, view and a topic's settings, for Undo and for the browser's history.
+//!
+//! A history entry is a lab and an address. Back and Forward never change a run.
+
+use crate::Session;
+use crate::effects::{Effect, HistoryUpdate};
+use crate::labs::undo::history::MAX_STEPS;
+use crate::labs::undo::page_steps::{Depth, Field, Location, PageState, PageStep, Settings};
+use crate::learning::flow::design;
+use crate::picture::navigation::default_view;
+use crate::simulation::ids::{LabId, RunRef};
+use crate::tools::builder::Builder;
+use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::why::Question;
+use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, UndoMessage};
+use slotlab_ui_protocol::page::{StageKind, Topic};
+
+/// The origin of a change to the page's state.
+#[derive(Clone, Copy, PartialEq)]
+enum Cause {
+    User,
+    UndoOrRedo,
+    BackOrForward,
+    PageLoad,
+}
+
+/// A snapshot of the page's state before a message, to compare with the state after it.
+struct Before {
+    cause: Cause,
+    field: Option<Field>,
+    state: PageState,
+    address: String,
+    spot: RunRef,
+    part: Option<usize>,
+    undone: usize,
+    depth: Depth,
+    effects: usize,
+}
+
+/// Handles a message, and records what it changes on the page.
+pub(super) fn record(session: &mut Session, msg: Message, handle: fn(&mut Session, Message)) {
+    if std::mem::replace(&mut session.recorder.is_recording, true) {
+        return handle(session, msg);
+    }
+    let before = before(session, &msg);
+    handle(session, msg);
+    session.recorder.is_recording = false;
+    if let Some(before) = before {
+        after(session, before);
+    }
+}
+
+fn before(session: &mut Session, msg: &Message) -> Option<Before> {
+    let cause = match msg {
+        Message::Frame { .. }
+        | Message::Browser(BrowserMessage::Resized { .. } | BrowserMessage::Elsewhere { .. })
+        | Message::Class(_) => {
+            return None;
+        }
+        Message::Undo(UndoMessage::Undo | UndoMessage::Redo) => Cause::UndoOrRedo,
+        Message::Navigate(Navigation::Start(..)) => Cause::PageLoad,
+        Message::Navigate(Navigation::Return(..)) | Message::Shelf(LabStoreMsg::Return(_)) => {
+            Cause::BackOrForward
+        }
+        _ => Cause::User,
+    };
+    if session.builder.steps().is_none() {
+        match msg {
+            Message::Build(BuildMsg::Steps(msg)) => {
+                session.recorder.create_steps = Some(msg.clone())
+            }
+            Message::Why(Some(Question::Line(line, _))) => {
+                session.recorder.create_steps = Some(CreateStepsMsg::OfLab(line.clone()));
+            }
+            _ => {}
+        }
+    }
+    let field = match msg {
+        Message::Build(BuildMsg::Set(field, _)) => Some(Field::Layout(*field)),
+        Message::Hash(HashMsg::Key(index, _)) => Some(Field::Key(*index)),
+        Message::Hash(HashMsg::List(_)) => Some(Field::KeyList),
+        Message::WhatIf(WhatIfMsg::Type(name, _)) => Some(Field::Option(name.clone())),
+        _ => None,
+    };
+    Some(Before {
+        cause,
+        field,
+        state: state(session),
+        address: session.page_address(),
+        spot: session.shelf.open(),
+        part: session.class.at.as_ref().map(|at| at.part),
+        undone: session.past.page.undone.len(),
+        depth: session.undo_depth(),
+        effects: session.effects.0.len(),
+    })
+}
+
+fn after(session: &mut Session, before: Before) {
+    let (now, depth) = (state(session), session.undo_depth());
+    let has_changed = now != before.state;
+    let continues = before.field.is_some()
+        && before.field == session.recorder.field
+        && session.past.page.last(depth).is_some();
+    update_browser_history(session, &before, has_changed && !continues);
+    // After a reload in another topic, Undo first returns to the cluster that it would change.
+    let hides_steps = now.location.topic != Topic::Failover && session.past.has_work();
+    let is_step = match before.cause {
+        // A button that undoes a mistake does not create an undo step either.
+        Cause::User | Cause::BackOrForward => session.past.page.undone.len() <= before.undone,
+        Cause::PageLoad => hides_steps && session.article.is_none(),
+        Cause::UndoOrRedo => false,
+    };
+    let is_only_change = (before.spot, before.depth) == (session.shelf.open(), depth)
+        && before.part == session.class.at.as_ref().map(|at| at.part);
+    if has_changed {
+        session.recorder.field = before.field;
+    }
+    if has_changed && is_step && is_only_change {
+        // Hide the toast, because its button would undo this step instead of the action that it names.
+        session.past.hide_toast();
+        let steps = &mut session.past.page;
+        let before = steps.done.pop_if(|_| continues).map_or(before.state, |step| step.before);
+        steps.done.push(PageStep { before, after: now.clone(), depth });
+        steps.done.drain(..steps.done.len().saturating_sub(MAX_STEPS));
+        steps.undone.clear();
+    }
+    let steps = &mut session.past.page;
+    steps.done.iter_mut().for_each(|step| step.depth = step.depth.min(depth));
+    let is_reversed = |step: &PageStep| !step.is_edit() && step.before.location == now.location;
+    while steps.last(depth).is_some_and(is_reversed) {
+        steps.done.pop();
+    }
+}
+
+fn update_browser_history(session: &mut Session, before: &Before, is_new: bool) {
+    let follows_browser = matches!(before.cause, Cause::BackOrForward | Cause::PageLoad);
+    let mut has_entry = follows_browser;
+    for effect in session.effects.0.iter_mut().skip(before.effects) {
+        if let Effect::Address(visit, _) = effect {
+            has_entry = true;
+            if follows_browser && *visit == HistoryUpdate::Step {
+                *visit = HistoryUpdate::Same;
+            }
+        }
+    }
+    // A lesson has one entry for each of its steps.
+    if has_entry || session.class.at.is_some() {
+        return;
+    }
+    let lab = session.shelf.open().lab;
+    let is_other_lab = before.cause == Cause::UndoOrRedo && lab != before.spot.lab;
+    if is_other_lab || is_new && session.page_address() != before.address {
+        session.effects.push(Effect::Address(HistoryUpdate::Step, lab.0));
+    }
+}
+
+fn state(session: &Session) -> PageState {
+    let (topic, view) = (session.navigation.topic, session.navigation.view());
+    let has_create_steps = topic == Topic::Build && session.builder.steps().is_some();
+    let settings = match topic {
+        Topic::Hash => Settings::Hash(session.hashing.snapshot()),
+        Topic::Build => Settings::Build(session.builder.layout().clone()),
+        Topic::WhatIf => Settings::WhatIf(session.what_if.snapshot()),
+        _ => match design::draft(session) {
+            Some(draft) => Settings::Design(draft.clone()),
+            None => Settings::Failover { shows_application: session.application.is_open },
+        },
+    };
+    let is_text = session.navigation.is_text;
+    PageState { location: Location { topic, view, is_text, has_create_steps }, settings }
+}
+
+/// Undoes the last change of the lab.
+pub(super) fn undo_action(session: &mut Session) {
+    if session.undo_depth() != (0, 0) {
+        session.leave_builder();
+        session.undo();
+    }
+}
+
+#[inline(never)]
+pub(super) fn redo(session: &mut Session) {
+    if let Some(step) = session.past.page.next(session.undo_depth()).cloned() {
+        restore(session, &step.after, step.is_edit());
+        session.past.page.undone.pop();
+        session.past.page.done.push(step);
+    } else if session.past.next().is_some() || !session.replays.undone.is_empty() {
+        session.leave_builder();
+        session.redo();
+    }
+}
+
+fn restore(session: &mut Session, state: &PageState, is_edit: bool) {
+    match &state.settings {
+        _ if !is_edit => {}
+        Settings::Failover { shows_application } => {
+            session.application.is_open = *shows_application;
+        }
+        Settings::Hash(snapshot) => {
+            let (hashing, mut cx) = session.hashing();
+            hashing.restore_snapshot(snapshot, &mut cx);
+        }
+        Settings::Build(layout) => {
+            let (builder, mut cx) = session.builder();
+            builder.restore_layout(layout, &mut cx);
+        }
+        Settings::Design(draft) => design::set_draft(session, draft.clone()),
+        Settings::WhatIf(snapshot) => {
+            let (what_if, _, mut cx) = session.what_if();
+            what_if.restore_snapshot(snapshot, &mut cx);
+        }
+    }
+    open(session, state.location);
+    session.past.hide_toast();
+}
+
+fn open(session: &mut Session, location: Location) {
+    if location.topic != session.navigation.topic {
+        session.navigation.open(location.topic);
+    }
+    session.navigation.set_view(location.view);
+    session.navigation.is_text = location.is_text;
+    if location.topic == Topic::Build
+        && location.has_create_steps != session.builder.steps().is_some()
+    {
+        let reopen = session.recorder.create_steps.clone().unwrap_or(CreateStepsMsg::OfLayout);
+        let msg = if location.has_create_steps { reopen } else { CreateStepsMsg::Close };
+        let (builder, mut cx) = session.builder();
+        builder.update(BuildMsg::Steps(msg), &mut cx);
+    }
+}
+
+/// Opens the history entry that Back or Forward has led to.
+#[inline(never)]
+pub(super) fn on_return(session: &mut Session, lab: LabId, pairs: &[(String, String)]) {
+    if lab != session.shelf.open().lab {
+        session.on_lab_store_message(LabStoreMsg::Return(lab));
+    }
+    if session.shelf.get(lab).is_some_and(|lab| lab.lesson.is_some()) {
+        return session.navigation.open(Topic::Failover);
+    }
+    let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
+    let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
+    let topic = topic.unwrap_or_default();
+    match topic {
+        Topic::Hash => {
+            let (hashing, mut cx) = session.hashing();
+            hashing.return_to(value("key").unwrap_or_default(), &mut cx);
+        }
+        Topic::Build => {
+            let (builder, mut cx) = session.builder();
+            builder.restore_layout(Builder::of_pairs(pairs).layout(), &mut cx);
+        }
+        Topic::WhatIf => {
+            let (what_if, _, mut cx) = session.what_if();
+            what_if.return_to(pairs, &mut cx);
+        }
+        _ => session.application.is_open = value("client").is_some(),
+    }
+    let view = value("view").and_then(StageKind::named).unwrap_or(default_view(topic));
+    let has_create_steps = value("create").is_some();
+    open(session, Location { topic, view, is_text: session.navigation.is_text, has_create_steps });
+}
+
+impl Session {
+    /// Undoes the last change, whether of the page or of the lab.
+    #[inline(never)]
+    pub(crate) fn undo_step(&mut self) {
+        let Some(step) = self.past.page.last(self.undo_depth()).cloned() else {
+            return undo_action(self);
+        };
+        restore(self, &step.before, step.is_edit());
+        self.past.page.done.pop();
+        self.past.page.undone.push(step);
+    }
+}

@@ -1,0 +1,55 @@
+//! Decides whether the user may pin, read and write keys, and builds the request for a pinned key. In a lesson, pins
+//! allow no more than the lesson's controls do.
+
+use crate::Session;
+use crate::controls::pins::cut_off;
+use crate::controls::pins::request::{Origin, Request, Verb, mapped_master};
+use crate::simulation::client_side;
+use slotlab_common::primitives::Slot;
+use slotlab_ui_protocol::view::bar::{ControlTab, Section};
+use crate::formats::part_view::{Control, Pace};
+
+impl Session {
+    pub(crate) fn can_pin(&self) -> bool {
+        self.sections().has(Section::FindKey)
+    }
+
+    /// Whether keys may be read, written and deleted at any time.
+    pub(crate) fn can_send_to_pin(&self) -> bool {
+        self.can_pin() || self.class.allows(Control::Prompt) || self.class.allows(Control::Pins)
+    }
+
+    /// Whether keys may be written. If only the Failures panel is offered, this requires a master that is cut off.
+    pub(crate) fn can_write_pin(&self) -> bool {
+        self.can_send_to_pin()
+            || self.has_tab(ControlTab::Failures)
+                && self.run.as_ref().and_then(cut_off::master).is_some()
+    }
+
+    /// Whether the field's button is Pin: its key is already on the ring, or none may be added.
+    pub(crate) fn only_pins(&self) -> bool {
+        let found = || self.run.as_ref()?.find_key(&self.keys_panel.name()?);
+        self.can_pin() && (!self.sections().has(Section::AddKeys) || found().is_some())
+    }
+
+    pub(crate) fn pin_request(&self, key: &[u8], verb: Verb) -> Option<Request> {
+        let run = self.run.as_ref()?;
+        // If only the cut-off master may be written to, the console's side of the partition does not matter.
+        let beside = if self.can_send_to_pin() {
+            client_side::node_beside(run, self.foreground())
+        } else {
+            cut_off::master(run)
+        };
+        let has_map = self.class.part_view().is_some_and(|it| it.offers(Control::Pins));
+        let prompt =
+            if has_map { mapped_master(run, Slot::of(key), self.asked()) } else { self.asked() };
+        let request = Request::new(run, Origin { beside, prompt }, key, verb, self.pins.value())?;
+        let request =
+            if self.class.pace() == Some(Pace::Wait) { request.paused() } else { request };
+        Some(if verb == Verb::Write && self.pins.waits_for_replica {
+            request.waiting()
+        } else {
+            request
+        })
+    }
+}

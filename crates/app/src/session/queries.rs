@@ -1,0 +1,484 @@
+//! Read-only queries on a session, for views and tests. Most delegate to one feature.
+
+use crate::Session;
+use crate::address::Audience;
+use crate::address::query;
+use crate::classroom::draft::{CheckStatus, ExerciseDraft};
+use crate::controls::nodes::cluster::{self, Blocker};
+use crate::effects::Effect;
+use crate::labs::config_sync;
+use crate::labs::config_sync::ConfigSync;
+use crate::labs::opening::{Opening, RecordingOrigin};
+use crate::labs::storage::last_moment;
+use crate::labs::undo::history::Transition;
+use crate::labs::undo::page_steps::Depth;
+use crate::labs::undo::user_action::UserAction;
+use crate::lessons::attempt::StudentAttempt;
+use crate::lessons::lab_tours::Tour;
+use crate::lessons::resume::WorkRevision;
+use crate::lessons::{LessonVisit, lab_tours};
+use crate::picture::navigation;
+use crate::picture::navigation::default_view;
+use crate::simulation::application;
+use crate::simulation::client_side;
+use crate::simulation::console::shell::suggest::Suggestion;
+use crate::simulation::console::terminal::Foreground;
+use crate::simulation::current_client::CurrentClient;
+use crate::simulation::ids::RunRef;
+use crate::simulation::narration::current_story::NarrationItem;
+use crate::simulation::partition::Cut;
+use crate::simulation::run::Run;
+use crate::simulation::run::incident::Incident;
+use slotlab_client_tools::client::ClientConfig;
+use slotlab_common::model::Profile;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::page::{NarrationPace, StageKind, Topic};
+use slotlab_ui_protocol::view::bar::{ControlTab, Sections};
+use slotlab_ui_protocol::view::navigation::SideTab;
+use slotlab_ui_protocol::view::screen::ScreenOptions;
+use slotlab_what_if::checks::CheckContext;
+use crate::formats::{Lesson, LessonLine, Submission, Task};
+use slotlab_engine::timeline::link::LONGEST_LINK;
+use slotlab_what_if::analysis::remedy::Remedies;
+
+impl Session {
+    /// The narration chapter or summary card to show beside the stage, if any.
+    pub fn side_card(&self) -> Option<NarrationItem> {
+        self.card.beside(self.run.as_ref()?, &self.playback)
+    }
+    /// The active network partition; the latest one if there are several.
+    pub fn active_partition(&self) -> Option<Cut> {
+        Cut::latest(self.run.as_ref()?.world().rules())
+    }
+    /// Whether a simulated client application is running.
+    pub fn is_writing(&self) -> bool {
+        self.run.as_ref().is_some_and(|run| !client_side::applications(run).is_empty())
+    }
+    /// The effect that saves the cursor's position. `None` without a run, and in an embed, whose saved lab has it.
+    pub(crate) fn save_cursor_effect(&self) -> Option<Effect> {
+        let run = self.original_run().filter(|_| self.article.is_none())?;
+        Some(last_moment::note(run, self.shelf.open()))
+    }
+    /// Whether the files describe a different cluster than the running one. Comments do not count.
+    pub fn is_changed(&self) -> bool {
+        let built = self.original_run().map(Run::built);
+        built.is_some_and(|built| Some(built) != self.bench.reading().spec.as_ref())
+            && !self.bench.is_blank()
+    }
+    /// The edit of the open config file that can be copied to the other servers' files.
+    pub(crate) fn config_edit_to_copy(&self) -> Option<ConfigSync> {
+        config_sync::spread(&self.bench, &self.past)
+    }
+    /// The guided tour of the open lab, if it has one.
+    pub(crate) fn lab_tour(&self) -> Option<Tour> {
+        let ready = &self.shelf.get(self.shelf.open().lab)?.ready;
+        lab_tours::of(self.run.as_ref()?, ready, &self.bench)
+    }
+    /// Whether the first tour is open. The page then leaves out figures that only an expert reads.
+    pub(crate) fn is_in_first_tour(&self) -> bool {
+        self.steps.shown && self.lab_tour().is_none() && self.article.is_none()
+    }
+    /// Whether the author has left the dialog of an exercise draft in order to try the exercise in this run.
+    pub fn tries_draft(&self) -> bool {
+        self.draft.as_ref().zip(self.run.as_ref()).is_some_and(|(draft, run)| draft.is_tried(run))
+    }
+    /// Whether the author has not acted since the draft's starting moment, so that only time has passed.
+    pub(crate) fn only_waited(&self) -> bool {
+        self.draft
+            .as_ref()
+            .zip(self.run.as_ref())
+            .is_some_and(|(draft, run)| draft.only_waited(run))
+    }
+    /// The status of the draft's check `ask` in the open run.
+    pub(crate) fn draft_check_status(&self, draft: &ExerciseDraft, ask: &str) -> CheckStatus {
+        draft.check_status(self.run.as_ref(), ask)
+    }
+    /// The student's work, if the open lesson is a handed-out exercise.
+    pub fn open_attempt(&self) -> Option<&StudentAttempt> {
+        self.lesson_state().given()
+    }
+    /// Whether an earlier part has an exercise that was left unsolved.
+    pub(crate) fn has_skipped(&self, part: usize) -> bool {
+        self.lesson_state().has_skipped(part)
+    }
+    /// The revision of the work on the open exercise, if there is one.
+    pub(crate) fn work_revision(&self) -> Option<WorkRevision> {
+        self.lesson_state().work_revision()
+    }
+    /// Whether the learner is watching a prediction that was simulated ahead, so its outcome must stay hidden.
+    pub(crate) fn is_watching_prediction(&self) -> bool {
+        self.lesson_state().is_watching_prediction()
+    }
+    /// Calls `look` with the run as the open part's checks see it.
+    pub fn with_seen<T>(&self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
+        self.lesson_state().with_seen(look)
+    }
+    /// Whether each goal and each rule of the open part holds at the cursor, in that order.
+    pub fn checks(&self) -> Option<(Vec<bool>, Vec<bool>)> {
+        self.lesson_state().checks()
+    }
+    /// Whether this student has saved work on any version of the exercise.
+    pub(crate) fn has_attempt(&self, name: &str, exercise: &Lesson) -> bool {
+        self.lesson_state().has_attempt(name, exercise)
+    }
+    /// Which exercise of the assignment its student has open.
+    pub(crate) fn assigned_position(&self) -> Option<usize> {
+        self.lesson_state().assigned_position()
+    }
+    /// The first unfinished exercise after the open one, wrapping around.
+    pub(crate) fn next_assigned(&self) -> Option<(usize, &Lesson)> {
+        self.lesson_state().next_assigned()
+    }
+    /// The hand-in for the assignment, if that is what the hand-in dialog is for and any exercise was begun.
+    pub(crate) fn submission(&self) -> Option<Submission> {
+        self.lesson_state().submission()
+    }
+    /// The next line of the exercise's solution that has not been run yet.
+    pub(crate) fn next_solution_line(&self) -> Option<&LessonLine> {
+        self.lesson_state().next_solution_line()
+    }
+    /// The number of parts that the learner has passed. Reaching the hand-in counts as passing all of them.
+    pub fn parts_passed(&self) -> usize {
+        self.lesson_state().parts_passed()
+    }
+    /// Whether the console's foreground program is busy and does not read input.
+    pub fn is_busy(&self) -> bool {
+        self.prompt().is_busy()
+    }
+    /// The console's foreground program: that of the server chosen last, or else the one last used in the run.
+    pub fn foreground(&self) -> Option<Foreground> {
+        self.prompt().foreground()
+    }
+    /// The client in the centre of the ring.
+    pub(crate) fn current_client(&self, run: &Run) -> CurrentClient {
+        CurrentClient::of(run, &self.navigation.requests, self.foreground())
+    }
+    /// The node that the console sends commands to.
+    pub fn asked(&self) -> Option<ContainerIx> {
+        self.prompt().target()
+    }
+    /// The suggestion that the prompt shows while its input is empty.
+    pub(crate) fn prompt_suggestion(&self) -> Option<Suggestion> {
+        self.prompt().offer()
+    }
+    /// Whether typed input goes to a Redis node rather than a shell.
+    pub(crate) fn types_to_redis(&self) -> bool {
+        self.prompt().types_to_redis()
+    }
+    /// The status of each check in the exercise draft.
+    pub(crate) fn draft_check_statuses(&self) -> Vec<CheckStatus> {
+        let Some(draft) = &self.draft else { return Vec::new() };
+        draft.checks.iter().map(|check| self.draft_check_status(draft, &check.ask)).collect()
+    }
+
+    /// Whether the key list's panel is open.
+    pub(crate) fn shows_key_list(&self) -> bool {
+        self.navigation.topic == Topic::Hash && self.hashing.is_list_open
+    }
+
+    /// The side panels that are open.
+    pub(crate) fn side_panels(&self) -> Vec<SideTab> {
+        let all = [(SideTab::Node, self.page.open.node), (SideTab::KeyList, self.shows_key_list())];
+        all.into_iter().filter_map(|(tab, is_open)| is_open.then_some(tab)).collect()
+    }
+
+    /// The tabs of the side panel, if the open panels share one, and the tab in front.
+    pub(crate) fn side_tabs(&self) -> (Vec<SideTab>, SideTab) {
+        let panels = self.side_panels();
+        let layout = navigation::panel_layout(&self.page, &panels);
+        let tabs = navigation::tabs(layout, &panels);
+        let front = Some(self.navigation.front).filter(|front| tabs.contains(front));
+        let front = front.or(tabs.last().copied()).unwrap_or_default();
+        (tabs, front)
+    }
+
+    /// Whether a panel is open behind another tab.
+    pub(crate) fn is_behind_tab(&self, tab: SideTab) -> bool {
+        let (tabs, front) = self.side_tabs();
+        tabs.contains(&tab) && front != tab
+    }
+
+    /// The view on the stage. A partition is drawn on the ring.
+    pub(crate) fn stage_kind(&self) -> StageKind {
+        if self.drawing.is_some() { StageKind::Ring } else { self.navigation.view() }
+    }
+
+    /// Whether the hosts can be regrouped: they are written to the lab's files, and a lesson's are fixed.
+    pub(crate) fn can_edit_hosts(&self) -> bool {
+        !self.bench.is_blank() && self.lesson_visit().is_none()
+    }
+
+    /// Whether the server version can be changed. It cannot in a lesson, in a watched run, or for containers started
+    /// with `docker run`, which are in no file.
+    pub(crate) fn can_switch_server(&self) -> bool {
+        let lab = self.shelf.get(self.shelf.open().lab);
+        let has_servers = |spec: &slotlab_common::model::Spec| spec.servers().next().is_some();
+        let is_described = self.bench.reading().spec.as_ref().is_some_and(has_servers)
+            || self.bench.is_blank()
+                && self.run.as_ref().is_some_and(|run| has_servers(run.built()));
+        is_described && lab.is_some_and(|lab| lab.lesson.is_none() && !lab.is_hand_in)
+    }
+
+    /// Whether something has failed by this moment.
+    pub(crate) fn has_failure_to_animate(&self) -> bool {
+        self.run.as_ref().is_some_and(|run| !run.beats().is_empty())
+    }
+
+    /// Whether the shared moment is short enough for a link.
+    pub(crate) fn share_fits_in_link(&self) -> bool {
+        self.share.as_ref().is_some_and(|share| share.link.len() <= LONGEST_LINK)
+    }
+
+    /// Whether playback is suspended without a pause by the user, because a menu, dialog or list is open.
+    pub(crate) fn is_held(&self) -> bool {
+        let has_dialog = self.page.dialog.is_some() || self.question.is_some();
+        // The builder shows its preview instead of the cluster.
+        let is_hidden = self.navigation.topic == Topic::Build;
+        self.menu.is_some() || has_dialog || is_hidden || self.shelf.listed || self.playback.held
+    }
+
+    /// The tabs, sections and controls that the screen offers.
+    pub(crate) fn screen(&self) -> ScreenOptions {
+        super::screen::options(self)
+    }
+
+    /// Whether this tab is offered together with its actions in the node menu and on the ring.
+    pub(crate) fn has_tab(&self, tab: ControlTab) -> bool {
+        self.screen().whole_tabs.has(tab)
+    }
+
+    /// The sections of the panels and the node menu that are offered.
+    pub(crate) fn sections(&self) -> Sections {
+        self.screen().sections
+    }
+
+    pub(crate) fn layout_blocker(&self) -> Option<Blocker> {
+        let Some(run) = &self.run else { return Some(Blocker::NoCluster) };
+        cluster::blocker(run, self.moving.is_some())
+    }
+
+    /// Whether the user has paused playback, so that only Play resumes it.
+    pub fn is_paused(&self) -> bool {
+        let waits =
+            self.waits || self.menu.is_some() || self.drawing.is_some() || self.hand.is_some();
+        !self.playback.playing && !waits
+    }
+
+    /// Whether a chapter can wait for Next. Lessons have no such button, and other topics no chapters.
+    pub(crate) fn has_next_button(&self) -> bool {
+        let screen = self.screen();
+        screen.follows_run
+            && screen.has_text
+            && !self.application.is_open
+            && self.navigation.topic == Topic::Failover
+    }
+
+    /// Whether time is paused, and the page does not already offer Next as the way on.
+    pub(crate) fn waits_for_play(&self) -> bool {
+        let is_stepping =
+            self.playback.pace == NarrationPace::Step && self.playback.tempo == PlaybackSpeed::Auto;
+        let shows_next = || {
+            self.has_next_button() && matches!(self.side_card(), Some(NarrationItem::Chapter(..)))
+        };
+        self.is_paused() && !(is_stepping && shows_next())
+    }
+
+    /// Whether a recording is being replayed in order to open it.
+    pub fn is_opening(&self) -> bool {
+        matches!(self.opening, Some(Opening::Playing(_)))
+    }
+
+    /// The saved run that is being replayed in order to open it, if any.
+    pub(super) fn opening_spot(&self) -> Option<RunRef> {
+        let Some(Opening::Playing(playing)) = &self.opening else { return None };
+        if let RecordingOrigin::Saved { spot, .. } = playing.origin { Some(spot) } else { None }
+    }
+
+    /// Whether the embedding article's lab is still being prepared.
+    pub fn is_preparing_article(&self) -> bool {
+        let is_pending = self.pending_article.is_some()
+            || self.frame.has_saved_lab()
+            || super::figure::is_preparing(self);
+        is_pending && (self.is_opening() || self.opening.is_none())
+    }
+
+    /// Whether the run on the page is a student's.
+    pub(crate) fn shows_hand_in(&self) -> bool {
+        self.guest.as_ref().is_some_and(|guest| guest.student.is_some())
+    }
+
+    /// Whether a run of this visit, with its branches, has too many actions to be saved.
+    pub(crate) fn has_unsaved_run(&self) -> bool {
+        let is_own_lab =
+            |spot: &RunRef| self.shelf.get(spot.lab).is_some_and(|lab| lab.lesson.is_none());
+        self.storage.long_runs.iter().any(is_own_lab)
+    }
+
+    /// Whether the reader is to be told that the lab in this frame could not be saved.
+    pub(crate) fn warns_unsaved(&self) -> bool {
+        self.frame.is_unsaved && !self.warnings.hides_unsaved
+    }
+
+    /// Whether there is a notice or a warning to dismiss.
+    pub(crate) fn has_warning(&self) -> bool {
+        self.notice.is_some() || self.warnings.skipped.is_some() || self.warns_unsaved()
+    }
+
+    /// Whether to hide remedies. They would solve an exercise, even in its copy in the playground, and a copy that is
+    /// being watched is not copied again.
+    pub(crate) fn hides_remedies(&self) -> bool {
+        let part = self.class.open_lesson().and_then(|(lesson, at)| lesson.parts.get(at.part));
+        let spot = self.class.screen.original(&self.shelf).unwrap_or(self.shelf.open());
+        let visit = self.shelf.get(spot.lab).and_then(|lab| lab.lesson.as_ref());
+        part.is_some_and(|it| !matches!(it.task, Task::Read))
+            || visit.is_some_and(|it| it.given.is_some() || part.is_none() && it.is_unsolved())
+            || self.class.assignment_withholds_solutions()
+            || self.what_if.watching.is_some()
+    }
+
+    /// The results on the open card "Why is it down?".
+    pub(crate) fn remedies(&self) -> Option<&Remedies> {
+        self.diagnosis.trials.as_ref()?.results()
+    }
+
+    /// The lesson state stored in the open lab, if it is a lesson's lab.
+    pub(crate) fn lesson_visit(&self) -> Option<&LessonVisit> {
+        self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
+    }
+}
+
+// The application panel and replays.
+impl Session {
+    /// The run that is saved and shared, also while a replay is on the stage.
+    pub(crate) fn original_run(&self) -> Option<&Run> {
+        self.replays.hidden_original().or(self.run.as_ref())
+    }
+
+    /// Whether the topic "Fail over" is open, outside a lesson.
+    pub(crate) fn offers_replay(&self) -> bool {
+        self.navigation.topic == Topic::Failover && self.class.at.is_none()
+    }
+
+    pub(crate) fn shows_application(&self) -> bool {
+        self.application.is_open && self.offers_replay()
+    }
+
+    /// The incident whose summary is open.
+    pub(crate) fn summarized_incident(&self) -> Option<Incident> {
+        let (NarrationItem::Card(index), run) = (self.side_card()?, self.run.as_ref()?) else {
+            return None;
+        };
+        Some(Incident::of(run, run.stories().all().nth(index)?))
+    }
+
+    /// The incident of the original run that is replayed, or would be.
+    pub(crate) fn incident(&self) -> Option<Incident> {
+        let compared = self.replays.comparison.as_ref().map(|it| it.incident);
+        let is_summary_meant = !self.application.is_open || self.card.is_chosen();
+        compared
+            .or_else(|| self.summarized_incident().filter(|_| is_summary_meant))
+            .or_else(|| Incident::latest(self.run.as_ref()?))
+    }
+
+    /// The incident to replay with another client. `None` if the running application started after it.
+    pub(crate) fn client_incident(&self) -> Option<Incident> {
+        let run = self.original_run()?;
+        self.incident().filter(|incident| {
+            self.replays.comparison.is_some()
+                || !self.is_writing()
+                || incident.application(run).is_some()
+        })
+    }
+
+    /// The page's query string, including the `?`; empty for the default topic and view.
+    pub(crate) fn page_address(&self) -> String {
+        self.address_for(Audience::ThisBrowser)
+    }
+
+    /// The query parameters for the topic, its options and the view.
+    pub(crate) fn address_pairs(&self, audience: Audience) -> Vec<(&'static str, String)> {
+        let state = &self.navigation;
+        let mut pairs = Vec::new();
+        if state.topic != Topic::default() {
+            pairs.push(("topic", state.topic.name().to_owned()));
+        }
+        match state.topic {
+            Topic::Hash => {
+                pairs.push(("key", self.hashing.key().to_owned()));
+                pairs.extend(self.hashing.keys_option().map(|keys| ("keys", keys)));
+            }
+            Topic::Build if audience == Audience::Others => {
+                pairs.extend(self.builder.shared_address().unwrap_or_default());
+            }
+            Topic::Build => pairs.extend(self.builder.address()),
+            Topic::WhatIf => {
+                let shared = self.share.as_ref().filter(|_| audience == Audience::Others);
+                pairs.extend(
+                    self.what_if.address(&shared.map(|it| it.secrets.clone()).unwrap_or_default()),
+                );
+            }
+            _ => pairs.extend(self.application_address()),
+        }
+        if state.view() != default_view(state.topic) {
+            pairs.push(("view", state.view().name().to_owned()));
+        }
+        pairs.extend(self.pins.address());
+        pairs
+    }
+
+    /// The query string for `audience`, including the `?`; empty for the default screen.
+    pub(crate) fn address_for(&self, audience: Audience) -> String {
+        let pairs = self.address_pairs(audience);
+        if pairs.is_empty() { String::new() } else { format!("?{}", query(&pairs)) }
+    }
+
+    /// How many steps of the lab and of its replay can be undone.
+    pub(crate) fn undo_depth(&self) -> Depth {
+        let replays = &self.replays;
+        (self.past.done.len(), replays.earlier.len() + usize::from(replays.comparison.is_some()))
+    }
+
+    /// The client of the original run.
+    pub(crate) fn client(&self) -> Option<ClientConfig> {
+        if let Some(branch) = &self.replays.branch {
+            return Some(branch.config.clone());
+        }
+        let run = self.original_run()?;
+        match self.client_incident() {
+            Some(incident) => incident.application(run).map(|start| start.config),
+            None => run.world().applications().last().map(|state| state.config),
+        }
+    }
+
+    /// The client whose options the panel edits.
+    pub(crate) fn edited_client(&self) -> Option<ClientConfig> {
+        let replayed = self.replays.change().and_then(|it| it.client());
+        replayed.or_else(|| self.saved_replay_client()).cloned().or_else(|| self.client())
+    }
+
+    /// The options of an earlier visit's replay, if they apply to the incident's library.
+    pub(crate) fn saved_replay_client(&self) -> Option<&ClientConfig> {
+        let saved = self.application.saved_replay.as_ref()?;
+        let own = self.client_incident().and(self.client())?;
+        (own.preset() == saved.preset() && own != *saved).then_some(saved)
+    }
+
+    /// The version that the lab was just switched to, if the run before had an incident.
+    pub(crate) fn version_to_replay(&self) -> Option<Profile> {
+        let (UserAction::Server(_), Transition::Spot(spot)) =
+            (self.past.last()?, self.past.undo_transition()?)
+        else {
+            return None;
+        };
+        Incident::latest(&self.shelf.parked_runs.iter().find(|parked| parked.spot == *spot)?.run)?;
+        self.run.as_ref()?.built().profiles().first().copied()
+    }
+
+    /// The open panel's client and the replay's change, for the page's address.
+    pub(crate) fn application_address(&self) -> Vec<(&'static str, String)> {
+        let client = self.shows_application().then(|| self.client()).flatten();
+        let replay = self.replays.change().map(|change| ("replay", change.to_string()));
+        client.iter().flat_map(application::address_of).chain(replay).collect()
+    }
+}

@@ -1,0 +1,260 @@
+//! Sends each message to the feature that handles it.
+
+use super::{
+    bar, card, diagnosis, failures, figure, history, keys, navigation, nodes, pins, replay,
+};
+use crate::Session;
+use crate::learning::flow::{challenges, controls, design, input as lesson_input};
+use crate::learning::flow::{course_steps, feedback, screen};
+use crate::simulation::explanation;
+use crate::simulation::run::pending_branches;
+use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::why::Question;
+use slotlab_ui_protocol::msg::{Message, OperationMessage, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::page::{StageKind, Topic};
+use slotlab_ui_protocol::view::navigation::SideTab;
+
+impl Session {
+    /// Handles a message, and records it for Undo and the browser's history.
+    pub fn update(&mut self, msg: impl Into<Message>) {
+        let msg = msg.into();
+        if !super::screen::leaves_hosted_work(self, &msg) {
+            history::record(self, msg, Session::handle);
+        }
+    }
+
+    fn handle(&mut self, msg: Message) {
+        replay::before(self, &msg);
+        controls::before(self, &msg);
+        let (before, is_frame) = (self.mark(&msg), matches!(msg, Message::Frame { .. }));
+        // A refusal concerns the previous press, so a new press dismisses it.
+        self.notice.take_if(|it| before.is_some() && it.is_refusal());
+        let seeks = matches!(msg, Message::Playback(PlaybackMessage::Seek(_)));
+        let moves_client = matches!(msg, Message::Operation(OperationMessage::ClientBehind(_)));
+        let (panels, files) = (self.side_panels(), self.bench.revision());
+        failures::close_list_on_menu(self, &msg);
+        card::before(self, &msg);
+        let had_files = self.page.open.files;
+        self.route(msg);
+        // On a phone the files and the console share the same space.
+        self.page.open.console &= had_files || !self.page.open.files || !self.page.is_tight();
+        keys::follow_client_side(self, before.as_ref(), moves_client);
+        let before = self.run_queue(before);
+        self.follow_shell_edits();
+        self.follow_changes(&panels, files);
+        self.console().enforce_limits(seeks);
+        self.console().open_panel_for_long_reply();
+        replay::after(self);
+        let is_same_run = !std::mem::take(&mut self.design.has_replaced_run);
+        self.record_run_change(before.filter(|_| is_same_run));
+        self.apply_pending_options();
+        figure::prepare(self);
+        replay::follow_address(self);
+        self.follow_what_if();
+        nodes::follow(self);
+        if let Some(run) = &mut self.run {
+            if self.class.ignores_operations() {
+                run.ignore_operations();
+            }
+            self.playback.director.check(run.beats());
+        }
+        self.sync_lessons();
+        controls::follow(self);
+        pins::follow(self);
+        lesson_input::follow(self);
+        challenges::follow(self);
+        design::follow(self);
+        self.classroom().sync_classroom();
+        self.classroom().review_change(is_frame);
+        if self.desk.feedback.is_active() {
+            feedback::sync(self);
+        }
+        bar::sync(self);
+        if !is_frame {
+            diagnosis::sync(self);
+        }
+        self.console().update_fallback_node(is_frame);
+        self.console().find_remark();
+        self.navigation.sync(
+            self.run.as_ref(),
+            &self.playback,
+            &self.page,
+            &self.class,
+            self.pins.selected().is_some(),
+            self.figure.as_ref(),
+        );
+        figure::limit_time(self);
+    }
+
+    /// A panel that has just opened comes to the front, and edited hosts apply without a restart.
+    fn follow_changes(&mut self, panels: &[SideTab], files: u64) {
+        let opened = self.side_panels().into_iter().rfind(|panel| !panels.contains(panel));
+        self.navigation.front = opened.unwrap_or(self.navigation.front);
+        if files != self.bench.revision() && self.can_edit_hosts() {
+            self.run.iter_mut().for_each(|run| run.declare_hosts(self.bench.files()));
+        }
+    }
+
+    /// Passes a message to its feature.
+    #[expect(clippy::too_many_lines, reason = "a table: one line for each feature")]
+    pub(crate) fn route(&mut self, msg: Message) {
+        if self.must_wait(&msg) || self.intercept(&msg) {
+            return;
+        }
+        match msg {
+            Message::Frame { elapsed } => {
+                self.advance_frame(elapsed);
+                self.advance_migration();
+                nodes::advance(self);
+            }
+            Message::Playback(msg) => self.on_playback(msg),
+            Message::Undo(UndoMessage::Undo) => self.undo_step(),
+            Message::Undo(UndoMessage::Redo) => history::redo(self),
+            Message::Undo(UndoMessage::UndoAction) => history::undo_action(self),
+            Message::Project(msg) => self.on_project(msg),
+            Message::Browser(msg) => self.on_browser(msg),
+            Message::Share(msg) => self.on_share(msg),
+            Message::Operation(msg) => self.on_operation(msg),
+            Message::Selection(msg) => self.on_selection(msg),
+            Message::Console(msg) => self.on_console(msg),
+            Message::Page(msg) => self.on_page(msg),
+            Message::Shelf(msg) => self.on_lab_store_message(msg),
+            Message::Storage(msg) => self.on_storage(msg),
+            Message::Act(action) => _ = self.context().act(action),
+            Message::Slots(step) => {
+                if let Some(migration) = self.controls().handle_slots(step) {
+                    self.on_operation(migration);
+                }
+            }
+            Message::Partition(step) => self.on_partition(step),
+            Message::Topic(topic) => self.navigation.open(topic),
+            Message::Navigate(msg) => navigation::update(self, msg),
+            Message::Hash(msg) => self.on_hash(msg),
+            Message::Build(msg) => self.on_build(msg),
+            Message::WhatIf(msg) => self.on_what_if(msg),
+            Message::Host(msg) => self.on_host(msg),
+            Message::Why(question) => self.ask_why(question),
+            Message::Class(msg) => self.on_lesson_message(msg),
+            Message::Desk(msg) => self.update_classroom(msg),
+            Message::Drill(msg) => self.practise(msg),
+            Message::Author(msg) => self.update_exercise_draft(msg),
+            Message::Bar(msg) => bar::update(self, msg),
+            Message::Card(msg) => card::update(self, msg),
+            Message::Figure(msg) => figure::update(self, msg),
+            Message::Keys(msg) => keys::update(self, msg),
+            Message::Pins(msg) => pins::update(self, msg),
+            Message::Nodes(msg) => nodes::update(self, msg),
+            Message::Failures(msg) => failures::update(self, msg),
+            Message::Diagnosis(msg) => diagnosis::update(self, msg),
+            Message::LessonControls(msg) => controls::update(self, msg),
+            Message::LessonInput(msg) => lesson_input::update(self, msg),
+            Message::Challenges(msg) => challenges::update(self, msg),
+            Message::Design(msg) => design::update(self, msg),
+            Message::Application(msg) => replay::on_application(self, msg),
+            Message::Replay(msg) => replay::on_replay(self, msg),
+            Message::Lesson(msg) => screen::update(self, msg),
+            Message::Answer(question, text) => self.lessons().submit_answer(question, &text),
+            Message::DraftAnswer(question, text) => self.lessons().save_draft(question, &text),
+            Message::Course(msg) => course_steps::on_course(self, msg),
+            Message::TeacherTab(msg) => self.classroom().open_tab(msg),
+            Message::AcceptWork(msg) => self.classroom().accept_work(&msg),
+            Message::Presentation(msg) => {
+                crate::learning::flow::presentation::update(self, msg)
+            }
+            Message::Classes(msg) => self.classroom().on_classes(msg),
+            Message::Submitters(msg) => self.classroom().on_submitters(msg),
+            Message::Feedback(msg) => feedback::update(self, msg),
+        }
+    }
+
+    /// While a partition is drawn or a replica is held, a press on the ring continues that. Returns whether it did.
+    fn intercept(&mut self, msg: &Message) -> bool {
+        if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(msg)) {
+            self.on_partition(step);
+            return true;
+        }
+        nodes::intercept(self, msg)
+    }
+
+    /// Handles a frame of `elapsed` wall-clock microseconds. While a recording opens, only that advances.
+    fn advance_frame(&mut self, elapsed: u64) {
+        self.shelf.advance_date(elapsed);
+        self.past.expire_toast(self.shelf.date(), self.waits_for_play(), self.page.is_tight());
+        if self.opening.is_some() {
+            return self.advance_opening(elapsed);
+        }
+        if self.awaits_keys() {
+            return keys::write_awaited(self);
+        }
+        if self.replays.is_computing() {
+            return replay::advance(self);
+        }
+        self.catch_up(pending_branches::EVENTS_PER_FRAME);
+        self.classroom().advance_grading();
+        if self.what_if.needs_frames() {
+            self.what_if.run_job();
+        }
+        if self.shelf.is_due() {
+            self.save_open_lab();
+        }
+        self.lessons().add_time_spent(elapsed);
+        self.builder.advance(elapsed);
+        if self.design.task.is_some() {
+            design::advance_frame(self, elapsed);
+        }
+        let can_wait = self.has_next_button();
+        self.playback.hides_chapters = self.shows_application();
+        if self.is_held() {
+            self.playback.wall += elapsed;
+        } else if let Some(percent) = nodes::speed_percent(self) {
+            self.playback_handler().steady_frame(elapsed, percent);
+        } else {
+            self.playback_handler().frame(elapsed, can_wait);
+            screen::hurry_command(self, elapsed);
+        }
+    }
+
+    fn on_hash(&mut self, msg: HashMsg) {
+        match msg {
+            HashMsg::OpenList(true) => self.navigation.front = SideTab::KeyList,
+            HashMsg::Show(_) | HashMsg::OpenList(false) => self.navigation.front = SideTab::Text,
+            _ => {}
+        }
+        (self.navigation.topic, self.navigation.slot) = (Topic::Hash, None);
+        let (hashing, mut cx) = self.hashing();
+        hashing.update(msg, &mut cx);
+    }
+
+    fn on_build(&mut self, msg: BuildMsg) {
+        let creates = msg == BuildMsg::Create && self.builder.field_error().is_none();
+        // The steps of the lab's own cluster lead back to it, and not to the builder's other layout.
+        let returns = msg == BuildMsg::Steps(CreateStepsMsg::Close)
+            && self.builder.steps().is_some_and(|it| it.is_of_lab());
+        self.navigation.open(Topic::Build);
+        if matches!(msg, BuildMsg::Steps(_)) {
+            self.navigation.set_view(StageKind::Hosts);
+        }
+        let (builder, mut cx) = self.builder();
+        builder.update(msg, &mut cx);
+        if creates {
+            self.create_cluster();
+        } else if returns {
+            self.leave_builder();
+            self.page.open.console = std::mem::take(&mut self.card_state.left_console);
+        }
+    }
+
+    /// Answers "Why?": a line of `--cluster create` output opens its step, and anything else opens a dialog.
+    fn ask_why(&mut self, question: Option<Question>) {
+        match question {
+            Some(Question::Line(line, at))
+                if explanation::is_of_create(self.run.as_ref(), &line, at) =>
+            {
+                self.card_state.left_console = std::mem::take(&mut self.page.open.console);
+                self.on_build(BuildMsg::Steps(CreateStepsMsg::OfLab(line)));
+            }
+            question => self.question = question,
+        }
+    }
+}

@@ -1,0 +1,170 @@
+//! Computes the screen's options from the address, the embed's attributes and the lesson's step.
+
+use crate::Session;
+use crate::lessons::PartPhase;
+use slotlab_common::i18n::{Lang, text};
+use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::page::{Dialog, StageKind, Topic};
+use slotlab_ui_protocol::view::bar::{ControlTab, PanelPlacement, Section, Tabs};
+use slotlab_ui_protocol::view::screen::ScreenOptions;
+use crate::formats::part_view::{Control, PartView, sections_of};
+
+/// In a lower window, nothing is below the column. `www/css/layout.css` has the same number of pixels.
+pub(super) const MIN_HEIGHT_FOR_ROWS: f64 = 600.0;
+
+pub(super) fn options(session: &Session) -> ScreenOptions {
+    if session.figure.is_some() {
+        return ScreenOptions::figure();
+    }
+    let mut options = ScreenOptions::new(session.article.as_ref());
+    options.has_exits = !session.warnings.is_hosted;
+    options.has_start_over = session.can_start_over();
+    // A narrow frame has the menu under More, which is in the header.
+    let has_room = options.has_header || !session.page.is_tight();
+    let is_playground = options.has_tools && options.has_text && session.class.at.is_none();
+    options.has_views |= session.navigation.was_requested || has_room && is_playground;
+    options.is_self_study = session.class.at.is_some()
+        && session.class.presented().is_none()
+        && session.lesson_visit().is_some_and(|it| it.is_self_study());
+    if session.class.at.is_some() {
+        (options.follows_run, options.has_text) = (false, true);
+        (options.tabs, options.whole_tabs) = (Tabs::default(), Tabs::default());
+        if let Some(part) = session.class.part_view() {
+            limit_to_step(&mut options, session, part);
+        }
+    } else if let Some(tabs) = session.navigation.allowed_tabs {
+        options.tabs = tabs.iter().filter(|tab| options.tabs.has(*tab)).collect();
+        options.whole_tabs = options.tabs;
+        let unnamed = [Section::Links, Section::KeepWriting];
+        options.sections = tabs.iter().flat_map(sections_of).chain(unnamed).collect();
+    } else if options.tabs.is_empty() {
+        // The node menu keeps all its actions, but there is no panel to list the keys of a clicked dot.
+        let in_menu = [ControlTab::Nodes, ControlTab::Failures].into_iter().flat_map(sections_of);
+        options.sections = in_menu.chain([Section::Links]).collect();
+    }
+    options
+}
+
+#[inline(never)]
+fn limit_to_step(options: &mut ScreenOptions, session: &Session, part: &PartView) {
+    // An embed without tools has only the tabs that the step names itself.
+    let tabs = if options.has_tools { part.shown_tabs() } else { part.tabs.clone() };
+    options.tabs = tabs.into_iter().collect();
+    options.whole_tabs = part.tabs.iter().copied().collect();
+    options.sections = part.shown_sections().collect();
+    // "Why?" can lead from a step to a topic, which has its own controls.
+    if !matches!(session.navigation.topic, Topic::Failover | Topic::WhatIf) {
+        return;
+    }
+    let class = &session.class;
+    options.has_status = part.picture.is_none()
+        && !crate::learning::flow::design::shows_board(session)
+        && !class.hides_replicas()
+        && !class.is_asking()
+        && !class.has_graded_questions();
+    options.has_undo =
+        class.at.iter().any(|at| matches!(at.stage, PartPhase::Work | PartPhase::Solved));
+    options.has_timeline &= part.offers(Control::Timeline);
+    options.has_prompt &= part.offers(Control::Prompt);
+    options.has_views &= part.offers(Control::Views);
+    options.has_files = part.offers(Control::Files);
+    options.has_log = part.offers_all();
+    options.has_node_menu = part.offers(Control::Nodes);
+    options.has_slot_handles = part.offers(Control::Slots);
+}
+
+/// Whether a message would take a student out of the homework, to where the hosting page stores nothing.
+pub(super) fn leaves_hosted_work(session: &Session, msg: &Message) -> bool {
+    session.warnings.is_hosted
+        && matches!(
+            msg,
+            Message::Lesson(LessonMsg::OpenInPlayground)
+                | Message::Share(ShareMessage::Window | ShareMessage::Open(_))
+                | Message::Project(ProjectMessage::Paste(_) | ProjectMessage::Uploads(_))
+                | Message::Author(_)
+                | Message::Page(PageMessage::Dialog(Some(
+                    Dialog::Lessons
+                        | Dialog::Desk
+                        | Dialog::Share
+                        | Dialog::Embed
+                        | Dialog::Author
+                        | Dialog::Paste
+                        | Dialog::Drill
+                )))
+                | Message::Class(ClassMsg::Leave | ClassMsg::Assignment(AssignmentMsg::Leave))
+        )
+}
+
+/// Reads the option `tabs`, in the order in which it names them.
+pub(super) fn parse_tabs(list: &str, lang: Lang) -> Result<Vec<ControlTab>, String> {
+    let tab = |name: &str| {
+        let shown: String = name.chars().take(40).collect();
+        ControlTab::named(name)
+            .ok_or_else(|| text(lang, "address-unknown-tab", &[("name", shown.into())]))
+    };
+    list.split(',').flat_map(str::split_whitespace).map(tab).collect()
+}
+
+/// Where the side panel goes. An embed gives all its space to the diagram if its author wants no text, or if it is too
+/// small for both.
+pub(crate) fn panel_placement(session: &Session) -> PanelPlacement {
+    /// The least height, in pixels, at which a panel fits below the picture.
+    const MIN_STACKED_HEIGHT: f64 = 440.0;
+    let (screen, page) = (session.screen(), &session.page);
+    let is_small = screen.is_framed && page.is_tight() && page.window.1 < MIN_STACKED_HEIGHT;
+    let needs_column = !screen.follows_run
+        || !session.side_panels().is_empty()
+        || screen.has_text && !(is_small && screen.has_bar() && session.shows_cluster());
+    if needs_column {
+        PanelPlacement::Column
+    } else if screen.has_bar() && session.navigation.is_panel_requested || session.drawing.is_some()
+    {
+        PanelPlacement::Overlay
+    } else {
+        PanelPlacement::Collapsed
+    }
+}
+
+/// Whether a narrow window has no room for the tab's controls beside the card, so that a press on the tab opens them
+/// over it. The Requests view needs more room than the ring. A step's controls never give way.
+pub(crate) fn controls_give_way(session: &Session) -> bool {
+    /// The least height, in pixels, for the Requests view with the card and the controls below it.
+    const MIN_HEIGHT_FOR_REQUESTS: f64 = 760.0;
+    let is_requests = session.stage_kind() == StageKind::Requests;
+    let needed = if is_requests { MIN_HEIGHT_FOR_REQUESTS } else { MIN_HEIGHT_FOR_ROWS };
+    let screen = session.screen();
+    session.page.is_tight()
+        && session.page.window.1 < needed
+        && screen.follows_run
+        && !screen.is_framed
+        && session.drawing.is_none()
+}
+
+impl Session {
+    /// Whether the window is too low for the row of the pinned key, so that the key's label on the ring opens it. A step
+    /// that offers to write or read the key keeps the row.
+    pub(crate) fn pin_row_gives_way(&self) -> bool {
+        /// The least height, in pixels, for the ring with the row below it, while the column is beside them.
+        const MIN_HEIGHT_BESIDE: f64 = 440.0;
+        let needed = if self.page.is_tight() { MIN_HEIGHT_FOR_ROWS } else { MIN_HEIGHT_BESIDE };
+        let screen = self.screen();
+        self.page.window.1 < needed
+            && self.stage_kind() == StageKind::Ring
+            && self.class.part_view().is_none_or(|part| part.picture.is_none())
+            && !self.navigation.is_text
+            && !screen.is_framed
+            && (screen.follows_run || !self.can_send_to_pin())
+    }
+
+    /// Whether the column is about the cluster, and not about a topic or the client settings.
+    pub(crate) fn shows_cluster(&self) -> bool {
+        self.navigation.topic == Topic::Failover && !self.shows_application()
+    }
+
+    /// Whether this tab's panel is in the column.
+    pub(crate) fn shows_tab(&self, tab: ControlTab) -> bool {
+        self.screen().tabs.has(tab) && self.navigation.tab == tab && self.shows_cluster()
+    }
+}

@@ -1,0 +1,429 @@
+//! Creates the session at page load: for a first visit, the last open lab, a link or an embedding article.
+
+use crate::address::{self, RING_WITH_TEXT};
+use crate::classroom::Classroom;
+use crate::classroom::draft::ExerciseDraft;
+use crate::controls::hashing::Hashing;
+use crate::controls::keys::KeysPanel;
+use crate::controls::keys::address::KeysRequest;
+use crate::controls::pins::Pins;
+use crate::effects::{BrowserState, Effect, Effects, HistoryUpdate};
+use crate::labs::editor;
+use crate::labs::editor::Workbench;
+use crate::labs::sharing::embed_draft::EmbedDraft;
+use crate::labs::storage::open_lab::Open;
+use crate::labs::storage::{Storage, last_moment};
+use crate::labs::store::LabStore;
+use crate::labs::trash::Trash;
+use crate::labs::undo::history::UndoHistory;
+use crate::labs::undo::history::saved::Histories;
+use crate::learning::challenges::Challenges;
+use crate::lessons::Lessons;
+use crate::lessons::first_steps::Steps;
+use crate::simulation::application::ApplicationPanel;
+use crate::simulation::console::fallback_node::FallbackNode;
+use crate::simulation::console::input::PanelAutoOpen;
+use crate::simulation::console::line_editor::LineEditor;
+use crate::simulation::ids::{LabId, RunRef};
+use crate::simulation::narration::current_story::NarrationState;
+use crate::simulation::narration::seen::SeenChapters;
+use crate::simulation::playback::state::Playback;
+use crate::simulation::playback::zoom::TimelineZoom;
+use crate::simulation::server_version;
+use crate::tools::builder::Builder;
+use crate::tools::builder::address::{StepsRequest, has_layout};
+use crate::tools::what_if::WhatIf;
+use crate::{Notice, Session};
+use slotlab_client_tools::compose::labs::LABS;
+use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
+use slotlab_client_tools::compose::{Files, labs};
+use slotlab_common::i18n::text;
+use slotlab_common::primitives::{Seed, from_json};
+use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::lab::EMPTY_LAB;
+use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::page::{NarrationPace, Page, StageKind, Topic};
+use slotlab_ui_protocol::view::figure::STILL_SIZES;
+use std::collections::BTreeMap;
+
+impl Session {
+    /// A session without a lab or a run.
+    #[expect(clippy::too_many_lines, reason = "a table: one line for each field")]
+    pub(crate) fn empty(page: Page, lab_store: LabStore) -> Session {
+        Session {
+            bench: Workbench::new(Files::new()),
+            run: None,
+            playback: Playback::new(PlaybackSpeed::Auto),
+            lens: TimelineZoom::default(),
+            card: NarrationState::default(),
+            selected: None,
+            asked: None,
+            follow: true,
+            fallback_node: FallbackNode::default(),
+            typing: LineEditor::default(),
+            queue: Default::default(),
+            unfold: PanelAutoOpen::default(),
+            wiped: None,
+            remarks: Default::default(),
+            page,
+            navigation: Default::default(),
+            playground: Default::default(),
+            card_state: Default::default(),
+            keys_panel: Default::default(),
+            pins: Default::default(),
+            nodes_panel: Default::default(),
+            failures_panel: Default::default(),
+            diagnosis: Default::default(),
+            is_program_partial: false,
+            lesson_controls: Default::default(),
+            lesson_input: Default::default(),
+            challenges: Default::default(),
+            design: Default::default(),
+            hashing: Hashing::default(),
+            builder: Builder::default(),
+            what_if: WhatIf::default(),
+            application: Default::default(),
+            replays: Default::default(),
+            question: None,
+            class: Lessons::default(),
+            desk: Classroom::default(),
+            draft: None,
+            steps: Steps::default(),
+            menu: None,
+            drawing: None,
+            notice: None,
+            share: None,
+            pasted: None,
+            loose_files: Files::new(),
+            warnings: Default::default(),
+            opening: None,
+            guest: None,
+            restored_guest: None,
+            article: None,
+            pending_article: None,
+            frame: Default::default(),
+            embedding: None,
+            embed_draft: Default::default(),
+            figure: None,
+            shelf: lab_store,
+            bin: Trash::default(),
+            storage: Storage::default(),
+            open_key: None,
+            hand: None,
+            moving: None,
+            unfolded: None,
+            past: UndoHistory::default(),
+            recorder: Default::default(),
+            histories: Histories::default(),
+            practice: None,
+            practice_count: 0,
+            deferred_message: None,
+            waits: false,
+            has_chosen_language: false,
+            effects: Effects::default(),
+            seed: Seed(editor::SEED),
+        }
+    }
+
+    /// Creates a session that boots the workbench's files and plays from the start.
+    pub fn new(bench: Workbench, page: Page) -> Session {
+        let mut session = Session::empty(page, LabStore::default());
+        session.new_lab(bench.files().clone());
+        session.boot();
+        session
+    }
+
+    /// Creates the session at page load. It opens the link in the address, else the lab that was open last, else the
+    /// default lab with its cluster formed and playback waiting. An embed opens what its author chose.
+    pub fn start(kept: &BrowserState, page: Page) -> Session {
+        if let Some(article) = &kept.article {
+            return Session::in_article(article, kept, page);
+        }
+        let mut session = Session::empty(page, LabStore::new(kept));
+        session.storage = Storage::new(&kept.always, kept.luck);
+        super::bar::restore(&mut session, kept);
+        session.keys_panel = KeysPanel::restore(kept);
+        session.pins = Pins::restore(kept);
+        session.embed_draft = EmbedDraft::restore(kept);
+        session.challenges = Challenges::restore(kept);
+        session.steps = Steps::restore(kept);
+        session.playback.seen = SeenChapters::restore(kept);
+        session.hashing = Hashing::restore(kept);
+        session.builder = Builder::restore(kept);
+        session.what_if = WhatIf::restore(kept);
+        session.application = ApplicationPanel::restore(kept);
+        session.desk = Classroom::of(kept);
+        session.draft = ExerciseDraft::of(kept);
+        session.load_records(&BTreeMap::new());
+        session.resume_classroom();
+        session.class.restore(kept);
+        session.has_chosen_language = kept.always.contains_key("lang");
+        let tempo = kept.always.get("speed").map(|kept| PlaybackSpeed::from_stored(kept));
+        session.playback.tempo = tempo.unwrap_or_default();
+        let last = session.last_open(kept);
+        match (&kept.link, last) {
+            (Some(link), _) => session.open_recording(link),
+            (None, Some(spot)) => session.go_to(spot),
+            (None, None) => {}
+        }
+        session.play_at_once();
+        if session.run.is_none() && session.opening.is_none() {
+            let notice = session.notice.take();
+            session.begin_built_in_lab(&LABS[0]);
+            session.notice = notice;
+        }
+        let open = last.filter(|_| session.is_opening()).unwrap_or(session.shelf.open());
+        if kept.link.is_none() && kept.lab != Some(open.lab.0) {
+            session.effects.push(Effect::Address(HistoryUpdate::Same, open.lab.0));
+        }
+        session
+    }
+
+    /// Opens the lab and the screen that the page's address names.
+    pub(super) fn follow_address(&mut self, pairs: &[(String, String)], pace: NarrationPace) {
+        self.playback.pace = pace;
+        let value = |name: &str| address::value(pairs, name);
+        let is_embedded = self.article.is_some();
+        // The builder's layout has its own server version.
+        let shows_lab = value("topic") != Some(Topic::Build.name())
+            || is_embedded && StepsRequest::read(pairs).is_some_and(|it| it.is_of_lab());
+        let server = value("server").filter(|_| shows_lab);
+        let has_keys = matches!(KeysRequest::read(pairs, self.page.lang), Ok(Some(_)));
+        let lab = value("lab").filter(|it| !is_embedded && !it.is_empty());
+        if let Some(name) = lab.filter(|it| *it != EMPTY_LAB && labs::find(it).is_none()) {
+            self.navigation.needs_update = true;
+            self.notice = Some(Notice::NoSuchLab(name.chars().take(40).collect()));
+        } else if has_keys
+            || super::figure::repeats_script(self, pairs)
+            || lab.or(server).or(value("seed")).is_some()
+        {
+            self.start_on(lab, server, value("seed"));
+        }
+        if is_embedded {
+            self.navigation.embed_address = pairs.to_vec();
+            super::bar::limit_tabs(self, value("tabs").unwrap_or_default());
+        }
+        if !is_embedded || value("src").is_none() {
+            self.open_screen(pairs);
+        }
+        if is_embedded {
+            super::figure::follow_address(self, pairs);
+        }
+        self.navigation.overrides_bookmark = self.navigation.was_requested && !is_embedded;
+    }
+
+    /// Opens the topic, the step and the view that an address names.
+    pub(super) fn open_screen(&mut self, pairs: &[(String, String)]) {
+        let value = |name: &str| address::value(pairs, name);
+        let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
+        self.navigation.topic = topic.unwrap_or(self.navigation.topic);
+        match (topic, value("key")) {
+            (Some(Topic::Hash), Some(key)) => self.route(Message::Hash(HashMsg::Show(key.into()))),
+            (Some(Topic::Build), _) => {
+                if has_layout(pairs) || value("server").is_some() {
+                    self.builder = Builder::of_pairs(pairs);
+                }
+                self.builder.requested_steps = StepsRequest::read(pairs);
+            }
+            (Some(Topic::WhatIf), _) => self.what_if.follow_address(pairs),
+            _ => self.application.follow_address(pairs),
+        }
+        if let Some(keys) = value("keys").filter(|it| topic == Some(Topic::Hash) && !it.is_empty())
+            && let Err(error) = self.hashing.show_keys(keys, value("key"), self.page.lang)
+        {
+            self.notice = Some(Notice::Miscued(error));
+        }
+        crate::learning::flow::course_steps::follow_address(self, pairs);
+        let needs_keys = self.article.as_ref().is_some_and(super::keys::needs_keys);
+        match KeysRequest::read(pairs, self.page.lang) {
+            // The script of a link may have run before the address is read.
+            Ok(Some(_)) if needs_keys && self.is_from_link() && value("src").is_none() => {
+                let error = text(self.page.lang, "address-keys-in-run", &[]);
+                self.notice = Some(Notice::Miscued(error));
+            }
+            Ok(request) => self.keys_panel.requested = request,
+            Err(error) => self.notice = Some(Notice::Miscued(error)),
+        }
+        super::pins::follow_address(self, pairs);
+        let view = match value("view") {
+            Some(RING_WITH_TEXT) => Some(StageKind::Ring),
+            name => name.and_then(StageKind::named),
+        };
+        view.into_iter().for_each(|view| self.navigation.set_view(view));
+        // In an article, `view=ring` means the ring without the explanations.
+        self.navigation.was_requested =
+            topic.is_some() || view.is_some_and(|it| it != StageKind::Ring);
+        let unknown =
+            [value("topic").filter(|_| topic.is_none()), value("view").filter(|_| view.is_none())];
+        if let Some(name) = unknown.into_iter().flatten().find(|name| !name.is_empty()) {
+            self.navigation.needs_update = true;
+            let name: String = name.chars().take(40).collect();
+            let says = text(self.page.lang, "address-unknown", &[("name", name.into())]);
+            self.notice = Some(Notice::Miscued(says));
+        }
+    }
+
+    /// Starts an article's lab, or else a new built-in one, with the server version and seed from the address. Links
+    /// and lessons keep their own.
+    fn start_on(&mut self, lab: Option<&str>, server: Option<&str>, seed: Option<&str>) {
+        let Ok(seed) = seed.map_or(Ok(editor::SEED), str::parse) else {
+            self.notice = Some(Notice::Miscued(text(self.page.lang, "address-bad-seed", &[])));
+            return;
+        };
+        let Ok(profile) = server.map(str::parse).transpose() else {
+            self.navigation.needs_update = true;
+            let name = server.unwrap_or_default();
+            self.notice = Some(Notice::Miscued(server_version::unknown(self.page.lang, name)));
+            return;
+        };
+        let article = self.article.clone().unwrap_or_default();
+        if self.is_from_link() || !article.lesson.is_empty() {
+            return;
+        }
+        (self.navigation.requested_server, self.seed) = (profile, Seed(seed));
+        let lab = lab.unwrap_or(&article.lab);
+        if self.article.is_some() {
+            super::embed_source::discard_initial_lab(self);
+        }
+        self.opening = None;
+        if lab == EMPTY_LAB {
+            self.begin_empty(profile.map_or(ServerChoice::Image, ServerChoice::Fixed));
+        } else {
+            self.leave_run();
+            self.new_lab(labs::find(lab).unwrap_or(&LABS[0]).files_in(self.page.lang));
+            if let Some(profile) = profile {
+                self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
+            }
+            self.start_formed_cluster(self.shelf.open());
+        }
+        self.effects.push(Effect::Address(HistoryUpdate::Same, self.shelf.open().lab.0));
+        self.pending_article = self.article.clone();
+    }
+
+    fn is_from_link(&self) -> bool {
+        self.guest.is_some() || self.opening.is_some() && self.opening_spot().is_none()
+    }
+
+    /// The run to reopen: the one that this tab had open, or else the latest of any tab. A run in which the page
+    /// crashed or hung is not reopened automatically.
+    fn last_open(&mut self, kept: &BrowserState) -> Option<RunRef> {
+        let noted = |key: &str| kept.noted.contains_key(key);
+        let has_crashed = noted("trial") || noted(super::opening::REPLAYING_KEY);
+        for key in
+            ["trial", super::opening::REPLAYING_KEY, "fresh"].into_iter().filter(|key| noted(key))
+        {
+            self.effects.push(Effect::Note { key: key.into(), value: None });
+        }
+        let open: Option<Open> = kept.noted.get("open").and_then(|it| from_json(it).ok());
+        let (mut spot, noted_spot) = (None, open.as_ref().map(|open| open.spot));
+        if let Some(Open { spot: open, lab, guest }) = open {
+            self.restored_guest = guest.map(|guest| (open, guest));
+            if let Some(lab) = lab {
+                self.shelf.put(open.lab, Some(lab));
+            }
+            // The browser's history entry names its lab, which takes precedence.
+            spot = Some(open).filter(|open| kept.lab.is_none_or(|lab| LabId(lab) == open.lab));
+        }
+        last_moment::restore(&mut self.shelf, kept);
+        if let Some(left) = noted_spot.filter(|_| !has_crashed && !noted("fresh")) {
+            // The address may lead to another lab.
+            self.shelf.save_snapshot(left.lab, &mut self.effects);
+        }
+        let of_step = || self.shelf.last_run(LabId(kept.lab?));
+        let known = |spot: &RunRef| self.shelf.get(spot.lab).is_some();
+        let spot = spot
+            .filter(known)
+            .or_else(of_step)
+            .or(noted_spot.filter(known))
+            .or_else(|| self.shelf.latest())?;
+        if has_crashed {
+            self.notice = Some(Notice::Stopped);
+            self.shelf.stop(spot);
+            self.persist_lab(spot.lab);
+        }
+        (!has_crashed && !noted("fresh")).then_some(spot)
+    }
+
+    /// Creates the session of an embed: the moment in its link, or else a formed cluster with playback waiting.
+    fn in_article(article: &Article, kept: &BrowserState, page: Page) -> Session {
+        let nothing = BrowserState { date: kept.date, luck: kept.luck, ..BrowserState::default() };
+        let mut session = Session::empty(page, LabStore::new(&nothing));
+        session.has_chosen_language = article.lang.is_some();
+        session.article = Some(article.clone());
+        session.load_embed_work(kept);
+        session.steps.shown = article.steps;
+        if let Some(link) = &kept.link {
+            session.open_recording(link);
+            session.play_at_once();
+        }
+        let needs_lab = session.run.is_none() && session.opening.is_none();
+        if needs_lab && article.lab == EMPTY_LAB {
+            session.begin_empty(ServerChoice::Image);
+        } else if needs_lab {
+            let project = labs::find(&article.lab);
+            session.begin_built_in_lab(project.unwrap_or(&LABS[0]));
+            if project.is_none() && !article.lab.is_empty() {
+                session.notice = Some(Notice::NoSuchLab(article.lab.clone()));
+            }
+        }
+        session.pending_article = Some(article.clone());
+        session.apply_pending_options();
+        session.sync_lessons();
+        session
+    }
+
+    /// The session that a reader of `article` would see, with the run of `link`. `None` if it takes too long to
+    /// prepare.
+    pub(crate) fn for_reader(
+        &self,
+        article: &Article,
+        link: Option<&str>,
+        stage: (f64, f64),
+    ) -> Option<Session> {
+        self.for_address(article, link, stage, None)
+    }
+
+    /// The session of a figure with these options, once it is ready for its first press.
+    #[inline(never)]
+    pub(crate) fn for_figure(
+        &self,
+        options: &[(&str, String)],
+        link: Option<&str>,
+    ) -> Option<Session> {
+        let flags = [("embed", String::new()), ("figure", String::new())];
+        let pairs =
+            flags.iter().chain(options).map(|(name, value)| ((*name).into(), value.clone()));
+        let pairs: Vec<_> = pairs.collect();
+        self.for_address(&Article::read(&pairs)?, link, STILL_SIZES[0], Some(pairs))
+    }
+
+    fn for_address(
+        &self,
+        article: &Article,
+        link: Option<&str>,
+        stage: (f64, f64),
+        address: Option<Vec<(String, String)>>,
+    ) -> Option<Session> {
+        const MAX_PIECES: usize = 200;
+        let kept = BrowserState { link: link.map(str::to_owned), ..BrowserState::default() };
+        let mut session = Session::in_article(
+            article,
+            &kept,
+            Page { stage, lang: self.page.lang, ..Page::default() },
+        );
+        session.class.loaded_library.clone_from(&self.class.loaded_library);
+        if let Some(pairs) = address {
+            session.page.lang = article.lang.unwrap_or(session.page.lang);
+            session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::default())));
+        }
+        for _ in 0..MAX_PIECES {
+            if session.pending_article.is_none() && !session.is_preparing_article() {
+                return Some(session);
+            }
+            session.update(Message::Frame { elapsed: 0 });
+        }
+        None
+    }
+}

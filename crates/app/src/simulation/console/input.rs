@@ -1,0 +1,478 @@
+//! Handles console input: special keys, and sending a typed line to a `redis-cli` or the shell.
+//!
+//! `Foreground` determines which program gets the line, and `shell` interprets shell lines. While playback is paused,
+//! a command advances the simulation just until its reply arrives. The console is drawn in `view`.
+
+pub use slotlab_ui_protocol::msg::console::{HEIGHT, PromptKey};
+
+use super::shell;
+use super::shell::command::{is_for_a_shell, starts_redis_cli};
+use super::shell::suggest::Suggestion;
+use super::shell::{LineEffect, ShellReply, complete, suggest};
+use super::terminal::Foreground;
+use crate::Notice;
+use crate::context::Context;
+use crate::effects::Effect;
+use crate::simulation::client_side;
+use crate::simulation::console::fallback_node::FallbackNode;
+use crate::simulation::console::line_editor::LineEditor;
+use crate::simulation::console::prompt::Prompt;
+use crate::simulation::console::queue::CommandQueue;
+use crate::simulation::console::remarks::Remarks;
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::until;
+use slotlab_client_tools::compose::Files;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Millis, Time};
+use slotlab_ui_protocol::page::{ConsoleTab, Panel};
+use slotlab_engine::sim::{Action, ClientId, EntryId, EntryKind, Place};
+
+/// The number of lines that fit above the prompt, including the typed one.
+pub(crate) const LINES_ABOVE_PROMPT: usize = 3;
+
+/// The smallest window width and height, in pixels, at which the panel opens automatically.
+const MIN_WINDOW_FOR_PANEL: (f64, f64) = (900.0, 700.0);
+
+/// Whether a long reply opens the console panel automatically.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum PanelAutoOpen {
+    /// No reply is awaited. A button's command does not open the panel, because the user is watching the stage.
+    #[default]
+    Rests,
+    /// The reply to the line that was just typed opens the panel if it is long.
+    May,
+    /// A long reply has opened the panel.
+    Did,
+    /// The learner closed the panel after it opened, so it does not open automatically again.
+    Never,
+}
+
+/// The most simulated time that a command may take while playback is paused.
+const WAIT_TIMEOUT: Millis = Millis(100);
+
+/// Handles what is typed and pressed in the console.
+pub(crate) struct ConsoleHandler<'a> {
+    pub(crate) asked: &'a mut Option<ContainerIx>,
+    pub(crate) follow: bool,
+    pub(crate) fallback_node: &'a mut FallbackNode,
+    pub(crate) typing: &'a mut LineEditor,
+    pub(crate) queue: &'a mut CommandQueue,
+    /// The project as the editor has it.
+    pub(crate) files: &'a Files,
+    pub(crate) panel_auto_open: &'a mut PanelAutoOpen,
+    pub(crate) wiped: &'a mut Option<EntryId>,
+    pub(crate) remarks: &'a mut Remarks,
+    pub(crate) in_lesson: bool,
+    pub(crate) cx: Context<'a>,
+}
+
+impl ConsoleHandler<'_> {
+    pub(super) fn prompt(&self) -> Prompt<'_> {
+        Prompt {
+            run: self.cx.run,
+            page: self.cx.page,
+            chosen: *self.asked,
+            follow: self.follow,
+            fallback_node: *self.fallback_node,
+            typing: self.typing,
+            in_lesson: self.in_lesson,
+        }
+    }
+
+    pub(crate) fn press(&mut self, press: PromptKey) {
+        match press {
+            PromptKey::Offer => self.accept_suggestion(),
+            PromptKey::Older => self.typing.older(),
+            PromptKey::Newer => self.typing.newer(),
+            PromptKey::Complete => self.complete(),
+            PromptKey::Interrupt => self.interrupt(),
+            PromptKey::EndOfInput => self.end_of_input(),
+            PromptKey::Clear => self.clear_screen(),
+            PromptKey::Search => self.typing.search(),
+            PromptKey::Take => self.typing.end_search(true),
+            PromptKey::Forget => self.typing.end_search(false),
+        }
+    }
+
+    /// Handles Enter. An empty line runs nothing, because the user has not typed the suggestion shown there. It can
+    /// look typed, though, so the first Enter fills it in and the second runs it. A program's question is never
+    /// answered this way, so that "yes" is not sent by accident.
+    ///
+    /// A line runs at the moment that is on the screen, even after a rewind.
+    pub(crate) fn submit(&mut self) {
+        let blank = self.typing.line.trim().is_empty() && !self.typing.is_searching();
+        let (line, was_pasted) = (self.typing.take(), std::mem::take(&mut self.queue.was_pasted));
+        let is_typed_cli =
+            self.queue.len() == 0 && self.queue.unfinished.is_none() && starts_redis_cli(&line);
+        if let Some(client) =
+            self.prompt().started_cli().filter(|_| is_typed_cli && !line.contains('\n'))
+        {
+            self.type_to(client, line);
+            self.await_answer(PanelAutoOpen::May);
+        } else if !blank || self.queue.unfinished.is_some() {
+            self.enqueue(&line);
+        } else if let Some(Suggestion::Line(line)) =
+            self.prompt().offer().filter(|_| !was_pasted && self.prompt().is_at_command())
+        {
+            if self.cx.run.as_ref().is_some_and(suggest::was_connection_closed) {
+                // The user typed this line and it was lost with the connection, so run it at once.
+                self.run_line(&line);
+            } else {
+                self.typing.set(line);
+            }
+        }
+    }
+
+    /// Accepts the suggestion: fills in a suggested line without running it, or switches to the fallback node.
+    fn accept_suggestion(&mut self) {
+        match self.prompt().offer() {
+            Some(Suggestion::Line(line)) => self.typing.set(line),
+            Some(Suggestion::GoOn { to, line, .. }) => self.switch_to_fallback(to, line),
+            None => {}
+        }
+    }
+
+    /// Types and submits a line on behalf of a button. If the prompt's node is down, a node that answers gets it.
+    pub(crate) fn run_line(&mut self, line: &str) {
+        if let Some(Suggestion::GoOn { to, .. }) = self.prompt().offer() {
+            self.stop_waiting();
+            *self.asked = Some(to);
+        } else if self.prompt().is_busy() {
+            // Leave the busy program running, and use another redis-cli.
+            *self.asked = self.cx.run.as_ref().and_then(suggest::default_server);
+        } else if let Some(healthy) = self.prompt().healthy_alternative() {
+            *self.asked = Some(healthy);
+        }
+        self.typing.set(String::new());
+        self.typing.remember(line);
+        self.send_to_foreground(line.to_owned());
+        self.await_answer(PanelAutoOpen::Rests);
+    }
+
+    /// Sends a line to the foreground program, or to the shell if it is a shell command.
+    pub(super) fn send_to_foreground(&mut self, line: String) {
+        let Some(front) = self.prompt().foreground() else { return };
+        let client = match front {
+            Foreground::Cli(client) if self.takes_any_line(client, &line) => Some(client),
+            _ if is_for_a_shell(&line) => return self.send_to_shell(front, line),
+            Foreground::Shell(_) => return self.send_to_shell(front, line),
+            Foreground::Cli(client) => Some(client),
+            Foreground::Fresh(node) => self.connect(node),
+        };
+        if let Some(client) = client {
+            self.type_to(client, line);
+        }
+    }
+
+    pub(super) fn type_to(&mut self, client: ClientId, line: String) {
+        *self.asked = None;
+        self.find_remark();
+        self.cx.act(Action::Type { client, line });
+        self.wait_for_prompt(client);
+    }
+
+    /// Runs after every message, and before each line of a pasted text.
+    pub(crate) fn find_remark(&mut self) {
+        let has_ended = !self.prompt().is_busy();
+        if let Some(run) = &self.cx.run {
+            self.remarks.follow(run, has_ended);
+        }
+    }
+
+    /// Whether a program gets a line that looks like a shell command: it is a shell itself, or has asked for "yes".
+    fn takes_any_line(&self, client: ClientId, line: &str) -> bool {
+        let view = self
+            .cx
+            .run
+            .as_ref()
+            .and_then(|run| run.world().clients().find(|view| view.id == client));
+        let is_shell = self.cx.run.as_ref().is_some_and(|run| run.world().is_script(client));
+        view.is_some_and(|view| match view.prompt {
+            Some(prompt) => {
+                line.trim() == "yes" || is_shell && view.address.is_none() && !prompt.is_empty()
+            }
+            None => false,
+        })
+    }
+
+    /// Runs a shell line: records it in the run, then applies the actions that it results in.
+    pub(super) fn send_to_shell(&mut self, front: Foreground, line: String) {
+        self.find_remark();
+        self.copy_changed_configs(&line);
+        self.copy_image_tags(&line);
+        let Some(run) = &self.cx.run else { return };
+        let at = shell::place(run, front, &line);
+        let LineEffect::Act(actions) = shell::answer(run, &line, at).then else {
+            *self.asked = None;
+            self.cx.act(Action::Shell { at, line });
+            return;
+        };
+        let is_script = actions.iter().any(|it| matches!(it, Action::Script { .. }));
+        let mut all =
+            if is_script { run.world().file_updates(self.files, &line, at) } else { Vec::new() };
+        all.push(Action::Shell { at, line });
+        *self.asked = None;
+        for action in all.into_iter().chain(actions) {
+            if let Some(client) = self.cx.act(action).and_then(|done| done.client) {
+                self.wait_for_prompt(client);
+            }
+        }
+    }
+
+    /// Lets a `redis-cli` that was just started connect.
+    pub(crate) fn await_prompt(&mut self) {
+        if let Some(Foreground::Cli(client)) = self.prompt().foreground() {
+            self.wait_for_prompt(client);
+        }
+    }
+
+    fn wait_for_prompt(&mut self, client: ClientId) {
+        if self.cx.playback.playing {
+            return;
+        }
+        let wall = self.cx.playback.wall;
+        let Some(run) = &mut self.cx.run else { return };
+        let end = run.world().now() + WAIT_TIMEOUT;
+        while run.world().now() < end && !run.is_at_prompt(client) {
+            run.advance(run.world().now().plus_micros(100), wall);
+        }
+        // Even this short wait can include a whole election, so bring the narration up to date.
+        self.cx.playback.follow_reply(run, self.cx.page.lang);
+    }
+
+    /// Opens the panel if the last reply does not fit above the prompt.
+    pub(crate) fn open_panel_for_long_reply(&mut self) {
+        let window = self.cx.page.window;
+        let fits = MIN_WINDOW_FOR_PANEL.0 <= window.0 && MIN_WINDOW_FOR_PANEL.1 <= window.1;
+        let Some(run) = self.cx.run.as_ref().filter(|_| fits && !self.cx.page.open.console) else {
+            return;
+        };
+        // In a lesson the panel would cover the text and the questions.
+        if *self.panel_auto_open == PanelAutoOpen::May && !self.in_lesson && has_long_answer(run) {
+            *self.panel_auto_open = PanelAutoOpen::Did;
+            self.cx.page.show_console(ConsoleTab::Cli);
+        }
+    }
+
+    pub(super) fn await_answer(&mut self, auto_open: PanelAutoOpen) {
+        if *self.panel_auto_open != PanelAutoOpen::Never {
+            *self.panel_auto_open = auto_open;
+        }
+    }
+
+    /// Opens or closes the panel at the learner's request.
+    pub(crate) fn toggle_panel(&mut self) {
+        if self.cx.page.open.console && *self.panel_auto_open == PanelAutoOpen::Did {
+            *self.panel_auto_open = PanelAutoOpen::Never;
+        }
+        self.cx.page.toggle(Panel::Console);
+    }
+
+    /// Starts `redis-cli` for a node. If it would run in a container that is down, Docker's error is shown instead.
+    fn connect(&mut self, node: ContainerIx) -> Option<ClientId> {
+        let run = self.cx.run.as_ref()?;
+        let (at, mut argv) = run.cli_invocation(node, self.follow);
+        let bound = run.world().node(node).map_or(&[][..], |it| &it.config().bind[..]);
+        if at != Place::Host
+            && let [ip] = bound
+            && !ip.is_loopback()
+            && !ip.is_unspecified()
+        {
+            argv.extend(["-h".to_owned(), ip.to_string()]);
+        }
+        if let Some(password) = run.given_password(node) {
+            argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
+        }
+        if at != Place::Host && run.world().node(node).is_none() {
+            let name = run.container_name(node);
+            let line = format!("docker exec -it {name} redis-cli {}", argv.join(" "));
+            self.send_to_shell(Foreground::Shell(Place::Host), line);
+            return None;
+        }
+        self.cx.act(Action::OpenClient { at, argv })?.client
+    }
+
+    pub(crate) fn open(&mut self, node: ContainerIx) {
+        if let Some(client) = self.connect(node) {
+            *self.asked = None;
+            self.wait_for_prompt(client);
+        }
+    }
+
+    /// Handles Ctrl-C: clears the input line, or if that is empty, interrupts the running program.
+    fn interrupt(&mut self) {
+        if !self.typing.line.is_empty() || self.typing.is_searching() {
+            return self.typing.end_search(false);
+        }
+        if std::mem::take(self.queue).unfinished.is_some() {
+            return;
+        }
+        let question = match self.prompt().foreground() {
+            Some(Foreground::Cli(client)) => Some(client),
+            Some(Foreground::Fresh(_) | Foreground::Shell(_)) | None => None,
+        };
+        let Some(run) = &self.cx.run else { return };
+        let question = question.filter(|&client| !run.is_at_command(client));
+        if let Some(client) = question.or_else(|| run.busy()) {
+            self.end_with_ctrl_c(client);
+        } else if self.is_following() {
+            // It also ends `docker compose logs -f`.
+            let (at, line) = (Place::Host, shell::INTERRUPT.to_owned());
+            self.cx.act(Action::Shell { at, line });
+        }
+    }
+
+    fn end_with_ctrl_c(&mut self, client: ClientId) {
+        let before = self.prompt().target();
+        self.cx.act(Action::Interrupt(client));
+        self.wait_for_prompt(client);
+        // redis-cli has exited, so start the next one at the node where the prompt was. It may have followed a
+        // redirection since it started, and an earlier redis-cli may be connected to another node.
+        if !matches!(self.prompt().foreground(), Some(Foreground::Shell(_))) {
+            *self.asked = before;
+        }
+    }
+
+    fn is_following(&self) -> bool {
+        self.cx.run.as_ref().is_some_and(shell::is_following)
+    }
+
+    /// Handles Ctrl-D on an empty line: the foreground program exits, and the previous one gets the input.
+    fn end_of_input(&mut self) {
+        match self.prompt().foreground().filter(|_| self.typing.line.is_empty()) {
+            Some(Foreground::Cli(_) | Foreground::Shell(Place::Container(_))) => {
+                self.send_to_foreground("exit".into())
+            }
+            // No redis-cli is running yet, so start one and exit it to reach the shell.
+            Some(Foreground::Fresh(node)) => {
+                self.open(node);
+                self.send_to_foreground("exit".into());
+            }
+            Some(Foreground::Shell(Place::Host)) | None => {}
+        }
+    }
+
+    /// Handles Tab: fills in the suggestion on an empty line, and otherwise completes the line.
+    fn complete(&mut self) {
+        if let (true, Some(Suggestion::Line(line))) =
+            (self.typing.line.is_empty(), self.prompt().offer())
+        {
+            return self.typing.set(line);
+        }
+        let redis = self.prompt().types_to_redis();
+        let Some(run) = &self.cx.run else { return };
+        self.typing.complete(|line| complete::lines(run, line, redis));
+    }
+
+    /// Handles Ctrl-L: clears the screen.
+    fn clear_screen(&mut self) {
+        *self.wiped = self.cx.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
+    }
+
+    /// Rewinds to the start of the run and plays it, showing the output of Docker Compose.
+    pub(crate) fn watch_boot(&mut self) {
+        self.cx.page.show_console(ConsoleTab::Compose);
+        if let Some(run) = &mut self.cx.run {
+            run.seek(run.start());
+            self.cx.playback.play();
+        }
+    }
+
+    /// Opens a tab of the panel. The terminal tab also focuses the prompt, except in a narrow window, where a phone's
+    /// keyboard would cover the panel.
+    pub(crate) fn show_tab(&mut self, tab: ConsoleTab) {
+        self.cx.page.show_console(tab);
+        if tab == ConsoleTab::Cli && MIN_WINDOW_FOR_PANEL.0 <= self.cx.page.window.0 {
+            self.cx.effects.push(Effect::Focus("cli"));
+        }
+    }
+
+    /// Points the console at a node and focuses the prompt.
+    pub(crate) fn talk_to(&mut self, node: ContainerIx) {
+        let front = self.prompt().foreground();
+        *self.asked = Some(node);
+        // Leaving a partition's far side is part of the run.
+        if self.cx.run.iter().any(|run| client_side::node_beside(run, front).is_some()) {
+            self.open(node);
+        }
+        self.cx.effects.push(Effect::Focus("cli"));
+    }
+
+    /// Updates the remembered fallback node. Frames without a new log entry are skipped, because no node can have
+    /// stopped answering.
+    pub(crate) fn update_fallback_node(&mut self, is_frame: bool) {
+        let log_len = self.cx.run.as_ref().map_or(0, |run| run.log().len());
+        if is_frame && log_len == self.fallback_node.log_len {
+            return;
+        }
+        // Forget the fallback after a rewind, because other nodes may have owned the slots then.
+        let at = self.cx.run.as_ref().map_or(Time::default(), |run| run.world().now());
+        if at < self.fallback_node.at {
+            *self.fallback_node = FallbackNode::default();
+        }
+        let nodes = match self.prompt().offer() {
+            Some(Suggestion::GoOn { silent, to, .. }) => Some((silent, to)),
+            Some(Suggestion::Line(_)) | None => None,
+        };
+        *self.fallback_node = FallbackNode { nodes, log_len, at };
+    }
+
+    /// Switches the prompt to the fallback node `to`, with the unanswered line filled in.
+    fn switch_to_fallback(&mut self, to: ContainerIx, line: Option<String>) {
+        self.stop_waiting();
+        *self.asked = Some(to);
+        self.typing.set(line.unwrap_or_default());
+        // Select the line, so that a user who retypes it without looking replaces it.
+        self.cx.effects.push(Effect::Select("cli"));
+    }
+
+    /// Interrupts the foreground program if it is waiting for a reply, because only one program can have the input.
+    fn stop_waiting(&mut self) {
+        if let (Some(Foreground::Cli(client)), true) =
+            (self.prompt().foreground(), self.prompt().is_busy())
+        {
+            self.cx.act(Action::Interrupt(client));
+        }
+    }
+
+    /// Pauses a run that has reached its size limit and interrupts programs that print endlessly, with a notice.
+    /// `sought` is true after a seek.
+    pub(crate) fn enforce_limits(&mut self, sought: bool) {
+        let moved = sought || self.cx.playback.playing;
+        if moved && self.cx.run.as_ref().is_some_and(Run::is_full) {
+            self.cx.playback.pause();
+            *self.cx.notice = Some(Notice::Full);
+        }
+        for client in self.cx.run.as_ref().map(Run::flooding_terminals).unwrap_or_default() {
+            self.end_with_ctrl_c(client);
+            *self.cx.notice = Some(Notice::Flood);
+        }
+    }
+}
+
+/// Whether the output of the last typed line does not fit above the prompt.
+fn has_long_answer(run: &Run) -> bool {
+    let log = run.log();
+    let Some(&typed) = until(run.index().typed(), log.len()).last() else { return false };
+    let said = run.reply(&log[typed]).map_or(0, |reply| match reply {
+        ShellReply::Text(text) => text.lines().count(),
+        ShellReply::Plan(plan) => plan.steps.len() + 1,
+        ShellReply::Logs(..) | ShellReply::Help => LINES_ABOVE_PROMPT,
+        ShellReply::Program(_)
+        | ShellReply::Clear
+        | ShellReply::Unknown(_)
+        | ShellReply::NoDocker => 0,
+    });
+    let shown = until(run.index().terminals(), log.len());
+    let after = &shown[shown.partition_point(|&place| place <= typed)..];
+    let mut lines = 1 + said;
+    for &place in after {
+        if let EntryKind::Output(output) = &log[place].kind {
+            lines += output.notes.len() + output.bytes.iter().filter(|&&it| it == b'\n').count();
+        }
+        if LINES_ABOVE_PROMPT < lines {
+            break;
+        }
+    }
+    LINES_ABOVE_PROMPT < lines
+}

@@ -1,0 +1,184 @@
+//! Read-only queries on the console: which program and node the prompt sends commands to, and what it suggests.
+
+use crate::simulation::console::fallback_node::FallbackNode;
+use crate::simulation::console::line_editor::LineEditor;
+use crate::simulation::console::shell::availability::connected_server;
+use crate::simulation::console::shell::command::{is_for_a_shell, starts_redis_cli};
+use crate::simulation::console::shell::suggest::Suggestion;
+use crate::simulation::console::shell::{availability, suggest};
+use crate::simulation::console::terminal::Foreground;
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::until;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::page::Page;
+use slotlab_engine::sim::{Action, ClientId, EntryKind, Place};
+use slotlab_engine::story::StoryOutcome;
+
+/// A read-only view of the console's state.
+#[derive(Clone, Copy)]
+pub(crate) struct Prompt<'a> {
+    pub(crate) run: &'a Option<Run>,
+    pub(crate) page: &'a Page,
+    /// The server that the user chose last. A redirect may have moved the prompt on.
+    pub(crate) chosen: Option<ContainerIx>,
+    pub(crate) follow: bool,
+    pub(crate) fallback_node: FallbackNode,
+    pub(crate) typing: &'a LineEditor,
+    pub(crate) in_lesson: bool,
+}
+
+impl Prompt<'_> {
+    /// Whether the foreground program is busy and does not read input.
+    pub(crate) fn is_busy(self) -> bool {
+        let (Some(run), Some(Foreground::Cli(client))) = (&self.run, self.foreground()) else {
+            return false;
+        };
+        !run.is_at_prompt(client)
+    }
+
+    /// The foreground program: that of the server chosen last, or else the one last used in the run.
+    pub(crate) fn foreground(self) -> Option<Foreground> {
+        let run = self.run.as_ref()?;
+        if let Some(node) = self.chosen.filter(|ix| run.shown_servers().contains(ix)) {
+            // Do not reuse a terminal that was redirected to another node, or that is waiting for a reply.
+            let asks = |&client: &_| {
+                connected_server(run, client) == Some(node) && run.is_at_prompt(client)
+            };
+            let own = run.terminal(node, self.follow).filter(asks);
+            return Some(own.map_or(Foreground::Fresh(node), Foreground::Cli));
+        }
+        // A lab that began empty is used from the shell.
+        let home = || suggest::default_server(run).filter(|_| !run.built().containers.is_empty());
+        let front = run
+            .foreground()
+            .filter(|front| !is_removed(run, *front))
+            .or_else(|| home().map(Foreground::Fresh))
+            .unwrap_or(Foreground::Shell(Place::Host));
+        Some(self.promoted_successor(run, front).map_or(front, Foreground::Fresh))
+    }
+
+    /// The node that the prompt sends commands to.
+    pub(crate) fn target(self) -> Option<ContainerIx> {
+        let run = self.run.as_ref()?;
+        match self.foreground()? {
+            Foreground::Fresh(node) => Some(node),
+            Foreground::Cli(client) => connected_server(run, client),
+            Foreground::Shell(Place::Container(ix)) => Some(ix),
+            Foreground::Shell(Place::Host) => None,
+        }
+    }
+
+    /// The suggestion that the prompt shows while its input is empty.
+    pub(crate) fn offer(self) -> Option<Suggestion> {
+        let run = self.run.as_ref()?;
+        match suggest::offer(run, self.foreground()?, self.follow) {
+            Some(Suggestion::GoOn { silent, why, since, to, line }) => {
+                let known = suggest::last_key_owner(run)
+                    .or_else(|| self.fallback_node.fallback_for(run, silent));
+                let to = known.unwrap_or(to);
+                Some(Suggestion::GoOn { silent, why, since, to, line })
+            }
+            // In a lesson, a suggested command would be unrelated to the task, or give away its answer.
+            _ if self.in_lesson && self.is_at_command() && !suggest::was_connection_closed(run) => {
+                None
+            }
+            line => {
+                let may = !self.in_lesson && self.is_at_command();
+                let fix = if may { suggest::fix(run) } else { None };
+                match fix.map(Suggestion::Line).or(line)? {
+                    Suggestion::Line(line)
+                        if starts_redis_cli(&line) && self.started_cli().is_some() =>
+                    {
+                        Some(Suggestion::Line("exit".into()))
+                    }
+                    other => Some(other),
+                }
+            }
+        }
+    }
+
+    /// The `redis-cli` at the prompt, if a shell line has started it. Unlike the console's own, it passes no other
+    /// `redis-cli` on to the shell.
+    pub(super) fn started_cli(self) -> Option<ClientId> {
+        let (Some(run), Some(Foreground::Cli(client))) = (&self.run, self.foreground()) else {
+            return None;
+        };
+        let (log, opened) = (run.log(), run.branch_data().terminals.opened_at(client)?);
+        let before = log[..log.partition_point(|it| it.id < opened)].last()?;
+        let is_typed = matches!(before.kind, EntryKind::Action(Action::Shell { .. }));
+        (is_typed && run.is_at_command(client)).then_some(client)
+    }
+
+    /// Whether typed input goes to a Redis node rather than a shell.
+    pub(crate) fn types_to_redis(self) -> bool {
+        let shell = matches!(self.foreground(), Some(Foreground::Shell(_)));
+        !shell && !is_for_a_shell(&self.typing.line)
+    }
+
+    /// Whether a new line would be a command, not an answer to a program's question.
+    pub(super) fn is_at_command(self) -> bool {
+        match (&self.run, self.foreground()) {
+            (Some(run), Some(Foreground::Cli(client))) => run.is_at_command(client),
+            (_, front) => front.is_some(),
+        }
+    }
+
+    /// A healthy node to use instead, if the prompt's node is down or reports that the cluster is down.
+    pub(super) fn healthy_alternative(self) -> Option<ContainerIx> {
+        let run = self.run.as_ref()?;
+        let target = match self.foreground()? {
+            Foreground::Cli(client) => connected_server(run, client)?,
+            Foreground::Fresh(node) => node,
+            Foreground::Shell(_) => return None,
+        };
+        let is_sound = |ix: &ContainerIx| {
+            let node = run.world().node(*ix);
+            node.is_some_and(|node| node.cluster().state_ok())
+        };
+        let answers = |ix: &&ContainerIx| {
+            is_sound(ix) && availability::silence_reason_for_new_cli(run, **ix).is_none()
+        };
+        if is_sound(&target) {
+            return None;
+        }
+        run.shown_servers().iter().find(answers).copied()
+    }
+
+    /// The node that has taken over from the prompt's node since the last line was typed. `None` if the open panel
+    /// shows the dead connection, and in a lesson, whose questions are about a specific node.
+    fn promoted_successor(self, run: &Run, front: Foreground) -> Option<ContainerIx> {
+        let silent = match front {
+            // The user deliberately put this terminal behind a partition.
+            Foreground::Cli(client) if is_cut_off(run, client) => return None,
+            Foreground::Cli(client) if run.is_at_prompt(client) => connected_server(run, client)?,
+            Foreground::Fresh(node) => node,
+            Foreground::Cli(_) | Foreground::Shell(_) => return None,
+        };
+        if self.page.open.console || self.in_lesson {
+            return None;
+        }
+        let story = run.stories().all().rev().find(|story| story.of == silent)?;
+        let StoryOutcome::TookOver { by, at } = story.outcome else { return None };
+        let log = run.log();
+        let typed = until(run.index().typed(), log.len()).last().map(|&place| log[place].at);
+        let is_new = at <= run.world().now() && typed.is_none_or(|typed| typed < at);
+        (is_new && availability::silence_reason_for_new_cli(run, by).is_none()).then_some(by)
+    }
+}
+
+/// Whether an idle prompt talks to a removed server, or is a shell in its container.
+fn is_removed(run: &Run, front: Foreground) -> bool {
+    match front {
+        Foreground::Cli(client) => {
+            run.is_at_prompt(client)
+                && connected_server(run, client).is_some_and(|ix| run.is_removed(ix))
+        }
+        Foreground::Fresh(ix) | Foreground::Shell(Place::Container(ix)) => run.is_removed(ix),
+        Foreground::Shell(Place::Host) => false,
+    }
+}
+
+fn is_cut_off(run: &Run, client: ClientId) -> bool {
+    let place = run.places.get(&client);
+    matches!(place, Some(Place::Container(ix)) if run.world().service().cut_off.contains(ix))
+}

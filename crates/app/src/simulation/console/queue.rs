@@ -1,0 +1,165 @@
+//! Queues console commands until the previous one has finished. They are not part of a run until they are typed into
+//! it.
+
+use super::pasted_lines::{self, Command, Reader};
+use super::shell::availability;
+use super::shell::command::is_for_a_shell;
+use super::shell::reply::ShellReply;
+use super::terminal::Foreground;
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::until;
+use slotlab_common::primitives::{Millis, Time};
+use slotlab_engine::sim::terminal::docker::lifecycle::{LifecycleStep, StepCompletion};
+use slotlab_engine::sim::{Action, EntryKind, Life};
+use std::collections::VecDeque;
+
+/// The maximum number of queued commands.
+pub(crate) const MAX_COMMANDS: usize = 1000;
+/// The longest pasted text, in bytes.
+pub(crate) const MAX_BYTES: usize = 100_000;
+/// How long to wait for a Docker command to take effect on its containers.
+const DOCKER_TIMEOUT: Millis = Millis(30_000);
+
+/// The commands that were typed or pasted and have not run yet.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct CommandQueue {
+    commands: VecDeque<Command>,
+    /// A command that needs more lines.
+    pub(crate) unfinished: Option<Command>,
+    /// The number of lines in the last text that were skipped as output.
+    pub(crate) skipped: usize,
+    /// Whether the last text was too long.
+    pub(crate) is_refused: bool,
+    /// Whether several commands were added at once. Each then waits for the previous reply, however long that takes.
+    is_batch: bool,
+    /// Whether the simulation has already been advanced to unblock the first command.
+    pub(crate) has_hurried: bool,
+    /// Whether the last text was pasted and ran at once. An Enter after it must not accept the suggestion.
+    pub(crate) was_pasted: bool,
+}
+
+/// The reason why the next command cannot run yet.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Blocker {
+    Docker,
+    Program,
+    /// The user's answer to a question.
+    Question,
+}
+
+impl CommandQueue {
+    pub(crate) fn len(&self) -> usize {
+        self.commands.len()
+    }
+
+    /// Adds the commands of a text. A single line answers an open question first.
+    pub(crate) fn add(&mut self, text: &str, for_shell: bool, is_asked: bool) {
+        self.is_refused =
+            MAX_BYTES < text.len() || MAX_COMMANDS < self.len() + text.lines().count();
+        if self.is_refused {
+            return;
+        }
+        let found = pasted_lines::split(text, self.unfinished.take(), for_shell && !is_asked);
+        self.is_batch = 1 < found.complete.len() || self.is_batch && !self.commands.is_empty();
+        (self.unfinished, self.skipped) = (found.unfinished, found.skipped);
+        match &found.complete[..] {
+            [answer] if is_asked && is_answer(answer) => self.commands.push_front(answer.clone()),
+            _ => self.commands.extend(found.complete),
+        }
+    }
+
+    /// Makes a command the next one. It waits for the reply to the previous command.
+    pub(crate) fn push_front(&mut self, command: Command) {
+        self.is_batch = true;
+        self.commands.push_front(command);
+    }
+
+    /// The reason why the first command cannot run yet, if any.
+    pub(crate) fn blocker(&self, run: &Run) -> Option<Blocker> {
+        let next = self.commands.front()?;
+        let is_asked = || self.is_batch && is_question(run) && !is_answer(next);
+        unfinished_work(run, self.is_batch).or_else(|| is_asked().then_some(Blocker::Question))
+    }
+
+    /// The first command, if it may run.
+    pub(crate) fn pop(&mut self, run: &Run) -> Option<Command> {
+        if self.blocker(run).is_some() {
+            return None;
+        }
+        self.has_hurried = false;
+        self.commands.pop_front()
+    }
+}
+
+/// The previous command's unfinished work, if it will end by itself. Only a batch waits for a reply at redis-cli's
+/// prompt.
+pub(crate) fn unfinished_work(run: &Run, is_batch: bool) -> Option<Blocker> {
+    if docker_is_busy(run) {
+        return Some(Blocker::Docker);
+    }
+    let Some(Foreground::Cli(client)) = run.foreground() else { return None };
+    let view = run.world().clients().find(|view| view.id == client)?;
+    if view.prompt.is_some() {
+        return None;
+    }
+    // Do not wait for a program that never ends by itself; treat it as running in another terminal.
+    let repeats = last_line(run).is_some_and(|line| line.contains(" -r -1"));
+    let reads = run.branch_data().terminals.get(client).is_some_and(|terminal| terminal.reads);
+    let is_endless = view.listens
+        || repeats
+        || availability::awaited(run, client).is_some()
+        || reads && !is_batch;
+    (!is_endless).then_some(Blocker::Program)
+}
+
+fn is_answer(command: &Command) -> bool {
+    command.reader == Reader::Any && !is_for_a_shell(&command.text) || command.text.trim() == "yes"
+}
+
+/// Whether the foreground program is waiting for the answer to a question rather than for a command.
+pub(crate) fn is_question(run: &Run) -> bool {
+    let Some(Foreground::Cli(client)) = run.foreground() else { return false };
+    let prompt = run.world().clients().find(|view| view.id == client).and_then(|view| view.prompt);
+    prompt.is_some_and(|prompt| !prompt.ends_with("> ") && !prompt.ends_with("# "))
+}
+
+/// The line that was typed last, if a shell got it.
+pub(crate) fn last_line(run: &Run) -> Option<&str> {
+    let log = run.log();
+    match &log[*until(run.index().typed(), log.len()).last()?].kind {
+        EntryKind::Action(Action::Shell { line, .. }) => Some(line),
+        _ => None,
+    }
+}
+
+/// Whether the last line was a Docker command that is not done yet.
+fn docker_is_busy(run: &Run) -> bool {
+    let log = run.log();
+    let Some(&place) = until(run.index().typed(), log.len()).last() else { return false };
+    let Some(ShellReply::Plan(plan)) = run.reply(&log[place]) else { return false };
+    let is_open = |step: &LifecycleStep| {
+        done_at(run, place, step).is_none()
+            || run.world().state(step.ix) == slotlab_engine::sim::ContainerState::Loading
+    };
+    run.world().now() < log[place].at + DOCKER_TIMEOUT && plan.steps.iter().any(is_open)
+}
+
+/// The time at which a step of the Docker command at log index `place` completed, if it has.
+pub(crate) fn done_at(run: &Run, place: usize, step: &LifecycleStep) -> Option<Time> {
+    let log = run.log();
+    if step.when == StepCompletion::Now {
+        return Some(log[place].at);
+    }
+    let places = run.index().of(step.ix);
+    let after = &places[places.partition_point(|&at| at <= place)..];
+    let mut after = after.iter().take_while(|&&at| at < log.len()).map(|&at| &log[at]);
+    let ends = |kind: &EntryKind| {
+        matches!(
+            (step.when, kind),
+            (StepCompletion::Ended, EntryKind::Life(Life::Exited(_) | Life::PowerLost))
+                | (StepCompletion::Started, EntryKind::Life(Life::Started))
+                | (StepCompletion::Removed, EntryKind::Life(Life::Removed))
+        )
+    };
+    after.find(|entry| ends(&entry.kind)).map(|entry| entry.at)
+}

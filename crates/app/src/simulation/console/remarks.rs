@@ -1,0 +1,101 @@
+//! Finds the remark below a surprising reply, and keeps it.
+//!
+//! A remark depends on the cluster at the time of its reply, so it cannot be found again from a later moment.
+
+use super::failure::PrintedError;
+use super::shell::ShellReply;
+use crate::simulation::explanation::surprise::Surprise;
+use crate::simulation::explanation::{command_before, typed_line};
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::{DockerOutput, until};
+use slotlab_common::primitives::Time;
+use slotlab_engine::sim::{Entry, EntryId, EntryKind};
+
+/// The number of typed lines whose remarks are kept.
+const MAX_KEPT: usize = 500;
+/// How many of a line's last pieces of output are searched for an error.
+const MAX_SEARCHED: usize = 40;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Remark {
+    pub(crate) line: String,
+    /// When the reply ended.
+    pub(crate) at: Time,
+    pub(crate) surprise: Surprise,
+}
+
+impl Remark {
+    /// `None` unless the reply to the last typed line is surprising.
+    #[inline(never)]
+    fn of_last_line(run: &Run, (typed, line): (&Entry, &str), has_ended: bool) -> Option<Remark> {
+        let log = run.log();
+        let entries = until(run.index().terminals(), log.len()).iter().rev().map(|it| &log[*it]);
+        let (mut at, mut printed) = (typed.at, printed_by_shell(run, typed));
+        for entry in entries.take_while(|it| typed.id < it.id).take(MAX_SEARCHED) {
+            let EntryKind::Output(output) = &entry.kind else { continue };
+            let text = String::from_utf8_lossy(&output.bytes);
+            printed.extend(text.lines().rev().take(MAX_SEARCHED).map(str::to_owned));
+            at = at.max(entry.at);
+        }
+        let errors: Vec<_> = printed.iter().filter_map(|it| PrintedError::parse(it)).collect();
+        let surprise = Surprise::of(run, (typed, line), &errors, has_ended)?;
+        Some(Remark { line: line.into(), at, surprise })
+    }
+}
+
+/// The last lines that the shell has printed without a program, which may be those of containers' logs.
+fn printed_by_shell(run: &Run, typed: &Entry) -> Vec<String> {
+    match run.reply(typed) {
+        Some(ShellReply::Text(text)) => {
+            text.lines().rev().take(MAX_SEARCHED).map(str::to_owned).collect()
+        }
+        Some(ShellReply::Logs(logs, filters)) if filters.is_empty() => {
+            let all = run.index().printed().iter().rev();
+            let own = all.filter(|it| it.place < run.log().len() && logs.of.contains(&it.of));
+            let lines = own.filter_map(|it| match &it.says {
+                DockerOutput::Line(text) => Some(text.clone()),
+                DockerOutput::Exited(_) | DockerOutput::Refused(_) => None,
+            });
+            lines.take(MAX_SEARCHED.min(logs.tail.unwrap_or(MAX_SEARCHED))).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// A typed line whose reply has been judged.
+#[derive(Debug)]
+struct Judged {
+    /// Its log entry and its text. Another branch may use the same id for another line.
+    typed: (EntryId, Time, String),
+    remark: Option<Remark>,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Remarks(Vec<Judged>);
+
+impl Remarks {
+    /// Judges the last typed line, unless that is done. One without a remark is judged again until `has_ended`.
+    pub(super) fn follow(&mut self, run: &Run, has_ended: bool) {
+        let last = command_before(run, run.world().now());
+        let Some((entry, line)) = last.filter(|it| self.find(it.0).is_none()) else { return };
+        let remark = Remark::of_last_line(run, (entry, line), has_ended);
+        if has_ended || remark.is_some() {
+            self.0.push(Judged { typed: (entry.id, entry.at, line.into()), remark });
+            self.0.drain(..self.0.len().saturating_sub(MAX_KEPT));
+        }
+    }
+
+    fn find(&self, entry: &Entry) -> Option<&Judged> {
+        let wanted = (entry.id, entry.at, typed_line(entry)?);
+        self.0.iter().rfind(|Judged { typed: (id, at, line), .. }| (*id, *at, &line[..]) == wanted)
+    }
+
+    /// The remark on the line that was typed in this entry.
+    pub(crate) fn on(&self, entry: &Entry) -> Option<&Remark> {
+        self.find(entry)?.remark.as_ref()
+    }
+
+    pub(crate) fn all(&self) -> impl Iterator<Item = &Remark> {
+        self.0.iter().filter_map(|it| it.remark.as_ref())
+    }
+}

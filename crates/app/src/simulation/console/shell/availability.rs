@@ -1,0 +1,69 @@
+//! Determines whether the server that the console talks to will answer, and if not, why and since when.
+//!
+//! This uses the true state of the network, not what `redis-cli` knows: behind a partition, that just waits. A server
+//! that only answers late (CLIENT PAUSE, DEBUG SLEEP) counts as available, because waiting is correct there.
+
+use super::address;
+use crate::simulation::console::terminal::command;
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::until;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::node::io::Port;
+use slotlab_common::primitives::Time;
+use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::{Action, ClientId, EntryKind, Life, Place, Verdict};
+
+/// The reason why a client in `at` gets no answer from a server, and will get none unless something changes.
+pub(crate) fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<Silence> {
+    match run.world().answer_from(at, node) {
+        SlotAnswer::Silent(Silence::Held | Silence::Busy) => None,
+        SlotAnswer::Silent(why) => Some(why),
+        SlotAnswer::Served | SlotAnswer::Refused(_) | SlotAnswer::Unowned => None,
+    }
+}
+
+/// The reason why a newly started `redis-cli` would get no answer from this server.
+pub(crate) fn silence_reason_for_new_cli(run: &Run, node: ContainerIx) -> Option<Silence> {
+    silence_reason(run, command(run.world().spec(), node, false).0, node)
+}
+
+/// The server that a program is waiting for, if that server will not answer.
+pub fn awaited(run: &Run, client: ClientId) -> Option<ContainerIx> {
+    let view = run.world().clients().find(|view| view.id == client)?;
+    let node = connected_server(run, client).filter(|_| view.prompt.is_none())?;
+    silence_reason(run, view.place, node).map(|_| node)
+}
+
+/// The time at which the server became unavailable: when it exited or froze, or when the blocking rule was added.
+pub fn since(run: &Run, at: Place, node: ContainerIx, why: Silence) -> Time {
+    let log = run.log();
+    let is = |kind: &EntryKind| match (why, kind) {
+        (Silence::Gone | Silence::Loading, EntryKind::Life(Life::Exited(_) | Life::PowerLost))
+        | (Silence::Paused, EntryKind::Life(Life::Paused)) => true,
+        (Silence::Cut, EntryKind::Action(Action::Rule(rule))) => {
+            let there = Place::Container(node);
+            let meets = |from, to| rule.matches(from, to, Port::Client);
+            let stops = matches!(rule.verdict, Verdict::Drop | Verdict::Reject | Verdict::Reset);
+            stops && (meets(at, there) || meets(there, at))
+        }
+        (
+            Silence::NoPort,
+            EntryKind::Life(Life::LostItsNetwork | Life::Exited(_) | Life::PowerLost),
+        ) => true,
+        _ => false,
+    };
+    let about = match why {
+        Silence::Gone | Silence::Loading | Silence::Paused => run.index().of(node),
+        _ => run.index().at_least(crate::simulation::run::log_importance::Weight::Major),
+    };
+    let mut last = until(about, log.len()).iter().rev().map(|&place| &log[place]);
+    last.find(|entry| is(&entry.kind)).map_or(run.start(), |entry| entry.at)
+}
+
+/// The server that a `redis-cli` is connected to, or was.
+pub(crate) fn connected_server(run: &Run, client: ClientId) -> Option<ContainerIx> {
+    let world = run.world();
+    let view = world.clients().find(|view| view.id == client)?;
+    let (host, port) = view.address?;
+    address::server_at(world.spec(), view.place, host, u16::try_from(port).ok()?)
+}

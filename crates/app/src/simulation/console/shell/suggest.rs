@@ -1,0 +1,320 @@
+//! Computes the suggestion that the prompt shows while its input is empty: the likely next command, or a fallback node.
+//!
+//! Suggestions depend only on what was typed and on which nodes are running. They are never run automatically.
+
+use super::availability::connected_server;
+use super::{address, availability};
+use crate::simulation::console::failure::first_command;
+use crate::simulation::console::terminal::{Foreground, announces_container_name, command};
+use crate::simulation::run::Run;
+use crate::simulation::run::forecast::FutureRole;
+use crate::simulation::run::log_index::until;
+use slotlab_client_tools::cli::io::OutputStream;
+use slotlab_common::model::spec::{ContainerIx, Program};
+use slotlab_common::primitives::quote::for_shell;
+use slotlab_common::primitives::{Slot, Time};
+use slotlab_engine::sim::client::UNKNOWN_HOST;
+use slotlab_engine::sim::history::{Operation, Outcome, Response};
+use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::{Action, ClientId, ContainerState, EntryKind, Place, Who};
+
+/// A suggestion for the empty prompt.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Suggestion {
+    /// A command line to run.
+    Line(String),
+    /// The prompt's node does not answer, and another node can be used instead.
+    GoOn {
+        /// The node that does not answer.
+        silent: ContainerIx,
+        /// The reason why it does not answer.
+        why: Silence,
+        /// The time at which it stopped answering.
+        since: Time,
+        /// The node to use instead.
+        to: ContainerIx,
+        /// The line that went unanswered, if it is worth sending again.
+        line: Option<String>,
+    },
+}
+
+/// The first command that is suggested.
+const FIRST: &str = "set score 42";
+/// The number of servers from which every master can have a replica.
+const MIN_SERVERS_FOR_REPLICAS: usize = 6;
+/// The minimum number of masters in a cluster.
+const MIN_MASTERS: usize = 3;
+
+/// The suggestion for the foreground program `front`.
+pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
+    if let Some(create) = create(run).filter(|_| may_type(run, front)) {
+        return Some(Suggestion::Line(create));
+    }
+    if let Some(line) = reconnect_line(run, follow).filter(|_| may_type(run, front)) {
+        return Some(Suggestion::Line(line));
+    }
+    match front {
+        Foreground::Cli(client) if may_type(run, front) => {
+            let at = place_of(run, client);
+            let on = connected_server(run, client).and_then(|node| suggest_fallback(run, at, node));
+            on.or_else(|| next(run).map(Suggestion::Line))
+        }
+        Foreground::Cli(client) => {
+            if is_asked(run, client) {
+                Some(Suggestion::Line("yes".to_owned()))
+            } else {
+                suggest_fallback(run, place_of(run, client), availability::awaited(run, client)?)
+            }
+        }
+        Foreground::Fresh(node) => {
+            let at = command(run.world().spec(), node, false).0;
+            suggest_fallback(run, at, node).or_else(|| next(run).map(Suggestion::Line))
+        }
+        Foreground::Shell(at) => {
+            let node = match at {
+                Place::Container(ix) => ix,
+                Place::Host => default_server(run)?,
+            };
+            Some(Suggestion::Line(format!(
+                "redis-cli {}",
+                command(run.world().spec(), node, follow).1.join(" ")
+            )))
+        }
+    }
+}
+
+/// Whether a new line would be a command, not an answer to a question.
+fn may_type(run: &Run, front: Foreground) -> bool {
+    let Foreground::Cli(client) = front else { return true };
+    run.is_at_command(client)
+}
+
+/// Whether a program is waiting for the user to confirm with "yes".
+fn is_asked(run: &Run, client: ClientId) -> bool {
+    let log = run.log();
+    let last = until(run.index().terminals(), log.len()).last().map(|&place| &log[place]);
+    last.is_some_and(|entry| match &entry.kind {
+        EntryKind::Output(output) => {
+            entry.source == Who::Client(client)
+                && output.bytes.ends_with(b"(type 'yes' to accept): ")
+        }
+        _ => false,
+    })
+}
+
+/// The default server for the console: the first that answers, or else the first.
+pub(crate) fn default_server(run: &Run) -> Option<ContainerIx> {
+    let answers = |ix: &&ContainerIx| availability::silence_reason_for_new_cli(run, **ix).is_none();
+    run.shown_servers().iter().find(answers).or(run.shown_servers().first()).copied()
+}
+
+/// The `--cluster create` command for this lab's servers, if they form no cluster and nothing will create one.
+pub fn create(run: &Run) -> Option<String> {
+    let world = run.world();
+    let made = |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned());
+    let alone = run.shown_seats().parts().iter().all(|part| *part == FutureRole::Alone);
+    if !alone || run.shown_servers().iter().any(made) || run.shown_servers().len() < MIN_MASTERS {
+        return None;
+    }
+    let clustered = run.shown_servers().iter().all(|&ix| match world.spec().container(ix) {
+        Some(own) => {
+            matches!(&own.program, Program::Server(server) if server.config.cluster_enabled)
+        }
+        None => false,
+    });
+    let servers = address::for_a_cluster(world.spec()).join(" ");
+    let replicas = if run.shown_servers().len() < MIN_SERVERS_FOR_REPLICAS { 0 } else { 1 };
+    clustered.then(|| format!("redis-cli --cluster create {servers} --cluster-replicas {replicas}"))
+}
+
+/// The place where a `redis-cli` runs. Inside a server's container, no network rule blocks it.
+fn place_of(run: &Run, client: ClientId) -> Place {
+    let mut clients = run.world().clients();
+    clients.find(|view| view.id == client).map_or(Place::Host, |view| view.place)
+}
+
+/// Suggests a fallback node, if `silent` does not answer a prompt in `at` but another node does.
+fn suggest_fallback(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggestion> {
+    let why = availability::silence_reason(run, at, silent)?;
+    let served = |ix: &&ContainerIx| run.world().answer_of(**ix) == SlotAnswer::Served;
+    let to = run.shown_servers().iter().find(served).copied().or_else(|| default_server(run))?;
+    let since = availability::since(run, at, silent, why);
+    let line = last_typed(run).filter(|(line, failed)| *failed && !leads_back(run, line, silent));
+    let line = line.map(|(line, _)| line.to_owned());
+    availability::silence_reason_for_new_cli(run, to).is_none().then_some(Suggestion::GoOn {
+        silent,
+        why,
+        since,
+        to,
+        line,
+    })
+}
+
+/// The `docker exec` line for a server that is unreachable from outside but answers inside its container.
+pub(crate) fn exec_line_for_unreachable(
+    run: &Run,
+    node: ContainerIx,
+    follow: bool,
+) -> Option<String> {
+    let (world, spec) = (run.world(), run.world().spec());
+    let outside = availability::silence_reason(run, command(spec, node, follow).0, node);
+    let shut = matches!(outside, Some(Silence::Cut | Silence::NoPort)) && !spec.is_plain();
+    let answers = !matches!(world.answer_beside(node), SlotAnswer::Silent(_));
+    let port = address::port(spec, node).filter(|_| shut && answers)?;
+    let cluster = if follow { "-c " } else { "" };
+    Some(format!("docker exec -it {} redis-cli {cluster}-p {port}", run.container_name(node)))
+}
+
+/// The line for reconnecting after a missing password, or a redirection to a name that only containers can resolve.
+pub(crate) fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
+    let (log, spec) = (run.log(), run.world().spec());
+    let &typed = until(run.index().typed(), log.len()).last()?;
+    let &shown = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
+    let (EntryKind::Action(Action::Type { .. }), EntryKind::Output(_)) =
+        (&log[typed].kind, &log[shown].kind)
+    else {
+        return None;
+    };
+    let sent = first_command(run, &log[typed])?;
+    let is_unknown =
+        matches!(last_response(sent), Some(Response::ConnectionFailed(why)) if why == UNKNOWN_HOST);
+    let is_lost = is_unknown && !spec.is_plain();
+    if !is_lost && sent.error_code() != Some("NOAUTH") {
+        return None;
+    }
+    let node = default_server(run)?;
+    let config = run.world().node(node)?.config();
+    let password = config
+        .requirepass
+        .as_ref()
+        .map(|own| format!(" -a {}", for_shell(own)))
+        .unwrap_or_default();
+    Some(match command(spec, node, follow) {
+        (Place::Host, argv) if !is_lost && !announces_container_name(spec, node) => {
+            format!("redis-cli {}{password}", argv.join(" "))
+        }
+        _ => format!(
+            "docker exec -it {} redis-cli -c -p {}{password}",
+            run.container_name(node),
+            config.port
+        ),
+    })
+}
+
+/// The master that serves the key of the last GET or SET, which is where the user expects to be sent.
+pub(crate) fn last_key_owner(run: &Run) -> Option<ContainerIx> {
+    let mut words = last_typed(run)?.0.split_whitespace();
+    let name = words.next()?.to_lowercase();
+    let key = words.next().filter(|_| ["get", "set"].contains(&name.as_str()))?;
+    let owner = run.world().service().of(Slot::of(key.as_bytes())).owner;
+    owner.filter(|ix| run.world().answer_of(*ix) == SlotAnswer::Served)
+}
+
+/// Whether the last line failed for a key that `silent` still owns, so that no other node can answer it yet.
+pub(crate) fn last_key_is_still_on(run: &Run, silent: ContainerIx) -> bool {
+    let unanswered = last_typed(run).filter(|(_, failed)| *failed || was_connection_closed(run));
+    let slot = unanswered.and_then(|(line, _)| slot_of(line));
+    slot.is_some_and(|slot| run.world().service().of(slot).owner == Some(silent))
+}
+
+fn slot_of(line: &str) -> Option<Slot> {
+    line.split_whitespace().nth(1).map(|key| Slot::of(key.as_bytes()))
+}
+
+/// Whether any other node would redirect this line to `silent`, where it would wait again.
+fn leads_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
+    let Some(slot) = slot_of(line) else { return false };
+    let service = run.world().service();
+    let span = service.of(slot);
+    let waits = matches!(span.answer, SlotAnswer::Silent(Silence::Cut | Silence::Paused));
+    span.owner == Some(silent) && waits && 0 < service.served()
+}
+
+/// The last line that was typed to a node, and whether it got no answer from one.
+fn last_typed(run: &Run) -> Option<(&str, bool)> {
+    let log = run.log();
+    let &place = until(run.index().typed(), log.len()).last()?;
+    let EntryKind::Action(Action::Type { line, .. }) = &log[place].kind else { return None };
+    let is_silent = until(run.index().terminals(), log.len()).last() == Some(&place);
+    let is_unanswered = |sent: &Operation| {
+        sent.outcome == Outcome::Waiting && sent.was_redirected()
+            || matches!(last_response(sent), Some(Response::ConnectionFailed(_)))
+    };
+    Some((line, is_silent || first_command(run, &log[place]).is_some_and(is_unanswered)))
+}
+
+fn last_response(operation: &Operation) -> Option<&Response> {
+    operation.attempts.last()?.response.as_ref().map(|(_, response)| response)
+}
+
+/// Whether the last line failed because the server had closed the prompt's connection.
+pub(crate) fn was_connection_closed(run: &Run) -> bool {
+    let log = run.log();
+    let last = |places| until(places, log.len()).last().map(|&place| &log[place]);
+    let (Some(typed), Some(shown)) = (last(run.index().typed()), last(run.index().terminals()))
+    else {
+        return false;
+    };
+    // After `SHUTDOWN` or Ctrl-C, redis-cli reports no error.
+    let has_error =
+        matches!(&shown.kind, EntryKind::Output(it) if it.stream == OutputStream::Stderr);
+    // A subscriber has had its reply, and exits when it loses the connection.
+    let has_exited = matches!(typed.kind, EntryKind::Action(Action::Type { client, .. }) if run.index().ended(client, log.len()).is_some());
+    let is_closed = |sent: &Operation| {
+        last_response(sent) == Some(&Response::NoReply)
+            || has_exited && sent.outcome == Outcome::Acknowledged
+    };
+    has_error && first_command(run, typed).is_some_and(is_closed)
+}
+
+/// Suggests `--cluster check` and then `--cluster fix` if slots have no owner, or their owner failed before the run.
+pub fn fix(run: &Run) -> Option<String> {
+    let world = run.world();
+    let entry = default_server(run)?;
+    let (_, service) = run.timeline().services().last()?;
+    let lost = service.count(|answer| answer == SlotAnswer::Unowned);
+    let never_ran = |ix| world.state(ix) == ContainerState::Created;
+    let is_whole = lost == 0 && !service.owners().into_iter().any(never_ran);
+    if is_whole || world.node(entry)?.cluster().size() < 2 {
+        return None;
+    }
+    let place = world.spec().servers().position(|(ix, _)| ix == entry)?;
+    let address = address::for_a_cluster(world.spec()).into_iter().nth(place)?;
+    let log = run.log();
+    let last = until(run.index().typed(), log.len()).last().map(|&place| &log[place].kind);
+    let action = match last {
+        // If `fix` refuses, its own output explains why and what forcing it would cost.
+        Some(EntryKind::Action(Action::Shell { line, .. })) if line.contains("--cluster fix") => {
+            return None;
+        }
+        Some(EntryKind::Action(Action::Shell { line, .. })) if line.contains("--cluster check") => {
+            "fix"
+        }
+        _ => "check",
+    };
+    Some(format!("redis-cli --cluster {action} {address}"))
+}
+
+/// The next command to try: a first SET, and then a GET of the key that was written.
+fn next(run: &Run) -> Option<String> {
+    let log = run.log();
+    let typed = until(run.index().typed(), log.len());
+    if typed.is_empty() {
+        return Some(FIRST.to_owned());
+    }
+    let mut lines = typed.iter().rev().filter_map(|&place| match &log[place].kind {
+        EntryKind::Action(Action::Type { line, .. }) => Some((place, line.as_str())),
+        _ => None,
+    });
+    let (place, line) = lines.next()?;
+    // redis-cli only notices a restarted server when a line fails. Repeating the line reconnects.
+    if was_connection_closed(run) {
+        return Some(line.to_owned());
+    }
+    let mut words = line.split_whitespace();
+    let (name, key) = (words.next()?.to_lowercase(), words.next()?);
+    // Suggest reading a key again once something important has happened.
+    let since = run.index().at_least(crate::simulation::run::log_importance::Weight::Major);
+    let has_changed = until(since, log.len()).last().is_some_and(|&last| place < last);
+    (name == "set" || (name == "get" && has_changed)).then(|| format!("get {key}"))
+}

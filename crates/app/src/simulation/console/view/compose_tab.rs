@@ -1,0 +1,103 @@
+//! The console's Compose tab: the output of `docker compose up -d` and then `docker compose logs -f`, up to the cursor.
+//!
+//! It looks like a terminal in which the second command was typed as soon as the first had ended. [`ComposeUp`] and the
+//! log index determine what has happened; the text comes from [`print`] and from the servers' own logs.
+
+use super::ansi_colors::plain;
+use super::{ConsoleLine, MAX_LINES, line};
+use crate::Session;
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::{DockerLine, DockerOutput, until};
+use slotlab_client_tools::compose::print::{self, COLUMNS, RowProgress};
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
+use slotlab_engine::sim::docker::ComposeUp;
+
+/// The shell's prompt.
+const SHELL: &str = "$ ";
+
+/// The tab's last lines.
+pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
+    let (spec, now) = (run.world().spec(), run.world().now());
+    let log = run.log();
+    if session.guest.is_some() && spec.is_plain() {
+        // Servers of `slotlab serve --nodes`, on one machine's loopback: there is no Docker.
+        let printed = run.index().printed().iter().filter(|line| line.place < log.len());
+        let width = longest_name(spec);
+        return printed.map(|own| shown(run, own, width, log[own.place].at)).collect();
+    }
+    // Use the initial spec, because a server that was added later was not started by this command.
+    let first = run.built();
+    let mut up = ComposeUp::new(first);
+    for &place in until(run.index().up_steps(), log.len()) {
+        up.handle_entry(first, &log[place]);
+    }
+    let mut lines = typed(run, run.start(), "docker compose up -d");
+    lines.extend(run.warnings().iter().map(|text| line(run, run.start(), text, "out")));
+    lines.extend(table(run, &up, columns(session.page.stage.0)));
+    let Some(over) = up.over().filter(|&over| over <= now) else { return lines };
+    lines.extend(up.error().map(|why| line(run, over, why, "bad")));
+    let of = session.page.logs_of.and_then(|ix| Some((ix, spec.container(ix)?)));
+    let service = of.map_or(String::new(), |(_, own)| format!(" {}", own.service));
+    lines.extend(typed(run, over, &format!("docker compose logs -f{service}")));
+    let printed = run.index().printed();
+    let printed = &printed[..printed.partition_point(|line| line.place < log.len())];
+    let theirs = printed.iter().rev().filter(|line| of.is_none_or(|(ix, _)| line.of == ix));
+    let last: Vec<&DockerLine> = theirs.take(MAX_LINES).collect();
+    let width = longest_name(spec);
+    // Lines that were logged before `logs -f` started appear when it starts.
+    let at = |printed: &DockerLine| log[printed.place].at.max(over);
+    lines.extend(last.into_iter().rev().map(|own| shown(run, own, width, at(own))));
+    lines
+}
+
+/// The services by which the logs can be filtered; none without Docker.
+pub(super) fn services(session: &Session, run: &Run) -> Vec<(ContainerIx, String, bool)> {
+    let spec = run.world().spec();
+    if spec.is_plain() {
+        return Vec::new();
+    }
+    let of = |ix| session.page.logs_of == Some(ix);
+    let all = run.world().container_ixs();
+    all.filter_map(|ix| Some((ix, spec.container(ix)?.service.clone(), of(ix)))).collect()
+}
+
+fn typed(run: &Run, at: Time, command: &str) -> Vec<ConsoleLine> {
+    vec![ConsoleLine { prompt: SHELL.into(), ..line(run, at, command, "cmd") }]
+}
+
+fn table(run: &Run, up: &ComposeUp, columns: usize) -> Vec<ConsoleLine> {
+    let rows = up.rows(run.built(), run.world().now());
+    let failed = rows.iter().map(|row| row.progress == RowProgress::Failed);
+    let failed: Vec<bool> = std::iter::once(false).chain(failed).collect();
+    let text = print::up(&rows, columns).into_iter().zip(failed);
+    text.map(|(text, failed)| line(run, run.start(), text, if failed { "bad" } else { "out" }))
+        .collect()
+}
+
+fn shown(run: &Run, printed: &DockerLine, width: usize, at: Time) -> ConsoleLine {
+    let name = run.container_name(printed.of);
+    match &printed.says {
+        DockerOutput::Line(text) => {
+            let (text, prompt) = (plain(text), print::log_line(name, width, ""));
+            ConsoleLine { prompt, ..line(run, at, text, "out") }
+        }
+        DockerOutput::Exited(code) => line(run, at, print::exited(name, *code), "out"),
+        DockerOutput::Refused(why) => line(run, at, why.as_str(), "bad"),
+    }
+}
+
+/// The length of the longest container name, to which the others are padded.
+fn longest_name(spec: &Spec) -> usize {
+    spec.containers.iter().map(|container| container.name.len()).max().unwrap_or(0)
+}
+
+/// The number of text columns in a console that is `width` pixels wide. Compose fits its table to its terminal.
+pub(super) fn columns(width: f64) -> usize {
+    /// The width of one character in the console, in pixels.
+    const LETTER: f64 = 7.3;
+    /// The pixels beside the text: the timestamp, and the margin on the right.
+    const BESIDE: f64 = 72.0 + 8.0 + 16.0 + 12.0;
+    (((width - BESIDE) / LETTER) as usize).min(COLUMNS)
+}

@@ -1,0 +1,69 @@
+//! Formats the progress of `docker stop`, `docker compose up` and similar commands at the cursor.
+//!
+//! The command's plan lists its steps, and the run's log says which of them are done.
+
+use super::compose_tab::columns;
+use super::{ConsoleLine, line};
+use crate::simulation::console::queue::done_at;
+use crate::simulation::console::shell::command::DockerTool;
+use crate::simulation::run::Run;
+use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
+use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::page::Page;
+use slotlab_engine::sim::terminal::docker::lifecycle::{LifecyclePlan, LifecycleStep};
+
+/// The output of the Docker command at log index `place`.
+pub(super) fn lines(
+    page: &Page,
+    run: &Run,
+    place: usize,
+    plan: &LifecyclePlan,
+) -> Vec<ConsoleLine> {
+    let at = run.log()[place].at;
+    let done = |step: &LifecycleStep| done_at(run, place, step);
+    let refused = plan.refused.lines().map(|text| line(run, at, text, "bad"));
+    match plan.by {
+        // Docker names each container when it is done with it.
+        DockerTool::Docker => {
+            let done = plan.steps.iter().filter_map(|step| Some((done(step)?, step.ix)));
+            let names = done.map(|(at, ix)| line(run, at, run.container_name(ix), "out"));
+            refused.chain(names).collect()
+        }
+        DockerTool::Compose if plan.steps.is_empty() => refused.collect(),
+        DockerTool::Compose => {
+            let now = run.world().now();
+            let container = |step: &LifecycleStep| {
+                let what = format!("Container {}", run.container_name(step.ix));
+                row(what, [step.doing, step.done], at, done(step), now)
+            };
+            let ends = plan.steps.iter().map(&done);
+            let all: Option<Vec<Time>> = ends.collect();
+            let mut rows: Vec<UpRow> = network(&plan.made, ["Creating", "Created"], at, now);
+            rows.extend(plan.steps.iter().map(container));
+            // A network can only be removed once no container is left in it.
+            if let Some(last) = all.and_then(|all| all.into_iter().max()) {
+                rows.extend(network(&plan.removed, ["Removing", "Removed"], last, now));
+            }
+            let table = print::progress(plan.title, &rows, columns(page.stage.0));
+            refused.chain(table.into_iter().map(|text| line(run, at, text, "out"))).collect()
+        }
+    }
+}
+
+/// The time to create or remove a network or a volume, in microseconds.
+const NETWORK_US: u64 = 90_000;
+
+fn network(all: &[String], status: [&str; 2], from: Time, now: Time) -> Vec<UpRow> {
+    let end = from.plus_micros(NETWORK_US);
+    let end = (end <= now).then_some(end);
+    all.iter().map(|what| row(what.clone(), status, from, end, now)).collect()
+}
+
+fn row(what: String, [doing, done]: [&str; 2], from: Time, end: Option<Time>, now: Time) -> UpRow {
+    let (status, progress) = match end {
+        Some(_) => (done, RowProgress::Done),
+        None => (doing, RowProgress::Working),
+    };
+    let ms = end.unwrap_or(now).micros_since(from) / 1000;
+    UpRow { what, status: status.to_owned(), progress, ms }
+}

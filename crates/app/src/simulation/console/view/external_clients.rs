@@ -1,0 +1,53 @@
+//! Decodes the requests that clients outside the simulation sent, and formats them as typed commands.
+
+use slotlab_common::primitives::quote::quoted;
+use slotlab_common::primitives::request::{Limits, Requests};
+use slotlab_engine::sim::ClientId;
+use std::collections::BTreeMap;
+
+/// The request parser of each external client, which buffers an incomplete command.
+#[derive(Default)]
+pub(super) struct OutsideRequests(BTreeMap<ClientId, Requests>);
+
+/// The length in bytes at which a command is truncated.
+const LONGEST: usize = 240;
+
+impl OutsideRequests {
+    /// Feeds bytes from a client to its parser, and returns the commands that they complete.
+    pub(super) fn feed(&mut self, client: ClientId, bytes: &[u8]) -> Vec<String> {
+        let requests = self.0.entry(client).or_default();
+        requests.feed(bytes);
+        let mut said = Vec::new();
+        loop {
+            match requests.next(Limits::default()) {
+                Ok(Some(argv)) => said.push(typed(&argv)),
+                Ok(None) => return said,
+                Err(_) => {
+                    said.push(typed(&[bytes.to_vec().into()]));
+                    return said;
+                }
+            }
+        }
+    }
+}
+
+fn typed(words: &[bytes::Bytes]) -> String {
+    let mut line = Vec::new();
+    for word in words {
+        if !line.is_empty() {
+            line.push(b' ');
+        }
+        let plain = |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+        if !word.is_empty() && word.iter().all(plain) {
+            line.extend_from_slice(word)
+        } else {
+            quoted(word, &mut line)
+        }
+        if LONGEST < line.len() {
+            line.truncate(LONGEST);
+            line.extend("…".bytes());
+            break;
+        }
+    }
+    String::from_utf8_lossy(&line).into_owned()
+}

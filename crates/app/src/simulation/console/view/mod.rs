@@ -1,0 +1,118 @@
+//! View data for the console: the prompt at the bottom of the page with the last reply above it, and the panel that
+//! opens over it with tabs for the terminal, the log and the output of `docker compose`.
+//!
+//! Each tab shows only its last lines, which it finds through the run's log index. Old lines are dropped in batches, so
+//! that the visible ones do not move with every new line.
+
+mod ansi_colors;
+mod compose_tab;
+mod container_names;
+mod container_progress;
+mod external_clients;
+mod log_tab;
+mod prompt_row;
+mod shell_output;
+mod terminal_tab;
+pub mod transcript;
+
+pub use slotlab_ui_protocol::view::console::{Console, ConsoleLine};
+
+pub(crate) use ansi_colors::plain;
+pub use ansi_colors::{StyledSpan, TextStyle};
+pub(crate) use prompt_row::bytes_note;
+pub use prompt_row::{PromptSuggestion, PromptView};
+pub use transcript::transcript;
+
+use super::shell::suggest::exec_line_for_unreachable;
+use crate::Session;
+use crate::simulation::playback::view::time_format::seconds;
+use crate::simulation::run::Run;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::page::ConsoleTab;
+use slotlab_engine::sim::ClientId;
+
+/// The maximum number of lines that a tab shows.
+const MAX_LINES: usize = 2000;
+/// The number of old lines that are dropped at once, so that the others do not move with each new one.
+const STEP: usize = 500;
+
+/// The index from which at most the last `most` of `all` items are kept, rounded up to a multiple of `STEP`.
+fn first_of_last(all: usize, most: usize) -> usize {
+    all.saturating_sub(most).next_multiple_of(STEP).min(all)
+}
+
+/// The console of a session.
+pub fn draw(session: &Session) -> Console {
+    let run = session.run.as_ref();
+    let lines = run.map(|run| match session.page.console {
+        ConsoleTab::Cli => terminal_tab::lines(session, run),
+        ConsoleTab::Log => log_tab::lines(session.page.lang, run),
+        ConsoleTab::Compose => compose_tab::lines(session, run),
+    });
+    let asked = session.asked();
+    let choice = |(place, &ix): (usize, &ContainerIx)| {
+        (ix, run.map(|run| run.shown_name(place).to_owned()).unwrap_or_default(), asked == Some(ix))
+    };
+    let servers = run.map(|run| run.shown_servers()).unwrap_or_default();
+    let page = &session.page;
+    Console {
+        open: page.open.console,
+        height: page.shown_console(),
+        most: page.max_console_height(),
+        tab: session.page.console,
+        lines: last(lines.unwrap_or_default()),
+        entry: prompt_row::draw(session),
+        ways_in: run.map(|run| ways_in(session, run)).unwrap_or_default(),
+        choices: servers.iter().enumerate().map(choice).collect(),
+        services: run.map(|run| compose_tab::services(session, run)).unwrap_or_default(),
+        follow: session.follow,
+    }
+}
+
+fn ways_in(session: &Session, run: &Run) -> Vec<String> {
+    run.shown_servers()
+        .iter()
+        .filter_map(|&ix| exec_line_for_unreachable(run, ix, session.follow))
+        .collect()
+}
+
+/// The output of the last typed line; `None` until its prompt is back.
+pub fn printed(session: &Session) -> Option<Vec<String>> {
+    (!prompt_row::draw(session).busy).then(|| so_far(session))
+}
+
+/// The output of the last typed line up to now.
+pub fn so_far(session: &Session) -> Vec<String> {
+    let lines = session.run.iter().flat_map(|run| output(terminal_tab::last(session, run)));
+    lines.map(|line| line.text()).collect()
+}
+
+/// The output of the last typed line without a length limit, and without the output of `programs`.
+pub(crate) fn so_far_without(session: &Session, programs: &[ClientId]) -> Vec<ConsoleLine> {
+    let Some(run) = &session.run else { return Vec::new() };
+    output(terminal_tab::last_without(session, run, programs, usize::MAX))
+}
+
+/// The lines after the command itself.
+fn output(screen: terminal_tab::Screen) -> Vec<ConsoleLine> {
+    screen.lines.into_iter().skip_while(|line| line.class == "cmd").collect()
+}
+
+/// A console line without a prompt.
+fn line(run: &Run, at: Time, text: impl Into<String>, class: &'static str) -> ConsoleLine {
+    let time = seconds(run.zero(), at);
+    let spans = vec![StyledSpan { text: text.into(), ink: TextStyle::Plain }];
+    ConsoleLine { time, prompt: String::new(), spans, class, at }
+}
+
+/// Keeps the last lines, and clears each timestamp that repeats the one above.
+fn last(mut lines: Vec<ConsoleLine>) -> Vec<ConsoleLine> {
+    lines.drain(..first_of_last(lines.len(), MAX_LINES));
+    for n in (1..lines.len()).rev() {
+        if lines[n].time == lines[n - 1].time {
+            lines[n].time.clear();
+        }
+    }
+    lines
+}

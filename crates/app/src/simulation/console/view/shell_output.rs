@@ -1,0 +1,84 @@
+//! Formats the output that the console's shell produces itself: container logs, the help, and hints for unknown
+//! commands.
+
+use super::ansi_colors::plain;
+use super::{ConsoleLine, MAX_LINES, line};
+use crate::simulation::console::shell::command::{DockerTool, Logs, Unknown};
+use crate::simulation::console::shell::pipe_filters::Filter;
+use crate::simulation::console::shell::usage::TABLE;
+use crate::simulation::console::shell::{ShellReply, suggest};
+use crate::simulation::console::terminal;
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::{DockerOutput, until};
+use slotlab_client_tools::compose::print;
+use slotlab_common::i18n::{Lang, text, word};
+
+/// The containers' log lines up to the command at log index `place`. If it follows the logs, also those until the next
+/// line is typed.
+pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> Vec<ConsoleLine> {
+    let log = run.log();
+    let typed = until(run.index().typed(), log.len());
+    let next = typed.iter().find(|&&other| place < other).copied();
+    let end = if logs.follow { next.unwrap_or(log.len()) } else { place };
+    let printed = run.index().printed();
+    let containers = &logs.of;
+    let between = |from: usize, to: usize| {
+        let [from, to] = [from, to].map(|at| printed.partition_point(|output| output.place < at));
+        printed[from..to].iter().filter(|output| containers.contains(&output.of))
+    };
+    let limit = logs.tail.unwrap_or(MAX_LINES);
+    let mut before: Vec<_> = between(0, place).rev().take(limit).collect();
+    before.reverse();
+    let after = between(place, end.max(place));
+    let width = containers.iter().map(|&ix| run.container_name(ix).len()).max().unwrap_or(0);
+    let shown = before.into_iter().chain(after).filter_map(|output| {
+        let (container, DockerOutput::Line(text)) = (output.of, &output.says) else { return None };
+        let name = match logs.by {
+            DockerTool::Compose => print::log_line(run.container_name(container), width, ""),
+            DockerTool::Docker => String::new(),
+        };
+        Some(name + &plain(text))
+    });
+    let at = log[place].at;
+    let shown = filters.iter().fold(shown.collect(), |lines, filter| filter.pass(lines));
+    shown.into_iter().map(|text| line(run, at, text, "out")).collect()
+}
+
+/// The translated lines of a reply: the help, or the hint for a command that is not available.
+pub(super) fn translated_lines(lang: Lang, run: &Run, reply: &ShellReply) -> Vec<String> {
+    match reply {
+        ShellReply::Help => help(lang),
+        ShellReply::NoDocker => vec![word(lang, "shell-no-docker")],
+        ShellReply::Unknown(unknown) => {
+            let (first, what) = match unknown {
+                Unknown::Program(name) => (format!("{name}: command not found"), "shell-there-is"),
+                Unknown::Redis(command) => {
+                    let name = command.split(' ').next().unwrap_or_default();
+                    let how = suggest::default_server(run)
+                        .map(|node| terminal::command(run.world().spec(), node, true).1);
+                    let line = format!("redis-cli {} {command}", how.unwrap_or_default().join(" "));
+                    let instead = text(lang, "shell-is-redis", &[("line", line.into())]);
+                    return vec![format!("{name}: command not found"), instead];
+                }
+                Unknown::Docker(line) => (
+                    text(lang, "shell-not-here", &[("line", line.as_str().into())]),
+                    "shell-there-is",
+                ),
+            };
+            vec![first, word(lang, what)]
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn help(lang: Lang) -> Vec<String> {
+    let rows = TABLE.iter().filter_map(|command| {
+        let usage = format!("{} {}", command.name, command.arguments);
+        Some((usage.trim_end().to_owned(), word(lang, command.says?)))
+    });
+    let rows: Vec<(String, String)> = rows.collect();
+    let width = rows.iter().map(|(usage, _)| usage.len()).max().unwrap_or(0);
+    let rows =
+        rows.into_iter().map(|(usage, description)| format!("{usage:width$}  {description}"));
+    std::iter::once(word(lang, "shell-help")).chain(rows).collect()
+}

@@ -1,0 +1,317 @@
+//! The console's terminal tab: each typed line with its prompt and its output, rebuilt from the run's log.
+
+use super::ansi_colors::{AnsiParser, TextStyle, push};
+use super::external_clients::OutsideRequests;
+use super::{
+    ConsoleLine, MAX_LINES, container_names, container_progress, first_of_last, line, shell_output,
+};
+use crate::Session;
+use crate::simulation::console::remarks::{Remark, Remarks};
+use crate::simulation::console::shell::ShellReply;
+use crate::simulation::console::shell::pipe_filters::Filter;
+use crate::simulation::explanation::view::surprise;
+use crate::simulation::explanation::{command_before, typed_line};
+use crate::simulation::requests::index::is_typed;
+use crate::simulation::requests::{latest, text};
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::until;
+use slotlab_client_tools::cli::OutputPart;
+use slotlab_client_tools::cli::args::ReplyFormat;
+use slotlab_client_tools::cli::format::{as_received, format};
+use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::remark::REMARK_CLASS;
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryId, EntryKind, Who};
+use slotlab_engine::timeline::Answered;
+
+/// The maximum number of log entries that are read. One line may take many, such as the dots of a reshard.
+const MAX_ENTRIES: usize = 3 * MAX_LINES;
+
+/// The tab's last lines.
+pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
+    let places = on_screen(session, run);
+    let places = &places[first_of_last(places.len(), MAX_ENTRIES)..];
+    let mut lines = read(&session.page, run, places, Some(&session.remarks)).lines;
+    lines.extend(remark(session, run).filter(|_| !lines.is_empty()));
+    lines.extend(pressed(session, run).into_iter().flat_map(|it| it.lines));
+    lines
+}
+
+/// The sentence below the reply to the last typed line, unless the screen was cleared after it.
+pub(super) fn remark(session: &Session, run: &Run) -> Option<ConsoleLine> {
+    let now = run.world().now();
+    let (typed, _) = command_before(run, now).filter(|it| session.wiped < Some(it.0.id))?;
+    let remark = session.remarks.on(typed).filter(|it| it.at <= now)?;
+    Some(remark_line(&session.page, run, remark))
+}
+
+fn remark_line(page: &Page, run: &Run, remark: &Remark) -> ConsoleLine {
+    line(run, remark.at, surprise::remark(page.lang, run, &remark.surprise), REMARK_CLASS)
+}
+
+/// The request on the ring and its reply, if a lesson's `send` line has sent it. The reply is here before the drawing has ended.
+pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
+    let request = session
+        .navigation
+        .requests
+        .drawn(run)
+        .filter(|it| is_typed(it) && !run.is_terminal(it.client))?;
+    // That line starts a cluster client. A typed line prints for itself, and a slot's move only asks one node.
+    let is_button = |it: &Action| matches!(it, Action::RunJob { argv, .. } if argv.first().is_some_and(|it| it == "-c"));
+    let cause = run.timeline().actions_played().iter().rfind(|it| it.0 <= request.started_at)?;
+    if run.busy().is_some() || !is_button(&cause.1) {
+        return None;
+    }
+    let mut screen = Screen::default();
+    let operations = [request].into_iter().chain(latest::wait_after(run.world(), request));
+    for (operation, attempt) in operations.flat_map(|it| std::iter::repeat(it).zip(&it.attempts)) {
+        let at = operation.started_at;
+        let prompt = format!("{}> ", attempt.node.map(|it| run.name_of(it)).unwrap_or_default());
+        screen.lines.push(ConsoleLine {
+            prompt,
+            ..line(run, at, text::command(&operation.command), "cmd")
+        });
+        let reply = attempt.reply().map(|it| {
+            String::from_utf8_lossy(&format(it, ReplyFormat::Standard, false)).into_owned()
+        });
+        let printed = reply.or_else(|| text::response(attempt)).unwrap_or_default();
+        screen.lines.extend(printed.lines().take(MAX_LINES).map(|it| line(run, at, it, class(it))));
+    }
+    (!screen.lines.is_empty()).then_some(screen)
+}
+
+/// The last typed line and its output.
+pub(super) fn last(session: &Session, run: &Run) -> Screen {
+    last_without(session, run, &[], MAX_ENTRIES)
+}
+
+/// The last typed line and its output without that of `programs`, from at most `max_entries` log entries.
+pub(super) fn last_without(
+    session: &Session,
+    run: &Run,
+    programs: &[ClientId],
+    max_entries: usize,
+) -> Screen {
+    let places = on_screen(session, run);
+    let typed = until(run.index().typed(), run.log().len()).last().copied().unwrap_or_default();
+    let first = places.partition_point(|&place| place < typed);
+    let first = first.max(places.len().saturating_sub(max_entries));
+    let mut places = places[first..].to_vec();
+    places.retain(|&place| programs.iter().all(|&it| run.log()[place].source != Who::Client(it)));
+    read(&session.page, run, &places, None)
+}
+
+/// The log indexes of the terminal's entries since the screen was last cleared.
+fn on_screen<'a>(session: &Session, run: &'a Run) -> &'a [usize] {
+    let log = run.log();
+    let places = until(run.index().terminals(), log.len());
+    let wiped = session.wiped.unwrap_or(EntryId(0));
+    &places[places.partition_point(|&place| log[place].id <= wiped)..]
+}
+
+fn read(page: &Page, run: &Run, places: &[usize], remarks: Option<&Remarks>) -> Screen {
+    let log = run.log();
+    let mut screen = Screen::default();
+    let since = places.first().map(|&place| log[place].id);
+    let answers = run.timeline().answers();
+    let mut answers = answers.iter().skip_while(|answer| Some(answer.after) < since).peekable();
+    let mut due = None;
+    for &place in places {
+        while let Some(answer) = answers.next_if(|answer| answer.after < log[place].id) {
+            screen.show_answer(run, answer);
+        }
+        if typed_line(&log[place]).is_some() {
+            let own = remarks.and_then(|it| it.on(&log[place]));
+            if let Some(previous) = std::mem::replace(&mut due, own).filter(|_| !screen.open) {
+                screen.end_pipe();
+                screen.lines.push(remark_line(page, run, previous));
+            }
+        }
+        screen.show(page, run, place);
+    }
+    answers.for_each(|answer| screen.show_answer(run, answer));
+    screen.end_pipe();
+    screen
+}
+
+/// The content of a terminal screen, built up entry by entry.
+#[derive(Default)]
+pub(super) struct Screen {
+    pub(super) lines: Vec<ConsoleLine>,
+    /// Whether the last line is unterminated, such as a question or continuing output.
+    pub(super) open: bool,
+    /// The colour that was set last. It applies until it is reset, even lines later.
+    parser: AnsiParser,
+    outside: OutsideRequests,
+    /// The interactive client whose line or reply was shown last.
+    front: Option<ClientId>,
+    /// The index of the first line that is piped, and the filters that apply from there on.
+    pub(super) pipe: Option<(usize, Vec<Filter>)>,
+    /// Whether `clear` is ignored, as in a transcript.
+    pub(super) keeps: bool,
+}
+
+impl Screen {
+    pub(super) fn show(&mut self, page: &Page, run: &Run, place: usize) {
+        let entry = &run.log()[place];
+        match &entry.kind {
+            EntryKind::Action(Action::Type { line: typed, client }) => {
+                self.end_pipe();
+                self.front = Some(*client);
+                let asked = self.lines.pop_if(|_| self.open).map(|question| question.text());
+                let prompt = asked.unwrap_or_else(|| run.prompt(entry).to_owned());
+                self.typed(run, entry, prompt, typed);
+            }
+            EntryKind::Action(Action::Shell { line: typed, .. }) => {
+                self.end_pipe();
+                self.typed(run, entry, run.prompt(entry).to_owned(), &typed.replace('\u{3}', "^C"));
+                self.reply(page, run, place);
+            }
+            EntryKind::Action(Action::OpenClient { argv, .. }) => {
+                self.typed(run, entry, "$ ".to_owned(), &format!("redis-cli {}", argv.join(" ")));
+            }
+            EntryKind::Output(output) => {
+                self.name_question(run, place);
+                for part in output.parts() {
+                    match part {
+                        OutputPart::Text(text) => self.show_text(run, entry, &text),
+                        OutputPart::Note(note) => {
+                            self.lines.push(line(run, entry.at, note.localize(page.lang), "say"));
+                            self.open = false;
+                        }
+                    }
+                }
+            }
+            EntryKind::Action(Action::Bytes { client, bytes }) => {
+                let to = run.dialed(*client).map(|to| to.to_string()).unwrap_or_default();
+                for said in self.outside.feed(*client, bytes) {
+                    self.typed(run, entry, format!("{to} #{}> ", client.0), &said);
+                }
+            }
+            EntryKind::Action(_)
+            | EntryKind::KeysAdded { .. }
+            | EntryKind::Fact(_)
+            | EntryKind::Logged(_)
+            | EntryKind::Life(_)
+            | EntryKind::Reply(_)
+            | EntryKind::NoReply(_)
+            | EntryKind::Ended(_)
+            | EntryKind::Load(_)
+            | EntryKind::Write(_) => {}
+        }
+    }
+
+    fn show_text(&mut self, run: &Run, entry: &Entry, text: &str) {
+        // The escape sequence that `clear` prints.
+        if text.contains("\u{1b}[2J") && !self.keeps {
+            self.lines.clear();
+        }
+        for piece in text.split_inclusive('\n') {
+            for part in self.parser.read(piece) {
+                self.print(run, entry, &part.text, part.ink);
+            }
+        }
+    }
+
+    /// Repeats a command above its reply if the reply arrives after a line was typed into another terminal.
+    fn name_question(&mut self, run: &Run, place: usize) {
+        let (log, Who::Client(client)) = (run.log(), run.log()[place].source) else { return };
+        if self.front == Some(client) {
+            return;
+        }
+        let typed = until(run.index().typed(), place);
+        let asked = typed.iter().rev().map(|&at| &log[at]).find_map(|entry| match &entry.kind {
+            EntryKind::Action(Action::Type { client: own, line }) if *own == client => {
+                Some((entry, line))
+            }
+            _ => None,
+        });
+        let Some((asked, line)) = asked else { return };
+        self.front = Some(client);
+        if typed.last().is_some_and(|&last| log[last].id != asked.id) {
+            self.typed(run, &log[place], run.prompt(asked).to_owned(), line);
+        }
+    }
+
+    pub(super) fn typed(&mut self, run: &Run, entry: &Entry, prompt: String, typed: &str) {
+        // A command of several lines has the shell's second prompt before the later ones.
+        let prompts = std::iter::once(prompt).chain(std::iter::repeat("> ".to_owned()));
+        let lines = typed.split('\n').zip(prompts);
+        self.lines.extend(
+            lines
+                .map(|(typed, prompt)| ConsoleLine { prompt, ..line(run, entry.at, typed, "cmd") }),
+        );
+        self.open = false;
+    }
+
+    /// Shows the shell's reply to the line at log index `place`.
+    fn reply(&mut self, page: &Page, run: &Run, place: usize) {
+        let entry = &run.log()[place];
+        let (lang, from) = (page.lang, self.lines.len());
+        match run.reply(entry) {
+            None => {}
+            Some(ShellReply::Program(filters)) if filters.is_empty() => {}
+            Some(ShellReply::Program(filters)) => {
+                self.pipe = Some((self.lines.len(), filters.clone()));
+            }
+            Some(ShellReply::Text(text)) => {
+                let lines = text.lines().map(|text| line(run, entry.at, text, class(text)));
+                self.lines.extend(lines);
+            }
+            Some(ShellReply::Clear) if self.keeps => {}
+            Some(ShellReply::Clear) => self.lines.clear(),
+            Some(ShellReply::Plan(plan)) => {
+                self.lines.extend(container_progress::lines(page, run, place, plan))
+            }
+            Some(ShellReply::Logs(logs, filters)) => {
+                self.lines.extend(shell_output::logs(run, place, logs, filters));
+            }
+            Some(reply @ (ShellReply::Help | ShellReply::Unknown(_) | ShellReply::NoDocker)) => {
+                let says = shell_output::translated_lines(lang, run, reply).into_iter();
+                self.lines.extend(says.map(|text| line(run, entry.at, text, "out")));
+            }
+        }
+        let called = container_names::names(lang, run, self.lines.get(from..).unwrap_or_default());
+        self.lines.extend(called.map(|text| line(run, entry.at, text, "say")));
+    }
+
+    pub(super) fn show_answer(&mut self, run: &Run, answer: &Answered) {
+        let reply = as_received(answer.reply.clone(), answer.protocol);
+        let text = format(&reply, ReplyFormat::Standard, false);
+        for text in String::from_utf8_lossy(&text).lines().take(MAX_LINES) {
+            let prompt = format!("#{} ", answer.to.0);
+            self.lines.push(ConsoleLine { prompt, ..line(run, answer.at, text, class(text)) });
+        }
+        self.open = false;
+    }
+
+    /// Prints a text of one colour.
+    fn print(&mut self, run: &Run, entry: &Entry, text: &str, ink: TextStyle) {
+        for part in text.split_inclusive('\n') {
+            if !self.open {
+                let empty = line(run, entry.at, "", class(part));
+                self.lines.push(ConsoleLine { time: String::new(), spans: Vec::new(), ..empty });
+            }
+            if let Some(last) = self.lines.last_mut() {
+                push(&mut last.spans, part.trim_end_matches('\n'), ink);
+            }
+            self.open = !part.ends_with('\n');
+        }
+    }
+
+    /// Passes the lines that a program has printed so far through its pipe's filters.
+    pub(super) fn end_pipe(&mut self) {
+        let Some((from, filters)) = self.pipe.take() else { return };
+        let Some(first) = self.lines.get(from).cloned() else { return };
+        let texts = self.lines.drain(from..).map(|line| line.text()).collect();
+        let left = filters.iter().fold(texts, |texts: Vec<String>, filter| filter.pass(texts));
+        self.lines.extend(left.into_iter().map(|text| first.with(text)));
+        self.open = false;
+    }
+}
+
+/// The CSS class for a line of a program's output: `bad` for errors, otherwise `out`.
+pub(super) fn class(text: &str) -> &'static str {
+    const BAD: [&str; 6] =
+        ["(error)", "Error:", "Could not connect", "[ERR]", "Error response", "no such service"];
+    if BAD.iter().any(|start| text.starts_with(start)) { "bad" } else { "out" }
+}

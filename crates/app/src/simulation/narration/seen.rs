@@ -1,0 +1,83 @@
+//! Remembers which kinds of chapter this browser has already shown in slow motion. The playground plays those quickly
+//! from then on.
+
+use crate::effects::{BrowserState, Effects};
+use crate::simulation::run::Run;
+use crate::simulation::run::operations::Phase;
+use crate::simulation::run::story_steps::Beat;
+use slotlab_engine::story::{ChapterKind, Fault};
+use std::collections::BTreeSet;
+
+/// The storage key. Its value is a list of chapter names, separated by spaces.
+const STORAGE_KEY: &str = "narrated";
+
+#[derive(Debug, Default)]
+pub(crate) struct SeenChapters {
+    /// False in lessons and articles, which narrate every time.
+    pub(crate) is_enabled: bool,
+    names: BTreeSet<String>,
+    is_unsaved: bool,
+}
+
+impl SeenChapters {
+    pub(crate) fn restore(kept: &BrowserState) -> SeenChapters {
+        let stored = kept.always.get(STORAGE_KEY).map_or("", String::as_str);
+        let names = stored.split_whitespace().map(str::to_owned).collect();
+        SeenChapters { names, ..SeenChapters::default() }
+    }
+
+    /// Notes that a beat is on the screen. True if a chapter of its kind was narrated before.
+    pub(crate) fn note_repeat(&mut self, run: &Run, beat: Beat) -> bool {
+        let Some(name) = name(run, beat).filter(|_| self.is_enabled) else { return false };
+        let is_new = self.names.insert(name.to_owned());
+        self.is_unsaved |= is_new;
+        !is_new
+    }
+
+    pub(crate) fn store(&mut self, effects: &mut Effects) {
+        if std::mem::take(&mut self.is_unsaved) {
+            effects.persist(STORAGE_KEY, Vec::from_iter(self.names.iter().cloned()).join(" "));
+        }
+    }
+}
+
+/// The stored name of a beat's kind of chapter. None for the end of an operation, which its summary replaces at once.
+fn name(run: &Run, Beat { of: (story, nth), .. }: Beat) -> Option<&'static str> {
+    if let Some(operation) = run.operations().get(story) {
+        return match operation.chapters.get(nth)?.1 {
+            Phase::Handshake => Some("handshake"),
+            Phase::Known => Some("gossip"),
+            Phase::SlotsOpen => Some("slots-open"),
+            Phase::NewOwner => Some("new-owner"),
+            Phase::JoinedAsMaster
+            | Phase::JoinedAsReplica(_)
+            | Phase::JoinFailed
+            | Phase::Moved
+            | Phase::MoveUnconfirmed
+            | Phase::MoveStopped => None,
+        };
+    }
+    let story = run.stories().all().nth(story)?;
+    Some(match story.chapters.get(nth)?.kind {
+        ChapterKind::Silence if story.slots.is_empty() => "replica-down",
+        ChapterKind::Silence => match story.fault {
+            Fault::Died | Fault::Stopped | Fault::Handover => "master-down",
+            Fault::Paused => "frozen",
+            Fault::CutOff | Fault::Unreached | Fault::Unheard => "unreachable",
+        },
+        ChapterKind::Handover if story.forced => "forced-failover",
+        ChapterKind::Handover => "manual-failover",
+        ChapterKind::Suspected if story.slots.is_empty() => "replica-pfail",
+        ChapterKind::Suspected => "pfail",
+        ChapterKind::Agreed if story.slots.is_empty() => "replica-fail",
+        ChapterKind::Agreed => "fail",
+        ChapterKind::Asks => "election",
+        ChapterKind::Vote => "vote",
+        ChapterKind::Refusal(_) => "vote-denied",
+        ChapterKind::Promoted if story.elections.is_empty() => "takeover",
+        ChapterKind::Promoted => "promotion",
+        ChapterKind::ServedAgain => "served",
+        ChapterKind::Returned => "returned",
+        ChapterKind::Migrated(_) => "replica-migration",
+    })
+}

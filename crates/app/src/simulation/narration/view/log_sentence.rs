@@ -1,0 +1,256 @@
+//! Formats a log entry as one plain sentence, for the log panel, the caption and the timeline's marks.
+
+use crate::simulation::application::view::wording;
+use crate::simulation::partition::Cut;
+use crate::simulation::run::Run;
+use slotlab_client_tools::client::ClientConfig;
+use slotlab_common::i18n::{self, Arg, Lang, text, word};
+use slotlab_client_tools::key_set::display_name;
+use slotlab_common::model::Fact;
+use slotlab_common::model::action::ScriptMode;
+use slotlab_common::model::key_workload::Traffic;
+use slotlab_common::model::new_address::NewAddress;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Slot;
+use slotlab_ui_protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
+use slotlab_engine::script::{keys_added, load_report, write_told};
+use slotlab_engine::sim::{Action, ClockChange, Entry, EntryKind, Life, Place, Rule, Who};
+
+/// The sentence for an entry. `None` for raw output of a terminal or a server, which is not reworded.
+pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
+    let who = match entry.source {
+        Who::Container(ix) => run.name_of(ix),
+        Who::Person | Who::Client(_) => String::new(),
+    };
+    match &entry.kind {
+        EntryKind::Fact(Fact::SlotsMoved { to, first, count, .. }) => {
+            let last = range_end(run, entry, *first, *count);
+            let args = [
+                ("who", who.into()),
+                ("to", run.node_name(*to).into()),
+                ("count", u64::from(*count).into()),
+                ("first", first.to_string().into()),
+                ("last", last.unwrap_or(*first).to_string().into()),
+            ];
+            Some(text(
+                lang,
+                if last.is_some() { "log-owns-range" } else { "log-owns-slots" },
+                &args,
+            ))
+        }
+        EntryKind::Fact(fact) => Some(i18n::fact(lang, &who, fact, &|id| run.node_name(id))),
+        EntryKind::KeysAdded { written, total } => Some(keys_added(lang, *written, *total)),
+        EntryKind::Life(life) => Some(of_life(lang, &who, *life)),
+        EntryKind::Action(action) => of_action(lang, run, action),
+        EntryKind::Load(report) => Some(load_report(lang, report)),
+        EntryKind::Write(write) => Some(write_told(lang, write)),
+        EntryKind::Logged(_)
+        | EntryKind::Output(_)
+        | EntryKind::Reply(_)
+        | EntryKind::NoReply(_)
+        | EntryKind::Ended(_) => None,
+    }
+}
+
+/// The last of `count` slots from `first` on, if they are certain to be one range.
+fn range_end(run: &Run, entry: &Entry, first: Slot, count: u32) -> Option<Slot> {
+    let services = run.timeline().services();
+    let (_, service) = services[..services.partition_point(|(at, _)| *at <= entry.at)].last()?;
+    let span = service.spans.iter().find(|span| span.first == first && span.count() == count)?;
+    let has_more = service.spans.iter().any(|it| it.owner == span.owner && first < it.first);
+    (1 < count && !has_more).then_some(span.last)
+}
+
+fn of_life(lang: Lang, who: &str, life: Life) -> String {
+    let (id, count) = match life {
+        Life::Created => ("life-created", 0),
+        Life::Starting => ("life-starting", 0),
+        Life::Started => ("life-started", 0),
+        Life::Ready => ("life-ready", 0),
+        Life::Exited(137) => ("life-killed", 137),
+        Life::Exited(code) => ("life-exited", u64::from(code.unsigned_abs())),
+        Life::PowerLost => ("life-power-lost", 0),
+        Life::RestartPlanned { in_ms } => ("life-restart-planned", in_ms),
+        Life::NewAddressAssigned { ip, in_ms } => {
+            let args =
+                [("who", who.into()), ("ip", ip.to_string().into()), ("count", in_ms.into())];
+            return text(lang, "life-new-address-assigned", &args);
+        }
+        Life::NoNetworkToJoin => ("life-no-network", 0),
+        Life::AddressInUse => ("life-address-in-use", 0),
+        Life::PortAllocated { port } => ("life-port-allocated", u64::from(port)),
+        Life::LostItsNetwork => ("life-lost-network", 0),
+        Life::Paused => ("life-paused", 0),
+        Life::Resumed => ("life-resumed", 0),
+        Life::Removed => ("life-removed", 0),
+        Life::DiskLost => ("life-disk-lost", 0),
+    };
+    text(lang, id, &[("who", who.into()), ("count", count.into())])
+}
+
+#[inline(never)]
+fn of_new_address(lang: Lang, run: &Run, fault: &NewAddress) -> String {
+    let id = if fault.keeps_disk { "did-new-address" } else { "did-new-address-no-disk" };
+    let first = fault.nodes.first().map(|ix| run.name_of(*ix)).unwrap_or_default();
+    text(lang, id, &[("who", first.into()), ("count", fault.nodes.len().into())])
+}
+
+fn of_application(lang: Lang, config: &ClientConfig) -> String {
+    if *config == ClientConfig::default() {
+        return word(lang, "did-start-application");
+    }
+    text(lang, "application-started", &[("client", wording::client(lang, config).into())])
+}
+
+/// The sentence of an action; None for a client's connection or keystroke.
+#[expect(clippy::too_many_lines, reason = "a table: the sentence of each action")]
+pub(crate) fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
+    let on = |id: &str, ix: ContainerIx| {
+        let container = run.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or("");
+        let args = [("who", Arg::from(run.name_of(ix))), ("container", container.into())];
+        Some(text(lang, id, &args))
+    };
+    match action {
+        Action::Kill(ix) if run.world().has_docker() => on("did-kill-container", *ix),
+        Action::Kill(ix) | Action::KillProcess(ix) => on("did-kill-process", *ix),
+        Action::Crash(ix) => on("did-crash", *ix),
+        Action::Terminate(ix) => on("did-terminate", *ix),
+        Action::Stop(ix) => on("did-stop", *ix),
+        Action::Start(ix) => on("did-start", *ix),
+        Action::Restart(ix) => on("did-restart", *ix),
+        Action::Remove { node, .. } => on("did-remove", *node),
+        Action::Pause(ix) => on("did-pause", *ix),
+        Action::Resume(ix) => on("did-resume", *ix),
+        Action::LoseDisk(ix) => on("did-lose-disk", *ix),
+        Action::LosePower(all) => {
+            let names: Vec<String> =
+                run.world().all_on(all).into_iter().map(|ix| run.name_of(ix)).collect();
+            Some(text(lang, "did-lose-power", &[("who", names.join(", ").into())]))
+        }
+        Action::Clock { node, change } => Some(of_clock(lang, &run.name_of(*node), *change)),
+        Action::AddServer { .. } => Some(word(lang, "did-add-server")),
+        Action::Lift(rule) => Some(of_lift(lang, run, rule)),
+        Action::NewAddress(fault) => Some(of_new_address(lang, run, fault)),
+        Action::StartApplication { spec, .. } => {
+            Some(of_application(lang, &ClientConfig::of(spec)))
+        }
+        Action::StartWriter { .. } => Some(word(lang, "did-start-application")),
+        Action::AddKeys { spec, .. } => {
+            Some(text(lang, "did-add-keys", &[("keys", spec.short_text().into())]))
+        }
+        Action::CancelAddKeys => Some(word(lang, "did-cancel-add-keys")),
+        Action::SetTraffic { spec, .. } => Some(of_traffic(lang, spec.traffic.as_ref())),
+        Action::Rule(rule) => Some(of_rule(lang, run, rule)),
+        Action::Heal => Some(word(lang, "did-heal")),
+        Action::Latency(_) => Some(word(lang, "did-latency")),
+        Action::DropPacket(_) => Some(word(lang, "did-drop-packet")),
+        Action::DelayPacket(..) => Some(word(lang, "did-delay-packet")),
+        Action::DeliverNow(_) => Some(word(lang, "did-deliver-now")),
+        Action::Shell { line, .. }
+        | Action::Type { line, .. }
+        | Action::Script { line, mode: ScriptMode::Job | ScriptMode::Procedure, .. } => {
+            Some(text(lang, "did-type", &[("line", line.as_str().into())]))
+        }
+        Action::Command { node, argv } => {
+            let args = [("who", Arg::from(run.name_of(*node))), ("line", argv.join(" ").into())];
+            Some(text(lang, "did-command", &args))
+        }
+        Action::RunJob { argv, .. } => {
+            Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
+        }
+        Action::StartLoad { load, .. } => {
+            let args =
+                [("writes", u64::from(load.writes).into()), ("keys", u64::from(load.keys).into())];
+            Some(text(lang, "did-start-load", &args))
+        }
+        Action::OpenClient { .. }
+        | Action::Script { mode: ScriptMode::Terminal, .. }
+        | Action::CopyFiles { .. }
+        | Action::Pin(_)
+        | Action::InvalidScript { .. }
+        | Action::Interrupt(_)
+        | Action::CloseClient(_)
+        | Action::Dial { .. }
+        | Action::Bytes { .. }
+        | Action::Took { .. } => None,
+    }
+}
+
+fn of_traffic(lang: Lang, traffic: Option<&Traffic>) -> String {
+    let Some(traffic) = traffic else { return word(lang, "did-traffic-off") };
+    let action = match &traffic.hot_key {
+        Some(key) => text(lang, "did-traffic-hot", &[("key", display_name(key).into())]),
+        None => word(lang, "did-traffic-even"),
+    };
+    if traffic.reads_from_replicas {
+        text(lang, "did-traffic-replicas", &[("action", action.into())])
+    } else {
+        action
+    }
+}
+
+fn of_lift(lang: Lang, run: &Run, rule: &Rule) -> String {
+    match Cut::latest(std::iter::once(rule)).and_then(|cut| cut.harm) {
+        Some(PartitionEffect::Slow | PartitionEffect::Lose) => {
+            text(lang, "did-lift-harm", &[("who", behind(run, rule).into())])
+        }
+        Some(PartitionEffect::Stop) | None => word(lang, "did-lift"),
+    }
+}
+
+fn of_clock(lang: Lang, who: &str, change: ClockChange) -> String {
+    let (id, by) = match change {
+        ClockChange::Jump(ms) if ms < 0 => ("did-clock-back", ms.unsigned_abs() / 1000),
+        ClockChange::Jump(ms) => ("did-clock-ahead", ms.unsigned_abs() / 1000),
+        ClockChange::Drift(drift) if drift < 0 => {
+            ("did-clock-slow", u64::from(drift.unsigned_abs()) / 10_000)
+        }
+        ClockChange::Drift(drift) => ("did-clock-fast", u64::from(drift.unsigned_abs()) / 10_000),
+        ClockChange::Right => ("did-clock-right", 0),
+    };
+    text(lang, id, &[("who", who.into()), ("by", by.into())])
+}
+
+fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
+    if let Some(cut) = Cut::latest(std::iter::once(rule)).filter(|cut| !cut.behind.is_empty()) {
+        if let (Scope::Pair, [one, other]) = (cut.scope, &cut.behind[..]) {
+            let harm = match cut.harm {
+                Some(PartitionEffect::Slow) => "slow",
+                Some(PartitionEffect::Lose) => "lossy",
+                Some(PartitionEffect::Stop) | None => "stop",
+            };
+            let link = cut.way.between(&run.name_of(*one), &run.name_of(*other));
+            return text(lang, "did-link", &[("harm", harm.into()), ("link", link.into())]);
+        }
+        let id = match cut.harm {
+            Some(PartitionEffect::Slow) => "did-slow-line",
+            Some(PartitionEffect::Lose) => "did-lossy-line",
+            Some(PartitionEffect::Stop) | None => "did-cut-off",
+        };
+        let way = match cut.way {
+            CutDirection::Both => "both",
+            CutDirection::Out => "out",
+            CutDirection::In => "in",
+        };
+        return text(lang, id, &[("who", behind(run, rule).into()), ("way", way.into())]);
+    }
+    match &rule.from {
+        slotlab_engine::sim::Group::These(places) => {
+            let name = |place: &Place| match place {
+                Place::Host => word(lang, "client"),
+                Place::Container(ix) => run.name_of(*ix),
+            };
+            let names: Vec<String> = places.iter().map(name).collect();
+            text(lang, "did-cut-off", &[("who", names.join(", ").into()), ("way", "both".into())])
+        }
+        slotlab_engine::sim::Group::Everyone | slotlab_engine::sim::Group::AllBut(_) => word(lang, "did-rule"),
+    }
+}
+
+/// The names of the nodes that a partition rule cuts off.
+fn behind(run: &Run, rule: &Rule) -> String {
+    let cut = Cut::latest(std::iter::once(rule));
+    let behind = cut.map(|cut| cut.behind).unwrap_or_default();
+    let names: Vec<String> = behind.into_iter().map(|ix| run.name_of(ix)).collect();
+    names.join(", ")
+}

@@ -1,0 +1,17 @@
+//! Creates the `Teller`, which formats a session's failure stories as text.
+
+use crate::Session;
+use crate::simulation::run::Run;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::story::tell::Teller;
+
+/// Calls `tell` with a `Teller` for the session's language and the time at the cursor.
+pub(crate) fn with_teller<T>(
+    session: &Session,
+    run: &Run,
+    tell: impl FnOnce(&Teller<'_>) -> T,
+) -> T {
+    let name = |ix: ContainerIx| run.name_of(ix);
+    let (lang, zero, now) = (session.page.lang, run.zero(), run.world().now());
+    tell(&Teller { lang, zero, now, name: &name })
+}

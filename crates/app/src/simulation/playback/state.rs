@@ -1,0 +1,136 @@
+//! Whether and how fast simulated time runs. Only [`Playback`] starts and stops it.
+
+use super::auto_speed::Director;
+use super::lookahead::Lookahead;
+use crate::simulation::narration::seen::SeenChapters;
+use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::page::NarrationPace;
+use crate::formats::part_view::Pace;
+
+/// The most wall time counted for one frame, in microseconds. Longer frames occur in a hidden tab.
+const LONGEST_FRAME_US: u64 = 100_000;
+/// A frame that takes at least this many wall microseconds halves the event budget.
+const SLOW_FRAME_US: u64 = 40_000;
+/// The bounds on the number of events per frame. The lower one is high because frames can be slow for reasons that
+/// fewer events do not fix, such as a busy machine or much drawing. At 200, moving a thousand slots takes minutes at
+/// any speed.
+const BUDGET: std::ops::RangeInclusive<u64> = 1_000..=40_000;
+/// Whether and how fast time runs.
+#[derive(Debug)]
+pub struct Playback {
+    /// Whether simulated time is running.
+    pub playing: bool,
+    /// The playback speed.
+    pub tempo: PlaybackSpeed,
+    /// Wall time since the page was opened, in microseconds.
+    pub wall: u64,
+    /// Controls time while the speed is Auto.
+    pub director: Director,
+    /// How long a chapter stays at the speed Auto.
+    pub(crate) pace: NarrationPace,
+    /// The pace of the open lesson's part, which comes before the user's.
+    pub(crate) lesson_pace: Option<Pace>,
+    pub(crate) seen: SeenChapters,
+    /// Whether the last beat that was paced repeated a chapter that was seen before.
+    pub(super) is_repeat: bool,
+    /// Whether something that is being read holds time, such as a glossary card or the speed menu.
+    pub(crate) held: bool,
+    /// Whether a panel covers the chapters' text, which then needs no reading time.
+    pub(crate) hides_chapters: bool,
+    /// The moment beyond which playback at the speed Auto does not go.
+    pub(crate) limit: Option<Time>,
+    /// Whether playback was paused when the learner left the end of the timeline.
+    pub(super) was_paused_at_end: bool,
+    pub(super) lookahead: Option<Lookahead>,
+    /// How many actions had been done when the last frame was drawn.
+    pub(super) done: usize,
+    pub(super) carry: u64,
+    /// How far the simulation lags behind real time at 1×, in microseconds.
+    pub(super) behind: u64,
+    pub(super) budget: u64,
+    /// For each [`Interaction`], whether time ran when it began.
+    resumes: [bool; 3],
+}
+
+/// Something that stops time while it lasts.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Interaction {
+    Menu,
+    SlotSelection,
+    PartitionDraft,
+}
+
+impl Playback {
+    pub(crate) fn new(tempo: PlaybackSpeed) -> Playback {
+        Playback {
+            playing: true,
+            tempo,
+            wall: 0,
+            director: Director::default(),
+            pace: NarrationPace::default(),
+            lesson_pace: None,
+            seen: SeenChapters::default(),
+            is_repeat: false,
+            held: false,
+            hides_chapters: false,
+            limit: None,
+            was_paused_at_end: false,
+            lookahead: None,
+            done: 0,
+            carry: 0,
+            behind: 0,
+            budget: *BUDGET.end(),
+            resumes: [false; 3],
+        }
+    }
+    /// Resets the state for another run, paused. The wall clock and the user's preferences are kept.
+    pub(crate) fn renew(&mut self) {
+        *self = Playback {
+            playing: false,
+            wall: self.wall,
+            pace: self.pace,
+            seen: std::mem::take(&mut self.seen),
+            ..Playback::new(self.tempo)
+        };
+    }
+    /// `target`, or the limit if that comes first. Time never goes back before `now`.
+    pub(super) fn limited(&self, now: Time, target: Time) -> Time {
+        self.limit.map_or(target, |limit| target.min(limit).max(now))
+    }
+    pub(crate) fn play(&mut self) {
+        self.playing = true;
+    }
+    pub(crate) fn pause(&mut self) {
+        self.playing = false;
+    }
+    pub(crate) fn set_playing(&mut self, playing: bool) {
+        self.playing = playing;
+    }
+    /// Plays if the condition holds; never pauses.
+    pub(crate) fn play_if(&mut self, condition: bool) {
+        self.playing |= condition;
+    }
+    /// Pauses until [`Playback::resume`] is called for the same interaction.
+    pub(crate) fn suspend(&mut self, interaction: Interaction) {
+        self.resumes[interaction as usize] = std::mem::take(&mut self.playing);
+    }
+    /// Plays again if time ran when the interaction began.
+    pub(crate) fn resume(&mut self, interaction: Interaction) {
+        self.playing |= std::mem::take(&mut self.resumes[interaction as usize]);
+    }
+    /// Adds a frame's duration to the wall clock and adapts the event budget to it. Returns the duration, capped at
+    /// `LONGEST_FRAME_US`.
+    pub(super) fn record_frame(&mut self, elapsed: u64) -> u64 {
+        let elapsed = elapsed.min(LONGEST_FRAME_US);
+        self.wall += elapsed;
+        self.budget = match elapsed {
+            // While paused, long gaps between frames do not mean that they are slow.
+            _ if !self.playing => self.budget,
+            SLOW_FRAME_US.. => self.budget / 2,
+            _ => self.budget + self.budget / 8,
+        }
+        .clamp(*BUDGET.start(), *BUDGET.end());
+        elapsed
+    }
+}

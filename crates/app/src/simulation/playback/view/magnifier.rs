@@ -1,0 +1,34 @@
+//! Builds the magnifier beside the timeline, which shows a fifth of a millisecond while individual packets matter.
+
+pub use slotlab_ui_protocol::view::loupe::Loupe;
+
+use super::time_format;
+use crate::Session;
+use crate::simulation::run::story_steps::Pace;
+use slotlab_common::primitives::Time;
+
+/// The time span that the magnifier shows, in virtual microseconds.
+const SPAN_US: u64 = 200;
+
+/// Builds the magnifier, if the cursor is within a beat that shows packets in slow motion.
+pub fn draw(session: &Session) -> Option<Loupe> {
+    let run = session.run.as_ref().filter(|_| !session.is_in_first_tour())?;
+    let now = run.world().now();
+    let beat = session.playback.director.beat()?;
+    let near = beat.pace == Pace::Packets && now.micros_since(beat.at) < SPAN_US && beat.at <= now;
+    if !near {
+        return None;
+    }
+    // Align the window to whole spans, so that it advances page by page and a chapter at its edge does not move it
+    // back.
+    let since = now.micros_since(run.zero());
+    let from = run.zero().plus_micros(since / SPAN_US * SPAN_US);
+    let share = |at: Time| at.micros_since(from) as f64 / SPAN_US as f64;
+    let seen = run.beats().iter().rev().take_while(|beat| from <= beat.at);
+    Some(Loupe {
+        from: time_format::fine(run.zero(), from),
+        to: time_format::fine(run.zero(), from.plus_micros(SPAN_US)),
+        head: share(now),
+        marks: seen.map(|beat| share(beat.at)).collect(),
+    })
+}

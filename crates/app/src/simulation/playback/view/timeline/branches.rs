@@ -1,0 +1,169 @@
+//! Draws the run's other branches of history below the timeline.
+//!
+//! Each is a thin line that starts where it diverges from the current branch, with its own marks. Only the most recent
+//! ones are drawn. The others can be reached by cycling through them or from a list. A branch keeps its number,
+//! whichever one is current.
+
+pub use slotlab_ui_protocol::view::branches::{BranchChoice, BranchesLabel, OtherBranch};
+
+use std::cell::LazyCell;
+
+use super::marks::TrackMark;
+use super::run_names::Names;
+use super::{TimelineView, marks};
+use crate::Session;
+use crate::simulation::playback::view::time_format::seconds;
+use crate::simulation::run::Run;
+use slotlab_common::i18n::{Arg, text};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::timeline::BranchView;
+/// The y coordinate of the first other branch, in pixels. It leaves room for the row of an application's writes.
+const FIRST_BRANCH_Y: f64 = 84.0;
+/// The distance between two branch lines, in pixels.
+const BRANCH_SPACING: f64 = 26.0;
+/// The maximum number of other branches that are drawn.
+pub const MAX: usize = 3;
+/// The minimum length of a branch line, in pixels.
+const MIN_BRANCH_LENGTH: f64 = 12.0;
+
+/// The other branches that are drawn: the last ones made, in the order they were made.
+pub fn drawn(run: &Run) -> Vec<BranchView> {
+    let here = run.timeline().current_branch();
+    let mut others: Vec<BranchView> =
+        run.branch_views().filter(|branch| branch.id != here).collect();
+    others.drain(..others.len().saturating_sub(MAX));
+    others
+}
+
+/// Builds the label beside the track, with the list of all branches. It is empty if there is only one.
+pub fn label(session: &Session, run: &Run) -> BranchesLabel {
+    let branches: Vec<BranchView> = run.branch_views().collect();
+    let current = run.timeline().current_branch();
+    let Some(here) =
+        branches.iter().position(|branch| branch.id == current).filter(|_| 1 < branches.len())
+    else {
+        return BranchesLabel::default();
+    };
+    let names = Names::new(session.page.lang, run);
+    let choice = |branch: &BranchView| BranchChoice {
+        lane: branch.id,
+        name: names.of_branch(branch.id),
+        until: seconds(run.zero(), branch.horizon),
+        is_here: branch.id == current,
+    };
+    let mut all: Vec<BranchChoice> = branches.iter().map(choice).collect();
+    all.arrange_by(|choice| run.number_of(choice.lane));
+    BranchesLabel {
+        text: text(session.page.lang, "run-number", &[("number", run.number_of(current).into())]),
+        all,
+        next: Some(branches[(here + 1) % branches.len()].id),
+    }
+}
+
+/// Lays out the other branches on the track.
+pub fn draw(view: &TimelineView, session: &Session, run: &Run) -> Vec<OtherBranch> {
+    let names = LazyCell::new(|| Names::new(session.page.lang, run));
+    let branches = drawn(run).into_iter().enumerate();
+    branches
+        .filter_map(|(row, branch)| {
+            other(view, session, run, row, &branch, names.of_branch(branch.id))
+        })
+        .collect()
+}
+
+fn other(
+    view: &TimelineView,
+    session: &Session,
+    run: &Run,
+    row: usize,
+    branch: &BranchView,
+    name: String,
+) -> Option<OtherBranch> {
+    let parted = run.timeline().parting(run.timeline().current_branch(), branch.id)?;
+    let y = FIRST_BRANCH_Y + BRANCH_SPACING * row as f64;
+    let ends = (view.x(parted), view.x(branch.horizon).max(view.x(parted) + MIN_BRANCH_LENGTH));
+    let marks =
+        marks::marks(view, session.page.lang, run, run.all_branch_data.get(branch.id.0)?, parted);
+    let services = run.timeline().services_of(branch.id);
+    let mut windows = marks::windows(view, services, branch.horizon);
+    windows.retain_mut(|window| {
+        window.from = window.from.max(ends.0);
+        window.from < window.to
+    });
+    let args = [("name", Arg::from(name.as_str())), ("at", seconds(run.zero(), parted).into())];
+    let spoken = text(session.page.lang, "run-spoken", &args);
+    let NameLabel { name, at: name_at, anchor, reach } = place_name(name, ends, &marks, view.width);
+    let parts = view.shows(parted);
+    Some(OtherBranch {
+        id: branch.id,
+        y,
+        ends,
+        parts,
+        windows,
+        marks,
+        reach,
+        name,
+        name_at,
+        anchor,
+        spoken,
+    })
+}
+
+/// The text and position of a branch's name on the track.
+struct NameLabel {
+    name: String,
+    at: f64,
+    anchor: &'static str,
+    reach: (f64, f64),
+}
+
+/// The margin around a name and around a mark, in pixels.
+const GAP: f64 = 12.0;
+
+/// Places a branch's name after its end, before its start, or between two of its marks: in the first of these places
+/// where it fits, or else in the widest, where it is truncated.
+fn place_name(name: String, (from, to): (f64, f64), marks: &[TrackMark], width: f64) -> NameLabel {
+    let behind = (to + GAP, width - GAP);
+    let before = (GAP, from - GAP);
+    let edges: Vec<f64> = [from + MIN_BRANCH_LENGTH]
+        .into_iter()
+        .chain(marks.iter().map(|m| m.x))
+        .chain([to])
+        .collect();
+    let between = edges.windows(2).map(|pair| (pair[0] + GAP, pair[1] - GAP));
+    let places: Vec<(f64, f64)> = [behind, before].into_iter().chain(between).collect();
+    let room = |place: &(f64, f64)| place.1 - place.0;
+    let wanted = width_of(&name);
+    let widest = places.iter().max_by(|a, b| room(a).total_cmp(&room(b)));
+    let place = places.iter().find(|place| wanted <= room(place)).or(widest).unwrap_or(&behind);
+    let (name, wide) = fit(name, room(place));
+    let reach = (from.min(place.0), to.max(place.0 + wide));
+    if *place == before {
+        NameLabel { name, at: place.1, anchor: "end", reach: (place.1 - wide, to) }
+    } else {
+        NameLabel { name, at: place.0, anchor: "", reach }
+    }
+}
+
+/// How wide a text is, in pixels, at the size of the stage's labels.
+fn width_of(text: &str) -> f64 {
+    text.chars().map(|c| if c.is_ascii() { 6.6 } else { 12.0 }).sum()
+}
+
+/// As much of `text` as fits, and how wide that is, in pixels.
+fn fit(text: String, room: f64) -> (String, f64) {
+    let wide = width_of(&text);
+    if wide <= room {
+        return (text, wide);
+    }
+    let mut cut = String::new();
+    for c in text.chars() {
+        if room < width_of(&cut) + 24.0 {
+            break;
+        }
+        cut.push(c);
+    }
+    let cut = format!("{}…", cut.trim_end());
+    let wide = width_of(&cut);
+    (cut, wide)
+}

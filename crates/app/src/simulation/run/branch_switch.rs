@@ -1,0 +1,175 @@
+//! Switches between the branches of a run, and implements undo and redo with them.
+//!
+//! An action in the past creates a branch, and is undone by returning to the previous branch. An action at the horizon
+//! is undone by creating a branch without it and simulating that up to the current moment: undo removes the action, not
+//! the elapsed time. Undone branches are hidden and kept for redo.
+//!
+//! The branch that an undo creates takes the displayed number of the hidden one. If the user then does something else,
+//! the current branch keeps that number and the undone one gets the next free number.
+
+use super::{Run, action_impact};
+use slotlab_common::primitives::Time;
+use slotlab_engine::sim::{Action, Entry, EntryId, EntryKind, Who};
+use slotlab_engine::timeline::{self, BranchId};
+use serde::{Deserialize, Serialize};
+
+/// A position in a run, recorded before an action so that the action can be undone.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct RunMark {
+    place: timeline::HistoryMark,
+    /// The last log entry before the mark.
+    last: EntryId,
+    /// The number of user actions before the mark.
+    done: usize,
+    /// The unique ID of the run.
+    life: u64,
+}
+
+impl RunMark {
+    pub(crate) fn life(&self) -> u64 {
+        self.life
+    }
+    pub(crate) fn user_actions(&self) -> usize {
+        self.done
+    }
+    pub(crate) fn branch_id(&self) -> BranchId {
+        self.place.lane
+    }
+}
+
+/// The maximum number of events simulated to catch up after a branch switch. They take a fraction of a second.
+const MAX_EVENTS: u64 = 150_000;
+
+impl Run {
+    pub(crate) fn mark(&self) -> RunMark {
+        RunMark {
+            place: self.timeline.mark(),
+            last: self.log().last().map_or(EntryId(0), |entry| entry.id),
+            done: self.user_action_count,
+            life: self.instance_id(),
+        }
+    }
+    /// A mark before all the actions at time `at`.
+    pub(crate) fn mark_before(&self, at: Time) -> RunMark {
+        let played = self.timeline.actions().partition_point(|(time, _)| *time < at);
+        let last = self.timeline.whole_log().iter().rfind(|entry| entry.at < at);
+        RunMark {
+            place: timeline::HistoryMark { lane: self.timeline.current_branch(), at, played },
+            last: last.map_or(EntryId(0), |entry| entry.id),
+            ..self.mark()
+        }
+    }
+    /// The actions played after `mark`, whose time is `at`. `None` if the current branch does not descend from that
+    /// point.
+    pub(crate) fn acts_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
+        let parted = self.timeline.parting(mark.branch_id(), self.timeline.current_branch());
+        let acts = self.timeline.actions_played().get(mark.place.played..)?;
+        parted.is_none_or(|parted| at <= parted).then_some(acts)
+    }
+    /// The main action that changed something since `mark`, if any, and the mark's branch if the run has left it.
+    /// `None` if the user has not acted since, or if the mark belongs to another run.
+    pub(crate) fn change_since(
+        &self,
+        mark: &RunMark,
+    ) -> Option<(Option<&Entry>, Option<BranchId>)> {
+        if self.user_action_count == mark.done || self.instance_id() != mark.life {
+            return None;
+        }
+        let acts = self.actions_since(mark);
+        let changes = |entry: &&Entry| entry.action().is_some_and(action_impact::changes);
+        let action = if acts.iter().any(changes) {
+            action_impact::most_significant_action(&acts)
+        } else {
+            None
+        };
+        let here = self.timeline.current_branch();
+        let parted = (here != mark.place.lane).then_some(mark.place.lane);
+        Some((action, parted))
+    }
+    /// The user's own actions since `mark`.
+    pub(crate) fn actions_since(&self, mark: &RunMark) -> Vec<&Entry> {
+        let log = self.timeline.whole_log();
+        // A lesson's form may have gone back before `mark`, to act in a new branch.
+        let parted = self.timeline.parting(mark.branch_id(), self.timeline.current_branch());
+        let since = &log[match parted.filter(|at| *at < mark.place.at) {
+            Some(at) => log.partition_point(|entry| entry.at <= at),
+            None => log.partition_point(|entry| entry.id <= mark.last),
+        }..];
+        since
+            .iter()
+            .filter(|entry| {
+                entry.source == Who::Person && matches!(entry.kind, EntryKind::Action(_))
+            })
+            // Skip actions caused by a script: they may fail, and the script's output reports that.
+            .filter(|entry| entry.cause.is_none())
+            .collect()
+    }
+    /// Undoes everything since `mark` and simulates up to the current moment. Returns false if that takes too many
+    /// events, in which case the cursor stays at the new branch's horizon.
+    pub(crate) fn undo_since(&mut self, mark: &RunMark) -> bool {
+        let now = self.world().now();
+        self.rewind_to_mark(mark);
+        self.catch_up_to(now)
+    }
+    /// Returns to `mark` in a new branch without the later actions, and hides the branch that has them.
+    pub(crate) fn rewind_to_mark(&mut self, mark: &RunMark) {
+        let end = (self.timeline.horizon(), self.timeline.actions().len());
+        if mark.place == self.timeline.mark() && (mark.place.at, mark.place.played) == end {
+            return;
+        }
+        let from = self.timeline.current_branch();
+        self.timeline.go_without(mark.place);
+        let first = EntryId(mark.last.0 + 1);
+        let seats = self.all_branch_data[mark.place.lane.0].seats.clone();
+        let data = self.all_branch_data[mark.place.lane.0].fork(self.built(), seats, first);
+        self.all_branch_data.push(data);
+        self.numbers.push(self.number_of(from));
+        self.undone_branches.insert(from);
+    }
+    /// The next unused branch number.
+    pub(crate) fn next_number(&self) -> usize {
+        self.numbers.iter().max().map_or(1, |last| last + 1)
+    }
+    /// Lets `branch` keep its number: another visible branch with the same number gets a new one.
+    fn claim_branch_number(&mut self, branch: BranchId) {
+        if let Some(other) = self.branch_with_same_number(branch) {
+            self.numbers[other.0] = self.next_number();
+        }
+    }
+    /// Another visible branch with the same number.
+    fn branch_with_same_number(&self, branch: BranchId) -> Option<BranchId> {
+        let own = self.number_of(branch);
+        let same = |other: &BranchId| *other != branch && self.number_of(*other) == own;
+        self.branch_views().map(|other| other.id).find(same)
+    }
+    /// Switches to branch `to` at the current time, hiding the branch that is left if `aside` is set. Returns whether
+    /// the current time was reached, as in [`Run::undo_since`], and whether `to` had been hidden.
+    pub(crate) fn switch_at_current_time(&mut self, to: BranchId, aside: bool) -> (bool, bool) {
+        let (now, from) = (self.world().now(), self.timeline.current_branch());
+        let was_aside = self.undone_branches.remove(&to);
+        if aside {
+            self.undone_branches.insert(from);
+        }
+        self.claim_branch_number(to);
+        self.timeline.switch(to);
+        (self.catch_up_to(now), was_aside)
+    }
+    /// Makes a hidden branch visible again; false if it was not hidden. If a visible branch has the same number, that
+    /// one keeps it, because the user may already know it by that number.
+    pub(crate) fn unhide_branch(&mut self, branch: BranchId) -> bool {
+        let was_aside = self.undone_branches.remove(&branch);
+        if was_aside && self.branch_with_same_number(branch).is_some() {
+            self.numbers[branch.0] = self.next_number();
+        }
+        was_aside
+    }
+    /// Moves the cursor to `now`, simulating beyond the horizon if needed. Returns false if that exceeds `MAX_EVENTS`.
+    fn catch_up_to(&mut self, now: Time) -> bool {
+        let horizon = self.timeline.horizon();
+        self.seek(now.min(horizon));
+        let mut events = MAX_EVENTS;
+        let arrived = now <= horizon || self.approach(now, &mut events);
+        self.seek(if arrived { now } else { horizon });
+        arrived
+    }
+}

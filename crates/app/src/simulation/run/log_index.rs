@@ -1,0 +1,312 @@
+//! An index of a branch's log, which lists the positions of each kind of entry that the page shows.
+//!
+//! It is updated as the log grows, so the cost of a refresh depends on what is shown, not on the length of the run. It
+//! covers the whole log of one branch; callers cut a list at the cursor with [`until`]. A new branch builds a new
+//! index.
+
+use super::log_importance::{Weight, weight};
+use crate::simulation::console::terminal::is_manager;
+use slotlab_common::model::action::ScriptMode;
+use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::{Fact, Spec};
+use slotlab_engine::sim::docker::{ComposeUp, refusal};
+use slotlab_engine::sim::entry::Cause;
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Life, Place, Who};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A line that Docker shows after `docker compose up -d`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct DockerLine {
+    /// The log position of the entry that completed the line.
+    pub place: usize,
+    /// The container that the line belongs to.
+    pub of: ContainerIx,
+    /// The content of the line.
+    pub says: DockerOutput,
+}
+
+/// The content of a line of Docker's output.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum DockerOutput {
+    /// A line that the container printed.
+    Line(String),
+    /// The container exited with this code.
+    Exited(i32),
+    /// Docker could not start the container, for this reason.
+    Refused(String),
+}
+
+/// Information about clients that the log does not contain.
+pub(crate) trait KnownClients {
+    /// Whether it is one of the learner's terminals.
+    fn is_terminal(&self, client: ClientId) -> bool;
+    /// Where it runs or ran.
+    fn place(&self, client: ClientId) -> Option<Place>;
+}
+
+/// Lists of log positions by kind of entry. Positions count from 0, and each list is ascending.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Index {
+    /// How many entries were read.
+    read: usize,
+    by_weight: [Vec<usize>; 2],
+    by_container: Vec<Vec<usize>>,
+    logged: Vec<Vec<usize>>,
+    terminals: Vec<usize>,
+    typed: Vec<usize>,
+    up: ComposeUp,
+    up_steps: Vec<usize>,
+    printed: Vec<DockerLine>,
+    /// The log position and exit code of each of the learner's programs that has ended.
+    ended: BTreeMap<ClientId, (usize, i32)>,
+    /// The unterminated last line of each job's output.
+    partial_lines: BTreeMap<ClientId, String>,
+    writes: Vec<usize>,
+    key_workloads: Vec<usize>,
+    membership: Vec<usize>,
+    /// The servers that have had a master.
+    replicas: BTreeSet<ContainerIx>,
+    replica_moves: Vec<usize>,
+}
+
+/// The prefix of an ascending list of log positions that lies before `end`.
+pub fn until(places: &[usize], end: usize) -> &[usize] {
+    &places[..places.partition_point(|&place| place < end)]
+}
+
+impl Index {
+    pub(crate) fn new(spec: &Spec) -> Index {
+        Index {
+            read: 0,
+            by_weight: [Vec::new(), Vec::new()],
+            by_container: vec![Vec::new(); spec.containers.len()],
+            logged: vec![Vec::new(); spec.containers.len()],
+            terminals: Vec::new(),
+            typed: Vec::new(),
+            up: ComposeUp::new(spec),
+            up_steps: Vec::new(),
+            printed: Vec::new(),
+            ended: BTreeMap::new(),
+            partial_lines: BTreeMap::new(),
+            writes: Vec::new(),
+            key_workloads: Vec::new(),
+            membership: Vec::new(),
+            replicas: BTreeSet::new(),
+            replica_moves: Vec::new(),
+        }
+    }
+    /// The entries of at least this weight. `Quiet` entries are never included.
+    pub fn at_least(&self, weight: Weight) -> &[usize] {
+        match weight {
+            Weight::Quiet | Weight::Plain => &self.by_weight[0],
+            Weight::Major => &self.by_weight[1],
+        }
+    }
+    /// Lines that a container's server wrote into its own log.
+    pub fn logged(&self, ix: ContainerIx) -> &[usize] {
+        self.logged.get(usize::from(ix.0)).map_or(&[], Vec::as_slice)
+    }
+    /// The entries about a container, except for its server's own log lines.
+    pub fn of(&self, ix: ContainerIx) -> &[usize] {
+        self.by_container.get(usize::from(ix.0)).map_or(&[], Vec::as_slice)
+    }
+    /// The lines that the learner typed, the output of their terminals, and the bytes that external clients sent.
+    pub fn terminals(&self) -> &[usize] {
+        &self.terminals
+    }
+    /// Lines that the learner typed, or had the page pipe into `redis-cli`.
+    pub fn typed(&self) -> &[usize] {
+        &self.typed
+    }
+    /// The steps that `docker compose up -d` performed.
+    pub(crate) fn up_steps(&self) -> &[usize] {
+        &self.up_steps
+    }
+    /// The container output that Docker showed afterwards.
+    pub fn printed(&self) -> &[DockerLine] {
+        &self.printed
+    }
+    /// Writes of applications.
+    pub fn writes(&self) -> &[usize] {
+        &self.writes
+    }
+    /// The results of adding keys, and the changes of the traffic.
+    pub(crate) fn key_workloads(&self) -> &[usize] {
+        &self.key_workloads
+    }
+    /// The entries in which a replica was told to follow another master, or migrated to one.
+    pub(crate) fn replica_moves(&self) -> &[usize] {
+        &self.replica_moves
+    }
+    /// The entries in which a node forgot or met another, starting with the first in which one was forgotten.
+    pub(super) fn membership(&self) -> &[usize] {
+        &self.membership
+    }
+    /// The exit code of one of the learner's programs, if it ended within the first `end` log entries.
+    pub fn ended(&self, client: ClientId, end: usize) -> Option<i32> {
+        self.ended.get(&client).filter(|(place, _)| *place < end).map(|(_, code)| *code)
+    }
+
+    /// Indexes the log entries that were added since the last call.
+    pub(crate) fn read(&mut self, log: &[Entry], spec: &Spec, clients: &impl KnownClients) {
+        for (place, entry) in log.iter().enumerate().skip(self.read) {
+            self.index_entry(place, entry, log, spec, clients);
+        }
+        self.read = log.len();
+    }
+
+    fn index_entry(
+        &mut self,
+        place: usize,
+        entry: &Entry,
+        log: &[Entry],
+        spec: &Spec,
+        clients: &impl KnownClients,
+    ) {
+        let weight = weight(entry);
+        if Weight::Plain <= weight {
+            self.by_weight[0].push(place);
+        }
+        if Weight::Major <= weight {
+            self.by_weight[1].push(place);
+        }
+        if matches!(entry.kind, EntryKind::Write(_)) {
+            self.writes.push(place);
+        }
+        if let EntryKind::KeysAdded { .. } | EntryKind::Action(Action::SetTraffic { .. }) =
+            &entry.kind
+        {
+            self.key_workloads.push(place);
+        }
+        match entry.fact() {
+            Some(Fact::NodeJoined { .. }) if self.membership.is_empty() => {}
+            Some(Fact::NodeJoined { .. } | Fact::Forgotten { .. }) => self.membership.push(place),
+            _ => {}
+        }
+        match (entry.source, entry.fact()) {
+            (Who::Container(ix), Some(Fact::SyncStarted { .. })) => _ = self.replicas.insert(ix),
+            (
+                Who::Container(ix),
+                Some(Fact::BecameReplica { why: ReplicaWhy::Told | ReplicaWhy::Migrated, .. }),
+            ) if self.replicas.contains(&ix) => {
+                self.replica_moves.push(place);
+            }
+            _ => {}
+        }
+        if self.up.handle_entry(spec, entry) {
+            self.up_steps.push(place);
+        }
+        match entry.source {
+            Who::Person => self.index_user_entry(place, entry, log),
+            Who::Client(client) => self.index_client_entry(place, entry, client, clients),
+            Who::Container(ix) => self.index_container_entry(place, entry, ix, log),
+        }
+    }
+
+    fn index_user_entry(&mut self, place: usize, entry: &Entry, log: &[Entry]) {
+        let before = place.checked_sub(1).and_then(|before| log[before].action());
+        let typed = matches!(before, Some(Action::Shell { .. }));
+        match &entry.kind {
+            EntryKind::Action(Action::Type { .. } | Action::Shell { .. }) => {
+                self.terminals.push(place);
+                self.typed.push(place);
+            }
+            EntryKind::Action(
+                Action::RunJob { stdin: Some(_), .. }
+                | Action::Script { mode: ScriptMode::Procedure, .. },
+            ) => self.typed.push(place),
+            // Without a preceding shell line, this action is the only record of the command.
+            EntryKind::Action(Action::OpenClient { argv, .. }) if is_manager(argv) && !typed => {
+                self.terminals.push(place);
+            }
+            EntryKind::Action(Action::Bytes { .. } | Action::Interrupt(_)) => {
+                self.terminals.push(place);
+            }
+            _ => {}
+        }
+    }
+
+    fn index_client_entry(
+        &mut self,
+        place: usize,
+        entry: &Entry,
+        client: ClientId,
+        clients: &impl KnownClients,
+    ) {
+        let terminal = clients.is_terminal(client);
+        match (&entry.kind, clients.place(client)) {
+            (EntryKind::Output(_), _) if terminal => self.terminals.push(place),
+            (EntryKind::Ended(code), _) if terminal => {
+                self.ended.insert(client, (place, *code));
+            }
+            (EntryKind::Output(output), Some(Place::Container(of))) => {
+                let mut text = self.partial_lines.remove(&client).unwrap_or_default();
+                text.push_str(&String::from_utf8_lossy(&output.bytes));
+                let (lines, rest) =
+                    text.rsplit_once('\n').map_or((None, &*text), |(l, r)| (Some(l), r));
+                for line in lines.iter().flat_map(|lines| lines.split('\n')) {
+                    self.printed.push(DockerLine {
+                        place,
+                        of,
+                        says: DockerOutput::Line(line.to_owned()),
+                    });
+                }
+                if !rest.is_empty() {
+                    self.partial_lines.insert(client, rest.to_owned());
+                }
+            }
+            (EntryKind::Ended(_), Some(Place::Container(of))) => {
+                if let Some(line) = self.partial_lines.remove(&client) {
+                    self.printed.push(DockerLine { place, of, says: DockerOutput::Line(line) });
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn index_container_entry(
+        &mut self,
+        place: usize,
+        entry: &Entry,
+        of: ContainerIx,
+        log: &[Entry],
+    ) {
+        let lists =
+            if entry.logged().is_some() { &mut self.logged } else { &mut self.by_container };
+        // The container may have been added to the running lab.
+        let nth = usize::from(of.0);
+        lists.resize(lists.len().max(nth + 1), Vec::new());
+        lists[nth].push(place);
+        let says = match &entry.kind {
+            EntryKind::Logged(line) => {
+                for line in line.shown(entry.at).trim_end().split('\n') {
+                    self.printed.push(DockerLine {
+                        place,
+                        of,
+                        says: DockerOutput::Line(line.to_owned()),
+                    });
+                }
+                return;
+            }
+            // Docker watches only a container's first process, which is still running.
+            EntryKind::Life(Life::Exited(_)) if killed_inside(entry, log) => return,
+            _ if let Some(code) = entry.exit_code() => DockerOutput::Exited(code),
+            EntryKind::Life(life) => match refusal(*life) {
+                Some(why) => DockerOutput::Refused(why),
+                None => return,
+            },
+            _ => return,
+        };
+        if self.up.over().is_some_and(|over| over < entry.at) {
+            self.printed.push(DockerLine { place, of, says });
+        }
+    }
+}
+
+/// Whether the user killed only the server process, leaving its container running.
+fn killed_inside(exited: &Entry, log: &[Entry]) -> bool {
+    let Some(Cause::Entry(because)) = exited.cause else { return false };
+    let found = log.binary_search_by_key(&because, |entry| entry.id);
+    found.is_ok_and(|place| matches!(log[place].kind, EntryKind::Action(Action::KillProcess(_))))
+}

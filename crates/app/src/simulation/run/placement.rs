@@ -1,0 +1,250 @@
+//! Assigns each server of a branch a stable layout role and a shard number.
+//!
+//! Roles are fixed once: by a forecast if the lab creates its own cluster, otherwise when the cluster that the user
+//! creates has formed. A server that joins later gets a new position, and a server moves only if it changes shard. A
+//! shard keeps its number: a promoted replica inherits that of its master. Roles and numbers apply to the whole branch,
+//! including the time before they were fixed. Pixels and colours are computed elsewhere.
+
+use super::forecast;
+use super::forecast::FutureRole;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::{Arrange, Gather};
+use slotlab_common::primitives::{Millis, NodeId, SlotSet, Time};
+use slotlab_engine::sim::World;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// A cluster that has served all slots for this long counts as formed, even if a master has no slots.
+const WAIT_TIMEOUT: Millis = Millis::from_s(5);
+
+/// The layout role and the shard history of each server in a branch.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ServerPlacement {
+    /// The role of each server.
+    parts: Vec<FutureRole>,
+    /// For each server, the shards that it has belonged to, each with the time at which it joined.
+    shards: Vec<Vec<(Time, usize)>>,
+    settled: Settled,
+}
+
+/// Whether and since when the roles are fixed.
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Settled {
+    /// No cluster has formed yet. `served_since` is the time since which all slots have been served.
+    No { served_since: Option<Time> },
+    /// Fixed from the first moment, by a forecast.
+    Always,
+    /// Fixed from the state observed at this time.
+    At(Time),
+}
+
+/// The current role of a server.
+enum Role {
+    /// It does not run, or has no slots and no master.
+    None,
+    /// A master of these slots.
+    Master(Arc<SlotSet>),
+    /// A replica of the server at this index.
+    ReplicaOf(usize),
+}
+
+impl ServerPlacement {
+    /// Creates the placement for servers with the predicted roles `parts`.
+    pub(crate) fn new(parts: Vec<FutureRole>) -> ServerPlacement {
+        let known = parts.iter().any(|part| matches!(part, FutureRole::Master { .. }));
+        let settled = if known { Settled::Always } else { Settled::No { served_since: None } };
+        let mut seats = ServerPlacement { shards: vec![Vec::new(); parts.len()], parts, settled };
+        seats.number_shards();
+        seats
+    }
+    /// The role that each server has, or will have once the cluster has formed.
+    pub fn parts(&self) -> &[FutureRole] {
+        &self.parts
+    }
+    /// The shard number of the server at index `place` at a given time; `None` if it is in no shard.
+    pub fn shard(&self, place: usize, now: Time) -> Option<usize> {
+        let since = self.shards.get(place)?;
+        since[..since.partition_point(|(at, _)| *at <= now)].last().map(|&(_, shard)| shard)
+    }
+    /// If a server has moved to another shard, the index of that shard's first member.
+    pub(crate) fn moved_to(&self, place: usize, now: Time) -> Option<usize> {
+        let shard = self.shard(place, now)?;
+        if self.shards[place].first() == Some(&(Time::default(), shard)) {
+            return None;
+        }
+        let since = |(other, shards): (usize, &Vec<(Time, usize)>)| {
+            let (at, _) = shards.iter().find(|(_, own)| *own == shard)?;
+            Some((*at, !matches!(self.parts[other], FutureRole::Master { .. }), other))
+        };
+        let (.., first) = self.shards.iter().enumerate().filter_map(since).min()?;
+        (first != place).then_some(first)
+    }
+    /// Whether the roles have been fixed, which requires a cluster.
+    pub(crate) fn are_settled(&self) -> bool {
+        !matches!(self.settled, Settled::No { .. })
+    }
+
+    /// The placement of only the servers at these indexes. A replica that stayed in its shard inherits a missing
+    /// master's role.
+    pub(super) fn only(&self, places: &[usize], now: Time) -> ServerPlacement {
+        let role = |(index, &place): (usize, &usize)| {
+            let FutureRole::ReplicaOf(master) = self.parts[place] else { return self.parts[place] };
+            let is_heir = |other: &usize| {
+                self.parts[*other] == self.parts[place] && self.moved_to(*other, now).is_none()
+            };
+            match places.binary_search(&master).ok().or_else(|| places.iter().position(is_heir)) {
+                Some(heir) if heir == index => self.parts[master],
+                Some(master) => FutureRole::ReplicaOf(master),
+                None => FutureRole::Joined,
+            }
+        };
+        ServerPlacement {
+            parts: places.iter().enumerate().map(role).collect(),
+            shards: places.iter().map(|place| self.shards[*place].clone()).collect(),
+            settled: self.settled,
+        }
+    }
+
+    /// The placement for a branch that forks from this one at `now`.
+    pub(crate) fn fork(&self, now: Time) -> ServerPlacement {
+        if let Settled::At(at) = self.settled
+            && now < at
+        {
+            return ServerPlacement::new(vec![FutureRole::Alone; self.parts.len()]);
+        }
+        let mut seats = self.clone();
+        for since in &mut seats.shards {
+            since.retain(|(at, _)| *at <= now);
+        }
+        seats
+    }
+    /// Updates the placement from the world: new servers, a newly formed cluster, and failovers.
+    pub(crate) fn update(&mut self, world: &World, servers: &[ContainerIx]) {
+        // Before a server was added the list is shorter, but the server's position stays reserved.
+        let count = self.parts.len().max(servers.len());
+        self.parts.resize(count, FutureRole::Joined);
+        self.shards.resize(count, Vec::new());
+        if !self.are_settled() && self.has_formed(world, servers) {
+            let late = self.parts.split_off(servers.len());
+            self.parts = forecast::observed_roles(world, servers);
+            self.parts.extend(late);
+            self.settled = Settled::At(world.now());
+            self.number_shards();
+        }
+        if self.are_settled() {
+            self.update_shards(world, servers);
+        }
+    }
+
+    fn has_formed(&mut self, world: &World, servers: &[ContainerIx]) -> bool {
+        let members = || {
+            let nodes = servers.iter().filter_map(|&ix| world.node(ix));
+            nodes.filter(|node| 1 < node.cluster().peers().count())
+        };
+        let Settled::No { served_since } = &mut self.settled else { return false };
+        if members().next().is_none() || !members().all(|node| node.cluster().state_ok()) {
+            *served_since = None;
+            return false;
+        }
+        let since = *served_since.get_or_insert(world.now());
+        let has_part = |node: &slotlab_engine::node::Node| {
+            let me = node.cluster().me();
+            me.is_replica() || !me.slots().is_empty()
+        };
+        members().all(has_part) || since + WAIT_TIMEOUT <= world.now()
+    }
+
+    /// Shards are numbered in the order of their slots.
+    fn number_shards(&mut self) {
+        let first = |(place, part): (usize, &FutureRole)| match part {
+            FutureRole::Master { first, .. } => Some((*first, place)),
+            FutureRole::ReplicaOf(_) | FutureRole::Alone | FutureRole::Joined => None,
+        };
+        let mut masters: Vec<(u16, usize)> =
+            self.parts.iter().enumerate().filter_map(first).collect();
+        masters.arrange(Ord::cmp);
+        let number = |place| masters.iter().position(|&(_, master)| master == place);
+        for (place, part) in self.parts.iter().enumerate() {
+            let shard = match *part {
+                FutureRole::Master { .. } => number(place),
+                FutureRole::ReplicaOf(master) => number(master),
+                FutureRole::Alone | FutureRole::Joined => None,
+            };
+            self.shards[place] = shard.map(|shard| (Time::default(), shard)).into_iter().collect();
+        }
+    }
+
+    fn update_shards(&mut self, world: &World, servers: &[ContainerIx]) {
+        let now = world.now();
+        let roles = roles(world, servers);
+        // A shard nearly always has one master, and then no masters need to be compared.
+        let mut masters = vec![0_usize; self.next_shard()];
+        let is_master = |place: &usize| matches!(roles[*place], Role::Master(_));
+        let led = (0..roles.len()).filter(is_master).filter_map(|place| self.shard(place, now));
+        led.for_each(|shard| masters[shard] += 1);
+        for (place, role) in roles.iter().enumerate() {
+            let known = self.shard(place, now);
+            let shard = match role {
+                Role::None => known,
+                Role::ReplicaOf(master) => self.shard(*master, now).or(known),
+                Role::Master(slots) => match known {
+                    Some(shard) if masters[shard] == 1 => known,
+                    Some(shard)
+                        if !self.belongs_to_other_master(shard, place, slots, &roles, now) =>
+                    {
+                        known
+                    }
+                    _ => Some(self.next_shard()),
+                },
+            };
+            if let Some(shard) = shard.filter(|_| shard != known) {
+                let since = &mut self.shards[place];
+                let at = since.partition_point(|(at, _)| *at <= now);
+                since.insert(at, (now, shard));
+            }
+        }
+    }
+    /// Whether the shard belongs to another master, which was in it earlier and has different slots.
+    fn belongs_to_other_master(
+        &self,
+        shard: usize,
+        place: usize,
+        slots: &SlotSet,
+        roles: &[Role],
+        now: Time,
+    ) -> bool {
+        let since = |place: usize| {
+            let list = &self.shards[place];
+            let at = list[..list.partition_point(|(at, _)| *at <= now)].last().map(|(at, _)| *at);
+            (at, !matches!(self.parts[place], FutureRole::Master { .. }), place)
+        };
+        roles.iter().enumerate().any(|(other, role)| match role {
+            Role::Master(theirs) => {
+                other != place
+                    && self.shard(other, now) == Some(shard)
+                    && since(other) < since(place)
+                    && !theirs.ranges().iter().any(|(first, _)| slots.contains(*first))
+                    && !slots.ranges().iter().any(|(first, _)| theirs.contains(*first))
+            }
+            Role::None | Role::ReplicaOf(_) => false,
+        })
+    }
+    fn next_shard(&self) -> usize {
+        self.shards.iter().flatten().map(|(_, shard)| shard + 1).max().unwrap_or(0)
+    }
+}
+
+fn roles(world: &World, servers: &[ContainerIx]) -> Vec<Role> {
+    let id = |(place, &ix)| Some((world.node(ix)?.cluster().myself(), place));
+    let places: BTreeMap<NodeId, usize> = servers.iter().enumerate().rev().filter_map(id).gather();
+    let role = |&ix: &ContainerIx| {
+        let Some(node) = world.node(ix) else { return Role::None };
+        let me = node.cluster().me();
+        if let Some(master) = me.master() {
+            let place = places.get(&node.cluster().peer(master).id());
+            return place.copied().map_or(Role::None, Role::ReplicaOf);
+        }
+        if me.slots().is_empty() { Role::None } else { Role::Master(me.slots().clone()) }
+    };
+    servers.iter().map(role).collect()
+}

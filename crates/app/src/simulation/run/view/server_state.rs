@@ -1,0 +1,360 @@
+//! Collects the per-server data that the stage draws: the real state of each process, and its view of the cluster.
+//!
+//! The two are kept apart: `state` is what is true, and `belief` is what the node's own table says.
+
+use crate::simulation::run::Run;
+use crate::simulation::run::log_index::until;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::{Epoch, Fact};
+use slotlab_engine::node::Node;
+use slotlab_engine::node::cluster::PeerIx;
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{NodeId, SlotSet, Time};
+use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::{ContainerState, EntryKind, Group, Place, Verdict, World};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// One server of the lab.
+#[derive(Clone, Debug)]
+pub struct Member<'a> {
+    /// Its container.
+    pub ix: ContainerIx,
+    /// The container's name.
+    pub container: String,
+    /// Its name on the stage: its port, or the container's where ports repeat.
+    pub name: String,
+    /// Its client port.
+    pub port: u16,
+    /// Whether it sees the cluster as ok, while it runs.
+    pub cluster_ok: Option<bool>,
+    /// Its id, also while it is down; None before its first start.
+    pub id: Option<NodeId>,
+    /// Its process.
+    pub state: ProcessState,
+    /// Whether network rules cut it off from all other nodes.
+    pub isolated: bool,
+    /// Its node table entry for itself, while it runs.
+    pub me: Option<PeerBelief>,
+    /// Its entries for the nodes that it flags as PFAIL or FAIL.
+    pub doubts: Vec<PeerBelief>,
+    /// Its whole node table.
+    pub belief: Belief<'a>,
+    /// While it does not respond: the newest entry that the other nodes have for it. Set by [`Members::new`].
+    pub theirs: Option<PeerBelief>,
+    /// Whether it is a replica whose link to its master is up.
+    pub linked: bool,
+    /// While it is down: its last entry for itself, as saved in its files.
+    pub last: Option<PeerBelief>,
+    /// Its attempt to become master, if there is one.
+    pub candidate: Option<Candidate>,
+}
+
+/// A server's node table. A thousand nodes have a million entries, of which the page shows a few, so they are read in
+/// place instead of being copied.
+#[derive(Clone, Debug, Default)]
+pub enum Belief<'a> {
+    /// No table, because the server is not running.
+    #[default]
+    None,
+    /// The live table of a running node.
+    Of(/** The node. */ &'a Node, /** The current time. */ Time),
+    /// An explicit list of entries.
+    Told(Vec<PeerBelief>),
+}
+
+/// Whether a process runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ProcessState {
+    /// No process.
+    Off,
+    /// It reads its files.
+    Loading,
+    /// It runs.
+    Up,
+    /// It is frozen.
+    Paused,
+}
+
+/// One entry of a node table: how one node sees another, or itself.
+#[derive(Clone, PartialEq, Debug)]
+pub struct PeerBelief {
+    /// The ID of the node that the entry describes.
+    pub id: NodeId,
+    /// Its flags.
+    pub flags: Flags,
+    /// The number of masters known to report this node as failing, including the observer if it is a master.
+    pub reports: u32,
+    /// Its master.
+    pub master: Option<NodeId>,
+    /// Its config epoch.
+    pub config_epoch: Epoch,
+    /// Its slots.
+    pub slots: Arc<SlotSet>,
+}
+
+/// A replica that asks for votes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Candidate {
+    /// The epoch of its election.
+    pub epoch: u64,
+    /// Votes counted.
+    pub votes: u32,
+    /// Votes needed.
+    pub needed: u32,
+}
+
+impl Member<'_> {
+    /// Whether its process answers.
+    pub fn answers(&self) -> bool {
+        self.state == ProcessState::Up
+    }
+    /// Its node table entry for a node.
+    pub fn line(&self, id: NodeId) -> Option<PeerBelief> {
+        match &self.belief {
+            Belief::None => None,
+            Belief::Of(node, now) => line(node, *now, node.cluster().find(&id)?),
+            Belief::Told(lines) => lines.iter().find(|line| line.id == id).cloned(),
+        }
+    }
+    /// Its node table entry for itself.
+    pub fn myself(&self) -> Option<&PeerBelief> {
+        self.me.as_ref()
+    }
+    /// All its node table entries; empty while it is not running.
+    pub fn lines(&self) -> Vec<PeerBelief> {
+        match &self.belief {
+            Belief::None => Vec::new(),
+            Belief::Of(node, now) => {
+                node.cluster().peers().filter_map(|(ix, _)| line(node, *now, ix)).collect()
+            }
+            Belief::Told(lines) => lines.clone(),
+        }
+    }
+    /// Whether it knows any other node.
+    pub(crate) fn has_met(&self) -> bool {
+        match &self.belief {
+            Belief::None => false,
+            Belief::Of(node, _) => {
+                node.cluster().peers().filter(|(_, peer)| !peer.in_handshake()).nth(1).is_some()
+            }
+            Belief::Told(lines) => 1 < lines.len(),
+        }
+    }
+    /// Whether it has received CLUSTER MEET and its first handshake is under way.
+    pub(crate) fn is_joining(&self) -> bool {
+        self.is_alone() && matches!(self.belief, Belief::Of(node, _) if 1 < node.cluster().known())
+    }
+    /// Whether it runs, and knows only itself.
+    pub fn is_alone(&self) -> bool {
+        !matches!(self.belief, Belief::None) && !self.has_met()
+    }
+}
+
+/// A node's table entry for a peer; `None` during the handshake.
+fn line(node: &Node, now: Time, ix: PeerIx) -> Option<PeerBelief> {
+    let cluster = node.cluster();
+    let peer = cluster.peer(ix);
+    let reports = || {
+        let own = u32::from(!cluster.me().slots().is_empty());
+        let timeout = node.config().cluster_node_timeout;
+        cluster.failure_reports(now, ix, timeout) as u32 + own
+    };
+    (!peer.in_handshake()).then(|| PeerBelief {
+        id: peer.id(),
+        flags: peer.flags(),
+        reports: if is_flagged_failing(peer.flags()) { reports() } else { 0 },
+        master: peer.master().map(|master| cluster.peer(master).id()),
+        config_epoch: cluster.shown_epoch(ix),
+        slots: peer.slots().clone(),
+    })
+}
+
+fn is_flagged_failing(flags: Flags) -> bool {
+    flags.has(Flags::PFAIL) || flags.has(Flags::FAIL)
+}
+
+/// The servers of the lab, the IDs that any of them flags as PFAIL or FAIL, and the first index of each ID.
+#[derive(Clone, Debug, Default)]
+pub struct Members<'a>(pub Vec<Member<'a>>, BTreeSet<NodeId>, BTreeMap<NodeId, usize>);
+
+/// The failure flags that the other nodes hold for a member.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Opinions {
+    /// The number of nodes that flag it as PFAIL.
+    pub pfail: u32,
+    /// The index of the master that flags it as PFAIL, if exactly one does.
+    pub only: Option<usize>,
+    /// The number of nodes that flag it as FAIL.
+    pub fail: u32,
+    /// The number of observers that have an entry for it.
+    pub of: u32,
+    /// The most failure reports from masters with slots that any one node has collected. Only these count towards FAIL.
+    pub masters: u32,
+    /// The number of such masters that must agree for FAIL.
+    pub needed: u32,
+}
+
+impl<'a> Members<'a> {
+    /// The servers that the page shows, as they are now.
+    pub fn of(run: &'a Run) -> Members<'a> {
+        let servers = run.shown_servers().iter().enumerate();
+        Members::new(servers.map(|(place, &ix)| member(run, run.shown_name(place), ix)).collect())
+    }
+    /// All servers, including the removed ones.
+    pub(crate) fn all(run: &'a Run) -> Members<'a> {
+        let servers = run.servers().iter().enumerate();
+        Members::new(servers.map(|(place, &ix)| member(run, run.name(place), ix)).collect())
+    }
+    /// Indexes these servers, and fills in `theirs` for each one that does not respond.
+    pub fn new(members: Vec<Member<'a>>) -> Members<'a> {
+        let doubted = members.iter().flat_map(|member| member.doubts.iter().map(|line| line.id));
+        let doubted = doubted.gather();
+        let places = members.iter().enumerate().rev();
+        let places = places.filter_map(|(place, member)| Some((member.id?, place))).gather();
+        let mut members = Members(members, doubted, places);
+        for place in 0..members.0.len() {
+            if !members.0[place].answers() {
+                members.0[place].theirs = members.newest_peer_entry(place);
+            }
+        }
+        members
+    }
+    /// Whether any server flags this node as PFAIL or FAIL.
+    pub(crate) fn is_doubted(&self, id: NodeId) -> bool {
+        self.1.contains(&id)
+    }
+    /// The entry with the highest config epoch that a responding server has for this one.
+    fn newest_peer_entry(&self, place: usize) -> Option<PeerBelief> {
+        let about = &self.0[place];
+        let others = self.0.iter().filter(|other| other.answers() && other.ix != about.ix);
+        others.filter_map(|other| other.line(about.id?)).max_by_key(|line| line.config_epoch)
+    }
+    /// The member in this container.
+    pub fn get(&self, ix: ContainerIx) -> Option<&Member<'a>> {
+        self.0.iter().find(|member| member.ix == ix)
+    }
+    /// The index of the member with this ID.
+    pub fn place(&self, id: NodeId) -> Option<usize> {
+        self.2.get(&id).copied()
+    }
+    /// A node's name, or the first digits of its ID if it is not a member.
+    pub fn name(&self, id: NodeId) -> String {
+        match self.place(id) {
+            Some(place) => self.0[place].name.clone(),
+            None => id.to_string()[..8].to_owned(),
+        }
+    }
+    /// The most current entry for a member. That is its own while it is up or loading; a frozen node's own is stale.
+    /// Otherwise it is the running nodes' entry with the highest config epoch, or else the one in its own files.
+    pub fn line<'m>(&self, about: &'m Member<'a>) -> Option<&'m PeerBelief> {
+        if matches!(about.state, ProcessState::Up | ProcessState::Loading)
+            && let Some(own) = about.myself()
+        {
+            return Some(own);
+        }
+        let theirs = about.theirs.as_ref();
+        // If a replica died before announcing its role, the others see it as a master without slots.
+        let unheard = |line: &&PeerBelief| line.slots.is_empty() && !line.flags.has(Flags::REPLICA);
+        let last = about.last.as_ref();
+        match (theirs, last) {
+            (Some(line), Some(last)) if unheard(&line) && last.flags.has(Flags::REPLICA) => {
+                Some(last)
+            }
+            (theirs, last) => theirs.or(last),
+        }
+    }
+    /// The index of a member's master, according to the member's most current entry.
+    pub fn master_of(&self, about: &Member) -> Option<usize> {
+        self.place(self.line(about)?.master?)
+    }
+}
+
+fn member<'a>(run: &'a Run, name: &str, ix: ContainerIx) -> Member<'a> {
+    let world = run.world();
+    let spec = world.spec();
+    let container = spec.container(ix).map(|c| c.name.clone()).unwrap_or_default();
+    let node = world.node(ix);
+    let of = |ix| node.and_then(|node| line(node, world.now(), ix));
+    Member {
+        ix,
+        container,
+        name: name.to_owned(),
+        port: node.map(|n| n.config().port).unwrap_or_default(),
+        cluster_ok: node.map(|n| n.cluster().state_ok()),
+        id: node.map(|n| n.cluster().myself()).or(run.last_id(ix)),
+        state: state(world, ix),
+        isolated: is_isolated(world, ix),
+        me: of(PeerIx::MYSELF),
+        doubts: node.into_iter().flat_map(|node| node.cluster().missed()).filter_map(of).collect(),
+        belief: node.map_or(Belief::None, |node| Belief::Of(node, world.now())),
+        theirs: None,
+        linked: node.is_some_and(|node| node.replication().link_is_up()),
+        last: world.last_belief(ix).filter(|_| node.is_none()).map(|line| PeerBelief {
+            id: line.id,
+            flags: line.flags,
+            reports: 0,
+            master: line.master,
+            config_epoch: line.config_epoch,
+            slots: Arc::new(line.slots),
+        }),
+        candidate: candidate(run, ix),
+    }
+}
+
+fn state(world: &World, ix: ContainerIx) -> ProcessState {
+    match world.state(ix) {
+        // The server is working through a backlog or waiting for its disk.
+        ContainerState::Asleep(_)
+            if world.answer_beside(ix) != SlotAnswer::Silent(Silence::Busy) =>
+        {
+            ProcessState::Up
+        }
+        ContainerState::Absent
+        | ContainerState::Created
+        | ContainerState::Starting
+        | ContainerState::Exited(_) => ProcessState::Off,
+        ContainerState::Loading => ProcessState::Loading,
+        ContainerState::Running => ProcessState::Up,
+        ContainerState::Asleep(_) | ContainerState::Paused => ProcessState::Paused,
+    }
+}
+
+/// Whether a rule drops all traffic between this container and the rest.
+fn is_isolated(world: &World, ix: ContainerIx) -> bool {
+    let here = Place::Container(ix);
+    let alone = |group: &Group| matches!(group, Group::These(places) if *places == [here]);
+    world.rules().any(|rule| {
+        rule.verdict == Verdict::Drop && (alone(&rule.from) || alone(&rule.to)) && rule.both_ways
+    })
+}
+
+/// The election that this server has under way, reconstructed from its log entries.
+fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
+    let log = run.log();
+    let mine = until(run.index().of(ix), log.len());
+    let timeout = run.world().node(ix)?.config().voting_time().micros();
+    let mut heard = None;
+    for &place in mine.iter().rev().take(64) {
+        match &log[place].kind {
+            EntryKind::Fact(Fact::VoteReceived { votes, .. }) => heard = heard.or(Some(*votes)),
+            // A candidate gives up if it has too few votes by then. In Redis: `auth_timeout`.
+            EntryKind::Fact(Fact::ElectionStarted { .. })
+                if timeout < run.world().now().micros_since(log[place].at) =>
+            {
+                return None;
+            }
+            EntryKind::Fact(Fact::ElectionStarted { epoch, needed }) => {
+                let votes = heard.unwrap_or(0);
+                return Some(Candidate { epoch: epoch.0, votes, needed: *needed });
+            }
+            EntryKind::Fact(
+                Fact::ElectionWon { .. } | Fact::Promoted { .. } | Fact::BecameReplica { .. },
+            )
+            | EntryKind::Life(_) => return None,
+            _ => {}
+        }
+    }
+    None
+}

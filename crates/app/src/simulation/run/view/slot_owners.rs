@@ -1,0 +1,139 @@
+//! Computes the slot ranges of the ring with their owners, the slots being migrated, and the shard of each server.
+
+use super::server_state::Members;
+use crate as app;
+use slotlab_engine::node::Node;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::sim::service::{Service, SlotAnswer};
+
+/// A range of consecutive slots with the same owner and the same answer to clients.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct OwnedSlots {
+    /// First slot.
+    pub first: u16,
+    /// Last slot.
+    pub last: u16,
+    /// The owner's index among the members; `None` if the slots are unassigned.
+    pub owner: Option<usize>,
+    /// The answer that a client gets for these slots.
+    pub answer: SlotAnswer,
+}
+
+impl OwnedSlots {
+    /// How many slots.
+    pub fn len(&self) -> u32 {
+        u32::from(self.last - self.first) + 1
+    }
+    /// Always false: a range has at least one slot.
+    pub fn is_empty(&self) -> bool {
+        false
+    }
+}
+
+/// All slot ranges in order, from slot 0.
+pub(crate) fn runs(members: &Members, service: &Service) -> Vec<OwnedSlots> {
+    let place = |ix| members.0.iter().position(|member| member.ix == ix);
+    let run = |span: &slotlab_engine::sim::service::SlotSpan| OwnedSlots {
+        first: span.first.number(),
+        last: span.last.number(),
+        owner: span.owner.and_then(place),
+        answer: span.answer,
+    };
+    service.spans.iter().map(run).collect()
+}
+
+/// A range of slots that is being migrated from one master to another.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct MigratingRange {
+    /// First slot.
+    pub first: u16,
+    /// Last slot.
+    pub last: u16,
+    /// The source's index among the members.
+    pub from: usize,
+    /// The target's index among the members.
+    pub to: usize,
+}
+
+/// All slots that are being migrated, with adjacent slots merged into ranges.
+pub(crate) fn migrating_ranges(
+    run: &app::simulation::run::Run,
+    members: &Members,
+) -> Vec<MigratingRange> {
+    let mut ranges: Vec<MigratingRange> = Vec::new();
+    for (from, member) in members.0.iter().enumerate() {
+        let Some(cluster) = run.world().node(member.ix).map(Node::cluster) else { continue };
+        for (slot, to) in cluster.all_migrating() {
+            let Some(to) = members.place(cluster.peer(to).id()) else { continue };
+            let slot = slot.number();
+            match ranges.last_mut() {
+                Some(last) if (last.from, last.to, last.last + 1) == (from, to, slot) => {
+                    last.last = slot;
+                }
+                _ => ranges.push(MigratingRange { first: slot, last: slot, from, to }),
+            }
+        }
+    }
+    let place = |ix| members.0.iter().position(|member| member.ix == ix);
+    for migration in super::atomic_migrations::all(run).iter().filter(|it| it.ended().is_none()) {
+        let Some((from, to)) = place(migration.source).zip(place(migration.target)) else {
+            continue;
+        };
+        ranges.extend(migration.job.slots.ranges().into_iter().map(|(first, last)| {
+            MigratingRange { first: first.number(), last: last.number(), from, to }
+        }));
+    }
+    ranges
+}
+
+/// Each member's shard number. It is stable once a cluster has formed, and follows the current owners before that.
+pub(crate) fn shard_numbers(
+    run: &app::simulation::run::Run,
+    members: &Members,
+    service: &Service,
+) -> Vec<Option<usize>> {
+    let (seats, now) = (run.shown_seats(), run.world().now());
+    if seats.are_settled() {
+        (0..members.0.len()).map(|place| seats.shard(place, now)).collect()
+    } else {
+        shards(members, &runs(members, service))
+    }
+}
+
+/// Each member's shard number, from 0. Shards are ordered by the start of their largest range, and a replica is in its
+/// master's shard.
+fn shards(members: &Members, runs: &[OwnedSlots]) -> Vec<Option<usize>> {
+    let mut largest: Vec<Option<OwnedSlots>> = vec![None; members.0.len()];
+    for run in runs {
+        if let Some(place) = run.owner
+            && largest[place].is_none_or(|best| best.len() < run.len())
+        {
+            largest[place] = Some(*run);
+        }
+    }
+    let mut masters: Vec<(u16, usize)> = largest
+        .iter()
+        .enumerate()
+        .filter_map(|(place, run)| Some((run.as_ref()?.first, place)))
+        .collect();
+    masters.arrange(Ord::cmp);
+    let mut shard = vec![None; members.0.len()];
+    for (number, &(_, place)) in masters.iter().enumerate() {
+        shard[place] = Some(number);
+    }
+    for (place, member) in members.0.iter().enumerate() {
+        if shard[place].is_none() {
+            let master = members.master_of(member);
+            shard[place] = master
+                .filter(|&master| largest[master].is_some())
+                .and_then(|m| masters.iter().position(|&(_, p)| p == m));
+        }
+    }
+    shard
+}
+
+/// The CSS class for a shard's colour. Colours repeat from the ninth shard on.
+pub(crate) fn hue(shard: Option<usize>) -> &'static str {
+    const HUES: [&str; 8] = ["sh-a", "sh-b", "sh-c", "sh-d", "sh-e", "sh-f", "sh-g", "sh-h"];
+    shard.map_or("sh-none", |shard| HUES[shard % HUES.len()])
+}

@@ -1,0 +1,158 @@
+//! Produces the frames of an exported picture: the last moment of a recording, an animation of its last failure, or
+//! the still of a figure.
+//!
+//! The recording is played in an off-screen session, whose playback director sets the length of each chapter.
+//! The module `still` in `crates/ui/stage` draws the frames.
+
+pub(crate) use slotlab_ui_protocol::view::reel::{
+    PictureFrame, PictureFrames, PictureOptions, STAGE,
+};
+
+use crate::effects::BrowserState;
+use crate::session::figure::skip_to_end;
+use crate::simulation::narration::current_story::NarrationItem;
+use crate::simulation::narration::view::chapter_text;
+use crate::view::summary_card;
+use crate::{Session, view};
+use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::msg::{BrowserMessage, Message, PlaybackMessage};
+use slotlab_ui_protocol::page::{Page, Theme};
+use slotlab_ui_protocol::view::figure::STILL_SIZES;
+use slotlab_ui_protocol::view::reel::Still;
+use crate::formats::part_view::parse_pins;
+
+/// The time between frames, in wall-clock microseconds. The session would treat a longer frame as a stalled page.
+const STEP: u64 = 100_000;
+/// How long the last frame is shown, in milliseconds.
+const LAST_FRAME_MS: u64 = 3_000;
+/// The maximum number of frames in an animation.
+const MAX_FRAMES: usize = 300;
+
+/// Plays a recording, given as a link or the text of a file. Returns its frames.
+pub(crate) fn of_recording(recording: &str, look: PictureOptions) -> Result<PictureFrames, String> {
+    capture(open(recording, look)?, look)
+}
+
+fn capture(mut session: Session, look: PictureOptions) -> Result<PictureFrames, String> {
+    let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
+    Ok(PictureFrames { look, shots, still: None })
+}
+
+/// Like `of_recording`, for the session's current moment, in the language and theme chosen for the embed. A single moment
+/// shows the present view and its pinned keys.
+pub(crate) fn of_session(session: &Session, moves: bool) -> Option<PictureFrames> {
+    let page = session.embedding.as_ref()?.article.apply_to_page(session.page.clone());
+    let look = PictureOptions { lang: page.lang, theme: page.theme, moves };
+    let mut copy = open(&session.recording()?.to_json(), look).ok()?;
+    if !moves {
+        copy.navigation.set_view(session.stage_kind());
+        copy.pins.requested = session.pins.address().and_then(|(_, names)| parse_pins(&names));
+        copy.update(Message::Frame { elapsed: 0 });
+    }
+    capture(copy, look).ok()
+}
+
+/// The still of a figure that has not been pressed. That of a replay shows its last moment.
+#[inline(never)]
+pub(crate) fn still(session: &mut Session, file: String) -> Option<PictureFrames> {
+    if session.figure.is_none() || session.run.is_none() {
+        return None;
+    }
+    skip_to_end(session);
+    session.navigation.requests.finish_drawing();
+    session.page.still = true;
+    let shots = STILL_SIZES
+        .into_iter()
+        .map(|size| {
+            session.update(BrowserMessage::Resized { window: size, stage: size, track: size.0 });
+            shot(session)
+        })
+        .collect();
+    let theme = session.article.as_ref()?.theme;
+    let look = PictureOptions {
+        lang: session.page.lang,
+        theme: theme.unwrap_or(Theme::Light),
+        moves: false,
+    };
+    let description = view::of(session).figure?.description;
+    let still = Some(Still { file, description, has_both_themes: theme.is_none() });
+    Some(PictureFrames { look, shots, still })
+}
+
+/// Opens the recording at its last moment in embed mode, which saves nothing and shows no greeting.
+pub(crate) fn open(recording: &str, look: PictureOptions) -> Result<Session, String> {
+    let article = Article { lang: Some(look.lang), theme: Some(look.theme), ..Article::default() };
+    let page = Page { stage: STAGE, ..article.apply_to_page(Page::default()) };
+    let kept = BrowserState {
+        link: Some(recording.to_owned()),
+        article: Some(article),
+        ..BrowserState::default()
+    };
+    let mut session = Session::start(&kept, page);
+    while session.is_opening() {
+        session.update(Message::Frame { elapsed: 0 });
+    }
+    if let Some(trouble) = view::of(&session).opening {
+        return Err(format!("{} {}", trouble.says, trouble.mend));
+    }
+    if let Some(at) = session.guest.as_ref().map(|guest| guest.at) {
+        session.update(PlaybackMessage::Seek(at));
+    }
+    Ok(session)
+}
+
+/// The frames of the last failure, paced by the playback director.
+fn failure(session: &mut Session) -> Result<Vec<PictureFrame>, String> {
+    let story =
+        last_story(session).ok_or("nothing failed in this run, so there is nothing that moves")?;
+    session.update(PlaybackMessage::Chapter(story, 0));
+    // Start with a frame of the cluster before the failure.
+    session.update(PlaybackMessage::Nudge(-1_000));
+    let title = view::of(session).top.state;
+    let before =
+        PictureFrame { title, says: String::new(), lasts: LAST_FRAME_MS / 2, ..shot(session) };
+    let mut frames = vec![before];
+    session.update(PlaybackMessage::Chapter(story, 0));
+    if !session.playback.playing {
+        session.update(PlaybackMessage::TogglePlay);
+    }
+    while frames.len() < MAX_FRAMES {
+        frames.push(shot(session));
+        if session.playback.director.is_done() {
+            break;
+        }
+        session.update(Message::Frame { elapsed: STEP });
+    }
+    if let Some(last) = frames.last_mut() {
+        last.lasts = LAST_FRAME_MS;
+    }
+    Ok(frames)
+}
+
+/// The failure or operation that playback has come to.
+fn last_story(session: &Session) -> Option<usize> {
+    let run = session.run.as_ref()?;
+    let index = match session.side_card() {
+        Some(NarrationItem::Chapter(story, _) | NarrationItem::Card(story)) => story,
+        None => session.playback.director.beat()?.of.0,
+    };
+    let is_failure = run.stories().all().nth(index).is_some_and(|it| !run.is_removed(it.of));
+    (is_failure || run.operations().get(index).is_some()).then_some(index)
+}
+
+fn shot(session: &Session) -> PictureFrame {
+    let mut view = view::of(session);
+    if let Some(ring) = &mut view.data.ring {
+        // A picture has no handles, and a hop that is on its way is drawn as if it had arrived.
+        (ring.boundaries, ring.client.travel) = (Vec::new(), None);
+    }
+    let packets =
+        crate::view::frame::draw(session, &view.stage, &view.taken, &view.timeline).packets;
+    let (title, says) = match (chapter_text::current(session), summary_card::draw(session)) {
+        (Some((title, says)), _) => (title, says.to_text()),
+        (None, Some(card)) => (card.title, card.reason),
+        (None, None) => (view.top.state, view.caption.text),
+    };
+    let (stage, data, diagram) = (view.stage, view.data, view.diagram);
+    PictureFrame { stage, data, diagram, packets, title, says, lasts: STEP / 1000 }
+}

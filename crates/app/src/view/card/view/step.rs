@@ -1,0 +1,117 @@
+//! Builds the card about the run that accompanies a lesson's step: the current event, or the Details page.
+
+use super::source::{Draft, Source};
+use super::{describe, details, diagnosis};
+use crate::controls::view::node_actions::allows;
+use crate::learning::flow::design::shows_board;
+use crate::lessons::PartPhase;
+use crate::simulation::narration::current_story::NarrationItem;
+use crate::view::card::subject::{Candidate, Subject};
+use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::page::StageKind;
+use slotlab_ui_protocol::view::bar::Section;
+use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardKind, CardPlacement};
+use slotlab_ui_protocol::view::rich::Rich;
+use crate::formats::part_view::{Control, Pace};
+
+/// The card for the open step. `None` if any information about the run would give away an answer.
+#[inline(never)]
+pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draft> {
+    let (session, class) = (source.session, &source.session.class);
+    let mut news = candidates.iter().filter(|it| is_event(source, it));
+    let event = news.find_map(|it| describe(source, *it));
+    let is_exercise =
+        class.at.iter().any(|at| matches!(at.stage, PartPhase::Work | PartPhase::Solved));
+    let has_details = is_exercise && !class.withholds_explanations();
+    if has_details && (source.shows_details || session.diagnosis.is_requested) {
+        let start = || Some(super::results::start(source));
+        let mut draft = diagnosis::draw(source).or(event).or_else(start)?;
+        draft.card.actions.clear();
+        draft.card.details = Some(details::draw(source, &draft, [].into_iter()));
+        return Some(draft);
+    }
+    // A solved step's own result takes the place of the event, unless that has a comparison.
+    let has_result = session.lesson_state().part().is_some_and(|it| it.rule.is_some())
+        && class.at.iter().any(|at| at.stage == PartPhase::Solved);
+    let compares = |it: &Draft| {
+        matches!(it.card.block, Some(Block::Comparison(_))) && session.sections().has(Section::ModN)
+    };
+    let mut draft = match event.filter(|it| !has_result || compares(it)) {
+        Some(event) => shortened(source, event),
+        None if has_details => Draft::default(),
+        None => return None,
+    };
+    let is_shown = draft.card.kind != CardKind::Start;
+    draft.card.placement = if is_shown { CardPlacement::InStep } else { CardPlacement::BehindStep };
+    draft.card.has_details_link = has_details && !shows_board(session);
+    Some(draft)
+}
+
+/// Whether the step may report this subject. The step's own setup is not reported, except for a partition that still
+/// exists.
+fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
+    let class = &source.session.class;
+    let Some(at) = &class.at else { return false };
+    let is_acting = matches!(at.stage, PartPhase::Watch(_) | PartPhase::Work | PartPhase::Solved);
+    let is_new = at.begin().is_some_and(|begin| begin.at < candidate.at);
+    let is_watching = matches!(at.stage, PartPhase::Watch(_));
+    let is_reported = match candidate.subject {
+        Subject::Partition => return is_acting && source.session.screen().has_node_menu,
+        Subject::Chapter { .. } => !class.hides_replicas(),
+        // A summary has the figures that a graded question may ask for.
+        _ if class.has_graded_questions() => false,
+        Subject::Outcome { .. } | Subject::LostWrites => !class.hides_replicas(),
+        Subject::Operation { .. } => !class.ignores_operations(),
+        // A form and the prompt show their own replies.
+        Subject::Keys => source.session.sections().has(Section::AddKeys),
+        Subject::Traffic => source.session.sections().has(Section::Traffic),
+        // The ring and the Requests view draw a pin's request themselves.
+        Subject::Request => {
+            let (session, view) = (source.session, source.session.navigation.view());
+            session.pins.selected().is_some()
+                && !matches!(view, StageKind::Ring | StageKind::Requests)
+        }
+        Subject::Removal(_) | Subject::Action(_) | Subject::Remedy | Subject::ReplicaMove(_) => {
+            let screen = source.session.screen();
+            !is_watching && (screen.has_bar() || screen.has_node_menu) && !class.hides_replicas()
+        }
+        Subject::Start | Subject::Changes => false,
+    };
+    is_acting && is_new && is_reported && !class.is_asking() && !shows_board(source.session)
+}
+
+/// Shortens an event's card to what the step's pace narrates and the task needs, because the step's own text comes
+/// first.
+fn shortened(source: &Source<'_>, mut draft: Draft) -> Draft {
+    let (session, pace) = (source.session, source.session.class.pace());
+    let is_working = session.class.at.iter().any(|at| at.stage == PartPhase::Work);
+    draft.shorten();
+    let card = &mut draft.card;
+    let is_told = match card.kind {
+        CardKind::Chapter | CardKind::Summary => pace.is_none_or(Pace::is_narrated),
+        CardKind::Change | CardKind::Partition => false,
+        _ => true,
+    };
+    if !is_told {
+        card.text = Rich::default();
+    }
+    card.block.take_if(|block| match block {
+        Block::Voters(_) => !is_told,
+        Block::Comparison(_) => !session.sections().has(Section::ModN),
+        Block::ClientSide if session.class.allows(Control::Pins) => true,
+        Block::ClientSide => {
+            !allows(session, Section::CutNetwork) || !session.screen().has_node_menu
+        }
+        _ => true,
+    });
+    card.actions.retain(|it| !it.style.is_main());
+    let can_skip =
+        pace == Some(Pace::Step) || pace == Some(Pace::Slow) && card.is_running && is_working;
+    if can_skip && matches!(session.side_card(), Some(NarrationItem::Chapter(..))) {
+        draft.add(
+            source.button("lesson-skip-ahead", Message::Playback(PlaybackMessage::Continue)),
+            ActionStyle::Main,
+        );
+    }
+    draft
+}

@@ -1,0 +1,153 @@
+//! Maps the global keyboard shortcuts to messages for the current state of the session.
+//!
+//! The page receives the whole table in advance, because a key handler must decide at once whether to leave a key to
+//! the browser.
+
+pub use slotlab_ui_protocol::view::keymap::Keymap;
+
+use crate::classroom::ClassroomMsg;
+use crate::controls::diagnosis::view::leave_copy;
+use crate::controls::slot_selection;
+use crate::labs::store::LabStoreMsg;
+use crate::lessons::view::lesson_panel::{presentation, screen};
+use crate::simulation::playback::view::timeline::branches;
+use crate::{Session, lessons};
+use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage, SelectionMessage, ShareMessage};
+use slotlab_ui_protocol::page::{Dialog, Panel, StageKind, Topic};
+
+/// The shortcuts that are active in the current state.
+pub fn draw(session: &Session) -> Keymap {
+    if session.figure.is_some() {
+        return Keymap(Vec::new());
+    }
+    let named = ["Enter", "Escape", "Home", "End", "PageDown", "PageUp"].map(String::from);
+    let keys = (' '..='~').map(String::from).chain(named);
+    let bound = |key: String| {
+        let msg = presenter_key(session, &key).or_else(|| message(session, &key))?;
+        screen::allows(session, &msg).then_some((key, msg))
+    };
+    Keymap(keys.filter_map(bound).collect())
+}
+
+/// The message for a key; `None` if it is not bound.
+pub fn message(session: &Session, key: &str) -> Option<Message> {
+    if session.desk.change.question().is_some() {
+        return (key == "Escape").then_some(Message::Desk(ClassroomMsg::CancelChange));
+    }
+    if session.opening.is_some() {
+        return (key == "Escape").then_some(Message::Share(ShareMessage::CloseOpening));
+    }
+    if let Some(asked) = session.page.asked
+        && key == "Escape"
+    {
+        return Some(Message::Page(PageMessage::CloseTerm(asked.place)));
+    }
+    if session.shelf.listed {
+        return (key == "Escape").then_some(Message::Shelf(LabStoreMsg::List(false)));
+    }
+    if session.page.dialog.is_some() || session.question.is_some() {
+        return (key == "Escape").then_some(Message::Page(PageMessage::Dialog(None)));
+    }
+    page_message(session, key)
+}
+
+/// The message for a key while nothing covers the page.
+fn page_message(session: &Session, key: &str) -> Option<Message> {
+    if session.navigation.topic == Topic::Build && !matches!(key, "?" | "[" | "Escape") {
+        return create_step(session, key).or_else(|| view(session, key));
+    }
+    if session.stage_kind() == StageKind::Requests
+        && let Some(msg) = session.navigation.requests.shortcut(key)
+    {
+        return Some(msg.into());
+    }
+    Some(match key {
+        // Time is paused while a partition line is being drawn, so Space and Enter act on the line.
+        " " if session.drawing.is_some() => Message::Selection(SelectionMessage::Nodes),
+        "Enter" if session.drawing.is_some() => Message::Partition(PartitionMsg::Cut),
+        " " => Message::Playback(PlaybackMessage::TogglePlay),
+        "," => Message::Playback(PlaybackMessage::Back),
+        "." => Message::Playback(PlaybackMessage::Next),
+        "<" => Message::Playback(PlaybackMessage::Event(false)),
+        ">" => Message::Playback(PlaybackMessage::Event(true)),
+        "Home" => Message::Playback(PlaybackMessage::Start),
+        "End" => Message::Playback(PlaybackMessage::Now),
+        "b" | "B" => return next_branch(session),
+        "-" => Message::Playback(PlaybackMessage::Faster(false)),
+        "=" | "+" => Message::Playback(PlaybackMessage::Faster(true)),
+        "[" => Message::Page(PageMessage::Panel(Panel::Files)),
+        "]" => Message::Page(PageMessage::Panel(Panel::Node)),
+        "l" | "L" => Message::Partition(PartitionMsg::Key),
+        "h" | "H" => {
+            return session.active_partition().map(|_| Message::Partition(PartitionMsg::Heal));
+        }
+        "?" => Message::Page(PageMessage::Dialog(Some(Dialog::Help))),
+        "Escape" if session.hand.is_some() || session.nodes_panel.held_replica().is_some() => {
+            Message::Slots(slot_selection::SlotsMsg::Leave)
+        }
+        "Escape" if session.drawing.is_some() => Message::Partition(PartitionMsg::Key),
+        "Escape" if session.has_warning() => Message::Page(PageMessage::Dismiss),
+        "Escape" if session.shows_key_list() => Message::Hash(HashMsg::OpenList(false)),
+        "Escape" => match session.page.covering() {
+            Some(panel) => Message::Page(PageMessage::Panel(panel)),
+            None if session.unfolded.is_some() => {
+                Message::Selection(SelectionMessage::Unfold(None))
+            }
+            None if session.what_if.watching.is_some() => {
+                leave_copy(session).unwrap_or(Message::Topic(Topic::WhatIf))
+            }
+            // The first Escape deselects the node, and the next closes its panel.
+            None if session.selected.is_none() && session.page.open.has(Panel::Node) => {
+                Message::Page(PageMessage::Panel(Panel::Node))
+            }
+            None => Message::Selection(SelectionMessage::Deselect),
+        },
+        _ => return answer_key(session, key).or_else(|| view(session, key)),
+    })
+}
+
+/// The message for a presenter remote's Page Up or Page Down while a lesson is presented, regardless of the focus.
+fn presenter_key(session: &Session, key: &str) -> Option<Message> {
+    let forward = match key {
+        "PageDown" => true,
+        "PageUp" => false,
+        _ => return None,
+    };
+    let covered = session.page.dialog.is_some() || session.opening.is_some();
+    if covered { None } else { presentation::turn(session, forward) }
+}
+
+/// A digit selects that answer to the current question, wherever the focus is.
+fn answer_key(session: &Session, key: &str) -> Option<Message> {
+    screen::select_answer(session, key.parse::<usize>().ok()?.checked_sub(1)?)
+}
+
+/// The number of a view opens it.
+fn view(session: &Session, key: &str) -> Option<Message> {
+    let view = StageKind::ALL.get(key.parse::<usize>().ok()?.checked_sub(1)?)?;
+    let asks = session
+        .class
+        .at
+        .as_ref()
+        .is_some_and(|at| matches!(at.stage, lessons::PartPhase::Ask { .. }));
+    (session.screen().has_views && !asks).then_some(Message::Navigate(Navigation::View(*view)))
+}
+
+/// While the steps of cluster creation are shown, the playback keys move through them.
+fn create_step(session: &Session, key: &str) -> Option<Message> {
+    let steps = session.builder.steps()?;
+    Some(Message::Build(BuildMsg::Steps(match key {
+        "," => CreateStepsMsg::Go((steps.step as usize).checked_sub(1)?),
+        "." => CreateStepsMsg::Go(steps.step as usize + 1),
+        " " => CreateStepsMsg::Play(steps.playing.is_none()),
+        _ => return None,
+    })))
+}
+
+fn next_branch(session: &Session) -> Option<Message> {
+    let run = session.run.as_ref()?;
+    branches::label(session, run).next.map(|it| Message::Playback(PlaybackMessage::Lane(it)))
+}

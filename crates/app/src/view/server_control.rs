@@ -1,0 +1,28 @@
+//! The control of the top bar that shows the server version and changes it.
+
+use crate::Session;
+use crate::simulation::server_version::choices;
+use crate::tools::builder::steps::CreateSteps;
+use slotlab_common::i18n::word;
+use slotlab_ui_protocol::page::Topic;
+use slotlab_ui_protocol::view::button::Button;
+
+pub(crate) fn draw(session: &Session) -> Vec<Button> {
+    let is_building = session.navigation.topic == Topic::Build;
+    if is_building && !session.builder.steps().is_some_and(CreateSteps::is_of_lab) {
+        return choices(Some(session.builder.layout().server));
+    }
+    let running = session.run.as_ref().map(|run| run.world().spec().profiles()).unwrap_or_default();
+    let other =
+        |id| Button { label: word(session.page.lang, id), is_on: true, ..Button::default() };
+    let mut all = match running[..] {
+        [] if session.bench.reading().spec.is_none() => return vec![other("server-by-tag")],
+        [] => return Vec::new(),
+        [only] => choices(Some(only)),
+        _ => [vec![other("server-mixed")], choices(None)].concat(),
+    };
+    if is_building || !session.can_switch_server() {
+        all.retain(|choice| choice.is_on);
+    }
+    all
+}

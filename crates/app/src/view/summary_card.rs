@@ -1,0 +1,179 @@
+//! Builds the summary card of a failure: which replica took over and why, or why none did, and the resulting downtime
+//! and losses. Clicking a number seeks to its moment and keeps the card open. The headline always describes the moment
+//! on the screen.
+
+pub use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
+
+use crate::Session;
+use crate::picture::stage::view::last_command::{known_keys, lost_a_write_to, pinned_keys, writes_since};
+use crate::simulation::application::view::outcomes;
+use crate::simulation::narration::current_story::NarrationItem;
+use crate::simulation::narration::view::chapter_text::{StoryProgress, help, reach};
+use crate::simulation::narration::view::narrator::with_teller;
+use crate::simulation::narration::view::operation::{self, plain_row};
+use crate::simulation::narration::view::outage;
+use crate::simulation::playback::view::time_format::seconds;
+use crate::simulation::run::Run;
+use crate::simulation::run::story_steps::view_at;
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::primitives::{Slot, Time};
+use slotlab_engine::story::tell::Teller;
+use slotlab_engine::story::{Fault, Measure, Number, Story, StoryOutcome};
+
+/// Builds the summary card, if one is open.
+pub fn draw(session: &Session) -> Option<StoryCard> {
+    let NarrationItem::Card(place) = session.side_card()? else { return None };
+    of(session, place)
+}
+
+/// The summary of the failure or operation with this index.
+pub(crate) fn of(session: &Session, place: usize) -> Option<StoryCard> {
+    let run = session.run.as_ref()?;
+    let Some(reach) = reach(run, place) else {
+        let card = operation::summary(session.page.lang, run, place)?;
+        return Some(StoryCard { help: outage::remedy(session, run), ..card });
+    };
+    with_teller(session, run, |teller| {
+        // After a seek back, keep the whole story's numbers, since they also serve to seek forward again.
+        let (title, story) = match &reach {
+            StoryProgress::Chapter(known, chapter) => {
+                (teller.chapter(known, chapter).title, run.stories().all().nth(place)?)
+            }
+            StoryProgress::Whole(known) => (teller.title(known), known),
+        };
+        // After a seek back, count ongoing durations up to the end of the simulated time, like the other numbers.
+        let until = match &reach {
+            StoryProgress::Chapter(..) => run.timeline().horizon(),
+            StoryProgress::Whole(_) => teller.now,
+        };
+        let mut numbers = story.numbers(until);
+        // Omit the detection time if the story begins with the first suspicion.
+        numbers.retain(|number| number.measure != Measure::Noticed || 0 < number.value);
+        let mut rows: Vec<FigureRow> = numbers
+            .iter()
+            .map(|number| row(session.page.lang, run, teller, story, number))
+            .collect();
+        mark_increments(&mut rows, &numbers);
+        rows.extend(loss_unknown(session.page.lang, &numbers));
+        let mut application = outcomes::summary_rows(teller.lang, run, story)
+            .into_iter()
+            .map(|(label, value)| plain_row(label, value));
+        let is_count = |it: &Number| {
+            matches!(it.measure, Measure::Refused | Measure::Unanswered | Measure::Lost)
+        };
+        let after_downtimes = numbers.iter().position(is_count).unwrap_or(numbers.len());
+        rows.splice(after_downtimes..after_downtimes, application.next());
+        rows.extend(application);
+        rows.extend(keys_kept(session.page.lang, run, story, teller.now));
+        Some(StoryCard {
+            story: place,
+            title,
+            began: teller.began(story),
+            rows,
+            reason: teller.reason(story),
+            returned: teller.returned(story),
+            stuck: outage::status(teller, run).unwrap_or_else(|| outage::aborted(teller, story)),
+            help: help(session, run, story),
+            plain: outage::summary(&Teller { now: until, ..*teller }, run, story)
+                + &outcomes::summary_text(teller.lang, run, story),
+            key: key_in(run, story),
+        })
+    })
+}
+
+fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Number) -> FigureRow {
+    let (id, is_time) = match number.measure {
+        Measure::Noticed => ("card-noticed", true),
+        Measure::Agreed => ("card-agreed", true),
+        Measure::Elected if story.voters().is_empty() => ("card-took-over", true),
+        Measure::Elected => ("card-voted", true),
+        Measure::WithoutService if story.is_orderly() => ("card-waited", true),
+        Measure::WithoutService => ("card-without-service", true),
+        Measure::AllRefused => ("card-all-refused", true),
+        Measure::Refused => ("card-refused", false),
+        Measure::Unanswered => ("card-unanswered", false),
+        Measure::Lost => ("card-lost", false),
+    };
+    let value = match number.value {
+        value if is_time => teller.span(value),
+        value if story.has_partial_counts() => format!("≥ {value}"),
+        value => value.to_string(),
+    };
+    let args = teller.parts(story);
+    let shown = matches!(number.measure, Measure::Noticed | Measure::Agreed | Measure::Elected);
+    let moment = number.at.filter(|_| shown).map(|at| seconds(run.zero(), at));
+    let at = number.at.filter(|_| 0 < number.value).map(|at| view_at(run.all_beats(), at));
+    let is_here = at == Some(teller.now);
+    let why = why(story, number.measure).filter(|_| is_here);
+    FigureRow {
+        label: text(lang, id, &args),
+        value,
+        at,
+        moment: moment.unwrap_or_default(),
+        is_here,
+        why: why.map(|id| text(lang, id, &args)).unwrap_or_default(),
+    }
+}
+
+/// The message ID of the sentence that explains why a phase takes as long as it does. In Redis: `clusterCron` (a PING
+/// at the latest when nothing was received for half the node timeout) and `clusterHandleSlaveFailover` (the delay
+/// before votes are requested).
+fn why(story: &Story, measure: Measure) -> Option<&'static str> {
+    match measure {
+        _ if story.fault == Fault::Handover => None,
+        Measure::Noticed => Some("card-why-noticed"),
+        Measure::Agreed => Some("card-why-agreed"),
+        Measure::Elected if !story.voters().is_empty() => Some("card-why-voted"),
+        Measure::WithoutService if matches!(story.outcome, StoryOutcome::Stuck { .. }) => None,
+        Measure::WithoutService => Some("card-why-outage"),
+        Measure::AllRefused if story.strict => Some("card-why-all"),
+        _ => None,
+    }
+}
+
+/// Prefixes the durations of the phases after the first with `+`, since each adds to the one before.
+fn mark_increments(rows: &mut [FigureRow], numbers: &[Number]) {
+    let steps = [Measure::Agreed, Measure::Elected];
+    for (row, number) in rows.iter_mut().zip(numbers) {
+        if steps.contains(&number.measure) {
+            row.value.insert(0, '+');
+        }
+    }
+}
+
+/// Stands in for the count of lost writes while no node has taken the slots.
+fn loss_unknown(lang: Lang, numbers: &[Number]) -> Option<FigureRow> {
+    let has = |measure| numbers.iter().any(|number| number.measure == measure);
+    (has(Measure::Refused) && !has(Measure::Lost))
+        .then(|| plain_row(word(lang, "card-lost"), word(lang, "card-lost-unknown")))
+}
+
+/// The row that says how many of the learner's keys survived, once their slots are served again.
+fn keys_kept(lang: Lang, run: &Run, story: &Story, now: Time) -> Option<FigureRow> {
+    let is_served = story.outage.is_none_or(|outage| outage.to.is_some_and(|to| to <= now));
+    let known: Vec<String> = keys_in(known_keys(run, story.began), story).collect();
+    if !is_served || writes_since(run, story.began, &known) {
+        return None;
+    }
+    let found: Vec<String> = keys_in(pinned_keys(run, story.began), story).collect();
+    // A key that was deleted or has expired is neither there nor lost.
+    let is_lost = |key: &&String| !found.contains(key) && lost_a_write_to(run, key, story.began);
+    let all = found.len() + known.iter().filter(is_lost).count();
+    let args = [("found", Arg::from(found.len())), ("all", all.into())];
+    let [label, value] = ["card-keys", "card-keys-found"].map(|id| text(lang, id, &args));
+    (0 < all).then(|| plain_row(label, value))
+}
+
+/// The learner's most recent key in the story's slots.
+fn key_in(run: &Run, story: &Story) -> Option<String> {
+    keys_in(known_keys(run, story.began), story).next()
+}
+
+fn keys_in(keys: Vec<(String, u16)>, story: &Story) -> impl Iterator<Item = String> {
+    let mine = |slot: u16| {
+        let slot = Slot::new(slot);
+        let within = |(first, last): &(Slot, Slot)| slot.is_some_and(|s| *first <= s && s <= *last);
+        story.slots.iter().any(within)
+    };
+    keys.into_iter().filter(move |(_, slot)| mine(*slot)).map(|(key, _)| key)
+}

@@ -1,0 +1,379 @@
+//! The course: its file, playing it, continuing it, and its addresses.
+
+mod assigned;
+mod commands;
+mod learn;
+mod rearranged;
+mod restored;
+mod steps;
+mod stored;
+mod stored_files;
+mod stored_progress;
+
+use crate::browser::{Browser, lessons};
+use crate::view;
+use slotlab_app::Session;
+use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_client_tools::compose::Files;
+use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::lab::FileChange;
+use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::page::{Dialog, NarrationPace};
+use slotlab_ui_protocol::view::course::CourseView;
+use slotlab_ui_protocol::view::learn::LearnView;
+use slotlab_app::formats::{Course, Lesson, LessonLine, Piece, Task, bundle};
+
+/// Starts in the middle of a lesson, and leaves out the end of another.
+const SHORT: &str = "# Short\n## One\nminutes: 2\nsteps: two-masters 2, moved 1\n## Two\nminutes: 2\nsteps: ask 1, ask 2\n";
+
+const SLOT_MAP: &str = "course=shop-redirects.slot-map";
+const GROW: &str = "course=shop-slots.grow";
+
+fn library(lang: Lang) -> Vec<Lesson> {
+    bundle(&lessons(lang.tag())).map(|(id, text)| Lesson::parse(id, text).expect(id)).collect()
+}
+
+fn course(lang: Lang) -> Course {
+    let text = std::fs::read_to_string(format!("../../www/lessons/{}/course.md", lang.tag()));
+    Course::parse(&text.expect("the file"), &library(lang))
+        .unwrap_or_else(|error| panic!("{error}"))
+}
+
+fn pairs(query: &str) -> Vec<(String, String)> {
+    let pairs = query.split('&').map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+    pairs.map(|(name, value)| (name.into(), value.into())).collect()
+}
+
+pub(crate) struct Tab {
+    pub(crate) browser: Browser,
+    pub(crate) session: Session,
+}
+
+impl Tab {
+    pub(crate) fn open(mut browser: Browser, query: &str) -> Tab {
+        let mut tab = Tab { session: browser.load(), browser };
+        tab.send(Message::Navigate(Navigation::Start(pairs(query), NarrationPace::stored(None))));
+        tab
+    }
+    pub(crate) fn at(query: &str) -> Tab {
+        Tab::open(Browser::new(), query)
+    }
+    fn with_course(file: &str) -> Tab {
+        let mut tab = Tab::at("");
+        tab.class(ClassMsg::Book(Lang::En, Some(format!("=== course\n{file}\n{}", lessons("en")))));
+        tab
+    }
+    /// Closes the tab and opens another.
+    fn reopen(mut self) -> Tab {
+        self.send(BrowserMessage::Leave);
+        Tab::open(self.browser.window(), "")
+    }
+    pub(crate) fn send(&mut self, msg: impl Into<Message>) {
+        self.browser.send(&mut self.session, msg.into());
+        self.browser.settle(&mut self.session);
+        // A restored run's other branches are replayed in the following frames.
+        for _ in 0..100 {
+            if self.session.class.at.is_none() {
+                self.browser.send(&mut self.session, Message::Frame { elapsed: 0 });
+            }
+        }
+    }
+    pub(crate) fn class(&mut self, msg: ClassMsg) {
+        self.send(Message::Class(msg));
+    }
+    fn course(&self) -> CourseView {
+        view::of(&self.session).course
+    }
+    pub(crate) fn learn(&self) -> LearnView {
+        view::of(&self.session).learn.expect("the Learn page is open")
+    }
+    fn address(&self) -> String {
+        view::of(&self.session).navigation.query
+    }
+    pub(crate) fn phase(&self) -> PartPhase {
+        self.session.class.at.as_ref().expect("a step is open").stage
+    }
+    fn press_offer(&mut self, label: &str) {
+        let button = self.course().offer.expect("the card").button;
+        assert_eq!(button.label, label);
+        self.send(button.message.expect("it is enabled"));
+    }
+    /// Runs frames until a design's test has finished. That takes no simulated time.
+    fn finish_test(&mut self) {
+        for _ in 0..2000 {
+            if self.phase() == PartPhase::Work {
+                self.send(Message::Frame { elapsed: 0 });
+            }
+        }
+    }
+    /// Does all that the open step asks for.
+    pub(crate) fn answer(&mut self) {
+        let (lesson, at) = self.session.class.open_lesson().expect("a step is open");
+        let part = lesson.parts[at.part].clone();
+        match &part.task {
+            Task::Read => {}
+            Task::Predict(_) => {
+                for msg in [ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End] {
+                    self.class(msg);
+                }
+                assert!(
+                    matches!(self.phase(), PartPhase::Seen(it) if it.happened.is_some()),
+                    "{}",
+                    part.title
+                );
+            }
+            Task::Exercise(exercise) => {
+                assert_eq!(self.phase(), PartPhase::Work, "{}", part.title);
+                for line in &exercise.solution {
+                    self.class(ClassMsg::Do(line.clone()));
+                    self.class(ClassMsg::Do(LessonLine::Wait(400_000)));
+                }
+                self.finish_test();
+                assert_eq!(self.phase(), PartPhase::Solved, "{}", part.title);
+            }
+        }
+        if part.before.iter().chain(&part.after).any(|it| matches!(it, Piece::Why(_))) {
+            self.class(ClassMsg::Why(0));
+        }
+        assert_eq!(self.session.class.trouble, None, "{}", part.title);
+    }
+}
+
+/// The address of every step.
+fn steps() -> Vec<String> {
+    let file = std::fs::read_to_string("../../www/lessons/en/course.md").expect("the file");
+    let names =
+        file.lines().filter_map(|it| it.strip_prefix("steps: ")).flat_map(|it| it.split(", "));
+    names.map(|step| format!("course={step}")).collect()
+}
+
+#[test]
+fn both_languages_and_the_card_have_the_same_steps() {
+    let digests =
+        |lang| course(lang).excerpts.iter().map(|it| it.digest.clone()).collect::<Vec<_>>();
+    assert_eq!(digests(Lang::En), digests(Lang::Ko));
+    let first_visit = Tab::at("");
+    assert!(first_visit.session.class.library().is_empty(), "the card fetches nothing");
+    let outline = Tab::at("course").learn();
+    assert_eq!(first_visit.course().progress.len(), outline.chapters.len());
+    assert!(outline.chapters.iter().all(|chapter| !chapter.lessons.is_empty()));
+}
+
+#[test]
+fn a_mistake_in_the_file_is_reported_with_its_line() {
+    let library = library(Lang::En);
+    for wrong in [
+        "steps: ask 0",
+        "steps: ask 99",
+        "steps: ask.nothing",
+        "steps: asc 1",
+        "steps: ask 1, ask 1",
+        "library: x",
+        "x: 1",
+        "## Empty",
+    ] {
+        let error = Course::parse(&format!("{SHORT}{wrong}"), &library).expect_err(wrong);
+        assert_eq!(error.line, 8, "{wrong}");
+    }
+}
+
+#[test]
+fn the_whole_course_is_played_and_the_last_answer_completes_it() {
+    let mut tab = Tab::at("");
+    tab.press_offer("Learn it in an hour");
+    for (nth, step) in steps().iter().enumerate() {
+        if nth != 0 {
+            tab.class(ClassMsg::Next);
+        }
+        assert_eq!(tab.address(), format!("?{step}"));
+        assert_eq!(tab.browser.steps.len(), nth + 2, "each step has one history entry");
+        tab.answer();
+        assert_eq!(tab.course().progress.iter().map(|it| it.0).sum::<usize>(), nth + 1);
+    }
+    Tab::open(tab.browser.window(), "").press_offer("Your design and challenges");
+    tab.class(ClassMsg::Next);
+    assert!(tab.learn().ending.is_some() && tab.learn().summary.contains("23 of 23 rules"));
+    let is_done = |id| tab.session.class.progress.of(id).map(|it| it.done);
+    assert_eq!(
+        (is_done("shop-slots"), is_done("ask")),
+        (Some(true), None),
+        "only whole lessons count"
+    );
+}
+
+#[test]
+fn every_step_works_from_its_address_and_completes_only_itself() {
+    for step in steps() {
+        let mut tab = Tab::at(&step);
+        assert_eq!((tab.address(), tab.browser.steps.len()), (format!("?{step}"), 1));
+        tab.answer();
+        assert_eq!(tab.course().progress.iter().map(|it| it.0).sum::<usize>(), 1, "{step}");
+        let completed =
+            tab.session.class.progress.last().and_then(|id| tab.session.class.named(id));
+        assert!(completed.is_none_or(|it| it.parts.len() == 1 && step.contains(&it.id)), "{step}");
+    }
+}
+
+#[test]
+fn an_unknown_address_opens_the_outline() {
+    for query in ["course=9", "course=1.99", "course=0.0", "course=x", "lesson=x"] {
+        let tab = Tab::at(query);
+        assert!(tab.learn().chapters[0].is_current);
+        assert!(
+            slotlab_app::view::notice(&tab.session).is_some_and(|it| it.contains("no such step")),
+            "{query}"
+        );
+    }
+}
+
+#[test]
+fn continue_returns_to_the_step_and_its_unfinished_work() {
+    let mut tab = Tab::at("course=shop-slots.divide");
+    tab.answer();
+    let mut tab = tab.reopen();
+    tab.press_offer("Continue chapter 3");
+    assert_eq!((tab.address(), tab.phase()), (format!("?{GROW}"), PartPhase::Work));
+    tab.class(ClassMsg::Do(LessonLine::Type("set mine 1".into())));
+    let work = |tab: &Tab| tab.session.run.as_ref().map(|run| run.timeline().actions().to_vec());
+    let before = work(&tab);
+    let mut tab = tab.reopen();
+    tab.press_offer("Continue chapter 3");
+    assert_eq!(work(&tab), before);
+    tab.send(CourseMsg::Step(2, 0));
+    tab.class(ClassMsg::Next);
+    assert_eq!(work(&tab), before, "a look at the previous step loses nothing");
+    tab.send(BrowserMessage::Leave);
+    assert_eq!(work(&Tab::open(tab.browser, GROW)), before, "nor does a reload");
+}
+
+#[test]
+fn back_opens_the_previous_step_without_a_new_history_entry() {
+    for query in [SLOT_MAP, GROW, "lesson=ask&step=1"] {
+        let mut tab = Tab::at(query);
+        let lab = tab.session.shelf.open().lab;
+        tab.answer();
+        tab.class(ClassMsg::Next);
+        tab.browser.steps.pop();
+        tab.send(Message::Navigate(Navigation::Return(lab, pairs(query))));
+        assert_eq!((tab.address(), tab.browser.steps.len()), (format!("?{query}"), 1));
+    }
+}
+
+#[test]
+fn skipped_steps_stay_open_at_the_end() {
+    let mut tab = Tab::with_course(SHORT);
+    tab.send(CourseMsg::Continue);
+    tab.answer();
+    (0..4).for_each(|_| tab.class(ClassMsg::Next));
+    assert!(tab.learn().ending.is_some() && tab.learn().summary.contains("1 of 4 rules"));
+    tab.send(CourseMsg::Continue);
+    assert_eq!(tab.address(), "?course=moved.wrong-node");
+}
+
+#[test]
+fn steps_from_two_tabs_add_up_and_survive_an_export() {
+    let mut one = Tab::at(SLOT_MAP);
+    let mut other = Tab::open(one.browser.window(), "course=4.2");
+    one.answer();
+    other.answer();
+    for (key, value) in other.browser.always {
+        one.send(BrowserMessage::Elsewhere { key, value: Some(value) });
+    }
+    assert_eq!(one.course().progress[3].0, 2);
+    one.send(Message::Storage(StorageMsg::Export));
+    one.class(ClassMsg::SaveProgress);
+    for name in ["slotlab-backup.json", "slotlab-progress.json"] {
+        let mut elsewhere = Tab::at("");
+        elsewhere.send(ProjectMessage::Files(FileChange::Take(
+            Files::new().with(name, &one.browser.files[name]),
+        )));
+        assert_eq!(elsewhere.reopen().course().progress[3].0, 2, "{name}");
+    }
+}
+
+#[test]
+fn a_library_lesson_continues_counts_with_its_last_answer_and_leads_on() {
+    let mut tab = Tab::at("lesson=moved");
+    let parts = tab.session.class.named("moved").expect("the lesson").parts.len();
+    tab.answer();
+    tab.class(ClassMsg::Next);
+    let mut tab = tab.reopen();
+    tab.press_offer("Continue your lesson");
+    assert_eq!(tab.address(), "?lesson=moved&step=2");
+    tab.answer();
+    for _ in 2..parts {
+        tab.class(ClassMsg::Next);
+        tab.answer();
+    }
+    let saved = Tab::open(tab.browser.window(), "").session.class.progress;
+    assert!(saved.of("moved").is_some_and(|it| it.done && it.unsolved.is_empty()));
+    tab.send(CourseMsg::NextLesson);
+    assert_eq!(tab.address(), "?lesson=pubsub&step=1", "the next that Learn lists");
+}
+
+#[test]
+fn a_search_for_an_introduction_finds_the_course() {
+    let mut tab = Tab::at("");
+    tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
+    let mut finds = |lang, words: &str| {
+        tab.send(PageMessage::Lang(lang));
+        tab.class(ClassMsg::Search(words.into()));
+        tab.learn().found.iter().flatten().any(|it| it.open == Message::Course(CourseMsg::Continue))
+    };
+    for words in ["beginner", "What is Redis Cluster?", "getting started", "basics"] {
+        assert!(finds(Lang::En, words), "{words}");
+    }
+    for words in ["", "CLUSTERDOWN The cluster is down", "what is a hash tag", "redis-py"] {
+        assert!(!finds(Lang::En, words), "{words}");
+    }
+    for words in ["초보자", "레디스 클러스터란?", "Redis Cluster가 뭐예요"] {
+        assert!(finds(Lang::Ko, words), "{words}");
+    }
+}
+
+#[test]
+fn back_to_an_unfinished_step_needs_no_further_message() {
+    let mut tab = Tab::at(GROW);
+    let lab = tab.session.shelf.open().lab;
+    tab.class(ClassMsg::Next);
+    tab.session.update(Message::Navigate(Navigation::Return(lab, pairs(GROW))));
+    assert_eq!((tab.address(), tab.phase()), (format!("?{GROW}"), PartPhase::Work));
+}
+
+#[test]
+fn a_solution_works_when_its_buttons_are_pressed_without_a_pause() {
+    for step in steps() {
+        let mut tab = Tab::at(&step);
+        let (lesson, at) = tab.session.class.open_lesson().expect("a step is open");
+        let Task::Exercise(exercise) = lesson.parts[at.part].task.clone() else { continue };
+        (0..3).for_each(|_| tab.class(ClassMsg::Hint));
+        let buttons = exercise.solution.into_iter().filter(|it| !matches!(it, LessonLine::Wait(_)));
+        buttons
+            .chain([LessonLine::Wait(20_000_000)])
+            .for_each(|line| tab.class(ClassMsg::Do(line)));
+        tab.finish_test();
+        assert_eq!(tab.phase(), PartPhase::Solved, "{step}");
+    }
+}
+
+#[test]
+fn a_copy_in_the_playground_is_named_after_its_step_and_explains_the_spare_servers() {
+    for (step, name, spare) in [
+        ("one-server.three-servers", "Three servers", Some("7004, 7005, 7006")),
+        ("one-server.crash", "The server dies", Some("7002, 7003, 7004, 7005, 7006")),
+        ("minority.isolated", "A master is cut off", None),
+    ] {
+        let mut tab = Tab::with_course(&format!("# One step\n## One\nsteps: {step}"));
+        tab.send(CourseMsg::Continue);
+        tab.send(LessonMsg::OpenInPlayground);
+        let store = &tab.session.shelf;
+        assert_eq!(store.get(store.open().lab).expect("the copy").name, name);
+        let expected = spare.map(|names| {
+            format!("This lab also has servers that have not joined the cluster: {names}. The lesson hid them.")
+        });
+        assert_eq!(view::of(&tab.session).notice, expected);
+    }
+}

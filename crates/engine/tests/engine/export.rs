@@ -1,0 +1,148 @@
+//! Tests the files of an exported lab. `tests/live/export.rs` runs them with real programs.
+
+use crate::support::export::{run, text};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use slotlab_app::Session;
+use slotlab_app::effects::BrowserState;
+use slotlab_client_tools::compose::{Files, labs};
+use slotlab_engine::export;
+use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::page::Page;
+
+#[test]
+fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
+    let files = run();
+    assert_eq!(
+        text(&files, "docker-compose.yml"),
+        labs::find("three-hosts")
+            .and_then(|lab| lab.files().get("docker-compose.yml").map(str::to_owned))
+            .unwrap()
+    );
+    assert!(text(&files, "README.md").starts_with("# 6 Redis servers from Slotlab\n"));
+    let log: serde_json::Value = serde_json::from_str(text(&files, "log.json")).expect("JSON");
+    let rows = log.as_array().expect("a list");
+    let fail =
+        rows.iter().find(|row| row["says"].as_str().is_some_and(|says| says.contains("FAIL")));
+    assert!(12_000_000 < fail.expect("somebody failed")["at_us"].as_u64().expect("a moment"));
+    let csv = text(&files, "log.csv");
+    assert!(csv.starts_with("at_us,unix_ms,who,kind,says\r\n"));
+}
+
+/// Lines typed in the page are exported as the lines that one would type with real servers.
+#[test]
+fn typed_lines_are_typed_again() {
+    let mut session = Session::start(&BrowserState::default(), Page::default());
+    for line in [
+        "set cart:1 it's",
+        "get cart:1",
+        "redis-cli -p 7002 dbsize",
+        "redis-cli --cluster call 127.0.0.1:7001 ping",
+        "redis-cli --cluster del-node 127.0.0.1:7001 0",
+        "docker kill redis-master-3",
+        "docker start redis-master-3",
+    ] {
+        session.update(ConsoleMessage::Input(line.into()));
+        session.update(ConsoleMessage::Submit);
+        (0..40).for_each(|_| session.update(Message::Frame { elapsed: 50_000 }));
+    }
+    let run = session.run.as_ref().expect("it runs");
+    let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);
+    let does = |line: &str| Some(line.strip_prefix("at ")?.split_once(' ')?.1.to_owned());
+    assert_eq!(
+        text(&files, "lab.sh").lines().filter_map(does).collect::<Vec<_>>(),
+        [
+            r"typed 'set cart:1 it'\''s' cli -c -p 7001",
+            "typed 'get cart:1' cli -c -p 7001",
+            "cli -p 7002 dbsize",
+            "cli --cluster call 127.0.0.1:7001 ping",
+            "cli --cluster del-node 127.0.0.1:7001 0",
+            "docker kill redis-master-3",
+            "start redis-master-3 redis-master-3",
+        ]
+    );
+}
+
+#[test]
+fn the_packed_folder_holds_every_file() {
+    let files = run();
+    let packed = export::zip(&files);
+    let number = |at: usize, bytes: usize| -> usize {
+        packed[at..at + bytes].iter().rev().fold(0, |all, &byte| all << 8 | usize::from(byte))
+    };
+    let mut at = 0;
+    for (path, text) in &files {
+        assert_eq!(&packed[at..at + 4], b"PK\x03\x04");
+        let (length, name) = (number(at + 18, 4), number(at + 26, 2));
+        assert_eq!(&packed[at + 30..at + 30 + name], path.as_bytes());
+        let content = &packed[at + 30 + name..][..length];
+        let content = miniz_oxide::inflate::decompress_to_vec(content).expect("it is packed");
+        assert_eq!(content, text.as_bytes());
+        at += 30 + name + length;
+    }
+    assert_eq!(&packed[at..at + 4], b"PK\x01\x02");
+    assert_eq!(number(packed.len() - 12, 2), files.len());
+}
+
+#[test]
+fn a_zip_from_any_tool_can_be_imported() {
+    let files = run();
+    let back = export::unzip(&export::zip(&files)).expect("it is a zip");
+    assert_eq!(back.iter().count(), files.len());
+    for (path, text) in &files {
+        assert_eq!(back.get(path), Some(text.as_str()), "{path}");
+    }
+    // Info-ZIP 3.0, of a folder: `printf 'port 1\n' > lab/a.conf; zip -rX lab.zip lab; base64 lab.zip`.
+    const THEIRS: &str = "\
+        UEsDBAoAAAAAADpVlF0AAAAAAAAAAAAAAAAEAAAAbGFiL1BLAwQKAAAAAAA6VZRd8p4s8QcAAAAHAAAACgAAAGxhYi9h\
+        LmNvbmZwb3J0IDEKUEsBAh4DCgAAAAAAOlWUXQAAAAAAAAAAAAAAAAQAAAAAAAAAAAAQAO1BAAAAAGxhYi9QSwECHgMK\
+        AAAAAAA6VZRd8p4s8QcAAAAHAAAACgAAAAAAAAABAAAApIEiAAAAbGFiL2EuY29uZlBLBQYAAAAAAgACAGoAAABRAAAA\
+        AAA=";
+    let theirs = STANDARD.decode(THEIRS).expect("base64");
+    let back = export::unzip(&theirs).expect("it is a zip");
+    assert_eq!(back.iter().collect::<Vec<_>>(), [("lab/a.conf", "port 1\n")]);
+    // A truncated or corrupted archive must not cause a panic.
+    let whole = export::zip(&files);
+    for at in (0..whole.len()).step_by(97) {
+        let mut broken = whole.clone();
+        broken[at] ^= 0x5a;
+        export::unzip(&broken);
+        export::unzip(&whole[at..]);
+        export::unzip(&whole[..at]);
+    }
+}
+
+/// The `lab.sh` of a run of the lab `three-hosts` with these directives.
+fn script_after(directives: &[&str]) -> String {
+    let mut runner = slotlab_engine::script::Runner::default();
+    for line in ["lab three-hosts", "settle"].iter().chain(directives) {
+        runner.run(line);
+    }
+    let timeline = runner.timeline().expect("it runs");
+    let files = export::folder(&Files::new(), timeline.world(), timeline.log(), Lang::En);
+    text(&files, "lab.sh").to_owned()
+}
+
+/// The arguments of each `cut` step.
+fn cuts(script: &str) -> Vec<&str> {
+    let steps = script.lines().filter(|line| line.starts_with("at "));
+    steps.filter_map(|line| Some(line.split_once(" cut ")?.1)).collect()
+}
+
+#[test]
+fn lifting_one_rule_keeps_the_others() {
+    let script =
+        script_after(&["partition host-1a | host-2a", "partition host-1b | host-3a", "lift"]);
+    let (before, after) = script.split_once(" heal\n").expect("the rules are flushed");
+    assert_eq!((cuts(before).len(), &cuts(before)[..2]), (4, &cuts(after)[..]));
+}
+
+#[test]
+fn the_newest_rule_decides_on_real_containers_too() {
+    let (first, second) = ("partition host-1a | host-2a", "partition host-1b | host-3a");
+    let script = script_after(&[first, second, first, "lift"]);
+    assert!(script.contains("iptables -I INPUT"), "iptables follows the first rule that matches");
+    let (before, after) = script.split_once(" heal\n").expect("the rules are flushed");
+    assert_eq!(cuts(before)[..4], cuts(after));
+}

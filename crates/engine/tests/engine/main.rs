@@ -1,0 +1,39 @@
+//! The engine tests that a transcript cannot express. Run one module with `cargo test --test engine -- compose::`.
+
+#[path = "../../../../tests/support/mod.rs"]
+mod support;
+
+mod atomic_migration;
+mod cli;
+mod clients;
+mod compose;
+mod compose_config;
+mod compose_output;
+mod diagnosis;
+mod eviction;
+mod export;
+mod facade;
+mod fingerprints;
+mod history;
+mod manager;
+mod mixed_versions;
+mod new_address;
+mod not_simulated;
+mod pasted;
+mod pasted_facts;
+mod pasted_forms;
+mod pasted_servers;
+mod procedure;
+mod procedure_copy;
+mod projects;
+mod properties;
+mod protocol;
+mod random_input;
+mod remedies;
+mod shell;
+mod shell_text;
+mod snippets;
+mod stories;
+mod what_if;
+mod what_if_fix;
+mod what_if_search;

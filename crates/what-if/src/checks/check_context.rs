@@ -1,0 +1,355 @@
+//! The view of a run that a lesson's checks are evaluated against, and the implementations of the basic check
+//! functions.
+
+use slotlab_common::model::Fact;
+use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::node::Node;
+use slotlab_engine::node::keyspace::Value as Stored;
+use slotlab_engine::node::slot_migration::JobState;
+use slotlab_common::primitives::slot::hash_tag;
+use slotlab_common::primitives::{Slot, SlotSet, Time};
+use slotlab_engine::sim::service::{Service, SlotAnswer, SlotSpan};
+use slotlab_engine::sim::{Action, Entry, EntryKind, Who, World};
+use crate::checks::evaluated::Evaluated;
+use crate::analysis::{Scope, survival};
+
+/// The context for evaluating a check: the world at one moment, and the run's history since the lesson's part began.
+#[derive(Clone, Copy)]
+pub struct CheckContext<'a> {
+    /// The world at the cursor.
+    pub world: &'a World,
+    /// The log entries since the part began.
+    pub log: &'a [Entry],
+    /// The service that clients get for each slot, with the time of each change since the run's start.
+    pub services: &'a [(Time, Service)],
+    /// The time at which the part began.
+    pub since: Time,
+    /// The time at which the check is evaluated.
+    pub now: Time,
+    /// Returns a server's display name.
+    pub name: &'a dyn Fn(ContainerIx) -> String,
+}
+
+pub(super) fn number(count: usize) -> Evaluated {
+    Evaluated::Number(count as i64)
+}
+
+pub(super) fn text(args: &[Evaluated], nth: usize) -> &str {
+    match args.get(nth) {
+        Some(Evaluated::Text(text)) => text,
+        _ => "",
+    }
+}
+
+/// The slot that the first argument names: by its number, or by a key.
+pub(super) fn slot_arg(args: &[Evaluated]) -> Slot {
+    match args.first() {
+        Some(Evaluated::Number(number)) => {
+            Slot::all().nth(*number as usize).unwrap_or_else(|| Slot::of(b""))
+        }
+        _ => Slot::of(text(args, 0).as_bytes()),
+    }
+}
+
+fn keys_in_fullest_slot(node: &Node) -> usize {
+    Slot::all().map(|slot| node.keyspace().count_in_slot(slot)).max().unwrap_or(0)
+}
+
+impl<'a> CheckContext<'a> {
+    /// The same run, as it was at an earlier moment.
+    pub(super) fn at(&self, now: Time) -> CheckContext<'a> {
+        CheckContext { now, ..*self }
+    }
+    /// The times within `span` microseconds of the part's start at which a check can have become true.
+    pub(super) fn moments(&self, span: u64) -> impl Iterator<Item = Time> {
+        let end = self.since.plus_micros(span).min(self.now);
+        let since = self.since;
+        let changes = self.services.iter().map(|(at, _)| *at);
+        changes.filter(move |at| since < *at && *at < end).chain([since, end])
+    }
+    pub(super) fn entries(&self) -> impl DoubleEndedIterator<Item = &'a Entry> {
+        self.log[..self.log.partition_point(|entry| entry.at <= self.now)].iter()
+    }
+    fn facts(&self) -> impl Iterator<Item = (ContainerIx, &'a Fact)> {
+        self.entries().filter_map(|entry| match (entry.source, entry.fact()) {
+            (Who::Container(ix), Some(fact)) => Some((ix, fact)),
+            _ => None,
+        })
+    }
+    pub(super) fn service_at(&self, at: Time) -> Option<&'a Service> {
+        let next = self.services.partition_point(|(from, _)| *from <= at);
+        Some(&self.services.get(next.checked_sub(1)?)?.1)
+    }
+    pub(super) fn spans(&self) -> impl Iterator<Item = &'a SlotSpan> {
+        self.service_at(self.now).into_iter().flat_map(|service| &service.spans)
+    }
+    /// The servers that own slots.
+    pub(super) fn owners(&self) -> Vec<ContainerIx> {
+        self.service_at(self.now).map(Service::owners).unwrap_or_default()
+    }
+    pub(super) fn find(&self, name: &str) -> Option<ContainerIx> {
+        self.world.container_ixs().find(|&ix| (self.name)(ix) == name)
+    }
+    pub(super) fn node(&self, args: &[Evaluated]) -> Option<&'a Node> {
+        self.world.node(self.find(text(args, 0))?)
+    }
+    pub(super) fn named(&self, ix: Option<ContainerIx>) -> Evaluated {
+        Evaluated::Text(ix.map(|ix| (self.name)(ix)).unwrap_or_default())
+    }
+
+    pub(super) fn printed(&self, args: &[Evaluated]) -> Evaluated {
+        Evaluated::Truth(self.entries().any(|entry| match &entry.kind {
+            EntryKind::Output(output) => {
+                String::from_utf8_lossy(&output.bytes).contains(text(args, 0))
+            }
+            _ => false,
+        }))
+    }
+    /// Whether this action, such as `TAKEOVER` or `KILL`, was used in the part.
+    pub(super) fn used(&self, action: &str) -> bool {
+        self.entries().any(|entry| match (&entry.kind, action) {
+            (EntryKind::Fact(Fact::ManualRequested { mode }), _) => match action {
+                "FAILOVER" => true,
+                "FORCE" => *mode == ManualMode::Force,
+                "TAKEOVER" => *mode == ManualMode::Takeover,
+                _ => false,
+            },
+            (EntryKind::Action(Action::Start(_) | Action::Restart(_)), "START") => true,
+            (
+                EntryKind::Action(Action::Kill(_) | Action::KillProcess(_) | Action::Crash(_)),
+                "KILL",
+            ) => true,
+            (EntryKind::Action(Action::NewAddress(_)), "START" | "KILL") => true,
+            (EntryKind::Action(Action::Heal | Action::Lift(_)), "HEAL") => true,
+            _ => false,
+        })
+    }
+
+    pub(super) fn state(&self) -> Evaluated {
+        let served = self.served();
+        Evaluated::Text(match served {
+            0 => "down".into(),
+            _ if served == i64::from(Slot::COUNT) => "ok".into(),
+            _ => "partly".into(),
+        })
+    }
+    fn served(&self) -> i64 {
+        let served = self.spans().filter(|span| span.answer == SlotAnswer::Served);
+        served.map(|span| i64::from(span.count())).sum()
+    }
+    pub(super) fn slots_served(&self) -> Evaluated {
+        Evaluated::Number(self.served())
+    }
+    pub(super) fn serves(&self, args: &[Evaluated]) -> Evaluated {
+        let service = self.service_at(self.now);
+        Evaluated::Truth(
+            service.is_some_and(|own| own.of(slot_arg(args)).answer == SlotAnswer::Served),
+        )
+    }
+    pub(super) fn master_of(&self, args: &[Evaluated]) -> Evaluated {
+        self.named(self.service_at(self.now).and_then(|own| own.of(slot_arg(args)).owner))
+    }
+    pub(super) fn slots(&self, args: &[Evaluated]) -> Evaluated {
+        let ix = self.find(text(args, 0));
+        let own = self.spans().filter(|span| span.owner.is_some() && span.owner == ix);
+        Evaluated::Number(own.map(|span| i64::from(span.count())).sum())
+    }
+    pub(super) fn slot(args: &[Evaluated]) -> Evaluated {
+        Evaluated::Number(i64::from(slot_arg(args).number()))
+    }
+    pub(super) fn hashed_part(args: &[Evaluated]) -> Evaluated {
+        Evaluated::Text(String::from_utf8_lossy(hash_tag(text(args, 0).as_bytes())).into_owned())
+    }
+    pub(super) fn keys_in_slot(&self, args: &[Evaluated]) -> Evaluated {
+        let slot = slot_arg(args);
+        let owner = self.service_at(self.now).and_then(|own| self.world.node(own.of(slot).owner?));
+        number(owner.map_or(0, |node| node.keyspace().count_in_slot(slot)))
+    }
+    pub(super) fn masters(&self) -> Evaluated {
+        number(self.service_at(self.now).map_or(0, |service| service.owners().len()))
+    }
+    pub(super) fn moved_slots(&self) -> Evaluated {
+        let (Some(then), Some(now)) = (self.service_at(self.since), self.service_at(self.now))
+        else {
+            return Evaluated::Number(0);
+        };
+        number(Slot::all().filter(|slot| then.of(*slot).owner != now.of(*slot).owner).count())
+    }
+
+    pub(super) fn role(&self, args: &[Evaluated]) -> Evaluated {
+        let role = match self.node(args) {
+            None => "gone",
+            Some(node) if node.cluster().is_replica() => "replica",
+            // Otherwise a replaced master would satisfy "is a master again" as soon as it is started.
+            Some(node)
+                if !node.cluster().me().slots().is_empty()
+                    && self.slots(args) == Evaluated::Number(0) =>
+            {
+                "replaced"
+            }
+            Some(_) => "master",
+        };
+        Evaluated::Text(role.into())
+    }
+    pub(super) fn follows(&self, args: &[Evaluated]) -> Evaluated {
+        let master = self.node(args).and_then(|node| node.cluster().my_master());
+        self.named(master.and_then(|id| self.world.had_id(id)))
+    }
+    pub(super) fn replicas(&self, args: &[Evaluated]) -> Evaluated {
+        let id = self.node(args).map(|node| node.cluster().myself());
+        let copies = |node: &Node| {
+            let master = node.cluster().my_master();
+            master.is_some() && master == id && node.replication().link_is_up()
+        };
+        number(self.world.nodes().filter(|(_, node)| copies(node)).count())
+    }
+    pub(super) fn members(&self) -> Evaluated {
+        let known = self.world.nodes().map(|(_, node)| node.cluster().known());
+        number(known.max().unwrap_or(0))
+    }
+    pub(super) fn has(&self, args: &[Evaluated]) -> Evaluated {
+        let key = text(args, 1).as_bytes();
+        Evaluated::Truth(self.node(args).is_some_and(|node| node.keyspace().get(key).is_some()))
+    }
+    /// The value of a key on its master.
+    fn stored(&self, args: &[Evaluated]) -> Option<&'a Stored> {
+        let node = self.world.node(self.service_at(self.now)?.of(slot_arg(args)).owner?)?;
+        Some(&node.keyspace().get(text(args, 0).as_bytes())?.value)
+    }
+    pub(super) fn elements(&self, args: &[Evaluated]) -> Evaluated {
+        let is_counted = |value: &&Stored| !matches!(value, Stored::Text(_) | Stored::Stream(_));
+        number(self.stored(args).filter(is_counted).map_or(0, Stored::parts))
+    }
+    pub(super) fn value_of(&self, args: &[Evaluated]) -> Evaluated {
+        Evaluated::Text(match self.stored(args) {
+            Some(Stored::Text(text)) => String::from_utf8_lossy(&text.bytes).into_owned(),
+            _ => String::new(),
+        })
+    }
+    pub(super) fn keys(&self, args: &[Evaluated]) -> Evaluated {
+        number(self.node(args).map_or(0, |node| node.keyspace().len()))
+    }
+    pub(super) fn keys_together(&self) -> Evaluated {
+        let masters = self.world.nodes().filter(|(_, node)| !node.cluster().is_replica());
+        number(masters.map(|(_, node)| keys_in_fullest_slot(node)).max().unwrap_or(0))
+    }
+    pub(super) fn keys_together_on(&self, args: &[Evaluated]) -> Evaluated {
+        number(self.node(args).map_or(0, keys_in_fullest_slot))
+    }
+    pub(super) fn share_slot(&self, args: &[Evaluated]) -> Evaluated {
+        let has = |key: &[u8], nth| {
+            String::from_utf8_lossy(key).to_lowercase().contains(&text(args, nth).to_lowercase())
+        };
+        let mut masters = self.owners().into_iter().filter_map(|ix| self.world.node(ix));
+        Evaluated::Truth(masters.any(|node| {
+            let keys = || node.keyspace().entries().map(|(key, _)| key);
+            let mut slots = SlotSet::EMPTY;
+            keys().filter(|key| has(key, 1)).for_each(|key| _ = slots.insert(Slot::of(key)));
+            keys().any(|key| has(key, 0) && !has(key, 1) && slots.contains(Slot::of(key)))
+        }))
+    }
+    pub(super) fn total_keys(&self) -> Evaluated {
+        let masters = self.owners().into_iter().filter_map(|ix| self.world.node(ix));
+        number(masters.map(|node| node.keyspace().len()).sum())
+    }
+    pub(super) fn open_slots(&self) -> Evaluated {
+        let open = |node: &Node| {
+            let cluster = node.cluster();
+            cluster.all_migrating().count().max(cluster.all_importing().count())
+        };
+        number(self.world.nodes().map(|(_, node)| open(node)).max().unwrap_or(0))
+    }
+    pub(super) fn imported_atomically(&self, args: &[Evaluated]) -> Evaluated {
+        let slot = slot_arg(args);
+        let owner = self.service_at(self.now).and_then(|own| self.world.node(own.of(slot).owner?));
+        Evaluated::Truth(owner.into_iter().flat_map(Node::slot_migrations).any(|job| {
+            let is_done = matches!(job.state, JobState::Completed | JobState::Success);
+            is_done && job.is_import && job.slots.contains(slot)
+        }))
+    }
+    pub(super) fn masters_together(&self) -> Evaluated {
+        let owners = self.owners();
+        let beside = |ix: &ContainerIx| {
+            let machine = self.servers_beside(*ix);
+            owners.iter().filter(|own| machine.contains(own)).count()
+        };
+        number(owners.iter().map(beside).max().unwrap_or(0))
+    }
+    pub(super) fn survives(&self, scope: Scope) -> Evaluated {
+        Evaluated::Truth(survival::survives(self.world, scope).is_ok())
+    }
+    /// The nodes, hosts or zones that keep a `survives_any_*` check from holding; None for another check.
+    pub(crate) fn fatal_losses(&self, check: &str) -> Option<String> {
+        let scope = match check {
+            "survives_any_node" => Scope::Node,
+            "survives_any_host" => Scope::Host,
+            "survives_any_zone" => Scope::Zone,
+            _ => return None,
+        };
+        Some(survival::survives(self.world, scope).err().filter(|it| !it.is_empty())?.join(", "))
+    }
+    pub(super) fn node_timeout(&self) -> Evaluated {
+        let first = self.world.nodes().next();
+        Evaluated::Span(first.map_or(0, |(_, node)| node.config().cluster_node_timeout.micros()))
+    }
+
+    fn about(
+        &self,
+        args: &[Evaluated],
+        is: impl Fn(&Fact) -> Option<slotlab_common::primitives::NodeId>,
+    ) -> Evaluated {
+        let ix = self.find(text(args, 0));
+        let mut peers = self.facts().filter_map(|(_, fact)| is(fact));
+        Evaluated::Truth(ix.is_some() && peers.any(|peer| self.world.had_id(peer) == ix))
+    }
+    pub(super) fn suspected(&self, args: &[Evaluated]) -> Evaluated {
+        self.about(args, |fact| match fact {
+            Fact::Pfail { peer } => Some(*peer),
+            _ => None,
+        })
+    }
+    pub(super) fn failed(&self, args: &[Evaluated]) -> Evaluated {
+        self.about(args, |fact| match fact {
+            Fact::Fail { peer, .. } => Some(*peer),
+            _ => None,
+        })
+    }
+    pub(super) fn started(&self, args: &[Evaluated]) -> Evaluated {
+        let server = self.find(text(args, 0));
+        Evaluated::Truth(self.entries().any(|entry| match (&entry.kind, &entry.source) {
+            (EntryKind::Action(Action::Start(ix) | Action::Restart(ix)), _)
+            | (EntryKind::Fact(Fact::Started { .. }), Who::Container(ix)) => Some(*ix) == server,
+            _ => false,
+        }))
+    }
+    pub(super) fn elections(&self) -> Evaluated {
+        let asked = self.facts().filter(|(_, fact)| matches!(fact, Fact::ElectionStarted { .. }));
+        number(asked.count())
+    }
+    fn became_masters(&self) -> impl Iterator<Item = ContainerIx> {
+        let promoted = |fact: &Fact| matches!(fact, Fact::Promoted { .. });
+        self.facts().filter(move |(_, fact)| promoted(fact)).map(|(ix, _)| ix)
+    }
+    pub(super) fn promoted(&self, args: &[Evaluated]) -> Evaluated {
+        let ix = self.find(text(args, 0));
+        Evaluated::Truth(self.became_masters().any(|own| Some(own) == ix))
+    }
+    pub(super) fn promotions(&self) -> Evaluated {
+        number(self.became_masters().count())
+    }
+
+    /// The total time since the part began during which a slot was not served.
+    pub(crate) fn outage(&self, args: &[Evaluated]) -> Evaluated {
+        let slot = slot_arg(args);
+        let mut lasted = 0;
+        for (nth, (at, service)) in self.services.iter().enumerate() {
+            let next = self.services.get(nth + 1).map_or(self.now, |(next, _)| *next);
+            let (from, to) = ((*at).max(self.since), next.min(self.now));
+            if service.of(slot).answer != SlotAnswer::Served {
+                lasted += to.micros_since(from);
+            }
+        }
+        Evaluated::Span(lasted)
+    }
+}

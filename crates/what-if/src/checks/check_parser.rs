@@ -1,0 +1,346 @@
+//! Parses a check and verifies its types, so that evaluating it never fails.
+
+use super::arithmetic::{self, ABS, TO_NUMBER};
+use super::ask::Expression;
+use slotlab_app::formats::data_line::key_set;
+use super::error::LessonError;
+use super::evaluated::Evaluated;
+use super::table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
+use super::tokens::{ExpressionToken, tokens};
+use std::cmp::Ordering;
+
+/// Function names that authors try for giving each student a different value. They get a specific error.
+const DRAWING_NAMES: [&str; 5] = ["name", "student", "random", "rand", "pick"];
+
+impl Expression {
+    /// Parses a check, which must be a Boolean expression. `line` is its line in the file, for errors.
+    pub fn read(text: &str, line: usize) -> Result<Expression, LessonError> {
+        let mut reader = Parser::new(text, line)?;
+        let (ask, kind) = reader.parse_or()?;
+        reader.end()?;
+        reader.expect(ExpressionType::Truth, kind)?;
+        Ok(ask)
+    }
+    /// Parses an expression of any type, such as a value in a sentence.
+    pub fn read_value(text: &str, line: usize) -> Result<Expression, LessonError> {
+        let mut reader = Parser::new(text, line)?;
+        let (ask, _) = reader.parse_or()?;
+        reader.end()?;
+        Ok(ask)
+    }
+}
+
+/// A recursive-descent parser over the tokens of a check.
+struct Parser {
+    tokens: Vec<ExpressionToken>,
+    at: usize,
+    line: usize,
+    /// A function seen so far that cannot be evaluated at an earlier moment, and so cannot be used with `within`.
+    present_only_function: Option<&'static str>,
+}
+
+type Typed = (Expression, ExpressionType);
+type Read = Result<Typed, LessonError>;
+
+/// Redis stores numbers as strings, so a key's value may stand where a number is wanted.
+fn coerce(found: Typed, wanted: ExpressionType) -> Typed {
+    let is_stored = matches!(found.0, Expression::Call(word, _) if word.name == "value");
+    if is_stored && wanted == ExpressionType::Number {
+        (Expression::Call(TO_NUMBER, vec![found.0]), wanted)
+    } else {
+        found
+    }
+}
+
+impl Parser {
+    fn new(text: &str, line: usize) -> Result<Parser, LessonError> {
+        Ok(Parser { tokens: tokens(text, line)?, at: 0, line, present_only_function: None })
+    }
+    fn error(&self, id: &'static str) -> LessonError {
+        LessonError::new(self.line, id)
+    }
+    fn misused(&self, word: &Predicate) -> LessonError {
+        self.error("wrong-usage").with("name", word.name).with("usage", word.usage())
+    }
+    fn next(&mut self) -> Option<ExpressionToken> {
+        self.at += 1;
+        self.tokens.get(self.at - 1).cloned()
+    }
+    fn eat(&mut self, name: &str) -> bool {
+        let there = match self.tokens.get(self.at) {
+            Some(ExpressionToken::Name(own)) => own == name,
+            Some(ExpressionToken::Sign(own)) => *own == name,
+            _ => false,
+        };
+        self.at += usize::from(there);
+        there
+    }
+    fn end(&mut self) -> Result<(), LessonError> {
+        match self.tokens.get(self.at) {
+            None => Ok(()),
+            Some(ExpressionToken::Name(name)) => {
+                let joints = ["and", "or", "within"];
+                Err(LessonError::unknown(self.line, "wrong-joint", name, joints))
+            }
+            Some(_) => Err(self.error("wrong-more")),
+        }
+    }
+    fn expect(&self, wanted: ExpressionType, found: ExpressionType) -> Result<(), LessonError> {
+        if wanted == found {
+            return Ok(());
+        }
+        Err(self.error("wrong-type").with("wanted", wanted.key()).with("found", found.key()))
+    }
+
+    fn parse_or(&mut self) -> Read {
+        let (mut ask, mut kind) = self.parse_and()?;
+        while self.eat("or") {
+            let (other, its) = self.parse_and()?;
+            self.expect(ExpressionType::Truth, kind)?;
+            self.expect(ExpressionType::Truth, its)?;
+            (ask, kind) =
+                (Expression::Join(ask.into(), false, other.into()), ExpressionType::Truth);
+        }
+        Ok((ask, kind))
+    }
+    fn parse_and(&mut self) -> Read {
+        let (mut ask, mut kind) = self.parse_unary()?;
+        while self.eat("and") {
+            let (other, its) = self.parse_unary()?;
+            self.expect(ExpressionType::Truth, kind)?;
+            self.expect(ExpressionType::Truth, its)?;
+            (ask, kind) = (Expression::Join(ask.into(), true, other.into()), ExpressionType::Truth);
+        }
+        Ok((ask, kind))
+    }
+    fn parse_unary(&mut self) -> Read {
+        if self.eat("not") {
+            let (ask, kind) = self.parse_unary()?;
+            self.expect(ExpressionType::Truth, kind)?;
+            return Ok((Expression::Not(ask.into()), kind));
+        }
+        let before = self.present_only_function.take();
+        let (ask, kind) = self.parse_comparison()?;
+        let now = std::mem::replace(&mut self.present_only_function, before);
+        if !self.eat("within") {
+            // An operand in parentheses belongs to the comparison around it.
+            if kind != ExpressionType::Truth {
+                self.present_only_function = before.or(now);
+            }
+            return Ok((ask, kind));
+        }
+        self.expect(ExpressionType::Truth, kind)?;
+        if let Some(word) = now {
+            return Err(self.error("wrong-within").with("name", word));
+        }
+        match self.next() {
+            Some(ExpressionToken::Span(span)) => {
+                Ok((Expression::Within(ask.into(), span), ExpressionType::Truth))
+            }
+            _ => Err(self.error("wrong-no-span").with("name", "within")),
+        }
+    }
+    fn parse_comparison(&mut self) -> Read {
+        use Ordering::{Equal, Greater, Less};
+        const SIGNS: [(&str, &[Ordering]); 6] = [
+            ("==", &[Equal]),
+            ("!=", &[Less, Greater]),
+            ("<=", &[Less, Equal]),
+            (">=", &[Greater, Equal]),
+            ("<", &[Less]),
+            (">", &[Greater]),
+        ];
+        let (left, kind) = self.sum()?;
+        let Some((_, orders)) = SIGNS.into_iter().find(|(sign, _)| self.eat(sign)) else {
+            return Ok((left, kind));
+        };
+        let values = match &left {
+            Expression::Call(word, _) => word.values,
+            _ => &[],
+        };
+        let is_call = self.tokens.get(self.at + 1) == Some(&ExpressionToken::Sign("("));
+        let right = if values.is_empty() || is_call { self.sum()? } else { self.term(values)? };
+        let (right, its) = coerce(right, kind);
+        let (left, kind) = coerce((left, kind), its);
+        self.expect(kind, its)?;
+        Ok((Expression::Compare(left.into(), orders, right.into()), ExpressionType::Truth))
+    }
+    fn sum(&mut self) -> Read {
+        self.chain(&["+", "-"], |it| it.chain(&["*", "/", "%"], |it| it.term(&[])))
+    }
+    /// Operands joined by operators of one precedence, from left to right.
+    fn chain(&mut self, signs: &[&'static str], operand: fn(&mut Parser) -> Read) -> Read {
+        let mut left = operand(self)?;
+        while let Some(sign) = signs.iter().find(|sign| self.eat(sign)) {
+            let right = operand(self)?;
+            left = self.calculate(left, sign, right)?;
+        }
+        Ok(left)
+    }
+    fn calculate(&self, left: Typed, sign: &'static str, right: Typed) -> Read {
+        let [left, right] = [left, right].map(|it| coerce(it, ExpressionType::Number));
+        let operator = arithmetic::operator(sign, [left.1, right.1])
+            .ok_or_else(|| self.error("wrong-operands").with("sign", sign))?;
+        Ok((Expression::Call(operator, vec![left.0, right.0]), operator.gives))
+    }
+    /// Parses an operand. `values` are the names that may appear here without quotes.
+    fn term(&mut self, values: &'static [&'static str]) -> Read {
+        let just = |value, kind| Ok((Expression::Just(value), kind));
+        match self.next() {
+            Some(ExpressionToken::Number(number)) => {
+                just(Evaluated::Number(number), ExpressionType::Number)
+            }
+            Some(ExpressionToken::Span(span)) => just(Evaluated::Span(span), ExpressionType::Span),
+            Some(ExpressionToken::Name(name) | ExpressionToken::Text(name))
+                if !values.is_empty() =>
+            {
+                just(self.value(name, values)?, ExpressionType::Text)
+            }
+            Some(ExpressionToken::Text(text)) => just(Evaluated::Text(text), ExpressionType::Text),
+            Some(ExpressionToken::Sign("(")) => {
+                let inner = self.parse_or()?;
+                if !self.eat(")") {
+                    return Err(self.error("wrong-open-bracket"));
+                }
+                Ok(inner)
+            }
+            Some(ExpressionToken::Sign("-")) => {
+                let zero = (Expression::Just(Evaluated::Number(0)), ExpressionType::Number);
+                let operand = self.term(&[])?;
+                self.calculate(zero, "-", operand)
+            }
+            Some(ExpressionToken::Name(name)) => self.named(&name),
+            Some(ExpressionToken::Sign(sign)) => Err(self.error("wrong-sign").with("found", sign)),
+            None => Err(self.error("wrong-end")),
+        }
+    }
+    /// Accepts only one of `values`, even in quotes: a comparison with any other would always be false.
+    fn value(&self, name: String, values: &[&str]) -> Result<Evaluated, LessonError> {
+        if values.contains(&&*name) {
+            return Ok(Evaluated::Text(name));
+        }
+        let error = LessonError::unknown(self.line, "wrong-value", &name, values.iter().copied());
+        Err(error.with("known", values.join(", ")))
+    }
+    fn named(&mut self, name: &str) -> Read {
+        match name {
+            "never" | "answered" => {
+                let word = self.one_of("wrong-answer", &ANSWERS)?;
+                let ask = Expression::Answered(word);
+                let ask = if name == "never" { Expression::Not(ask.into()) } else { ask };
+                return Ok((ask, ExpressionType::Truth));
+            }
+            "used" => {
+                return Ok((
+                    Expression::Used(self.one_of("wrong-way", &ACTION_NAMES)?),
+                    ExpressionType::Truth,
+                ));
+            }
+            _ if DRAWING_NAMES.contains(&name) => {
+                return Err(self.error("wrong-not-drawn").with("found", name));
+            }
+            _ => {}
+        }
+        let Some(word) = TABLE.iter().chain([ABS]).find(|word| word.name == name) else {
+            let known = TABLE.iter().map(|word| word.name).chain(["never", "used", "answered"]);
+            return Err(LessonError::unknown(self.line, "wrong-check", name, known));
+        };
+        if !word.past {
+            self.present_only_function = Some(word.name);
+        }
+        let mut args = Vec::new();
+        if !word.args.is_empty() && !self.eat("(") {
+            return Err(self.misused(word));
+        }
+        for (nth, kind) in word.args.iter().enumerate() {
+            let comma = nth == 0 || self.eat(",");
+            args.push(self.argument(*kind)?.filter(|_| comma).ok_or_else(|| self.misused(word))?);
+        }
+        if !word.args.is_empty() && !self.eat(")") {
+            return Err(self.misused(word));
+        }
+        for argument in args.iter().filter(|_| word.takes_patterns) {
+            if let Expression::Just(Evaluated::Text(pattern)) = argument {
+                key_set(self.line, pattern)?;
+            }
+        }
+        Ok((Expression::Call(word, args), word.gives))
+    }
+    /// Parses an argument. `None` if it is missing or has the wrong type.
+    fn argument(&mut self, wanted: ExpressionType) -> Result<Option<Expression>, LessonError> {
+        use ExpressionType::{Number, Place, Text};
+        if matches!(self.tokens.get(self.at), None | Some(ExpressionToken::Sign(")" | ","))) {
+            return Ok(None);
+        }
+        let (argument, found) = coerce(self.sum()?, wanted);
+        Ok((found == wanted || matches!((wanted, found), (Place, Text | Number)))
+            .then_some(argument))
+    }
+    fn one_of(
+        &mut self,
+        unknown: &'static str,
+        known: &[&'static str],
+    ) -> Result<String, LessonError> {
+        match self.next() {
+            Some(ExpressionToken::Name(name)) if known.contains(&&*name) => Ok(name),
+            Some(ExpressionToken::Name(name)) => {
+                Err(LessonError::unknown(self.line, unknown, &name, known.iter().copied()))
+            }
+            _ => Err(self.error("wrong-one-of").with("known", known.join(", "))),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Expression;
+    use slotlab_common::i18n::Lang;
+
+    fn wrong(text: &str) -> String {
+        Expression::read(text, 7).expect_err("it is wrong").to_string()
+    }
+
+    #[test]
+    fn the_examples_of_the_guide_parse() {
+        for text in [
+            r#"serves("user:1")"#,
+            r#"master_of(5461) != "7002" and lost_writes == 0"#,
+            "state == ok within 10 s",
+            "never CLUSTERDOWN",
+            "not used TAKEOVER or (promotions >= 1)",
+            r#"outage("user:1") < 2.5 s"#,
+        ] {
+            Expression::read(text, 1).unwrap_or_else(|error| panic!("{text}: {error}"));
+        }
+    }
+
+    #[test]
+    fn what_is_wrong_is_said_in_the_language_of_the_page() {
+        for text in ["serve(1)", "promotions", "(masters == 1", "never", "masters == 1 2", "1x"] {
+            let says = Expression::read(text, 7).expect_err("it is wrong").says(Lang::Ko);
+            assert!(says.starts_with('7') && !says.contains(" is "), "{says}");
+        }
+    }
+
+    #[test]
+    fn an_error_names_its_line_and_the_nearest_word() {
+        assert_eq!(
+            wrong(r#"serve("user:1")"#),
+            "line 7: there is no check \"serve\"; did you mean serves?"
+        );
+        assert!(wrong("state == okay").ends_with("; did you mean ok?"));
+        assert!(wrong("state == \"healthy\"").contains("no value \"healthy\", only: ok, "));
+        assert_eq!(
+            wrong("never CLUSTER_DOWN"),
+            "line 7: there is no answer \"CLUSTER_DOWN\"; did you mean CLUSTERDOWN?"
+        );
+        assert_eq!(wrong("masters = 1"), "line 7: unexpected =; did you mean ==?");
+        assert_eq!(wrong("promotions"), "line 7: yes or no is expected here, not a number");
+        assert_eq!(wrong("promotions == 2 s"), "line 7: a number is expected here, not a duration");
+        assert_eq!(
+            wrong("has(\"7001\", \"a\") within 3 s"),
+            "line 7: has applies only to the present and cannot take within"
+        );
+        assert_eq!(wrong("serves()"), "line 7: usage of serves: serves(\"key\" or slot)");
+    }
+}

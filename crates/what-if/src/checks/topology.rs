@@ -1,0 +1,109 @@
+//! The lesson checks on the cluster's topology: which masters have replicas, which nodes know each other, and their
+//! hosts and addresses.
+
+use super::check_context::{CheckContext, number, text};
+use super::evaluated::Evaluated;
+use crate::hosts::{Host, is_placed_by_network};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::node::Node;
+use crate::analysis::survival::hosts_of;
+
+/// The kind of thing that a name in a check refers to.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum NameKind {
+    Node,
+    Host,
+    Zone,
+}
+
+impl NameKind {
+    /// Its selector in the locale files.
+    pub(crate) fn key(self) -> &'static str {
+        match self {
+            NameKind::Node => "node",
+            NameKind::Host => "host",
+            NameKind::Zone => "zone",
+        }
+    }
+}
+
+impl<'a> CheckContext<'a> {
+    /// The names of all nodes, hosts and zones, running or not.
+    pub(crate) fn names(&self) -> Vec<(NameKind, String)> {
+        let mut names = Vec::new();
+        for host in hosts_of(self.world) {
+            names.extend(host.servers.iter().map(|ix| (NameKind::Node, (self.name)(*ix))));
+            names.extend([(NameKind::Host, host.name), (NameKind::Zone, host.zone)]);
+        }
+        names.retain(|(_, name)| !name.is_empty());
+        names
+    }
+
+    /// The servers on the same host as `server`. A host label takes precedence over the guess from its network.
+    pub(super) fn servers_beside(&self, server: ContainerIx) -> Vec<ContainerIx> {
+        if is_placed_by_network(self.world.spec(), server) {
+            return self.world.servers_beside(server);
+        }
+        let mut hosts = hosts_of(self.world).into_iter().map(|host| host.servers);
+        hosts.find(|servers| servers.contains(&server)).unwrap_or_default()
+    }
+
+    fn host_of(&self, args: &[Evaluated]) -> Option<Host> {
+        let server = self.find(text(args, 0))?;
+        hosts_of(self.world).into_iter().find(|host| host.servers.contains(&server))
+    }
+
+    pub(super) fn host(&self, args: &[Evaluated]) -> Evaluated {
+        Evaluated::Text(self.host_of(args).map(|host| host.name).unwrap_or_default())
+    }
+
+    pub(super) fn zone(&self, args: &[Evaluated]) -> Evaluated {
+        Evaluated::Text(self.host_of(args).map(|host| host.zone).unwrap_or_default())
+    }
+
+    pub(super) fn replica_of(&self, args: &[Evaluated]) -> Evaluated {
+        let master = self.find(text(args, 0));
+        let follows = |node: &Node| node.cluster().my_master().and_then(|id| self.world.had_id(id));
+        let replica =
+            self.world.nodes().find(|(_, node)| master.is_some() && follows(node) == master);
+        self.named(replica.map(|(ix, _)| ix))
+    }
+
+    /// The running servers that are set to replicate `master`, synced or not.
+    fn replicas_of(&self, master: ContainerIx) -> impl Iterator<Item = (ContainerIx, &'a Node)> {
+        let id = self.world.node_id(master);
+        self.world.nodes().filter(move |(_, node)| id.is_some() && node.cluster().my_master() == id)
+    }
+
+    pub(super) fn masters_with_replica(&self) -> Evaluated {
+        number(self.owners().iter().filter(|ix| self.replicas_of(**ix).next().is_some()).count())
+    }
+
+    pub(super) fn masters_with_remote_replica(&self) -> Evaluated {
+        let has_one = |master: &ContainerIx| {
+            let host = self.servers_beside(*master);
+            self.replicas_of(*master)
+                .any(|(ix, node)| !host.contains(&ix) && node.replication().link_is_up())
+        };
+        number(self.owners().into_iter().filter(has_one).count())
+    }
+
+    pub(super) fn known_by(&self, args: &[Evaluated]) -> Evaluated {
+        let Some(server) = self.find(text(args, 0)) else { return number(0) };
+        let address = self.node(args).and_then(|node| node.cluster().me().client_addr());
+        let knows = |node: &Node| {
+            node.cluster().peers().any(|(_, peer)| {
+                // During a handshake, the entry has a random ID.
+                self.world.had_id(peer.id()) == Some(server)
+                    || (peer.in_handshake() && address.is_some() && peer.client_addr() == address)
+            })
+        };
+        number(self.world.nodes().filter(|(ix, node)| *ix != server && knows(node)).count())
+    }
+
+    pub(super) fn address(&self, args: &[Evaluated]) -> Evaluated {
+        let me = self.node(args).map(|node| node.cluster().me());
+        let address = me.and_then(|me| Some(format!("{}@{}", me.client_addr()?, me.bus_port())));
+        Evaluated::Text(address.unwrap_or_default())
+    }
+}
