@@ -78,7 +78,7 @@ impl Cluster {
         let reachable = world.nodes().filter(|(ix, _)| self.is_reachable(*ix));
         let nodes: Vec<&Node> = reachable.map(|(_, node)| node).collect();
         nodes.iter().all(|node| is_ready(node))
-            && nodes.iter().all(|node| agrees_with(node, &nodes))
+            && nodes.iter().all(|node| nodes.iter().all(|other| node.agrees_with(other)))
     }
 
     /// Ends a node's process, as `kill -9` does. Its files remain.
@@ -224,13 +224,3 @@ fn is_ready(node: &Node) -> bool {
     node.cluster().state_ok() && (!node.cluster().is_replica() || node.replication().link_is_up())
 }
 
-/// Whether `observer` knows each of `nodes` as that node knows itself.
-pub(crate) fn agrees_with(observer: &Node, nodes: &[&Node]) -> bool {
-    let view = observer.cluster();
-    nodes.iter().map(|node| node.cluster()).all(|own| {
-        view.find(&own.myself()).map(|ix| view.peer(ix)).is_some_and(|seen| {
-            let master = seen.master().map(|ix| view.peer(ix).id());
-            master == own.my_master() && seen.slots() == own.me().slots()
-        })
-    })
-}

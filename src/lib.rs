@@ -61,38 +61,66 @@
 //! | [`compose`] | Building a cluster specification from `docker-compose.yml` and `redis.conf` |
 //! | [`script`] | Formatting log entries as text, with [`script::line`], and scripting a simulation |
 //! | [`what_if`] | Trying every failure on a cluster, comparing settings, and searching for a failure |
-//!
-//! The other modules serve the web page and the command line. They are public, but hidden from this
-//! documentation.
+//! | [`i18n`] | The language of a report's text |
+//! | `verify` | Testing an exercise file, with the Cargo feature `verify` |
 
-pub use facade::{Cluster, ClusterBuilder, Error, ErrorKind, Plan, Shard};
-#[doc(inline)]
-pub use slotlab_engine::primitives::{Reply, Slot};
-
-// The simulation is a separate crate that does not depend on this one. Its modules are re-exported under their own
-// names.
-pub use slotlab_engine::{
-    cli, diagnosis, export, i18n, key_set, manager, paste, pins, shell, story, timeline, workload,
-};
-pub use slotlab_engine::{client, compose, model, node, primitives, script, sim};
-
-// The protocol between page and engine is a separate crate too. Its messages and views are also re-exported where they
-// are handled and built.
-pub use slotlab_ui_protocol as protocol;
-
-pub mod api;
-pub mod app;
-pub mod article;
-pub mod backend;
-pub mod design;
-mod facade;
-mod hosts;
-pub mod redact;
-mod server_names;
-mod table_text;
-pub mod teach;
+mod builder;
+mod cluster;
+mod commands;
+mod error;
+mod plan;
+pub mod sim;
+#[cfg(feature = "verify")]
 pub mod verify;
 pub mod what_if;
+
+pub use builder::ClusterBuilder;
+pub use cluster::Cluster;
+pub use error::{Error, ErrorKind};
+pub use plan::{Plan, Shard};
+pub use slotlab_common::primitives::{Reply, Slot};
+
+/// Value types: time, seeds, hash slots, addresses, commands and replies.
+pub mod primitives {
+    pub use slotlab_common::primitives::{
+        Argv, Host, HostPort, Millis, NodeId, ReplId, Reply, Rng, Seed, Slot, SlotSet, Time,
+    };
+}
+
+/// Plain data: a server's settings and version, the containers to simulate, and a parsed `CLUSTER NODES` reply.
+pub mod model {
+    pub use slotlab_common::model::{Config, ContainerIx, Epoch, Fact, Message, NodeLine, Profile, Spec, Topology};
+}
+
+/// One Redis server, as returned by [`World::node`](sim::World::node). Reading it does not affect the simulation.
+pub mod node {
+    pub use slotlab_engine::node::Node;
+}
+
+/// Models of cluster client libraries: a [`Preset`](client::Preset) for each version, and the user's options.
+pub mod client {
+    pub use slotlab_client_tools::client::{
+        ClientConfig, ClientError, ClientOption, ClientState, Library, OptionKind, OptionValue, Policy, Preset,
+    };
+    pub use slotlab_common::model::application::ApplicationSpec;
+}
+
+/// Reads `docker-compose.yml`, `.env` and `redis.conf` into a specification. [`read`](compose::read) has an example.
+pub mod compose {
+    pub use slotlab_client_tools::compose::{
+        Caller, Diagnostic, DiagnosticCode, FilePlace, Files, Reading, Severity, read, read_for,
+    };
+}
+
+/// Formats log entries as text, and runs directives such as `kill 7001`.
+pub mod script {
+    pub use slotlab_engine::script::{DIRECTIVES, Directive, Runner, ScriptError, line, live, sentence};
+}
+
+/// The languages in which text is produced.
+pub mod i18n {
+    pub use slotlab_common::i18n::Lang;
+}
 
 #[cfg(doctest)]
 #[doc = include_str!("../docs/install.md")]

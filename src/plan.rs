@@ -3,8 +3,7 @@
 
 use super::error::Error;
 use slotlab_client_tools::manager::affinity::{Placement, optimise};
-use slotlab_client_tools::manager::allocate::{group_by_host, interleave, slot_ranges};
-use slotlab_client_tools::manager::assign::assign;
+use slotlab_client_tools::manager::draft::Draft;
 use slotlab_common::primitives::{NodeId, Rng, Seed, Slot};
 use std::num::NonZeroU16;
 use std::ops::RangeInclusive;
@@ -121,30 +120,6 @@ impl Shard {
     /// The replicas' addresses, in the order in which they were given.
     pub fn replicas(&self) -> &[String] {
         &self.replicas
-    }
-}
-
-/// The plan before any replicas are swapped. A node is its index among create's arguments.
-pub(crate) struct Draft {
-    /// Each master with its first and last slot.
-    pub(crate) masters: Vec<(usize, (u32, u32))>,
-    /// The master of each node that is a replica.
-    pub(crate) master_of: Vec<Option<usize>>,
-}
-
-impl Draft {
-    pub(crate) fn new(hosts: &[&str], replicas_per_master: usize) -> Draft {
-        let order = interleave(&group_by_host(hosts));
-        let (masters, rest) = order.split_at(hosts.len() / (replicas_per_master + 1));
-        let assignment = assign(hosts, masters, rest, replicas_per_master);
-        let mut master_of = vec![None; hosts.len()];
-        for &(replica, master) in assignment.pairs.iter().chain(assignment.extra.iter().flatten()) {
-            master_of[replica] = Some(master);
-        }
-        Draft {
-            masters: masters.iter().copied().zip(slot_ranges(masters.len())).collect(),
-            master_of,
-        }
     }
 }
 

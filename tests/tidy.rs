@@ -5,8 +5,16 @@
 
 #[path = "tidy/app.rs"]
 mod app;
+#[path = "tidy/documents.rs"]
+mod documents;
+#[path = "support/harness.rs"]
+#[allow(dead_code, reason = "other tests use the rest")]
+mod harness;
 #[path = "tidy/imports.rs"]
 mod imports;
+#[path = "support/recordings.rs"]
+#[allow(dead_code, reason = "other tests use the rest")]
+mod recordings;
 
 use imports::{each_path, import_cycles};
 use std::fs;
@@ -35,13 +43,9 @@ const LAYERS: &[&[&str]] = &[
     &["story"],
     &["script"],
     &["export"],
-    &["design", "facade", "hosts", "redact", "server_names", "table_text"],
+    &["design", "hosts", "redact", "server_names", "table_text"],
     // A check can ask for a report, and a search can have a check as its goal.
-    &["teach", "what_if"],
-    &["app"],
-    &["article"],
-    &["api", "verify"],
-    &["backend"],
+    &["analysis", "checks"],
 ];
 
 /// The subsystems of a node, and the context that they share.
@@ -59,14 +63,16 @@ const ENGINE: [&str; 7] = ["node", "cli", "manager", "workload", "recording", "s
 
 /// The source folders that contain the layers.
 const LAYERED: [&str; 4] =
-    ["crates/common/src", "crates/client-tools/src", "crates/engine/src", "src"];
+    ["crates/common/src", "crates/client-tools/src", "crates/engine/src", "crates/what-if/src"];
 /// The source folders that may use no browser API, clock or randomness.
-const PURE: [&str; 7] = [
+const PURE: [&str; 9] = [
     "crates/common/src",
     "crates/keyspace/src",
     "crates/server",
     "crates/client-tools/src",
     "crates/engine/src",
+    "crates/what-if/src",
+    "crates/app/src",
     "src",
     "crates/ui-protocol/src",
 ];
@@ -81,7 +87,7 @@ const PAGE: [&str; 6] = [
 ];
 
 /// The folders with all of the project's Rust code.
-const CODE: [&str; 7] = ["crates", "src", "tests", "benches", "examples", "xtask/src", "fuzz/src"];
+const CODE: [&str; 6] = ["crates", "src", "tests", "examples", "xtask/src", "fuzz/src"];
 
 const LONGEST_FILE: usize = 500;
 
@@ -98,7 +104,7 @@ fn a_module_uses_only_its_own_and_lower_layers() {
 
 #[test]
 fn a_subsystem_is_built_without_the_node_and_the_other_subsystems() {
-    let offences = built_on_more_than(&SUBSYSTEMS, &["-common ", "-data ", "-context "]);
+    let offences = built_on_more_than(&SUBSYSTEMS, &["-common ", "-keyspace ", "-context "]);
     report("return a value, and let crates/engine/src/node/wiring carry it", &offences);
 }
 
@@ -124,15 +130,11 @@ fn every_module_at_the_top_is_in_a_layer() {
 
 #[test]
 fn the_engine_has_no_language() {
-    let mut offences = each_path(&LAYERED, |file, path| {
-        let is_engine = file.layer().is_some_and(|layer| ENGINE.contains(&layer));
-        let speaks = path.split('/').next() == Some("i18n");
-        (is_engine && speaks).then(|| "note a Fact; its sentence is made above".to_owned())
+    let folders = [&LAYERED[..], &["crates/keyspace/src", "crates/server"]].concat();
+    let offences = each_line(&folders, |file, line| {
+        let is_engine = file.layer().is_none_or(|layer| ENGINE.contains(&layer));
+        (is_engine && line.contains("slotlab_common::i18n")).then(|| line.trim().to_owned())
     });
-    // Packages of one layer: they have only what they take from `common` by name.
-    offences.extend(each_line(&["crates/keyspace/src", "crates/server"], |_, line| {
-        (line.contains("slotlab_common") && has_word(line, "i18n")).then(|| line.trim().to_owned())
-    }));
     report("an engine layer makes sentences", &offences);
 }
 
@@ -209,7 +211,7 @@ fn the_engine_uses_no_clock_or_randomness() {
     let offences = each_line(&PURE, |_, line| {
         NAMES.iter().find(|name| line.contains(**name)).map(|name| (*name).to_owned())
     });
-    report("something the engine must not have: a clock, luck, globals, threads", &offences);
+    report("something the engine must not have: a clock, randomness, globals, threads", &offences);
 }
 
 #[test]

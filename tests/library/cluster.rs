@@ -1,7 +1,7 @@
 //! Tests the high-level API that the crate exports at its root, such as `Cluster` and `Plan`.
 
-use crate::support::folder::Folder;
-use crate::support::recordings;
+use crate::folder::Folder;
+use crate::recordings;
 use serde_json::Value;
 use slotlab::{Cluster, ClusterBuilder, Error, ErrorKind, Plan};
 use slotlab_common::primitives::{Reply, Slot};

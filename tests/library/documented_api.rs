@@ -84,9 +84,10 @@ fn a_report_gives_its_verdicts() -> Result<(), what_if::Error> {
 }
 
 #[test]
+#[cfg(feature = "verify")]
 fn an_exercise_is_verified() {
     let text = "---\ntitle: Stop\n---\n\n## Stop 7004\n\nStop it.\n\n```check\n- Done => masters == 2\n```\n";
-    let lesson = slotlab::teach::parse_exercise(text).expect("an exercise");
+    let lesson = slotlab::verify::parse_exercise(text).expect("an exercise");
     let report = slotlab::verify::verify_exercise(&lesson, 0..1);
     assert!(format!("{report:?}").to_lowercase().contains("solution"), "{report:?}");
 }

@@ -1,6 +1,6 @@
 //! A cluster of real servers that has keys, on which printed commands are run. Each host is a loopback address.
 
-use crate::support::layout::Layout;
+use crate::layout::Layout;
 use crate::support::needs::{Need, skipped};
 use crate::support::{ports, programs};
 use slotlab_common::primitives::Slot;

@@ -12,6 +12,9 @@ mod differential;
 mod env_vars;
 mod export;
 mod keyed_cluster;
+#[path = "../support/layout.rs"]
+#[allow(dead_code, reason = "other tests use the rest")]
+mod layout;
 mod manager;
 mod pair;
 mod random_commands;

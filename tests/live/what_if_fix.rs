@@ -7,7 +7,7 @@ use crate::keyed_cluster::{
     KEYS, KeyedCluster, PASSWORD, Variant, ask, bulk, id, lacks_programs, wait_until,
 };
 use crate::server::say;
-use crate::support::layout::Layout;
+use crate::layout::Layout;
 use crate::support::{parallel, programs};
 use serde_json::Value;
 use slotlab_common::i18n::Lang;

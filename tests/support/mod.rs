@@ -9,7 +9,6 @@ pub(crate) mod export;
 pub(crate) mod folder;
 pub(crate) mod harness;
 pub(crate) mod info;
-pub(crate) mod layout;
 pub(crate) mod needs;
 pub(crate) mod ordered;
 pub(crate) mod parallel;

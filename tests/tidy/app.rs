@@ -1,4 +1,4 @@
-//! The rules of `crates/app/src`: features that own their state, and a `Session` that only connects them.
+//! The rules of the application: features that own their state, and a `Session` that only connects them.
 
 use super::imports::{each_path, is_within, leads, paths};
 use super::{File, each_line, files, has_word, report};
@@ -7,14 +7,15 @@ use std::collections::{BTreeMap, BTreeSet};
 const APP: [&str; 1] = ["crates/app/src"];
 
 /// The subjects in reading order. Each imports only its own row and earlier ones.
-const SUBJECTS: [&[&str]; 9] = [
+const SUBJECTS: [&[&str]; 13] = [
+    &["formats"],
     &[
         "simulation",
         "address",
-        "build",
         "context",
         "effects",
         "links",
+        "notice",
         "numbers",
         "text_width",
         "warnings",
@@ -27,15 +28,23 @@ const SUBJECTS: [&[&str]; 9] = [
     &["classroom"],
     &["learning"],
     &["session", "view"],
+    &["article"],
+    &["api", "verify"],
+    &["backend", "inspect"],
 ];
 
 /// The one import of a later subject: a lesson's lab is stored together with the learner's place in that lesson.
-const STORED_LESSON: (&str, &str) = ("app/labs/storage/lab_format", "app/lessons/LessonVisit");
+const STORED_LESSON: (&str, &str) = ("labs/storage/lab_format", "lessons/LessonVisit");
 
-/// The row of a path's subject. `app` itself, with the `Session`, is in none.
+/// The row of a path's subject. The crate's root, which exports the `Session`, is in none.
 fn subject(path: &str) -> Option<usize> {
-    let name = path.strip_prefix("app/")?.split('/').next()?;
+    let name = path.split('/').next()?;
     SUBJECTS.iter().position(|names| names.contains(&name))
+}
+
+/// Whether the module drives a session from outside, as the worker's backend does.
+fn is_above_session(module: &str) -> bool {
+    subject("session") < subject(module)
 }
 
 fn is_view(module: &str) -> bool {
@@ -45,8 +54,8 @@ fn is_view(module: &str) -> bool {
 #[test]
 fn state_never_imports_a_view() {
     let offences = each_path(&APP, |file, path| {
-        (is_within(path, "app") && is_view(path) && !is_view(&file.module_path()))
-            .then(|| path.to_owned())
+        let module = file.module_path();
+        (is_view(path) && !is_view(&module) && !is_above_session(&module)).then(|| path.to_owned())
     });
     report("a view is computed from the state, not the other way", &offences);
 }
@@ -59,18 +68,18 @@ fn a_subject_imports_only_earlier_ones() {
         (subject(&module)? < subject(path)? && !is_allowed).then(|| path.to_owned())
     });
     let modules = files(&APP).iter().map(File::module_path).collect::<Vec<_>>();
-    offences.extend(modules.into_iter().filter(|it| it != "app" && subject(it).is_none()));
+    offences.extend(modules.into_iter().filter(|it| it != "lib" && subject(it).is_none()));
     report("move it to an earlier subject, or pass in a value (see SUBJECTS)", &offences);
 }
 
 #[test]
 fn the_logic_of_a_feature_does_not_see_the_session() {
     // Grading replays a hand-in in a session of its own.
-    const EXEMPT: [&str; 2] = ["app", "app/classroom/grading"];
+    const EXEMPT: [&str; 2] = ["lib", "classroom/grading"];
     let offences = each_line(&APP, |file, line| {
         let module = file.module_path();
-        let connects = ["app/session", "app/learning/flow"].iter().any(|it| is_within(&module, it));
-        let may = is_view(&module) || connects || EXEMPT.contains(&&*module);
+        let connects = ["session", "learning/flow"].iter().any(|it| is_within(&module, it));
+        let may = is_view(&module) || connects || is_above_session(&module) || EXEMPT.contains(&&*module);
         (!may && has_word(line, "Session")).then(|| line.trim().to_owned())
     });
     report("take the feature's own state and a Context", &offences);
@@ -98,7 +107,7 @@ fn the_page_reads_every_part_of_the_view() {
 
 #[test]
 fn only_playback_starts_and_stops_time() {
-    let offences = each_line(&["src"], |_, line| {
+    let offences = each_line(&APP, |_, line| {
         let writes = ["playback.playing = ", "playback.playing |= ", "playback.playing &= "];
         let in_tuple =
             line.split_once(") = ").is_some_and(|(left, _)| left.contains("playback.playing"));
@@ -118,16 +127,16 @@ fn a_cycle_through_a_child_is_found() {
         |path: &str, text: &str| File { path: format!("crates/app/src/{path}.rs"), text: text.into() };
     let all = [
         file("a/mod", "use child::Child;"),
-        file("a/child", "use crate::app::b::B;"),
-        file("b", "use crate::app::a::A;"),
+        file("a/child", "use crate::b::B;"),
+        file("b", "use crate::a::A;"),
     ];
-    assert_eq!(cycles_between_features(&all), ["app/a/child -> app/b", "app/b -> app/a"]);
+    assert_eq!(cycles_between_features(&all), ["a/child -> b", "b -> a"]);
 }
 
 /// Unlike the rule for all packages, this one follows imports between parent and child.
 fn cycles_between_features(files: &[File]) -> Vec<String> {
-    // `Session` and `View` contain every feature, and every view reads them.
-    const ROOTS: [&str; 2] = ["app", "app/view"];
+    // `View` contains every feature, and every view reads it.
+    const ROOT: &str = "view";
     let modules: BTreeSet<String> = files.iter().map(File::module_path).collect();
     let mut imports: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     for file in files {
@@ -138,10 +147,10 @@ fn cycles_between_features(files: &[File]) -> Vec<String> {
         });
         let used = paths(file).into_iter().map(|(_, path)| path).chain(children);
         let used = used.filter_map(|path| modules.iter().rfind(|it| is_within(&path, it)));
-        let used = used.map(String::as_str).filter(|it| !ROOTS.contains(it)).collect();
+        let used = used.map(String::as_str).filter(|it| *it != ROOT).collect();
         imports.insert(own, used);
     }
-    let feature = |module: &str| module.split('/').nth(1).map(str::to_owned);
+    let feature = |module: &str| module.split('/').next().map(str::to_owned);
     let all = imports.iter().flat_map(|(from, used)| used.iter().map(move |to| (from, to)));
     all.filter(|(from, to)| feature(from) != feature(to) && leads(&imports, to, from))
         .map(|(from, to)| format!("{from} -> {to}"))

@@ -41,7 +41,7 @@ pub(super) fn import_cycles(files: &[File]) -> Vec<String> {
 
 /// The view of the whole page is the parent of each feature's view.
 fn is_part_of(child: &str, parent: &str) -> bool {
-    is_within(child, parent) || (parent == "app/view" && child.split('/').any(|it| it == "view"))
+    is_within(child, parent) || (parent == "view" && child.split('/').any(|it| it == "view"))
 }
 
 pub(super) fn is_within(path: &str, module: &str) -> bool {

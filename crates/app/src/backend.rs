@@ -6,7 +6,6 @@
 
 #[cfg(test)]
 mod round_trip;
-pub mod session_access;
 
 use crate::api::ArticleConnection;
 use crate::classroom::Classroom;

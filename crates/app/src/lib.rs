@@ -10,20 +10,26 @@
 //! brings the elapsed time, and whatever the browser has to do is returned as an effect.
 
 pub(crate) mod address;
+pub mod api;
+pub mod article;
+pub mod backend;
 pub mod classroom;
 mod context;
 pub mod controls;
 pub mod effects;
+pub mod formats;
+pub mod inspect;
 pub mod labs;
 pub(crate) mod learning;
 pub mod lessons;
 pub(crate) mod links;
 pub(crate) mod numbers;
 pub mod picture;
-pub(crate) mod session;
+pub mod session;
 pub mod simulation;
 pub mod text_width;
-pub(crate) mod tools;
+pub mod tools;
+pub mod verify;
 pub mod view;
 pub(crate) mod warnings;
 
@@ -143,7 +149,7 @@ pub struct Session {
     pub(crate) failures_panel: failures::FailuresPanel,
     pub(crate) diagnosis: diagnosis::DiagnosisCard,
     /// Whether parts of the engine's program have yet to be downloaded. Remedies are not tried until they arrive.
-    pub(crate) is_program_partial: bool,
+    pub is_program_partial: bool,
     pub(crate) lesson_controls: lessons::controls::LessonControls,
     pub(crate) lesson_input: input::LessonInput,
     pub(crate) challenges: challenges::Challenges,

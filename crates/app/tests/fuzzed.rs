@@ -39,7 +39,7 @@ fn check(target: Target, inputs: Inputs) {
 
 #[test]
 fn no_seed_or_finding_panics_or_hangs() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
     for &target in TARGETS {
         let seeds = (target.seeds)(root);
         assert!(!seeds.is_empty(), "{} has lost its seeds", target.name);

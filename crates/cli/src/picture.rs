@@ -22,7 +22,7 @@ pub(crate) fn write(
         Some(link) => link.to_owned(),
         None => read_text(path).map_err(|error| format!("{}: {error}", path.display()))?,
     };
-    let reel = slotlab_app::backend::session_access::reel(&text, look)?;
+    let reel = slotlab_app::view::animation::of_recording(&text, look)?;
     let print = still::print(&reel);
     let bytes = match format {
         PictureFormat::Svg => print.svg().into_bytes(),

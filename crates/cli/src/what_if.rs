@@ -327,7 +327,7 @@ fn compare(
     let output = match options.format {
         Format::Json => comparison.to_json(),
         Format::Csv => comparison.to_csv(),
-        Format::Svg => comparison.to_svg(options.lang),
+        Format::Svg => slotlab_app::tools::what_if::plot::to_svg(options.lang, &comparison),
         Format::Text if options.quiet => comparison.to_table(options.lang),
         Format::Text => comparison.to_text(options.lang),
     };

@@ -1,10 +1,9 @@
 //! The tools around a Redis server: redis-cli, a container's shell, applications that write, Docker Compose, and the
 //! parsers for pasted cluster output and shared recordings.
 //!
-//! The engine re-exports all of it. It is a separate package so that none of it can access a node's internals, and so
+//! It is a separate package so that none of it can access a node's internals, and so
 //! that a change to the node does not recompile it.
 
-use slotlab_common::{i18n, model, primitives};
 
 // The programs that talk to a server.
 pub mod cli;

@@ -26,7 +26,6 @@ pub mod value;
 pub mod wait;
 mod zset;
 
-use slotlab_common::{model, primitives};
 
 pub use db::Db;
 pub use digest::Digest;
@@ -34,7 +33,6 @@ pub use error::{CommandError, CommandResult};
 pub use hll::{Hll, HllParseError, REGISTERS, estimate};
 pub use key_places::KeyPlaces;
 pub use keyspace::{KeyEntry, Keyspace};
-pub use primitives::glob::matches;
 pub use stream::{Stream, StreamId};
 pub use value::{Hash, List, Set, StringForm, Text, Typed, Value};
 pub use zset::{Score, Zset};

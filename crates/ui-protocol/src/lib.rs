@@ -19,7 +19,6 @@ mod wire_format;
 pub mod workbook;
 
 pub use packed::Packed;
-pub use slotlab_common::{i18n, model, primitives};
 pub use unload::{UnloadEffects, UnloadUpdate};
 pub use wire_format::{WireFormat, pack, unpack};
 

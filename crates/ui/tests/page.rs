@@ -7,7 +7,8 @@ use slotlab_app::effects::BrowserState;
 use slotlab_app::labs::editor::Workbench;
 use slotlab_app::labs::view::sidebar;
 use slotlab_app::view::{self, View};
-use slotlab_app::backend::{Backend, Gauges, session_access};
+use slotlab_app::backend::{Backend, Gauges};
+use slotlab_app::inspect;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::Hello;
@@ -239,7 +240,7 @@ fn a_lost_packet_is_a_cross_between_its_nodes() {
     session.update(Message::Operation(OperationMessage::Isolate(ix)));
     pass(&mut session, 1);
     let view = view::of(&session);
-    let ghosts = session_access::moment(&session, &view).packets.ghosts;
+    let ghosts = moment(&session, &view).packets.ghosts;
     let lost: Vec<_> = ghosts.iter().filter(|ghost| ghost.held).collect();
     assert!(!lost.is_empty(), "nothing was lost in a second of isolation");
     let home = view.stage.discs.iter().find(|disc| disc.ix == ix).expect("7001").at;
@@ -273,7 +274,7 @@ fn a_packet_is_named_with_its_ends() {
     session.update(Message::Operation(OperationMessage::Isolate(ix)));
     let gossip = (0..400).find_map(|_| {
         session.update(Message::Frame { elapsed: 50_000 });
-        let ghosts = session_access::moment(&session, &view::of(&session)).packets.ghosts;
+        let ghosts = moment(&session, &view::of(&session)).packets.ghosts;
         let mut titles = ghosts.into_iter().map(|ghost| ghost.title);
         titles.find(|title| title.starts_with("PING ") || title.starts_with("PONG "))
     });
@@ -299,4 +300,9 @@ fn a_long_name_is_drawn_beside_its_disc() {
     }
     let ports = view::of(&after(1));
     assert!(ports.stage.discs.iter().all(|disc| disc.face.is_some()), "7001 has room");
+}
+
+/// The parts of the view that change on every frame.
+fn moment(session: &Session, view: &slotlab_app::view::View) -> slotlab_app::view::frame::Moment {
+    slotlab_app::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
 }

@@ -10,7 +10,7 @@ use slotlab_engine::sim::Action;
 use slotlab_ui_stage::still;
 
 fn picture(link: &str, look: PictureOptions) -> Result<String, String> {
-    let frames = slotlab_app::backend::session_access::reel(link, look)?;
+    let frames = slotlab_app::view::animation::of_recording(link, look)?;
     Ok(still::print(&frames).svg())
 }
 
@@ -66,7 +66,7 @@ fn a_picture_that_cannot_be_drawn_is_reported() {
 #[test]
 fn a_picture_shows_the_keys_and_their_states() {
     let look = PictureOptions { moves: true, ..PictureOptions::default() };
-    let reel = slotlab_app::backend::session_access::reel(&link(true), look).expect("it opens");
+    let reel = slotlab_app::view::animation::of_recording(&link(true), look).expect("it opens");
     let drawn = still::print(&reel).svg();
     for part in ["key-dots served", "key-dots unavailable", ">1 key<", ">score<", ".sh-a.key-mark{"]
     {

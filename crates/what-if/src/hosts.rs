@@ -7,7 +7,7 @@
 mod declare;
 
 pub use slotlab_client_tools::compose::hosts::Placement;
-pub(crate) use declare::move_server;
+pub use declare::move_server;
 
 use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::compose::hosts::{self, DeclaredHost};
@@ -31,7 +31,7 @@ pub struct Host {
     pub placement: Placement,
     /// Whether it restarts a crashed server, as a Kubernetes worker does.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) supervised: bool,
+    pub supervised: bool,
 }
 
 impl Host {
@@ -58,30 +58,30 @@ impl Host {
     }
 }
 
-pub(crate) fn namespace(spec: &Spec, ix: ContainerIx) -> Option<NamespaceIx> {
+pub fn namespace(spec: &Spec, ix: ContainerIx) -> Option<NamespaceIx> {
     spec.container(ix).map(|container| container.namespace)
 }
 
 /// The container whose network namespace this one uses, or `None` for the user's own machine.
-pub(crate) fn network_owner(spec: &Spec, ix: ContainerIx) -> Option<ContainerIx> {
+pub fn network_owner(spec: &Spec, ix: ContainerIx) -> Option<ContainerIx> {
     spec.namespaces.get(usize::from(namespace(spec, ix)?.0))?.owner
 }
 
 /// `zone-a` to `zone-z`, then numbers.
-pub(crate) fn zone_name(zone: usize) -> String {
+pub fn zone_name(zone: usize) -> String {
     ('a'..='z')
         .nth(zone)
         .map_or_else(|| format!("zone-{}", zone + 1), |letter| format!("zone-{letter}"))
 }
 
 /// The first name `host-N` that none of these hosts has.
-pub(crate) fn free_name(hosts: &[Host]) -> String {
+pub fn free_name(hosts: &[Host]) -> String {
     let mut names = (hosts.len() + 1..).map(|number| format!("host-{number}"));
     names.find(|name| hosts.iter().all(|host| host.name != *name)).unwrap_or_default()
 }
 
 /// All hosts; each server is on exactly one. `model` gives the server that an added one was modelled on.
-pub(crate) fn group(
+pub fn group(
     spec: &Spec,
     declared: Option<&[DeclaredHost]>,
     model: &dyn Fn(ContainerIx) -> Option<ContainerIx>,
@@ -191,7 +191,7 @@ fn announcing_alike(spec: &Spec, ix: ContainerIx) -> Vec<ContainerIx> {
 }
 
 /// Whether [`Spec::machine_of`] alone gives a server's host, in a lab without `hosts`.
-pub(crate) fn is_placed_by_network(spec: &Spec, ix: ContainerIx) -> bool {
+pub fn is_placed_by_network(spec: &Spec, ix: ContainerIx) -> bool {
     let is_labelled = spec.container(ix).is_some_and(|it| Variables::of(it).host.is_some());
     !is_labelled && listed_host(spec, ix).is_none() && announcing_alike(spec, ix).len() < 2
 }

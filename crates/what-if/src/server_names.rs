@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 
 /// A name for each server, in the order of the list.
-pub(crate) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
+pub fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
     let port = |ix: &ContainerIx| match spec.container(*ix).map(|c| &c.program) {
         Some(Program::Server(server)) => server.config.port.to_string(),
         Some(Program::Cli { .. } | Program::Shell(_) | Program::Other { .. }) | None => {
@@ -36,7 +36,7 @@ pub(crate) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
 }
 
 /// The names during a run that began with `first`. A server that is named by its address gets its new one.
-pub(crate) fn current(first: &Spec, spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
+pub fn current(first: &Spec, spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
     let renamed = |name: &str, ix: ContainerIx| {
         let (old, new) = (first.address_of(ix)?, spec.address_of(ix)?);
         let port = name.strip_prefix(&old.to_string())?;

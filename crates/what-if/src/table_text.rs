@@ -8,7 +8,7 @@ pub(crate) fn width(text: &str) -> usize {
 }
 
 /// Formats rows of equal length as aligned columns.
-pub(crate) fn aligned(lines: &[Vec<String>]) -> String {
+pub fn aligned(lines: &[Vec<String>]) -> String {
     let widest = |nth: usize| lines.iter().map(|line| width(&line[nth])).max().unwrap_or(0);
     let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(widest).collect();
     let line = |cells: &Vec<String>| {
@@ -19,7 +19,7 @@ pub(crate) fn aligned(lines: &[Vec<String>]) -> String {
 }
 
 /// Formats rows as CSV. It starts with a byte order mark, without which Excel misreads Korean.
-pub(crate) fn csv_of(lines: &[Vec<String>]) -> String {
+pub fn csv_of(lines: &[Vec<String>]) -> String {
     let line = |cells: &Vec<String>| {
         cells.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",") + "\r\n"
     };

@@ -7,7 +7,8 @@ use std::cell::{Cell, RefCell};
 
 use slotlab_app::Session;
 use slotlab_app::classroom::grading_job::GradingJob;
-use slotlab_app::backend::{Backend, session_access};
+use slotlab_app::backend::{Backend};
+use slotlab_app::inspect;
 use slotlab_ui_protocol::msg::{Message, Request};
 use slotlab_ui_protocol::{Hello, WireFormat, pack, unpack};
 use slotlab_engine::script;
@@ -37,7 +38,7 @@ extern "C" fn hear() {
         None => {
             let Hello { kept, page } = Hello::from_bytes(&said);
             let mut session = Session::start(&kept, page);
-            session_access::set_partial(&mut session, IS_PARTIAL.get());
+            session.is_program_partial = IS_PARTIAL.get();
             let (started, update) = Backend::new(session, GAUGES);
             *backend = Some(started);
             update

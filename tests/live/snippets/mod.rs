@@ -9,7 +9,7 @@ mod caller;
 use crate::cluster::{RealCluster, TIMEOUT, holds_within};
 use crate::env_vars;
 use crate::server::{Server, ask, say};
-use crate::support::layout::Layout;
+use crate::layout::Layout;
 use crate::support::needs::{Need, skipped};
 use crate::support::{parallel, programs};
 use caller::Caller;

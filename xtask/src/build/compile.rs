@@ -13,7 +13,7 @@ const TARGET: &str = "wasm32-unknown-unknown";
 /// The simulation packages, which `profile.release` builds for speed. In wasm they get opt-level `s`: `z` saves under
 /// 3% of the size and takes 10 to 18% more time.
 const SIMULATING: &str =
-    "common cluster engine clients data context migrate persistence replication";
+    "common cluster engine clients keyspace context migrate persistence replication";
 
 /// LLVM inlines a function with one caller up to 3,000 instructions, which would pull rarely used code into the engine's
 /// first part. That limit has no option, so the costs that are compared with it are multiplied by twenty. These options

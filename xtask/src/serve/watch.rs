@@ -10,7 +10,7 @@ use std::time::{Duration, SystemTime};
 
 use crate::{build, project};
 
-const WATCHED_FOLDERS: [&str; 5] = ["crates", "embed", "examples/article", "src", "www"];
+const WATCHED_FOLDERS: [&str; 4] = ["crates", "embed", "examples/article", "www"];
 const WATCHED_FILES: [&str; 3] = ["index.html", "Cargo.toml", "Cargo.lock"];
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 

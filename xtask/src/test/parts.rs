@@ -4,7 +4,7 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use super::programs::{self, Program};
+use super::programs::{self, Program, VERIFY};
 use super::slow;
 use super::tally::Tally;
 use super::tier::Tier;
@@ -109,12 +109,12 @@ fn fmt(_: Tier) -> Result<Tally> {
 }
 
 fn clippy(_: Tier) -> Result<Tally> {
-    check(run::cargo(&["clippy", "--quiet", "--workspace", "--all-targets", "--", "-Dwarnings"]))
+    check(run::cargo(&["clippy", "--quiet", "--workspace", "--all-targets", VERIFY, "--", "-Dwarnings"]))
 }
 
 fn doc(_: Tier) -> Result<Tally> {
     // Selecting the same packages as Clippy reuses its checked dependencies.
-    let mut cargo = run::cargo(&["doc", "--quiet", "--workspace", "--lib", "--no-deps"]);
+    let mut cargo = run::cargo(&["doc", "--quiet", "--workspace", "--lib", "--no-deps", VERIFY]);
     cargo.env("RUSTDOCFLAGS", "-D warnings");
     check(cargo)
 }

@@ -18,13 +18,15 @@ pub(super) struct Build {
     programs: OnceLock<Result<Vec<Program>>>,
 }
 
-pub(super) const WORKSPACE_PACKAGES: &[&str] = &["--workspace", "--exclude=xtask"];
+/// The library's one feature, which the lints and tests include.
+pub(super) const VERIFY: &str = "--features=slotlab/verify";
+pub(super) const WORKSPACE_PACKAGES: &[&str] = &["--workspace", "--exclude=xtask", VERIFY];
 
 pub(super) static CONFORMANCE: Build = Build::new(&["--package=slotlab-conformance"], "--tests");
 pub(super) static SESSION: Build =
-    Build::new(&["--package=slotlab-conformance", "--package=slotlab"], "--test=page");
+    Build::new(&["--package=slotlab-conformance", "--package=slotlab-app"], "--test=page");
 pub(super) static COMMAND_LINE: Build = Build::new(WORKSPACE_PACKAGES, "--test=serve");
-pub(super) static LIVE: Build = Build::new(SESSION.packages, "--test=live");
+pub(super) static LIVE: Build = Build::new(WORKSPACE_PACKAGES, "--test=live");
 pub(super) static WORKSPACE: Build = Build::new(WORKSPACE_PACKAGES, "--tests");
 
 impl Build {
@@ -118,9 +120,17 @@ mod tests {
         let packages = packages(&CONFORMANCE);
         let has = |name| packages.iter().any(|line| line.split(' ').next() == Some(name));
         assert!(
-            has("slotlab-engine") && !has("slotlab") && !has("slotlab-ui-protocol"),
+            has("slotlab-engine") && !has("slotlab-app") && !has("slotlab-ui-protocol"),
             "{packages:#?}"
         );
+    }
+
+    #[test]
+    fn the_library_and_the_engine_tests_do_not_compile_the_application() {
+        let packages = packages(&Build::new(&["--package=slotlab", "--package=slotlab-engine", "--package=slotlab-what-if"], ""));
+        let has = |name| packages.iter().any(|line| line.split(' ').next() == Some(name));
+        let unwanted = ["slotlab-app", "slotlab-ui-protocol", "csv", "qrcodegen", "roxmltree"];
+        assert!(has("slotlab-what-if") && !unwanted.into_iter().any(has), "{packages:#?}");
     }
 
     /// Cargo compiles a package again, with all its dependents, for each set of features.

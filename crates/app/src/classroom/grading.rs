@@ -89,13 +89,8 @@ impl Grading {
         }
     }
 
-    /// Grades to the end without yielding, in pieces of `piece` events.
-    pub fn finish(self, piece: u64) -> Result<Grade, HandInError> {
-        self.finish_with_details(piece).map(|(grade, _)| grade)
-    }
-
-    /// Like [`Grading::finish`], with the graded answers.
-    pub fn finish_with_details(mut self, piece: u64) -> Result<(Grade, GradeDetails), HandInError> {
+    /// Grades to the end without yielding, in pieces of `piece` events. Also returns the graded answers.
+    pub fn finish(mut self, piece: u64) -> Result<(Grade, GradeDetails), HandInError> {
         loop {
             if let Some(came) = self.advance(piece) {
                 return Ok((came?, self.details));

@@ -45,7 +45,7 @@ impl GradingJob {
     /// Grades the hand-in to the end.
     pub fn grade(self) -> GradingResult {
         let number = self.number;
-        match self.begin().and_then(|grading| grading.finish_with_details(EVENTS_PER_PIECE)) {
+        match self.begin().and_then(|grading| grading.finish(EVENTS_PER_PIECE)) {
             Ok((grade, details)) => GradingResult { number, came: Ok(grade), details },
             Err(error) => {
                 GradingResult { number, came: Err(error), details: GradeDetails::default() }

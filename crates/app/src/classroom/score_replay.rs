@@ -42,7 +42,7 @@ pub(crate) fn regraded(
 ) -> Result<StudentAttempt, HandInError> {
     /// Nothing waits for a frame here, so this only bounds the overshoot of the event limit.
     const EVENTS: u64 = 5_000;
-    let (grade, details) = Grading::of(exercise, given.attempt()).finish_with_details(EVENTS)?;
+    let (grade, details) = Grading::of(exercise, given.attempt()).finish(EVENTS)?;
     let points = if given.log.has_points { details.points } else { Default::default() };
     let scores = details.scores.into_iter().gather();
     Ok(StudentAttempt { solved: grade.solved(), scores, points, ..given })

@@ -2,7 +2,8 @@
 //!
 //! Free text is put into a line after that has been split into words, so it never becomes a command.
 
-use super::data_line::{DataLine, key_set, usage_error};
+use super::data_line::{DataLine, usage_error};
+use slotlab_what_if::checks::key_pattern::key_set;
 use super::lines::parse_line;
 use slotlab_what_if::checks::LessonError;
 use super::LessonLine;

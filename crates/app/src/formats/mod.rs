@@ -1,23 +1,18 @@
-//! Lessons: the lesson file format, and the checks that a lesson makes on a run.
+//! The file formats of lessons, the course, assignments and hand-ins.
 //!
 //! A lesson is one Markdown file per language (`www/lessons/en/two-masters.md`): prose, and blocks that ask questions,
 //! show output and check goals. `docs/reference/lessons.md` is the author's guide. A parse error gives the line, the
-//! reason and the likely intent ([`LessonError`]).
+//! reason and the likely intent (`LessonError`).
 //!
-//! Invariants: a check tests the cluster's state and history, never what was typed ([`ask`]); and the answer to a
-//! prediction is not in the file, but is read from the run. `app::learning::flow` runs lessons, and
-//! `app::lessons::view` displays them.
+//! Invariants: a check tests the cluster's state and history, never what was typed (`slotlab_what_if::checks`); and the answer to a
+//! prediction is not in the file, but is read from the run. `learning::flow` runs lessons, and
+//! `lessons::view` displays them.
 
 pub(crate) mod answer_log;
-mod application;
-mod arithmetic;
-pub mod ask;
 pub mod assignment;
 mod blocks;
 pub(crate) mod challenge;
 pub(crate) mod challenge_link;
-mod check_context;
-mod check_parser;
 mod client_line;
 pub(crate) mod condition;
 pub mod course;
@@ -26,15 +21,12 @@ pub(crate) mod design_blocks;
 mod digest;
 pub mod drill;
 pub(crate) mod editions;
-mod error;
-pub mod evaluated;
 pub(crate) mod feedback_link;
 mod fill;
 pub mod hand_in;
 pub mod handout;
 mod individual;
 pub(crate) mod input;
-mod key_checks;
 mod labs;
 pub mod lesson;
 pub mod library;
@@ -42,39 +34,28 @@ pub(crate) mod limits;
 mod lines;
 pub(crate) mod node_line;
 pub(crate) mod omitted;
-mod operations;
 pub(crate) mod part_view;
 pub(crate) mod points;
-mod probe;
 pub(crate) mod question;
 mod read;
-mod replies;
 mod revision;
 pub(crate) mod scan;
 pub(crate) mod score;
 pub(crate) mod student_name;
 pub(crate) mod submission;
-mod suggestion;
-pub(crate) mod table;
 mod tasks;
-mod tokens;
-mod topology;
 pub(crate) mod values;
 pub(crate) mod whitespace;
 
 pub use slotlab_ui_protocol::msg::class::LessonLine;
 
 pub use answer_log::{AnswerLog, AnswerValue, RecordedAnswer};
-pub use ask::Expression;
 pub use assignment::Homework;
 pub use blocks::bundle;
 pub(crate) use blocks::bundled_files;
-pub use check_context::CheckContext;
 pub(crate) use client_line::ClientLine;
 pub use course::Course;
 pub use digest::seed_of;
-pub use error::LessonError;
-pub use evaluated::Evaluated;
 pub use fill::fill;
 pub use hand_in::{HandIn, Work};
 pub use handout::parse_exercise;
@@ -84,11 +65,10 @@ pub use limits::PartError;
 pub use lines::loose_line;
 pub(crate) use lines::{EXPORT_LINE, TEST_LINE, what_if_tool};
 use part_view::PartView;
+use slotlab_what_if::checks::Expression;
 pub(crate) use question::normalized_answer;
 pub use question::{ExpectedAnswer, TypedQuestion};
 pub use submission::{ExerciseAttempt, Submission};
-pub use table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
-pub(crate) use topology::NameKind;
 
 /// The chapter names that a lesson file can use, in order.
 pub(crate) const CHAPTERS: [&str; 5] = ["build", "keys", "failures", "data", "operate"];

@@ -178,17 +178,3 @@ fn too_long(line: usize, max_bytes: usize) -> LessonError {
     LessonError::new(line, "wrong-values-long").with("most", max_bytes)
 }
 
-impl Evaluated {
-    /// The value as it is typed, in no particular language.
-    pub(crate) fn to_plain(&self) -> String {
-        match self {
-            Evaluated::Truth(holds) => if *holds { "yes" } else { "no" }.to_owned(),
-            Evaluated::Number(number) => number.to_string(),
-            Evaluated::Span(micros) => {
-                let seconds = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
-                format!("{} s", seconds.trim_end_matches('0').trim_end_matches('.'))
-            }
-            Evaluated::Text(text) => text.clone(),
-        }
-    }
-}

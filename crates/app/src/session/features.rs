@@ -64,7 +64,7 @@ impl Session {
         (&mut self.what_if, self.bench.files(), context!(self))
     }
 
-    pub(crate) fn playback_handler(&mut self) -> PlaybackHandler<'_> {
+    pub fn playback_handler(&mut self) -> PlaybackHandler<'_> {
         PlaybackHandler { zoom: &mut self.lens, card: &mut self.card, cx: context!(self) }
     }
 

@@ -12,7 +12,7 @@ pub(crate) mod embed_source;
 pub(crate) mod embed_work;
 mod failures;
 mod features;
-pub(crate) mod figure;
+pub mod figure;
 mod files;
 mod history;
 mod keys;

@@ -29,7 +29,7 @@ const LAST_FRAME_MS: u64 = 3_000;
 const MAX_FRAMES: usize = 300;
 
 /// Plays a recording, given as a link or the text of a file. Returns its frames.
-pub(crate) fn of_recording(recording: &str, look: PictureOptions) -> Result<PictureFrames, String> {
+pub fn of_recording(recording: &str, look: PictureOptions) -> Result<PictureFrames, String> {
     capture(open(recording, look)?, look)
 }
 
@@ -54,7 +54,7 @@ pub(crate) fn of_session(session: &Session, moves: bool) -> Option<PictureFrames
 
 /// The still of a figure that has not been pressed. That of a replay shows its last moment.
 #[inline(never)]
-pub(crate) fn still(session: &mut Session, file: String) -> Option<PictureFrames> {
+pub fn still(session: &mut Session, file: String) -> Option<PictureFrames> {
     if session.figure.is_none() || session.run.is_none() {
         return None;
     }

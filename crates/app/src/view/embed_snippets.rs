@@ -302,7 +302,7 @@ fn home(session: &Session) -> &str {
 }
 
 /// The `<img>` of a figure's still. It is closed and has no `style`, because MDX requires that.
-pub(crate) fn still_image(source: &str, description: &str) -> String {
+pub fn still_image(source: &str, description: &str) -> String {
     let (source, description, (_, height)) =
         (escape_html(source), escape_html(description), STILL_SIZES[0]);
     format!("<img src=\"{source}\" alt=\"{description}\" width=\"100%\" height=\"{height}\" />")

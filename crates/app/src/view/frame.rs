@@ -25,7 +25,7 @@ use slotlab_ui_protocol::view::timeline::TimelineView;
 use slotlab_engine::sim::{Action, PacketId, PacketKind, PacketNote, Place};
 
 /// Builds the data for the current frame.
-pub(crate) fn draw(
+pub fn draw(
     session: &Session,
     stage: &Stage,
     taken: &LabelLayout,

@@ -3,13 +3,13 @@
 //! This is a pure, total function of the session. It produces no HTML and makes no decisions about the cluster.
 
 pub(crate) mod alerts;
-pub(crate) mod animation;
+pub mod animation;
 pub(crate) mod card;
 pub mod embed_dialog;
 pub(crate) mod embed_figure;
 pub mod embed_snippets;
 pub(crate) mod figure;
-pub(crate) mod frame;
+pub mod frame;
 pub(crate) mod hints;
 pub mod keymap;
 pub(crate) mod navigation;

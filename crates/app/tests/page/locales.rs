@@ -103,6 +103,8 @@ fn every_other_sentence_is_used_by_the_code() {
         "../../crates/common/src",
         "../../crates/client-tools/src",
         "../../crates/engine/src",
+        "../../crates/what-if/src",
+        "../../src",
         "src",
         "../../crates/ui-protocol/src",
         "../../crates/ui",

@@ -1,11 +1,10 @@
 //! Reads what the page shows.
 
 pub(crate) use slotlab_app::view::{View, of};
-pub(crate) use slotlab_app::backend::session_access::moment;
 
 use slotlab_app::Session;
 use slotlab_app::lessons::ClassMsg;
-use slotlab_app::backend::session_access::card_with_details;
+use slotlab_app::inspect::card_with_details;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::requests::RequestsMsg;
 use slotlab_ui_protocol::view::button::Button;
@@ -116,4 +115,9 @@ pub(crate) fn hops(session: &Session) -> String {
 /// The message that ends the drawing of a request at once.
 pub(crate) fn finish_hops() -> Message {
     RequestsMsg::Present.into()
+}
+
+/// The parts of the view that change on every frame.
+pub(crate) fn moment(session: &Session, view: &slotlab_app::view::View) -> slotlab_app::view::frame::Moment {
+    slotlab_app::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
 }

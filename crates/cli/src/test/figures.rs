@@ -6,7 +6,7 @@ use super::markdown::is_option;
 use super::site::{Markup, Site};
 use super::{TestOptions, stills};
 use slotlab_app::{Session, view};
-use slotlab_app::backend::session_access;
+use slotlab_app::inspect;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::figure::FigureMessage;
 use std::ops::RangeInclusive;
@@ -119,7 +119,7 @@ impl Findings {
 
 /// Fails if a line was mistyped after the first `known` such lines.
 fn mistyped(session: &Session, known: usize) -> Result<(), String> {
-    let line = session_access::mistyped_lines(session).into_iter().nth(known);
+    let line = inspect::mistyped_lines(session).into_iter().nth(known);
     line.map_or(Ok(()), |it| Err(format!("`{it}` is not a command or a fault that can run")))
 }
 
@@ -150,9 +150,9 @@ fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
 }
 
 fn press(session: &mut Session, index: usize) -> Result<(), String> {
-    session_access::skip_to_end(session);
-    let known = session_access::mistyped_lines(session).len();
+    slotlab_app::session::figure::skip_to_end(session);
+    let known = inspect::mistyped_lines(session).len();
     session.update(Message::Figure(FigureMessage::Press(index)));
-    session_access::skip_to_end(session);
+    slotlab_app::session::figure::skip_to_end(session);
     slotlab_app::view::notice(session).map_or_else(|| mistyped(session, known), Err)
 }

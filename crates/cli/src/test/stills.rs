@@ -9,7 +9,7 @@ use super::site::Site;
 use super::{MAX_FILE_BYTES, Problem, TestOptions, normalize, update};
 use crate::{output, text_file};
 use regex_lite::Regex;
-use slotlab_app::backend::session_access;
+use slotlab_app::inspect;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_stage::still;
 use std::collections::BTreeMap;
@@ -54,7 +54,7 @@ fn draw(
         attributes.insert("lang".into(), header[1].into());
     }
     let mut cluster = Cluster::start(&attributes, site)?;
-    let reel = session_access::still(&mut cluster.session).ok_or("nothing runs in this element")?;
+    let reel = slotlab_app::view::animation::still(&mut cluster.session, String::new()).ok_or("nothing runs in this element")?;
     let description = reel.still.as_ref().map(|it| it.description.clone()).unwrap_or_default();
     Ok(Drawing { svg: still::print(&reel).svg(), description })
 }
@@ -174,7 +174,7 @@ fn write_all(
         }
         if own("src").is_none() || own("alt").is_none_or(is_outdated) {
             let alt = own("alt").filter(|_| own("src").is_none()).unwrap_or(&new.description);
-            images.push((element, session_access::still_image(&source, alt)));
+            images.push((element, slotlab_app::view::embed_snippets::still_image(&source, alt)));
         }
         report += &format!("{place}: {}\n", file.display());
         files.push((file, new.svg));

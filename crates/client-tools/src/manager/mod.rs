@@ -20,6 +20,7 @@ pub mod cluster;
 pub mod commands;
 pub mod create;
 pub mod del_node;
+pub mod draft;
 pub mod findings;
 pub mod fix_coverage;
 pub mod fix_open;

@@ -433,6 +433,14 @@ impl Node {
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
+    /// Whether this node knows the master and the slots of `other` as `other` does.
+    pub fn agrees_with(&self, other: &Node) -> bool {
+        let (view, own) = (self.cluster(), other.cluster());
+        view.find(&own.myself()).map(|ix| view.peer(ix)).is_some_and(|seen| {
+            let master = seen.master().map(|ix| view.peer(ix).id());
+            master == own.my_master() && seen.slots() == own.me().slots()
+        })
+    }
 
     /// The node's keys and values.
     pub fn keyspace(&self) -> &Keyspace {

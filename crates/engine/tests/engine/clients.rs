@@ -2,7 +2,6 @@
 
 mod behaviour;
 mod config;
-mod durations;
 mod measured;
 
 use slotlab_client_tools::client::{ClientState, Preset};

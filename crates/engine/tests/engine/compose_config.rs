@@ -12,7 +12,7 @@ use slotlab_common::model::spec::{Container, Restart, Spec};
 use std::process::Command;
 use std::{env, fs};
 
-const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases/compose-config.jsonl");
+const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases/compose-config.jsonl");
 const RECORDED_SEEDS: u64 = 300;
 const REFUSED: &str = "refused";
 

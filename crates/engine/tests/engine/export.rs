@@ -3,13 +3,9 @@
 use crate::support::export::{run, text};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use slotlab_app::Session;
-use slotlab_app::effects::BrowserState;
 use slotlab_client_tools::compose::{Files, labs};
 use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
-use slotlab_ui_protocol::page::Page;
 
 #[test]
 fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
@@ -28,40 +24,6 @@ fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
     assert!(12_000_000 < fail.expect("somebody failed")["at_us"].as_u64().expect("a moment"));
     let csv = text(&files, "log.csv");
     assert!(csv.starts_with("at_us,unix_ms,who,kind,says\r\n"));
-}
-
-/// Lines typed in the page are exported as the lines that one would type with real servers.
-#[test]
-fn typed_lines_are_typed_again() {
-    let mut session = Session::start(&BrowserState::default(), Page::default());
-    for line in [
-        "set cart:1 it's",
-        "get cart:1",
-        "redis-cli -p 7002 dbsize",
-        "redis-cli --cluster call 127.0.0.1:7001 ping",
-        "redis-cli --cluster del-node 127.0.0.1:7001 0",
-        "docker kill redis-master-3",
-        "docker start redis-master-3",
-    ] {
-        session.update(ConsoleMessage::Input(line.into()));
-        session.update(ConsoleMessage::Submit);
-        (0..40).for_each(|_| session.update(Message::Frame { elapsed: 50_000 }));
-    }
-    let run = session.run.as_ref().expect("it runs");
-    let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);
-    let does = |line: &str| Some(line.strip_prefix("at ")?.split_once(' ')?.1.to_owned());
-    assert_eq!(
-        text(&files, "lab.sh").lines().filter_map(does).collect::<Vec<_>>(),
-        [
-            r"typed 'set cart:1 it'\''s' cli -c -p 7001",
-            "typed 'get cart:1' cli -c -p 7001",
-            "cli -p 7002 dbsize",
-            "cli --cluster call 127.0.0.1:7001 ping",
-            "cli --cluster del-node 127.0.0.1:7001 0",
-            "docker kill redis-master-3",
-            "start redis-master-3 redis-master-3",
-        ]
-    );
 }
 
 #[test]

@@ -9,7 +9,8 @@ use crate::row::{
     CommandFlags, CommandRow, Executor, GROW, READ, READ_FAST, TWO, WRITE, WRITE_FAST, data, group,
     help, key, keys_from,
 };
-use crate::{CommandError, CommandResult, Db, KeyPlaces, matches};
+use crate::{CommandError, CommandResult, Db, KeyPlaces};
+use slotlab_common::primitives::glob::matches;
 use bytes::Bytes;
 
 /// How many keys `RANDOMKEY` draws on a replica where all keys have an expiry, before it returns one even if it has

@@ -9,7 +9,8 @@ use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW_FAST, READ, READ_FAST, TWO, WRITE_FAST, data,
     key, keys_from,
 };
-use crate::{CommandError, CommandResult, Db, KeyPlaces, Set, matches};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, Set};
+use slotlab_common::primitives::glob::matches;
 use bytes::Bytes;
 
 const COUNTED: KeyPlaces = KeyPlaces::Counted { count: 1, store: 0 };

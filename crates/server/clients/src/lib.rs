@@ -28,9 +28,6 @@ pub use tracking::{Tracking, TrackingMode};
 pub use transaction::Queued;
 pub use transaction::Transaction;
 
-use slotlab_common::{model, primitives};
-use slotlab_context as context;
-use slotlab_keyspace as data;
 
 use slotlab_context::io::ConnId;
 use slotlab_context::replica_links::ReplicaLinks;

@@ -4,7 +4,7 @@
 
 use super::{ClientContext, Clients};
 use slotlab_context::io::ConnId;
-use slotlab_keyspace::matches;
+use slotlab_common::primitives::glob::matches;
 use slotlab_common::primitives::{Reply, Slot};
 use bytes::Bytes;
 use std::collections::BTreeMap;

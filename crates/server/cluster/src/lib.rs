@@ -74,9 +74,6 @@ pub use report::LinkRow;
 pub use roster::{FailureReport, Peer};
 pub use stamp::Stamp;
 
-use slotlab_common::{model, primitives};
-use slotlab_context as context;
-use slotlab_keyspace as data;
 
 use slotlab_common::model::Epoch;
 use slotlab_common::model::profile::Rules;

@@ -13,8 +13,6 @@ pub mod replica_links;
 pub mod scratch;
 pub mod step;
 
-use slotlab_common::{model, primitives};
-use slotlab_keyspace as data;
 
 /// The version of Redis that is simulated unless a configuration has another profile.
 pub const VERSION: &str = "7.0.15";

@@ -4,9 +4,6 @@
 //! This crate only reads keys; the resulting [`Migrated`] tells the caller which to delete. Connections to targets are
 //! cached for ten seconds. In Redis: `migrateCommand`, `migrateGetSocket` (cluster.c). Spec: commands 4.
 
-use slotlab_common::{model, primitives};
-use slotlab_context as context;
-use slotlab_keyspace as data;
 
 use slotlab_context::io::{ConnId, Outbox, Port};
 use slotlab_context::step::StepContext;

@@ -16,9 +16,6 @@ mod files;
 mod load;
 mod stats;
 
-use slotlab_common::{model, primitives};
-use slotlab_context as context;
-use slotlab_keyspace as data;
 
 use slotlab_context::dataset::History;
 use slotlab_context::io::Outbox;

@@ -30,9 +30,6 @@ pub use psync::PsyncOutcome;
 pub use stream::GETACK;
 pub use upstream::FromMaster;
 
-use slotlab_common::{model, primitives};
-use slotlab_context as context;
-use slotlab_keyspace as data;
 
 use slotlab_context::dataset::{CACHED_MYSELF, Former, History};
 use slotlab_context::io::ConnId;

@@ -1,6 +1,6 @@
 //! The dialog that explains a line of output, opened by its "Why?" button.
 
-use slotlab_ui_kit::choice::buttons;
+use slotlab_ui_kit::buttons::buttons;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;

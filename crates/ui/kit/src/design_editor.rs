@@ -10,7 +10,7 @@ pub use results::{DesignResults, TestButton};
 use crate::dispatch::use_dispatch;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use crate::{choice, input};
+use crate::{buttons, input};
 use gestures::{Gestures, item_id, use_gestures};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
@@ -49,7 +49,7 @@ pub fn DesignStage(DesignProps { design, lang }: &DesignProps) -> Html {
                     if board.editing == Editing::Nodes { { tray(board, &gestures, lang) } }
                     <>{ for view.settings.iter().enumerate().map(|(index, it)| setting(index, it, &send)) }</>
                     <p>{ &view.hint }</p>
-                    <>{ for view.reset.iter().map(|it| choice::button(it, &dispatch)) }</>
+                    <>{ for view.reset.iter().map(|it| buttons::button(it, &dispatch)) }</>
                 </div>
             }
             <div class="design-scroll">{ board::editable(board, &gestures, lang) }</div>

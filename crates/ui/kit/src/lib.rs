@@ -4,7 +4,7 @@
 
 pub mod action_button;
 pub mod browser;
-pub mod choice;
+pub mod buttons;
 pub mod choose;
 pub mod command_preview;
 pub mod connection;

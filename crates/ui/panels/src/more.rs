@@ -1,6 +1,6 @@
 //! Controls shared by the More menu and the header: the server version, the theme and the language.
 
-use slotlab_ui_kit::choice::ChoiceSelect;
+use slotlab_ui_kit::buttons::DropDown;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::Icon;
 use slotlab_common::i18n::{Lang, word};
@@ -17,7 +17,7 @@ pub fn server(choices: &[Button], lang: Lang) -> Html {
         [only] => html! { <p class="server" title={label}>{ &only.label }</p> },
         _ => html! {
             <div class="server" title={word(lang, "server-version.hint")}>
-                <ChoiceSelect {label} choices={choices.to_vec()} />
+                <DropDown {label} choices={choices.to_vec()} />
             </div>
         },
     }

@@ -2,7 +2,7 @@
 //! language.
 
 use crate::more::{Languages, close_and_send, server, theme_switch};
-use slotlab_ui_kit::choice::ChoiceSelect;
+use slotlab_ui_kit::buttons::DropDown;
 use slotlab_ui_kit::command_preview::ShowCommands;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -94,7 +94,7 @@ fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
             if options.has_exits { { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share, dispatch) } }
             if options.follows_run { { server(&navigation.servers, *lang) } }
             if options.has_timeline {
-                <div class="all-speeds"><ChoiceSelect label={word(*lang, "speed")} choices={PlaybackSpeed::all().map(speed).collect::<Vec<_>>()} /></div>
+                <div class="all-speeds"><DropDown label={word(*lang, "speed")} choices={PlaybackSpeed::all().map(speed).collect::<Vec<_>>()} /></div>
             }
         </div>
     }

@@ -3,7 +3,7 @@
 use crate::console_tabs::ConsoleTabs;
 use crate::editor::Editor;
 use crate::files::{FileTabs, FileTools, severity_style};
-use slotlab_ui_kit::choice::buttons;
+use slotlab_ui_kit::buttons::buttons;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_overlay_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};

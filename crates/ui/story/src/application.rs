@@ -1,6 +1,6 @@
 //! The panel for the simulated client application: its state, its Redis library, the options and the code to copy.
 
-use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
+use slotlab_ui_kit::buttons::{DropDown, buttons, segment};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
@@ -19,7 +19,7 @@ pub fn picker(libraries: &[Button], lang: Lang, dispatch: &Callback<Message>) ->
     let onclick = dispatch.reform(|_| Message::Application(ApplicationMsg::Show(true)));
     html! {
         <div class="library compact">
-            <ChoiceSelect label={word(lang, "application-library")} choices={libraries.to_vec()} />
+            <DropDown label={word(lang, "application-library")} choices={libraries.to_vec()} />
             <button class="link" {onclick}>{ word(lang, "application-settings") }</button>
         </div>
     }
@@ -46,7 +46,7 @@ pub(crate) fn ApplicationCard(ApplicationProps { view, sides, lang }: &Applicati
             if !*is_open { <p class="card-text cause"><RichText text={view.explanation.clone()} /></p> }
             { sides.clone() }
             <div class="library">
-                <ChoiceSelect label={word(lang, "application-library")} choices={view.libraries.clone()} />
+                <DropDown label={word(lang, "application-library")} choices={view.libraries.clone()} />
                 if let Some(toggle) = &view.keep_writing { <div class="seg">{ segment(toggle, &dispatch) }</div> }
             </div>
             if *is_open && !view.options.is_empty() { { options(view, lang) } }
@@ -69,7 +69,7 @@ fn options(view: &ApplicationView, lang: Lang) -> Html {
             <tr key={row.name.clone()} class={classes!(row.is_changed.then_some("changed"))}>
                 <th scope="row"><code>{ &row.name }</code>{ &row.help }</th>
                 if view.has_replay_column { <td>{ &row.current }</td> }
-                <td><ChoiceSelect label={row.name.clone()} choices={row.choices.clone()} /></td>
+                <td><DropDown label={row.name.clone()} choices={row.choices.clone()} /></td>
             </tr>
         }
     };

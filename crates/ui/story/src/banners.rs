@@ -3,7 +3,7 @@
 
 use crate::challenge_links::ChallengeLinks;
 use crate::hints::watching;
-use slotlab_ui_kit::choice::button;
+use slotlab_ui_kit::buttons::button;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::non_empty::non_empty;

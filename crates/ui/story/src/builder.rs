@@ -1,7 +1,7 @@
 //! The text column of the topic "Build a cluster": the layout's fields, or the field for a pasted transcript.
 
 use crate::create_steps;
-use slotlab_ui_kit::choice::ChoiceSelect;
+use slotlab_ui_kit::buttons::DropDown;
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
@@ -53,7 +53,7 @@ fn form(form: &LayoutForm, lang: Lang, dispatch: &Callback<Message>) -> Html {
             <h2 id="build-title" tabindex="-1">{ word(lang, "build-title") }</h2>
             <p class="sec intro">{ word(lang, "build-intro") }</p>
             { for form.fields.iter().map(|it| field(it, lang, dispatch)) }
-            <div class="build-server"><ChoiceSelect label={word(lang, "server-version")} choices={form.servers.clone()} /></div>
+            <div class="build-server"><DropDown label={word(lang, "server-version")} choices={form.servers.clone()} /></div>
             <div class="build-actions">
                 <p class="bad" id="build-error" tabindex="-1" role="alert">{ &form.error }</p>
                 { button("btn pri", "build-create", Message::Build(BuildMsg::Create)) }

@@ -1,6 +1,6 @@
 //! `--cluster create` step by step: one step's text and output, and the bar that leads through the steps.
 
-use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
+use slotlab_ui_kit::buttons::{DropDown, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
@@ -94,7 +94,7 @@ pub fn StepBar(StepBarProps { builder, lang }: &StepBarProps) -> Html {
             <button class="ib" aria-label={word(*lang, play)} title={word(*lang, play)}
                 onclick={dispatch.reform(move |_| steps(CreateStepsMsg::Play(plays)))}><IconView {icon} /></button>
             <ol>{ for choices.iter().enumerate().map(item) }</ol>
-            <ChoiceSelect label={word(*lang, "create-steps")} choices={choices.clone()} />
+            <DropDown label={word(*lang, "create-steps")} choices={choices.clone()} />
             <button class="btn pri" aria-disabled={next.is_none().to_string()} onclick={go(next)}
                 aria-description={next.is_none().then(|| word(*lang, "disabled-last-step"))}>{ word(*lang, "pace-next") }</button>
         </nav>

@@ -1,7 +1,7 @@
 //! The panel that compares a run with its replay under one changed setting, on one time axis with one playhead.
 
 use crate::transport::Transport;
-use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
+use slotlab_ui_kit::buttons::{DropDown, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
@@ -52,8 +52,8 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps, dispatch: &Callback<Messag
         <section class="replay" aria-labelledby="replay-title" aria-busy={view.is_computing.to_string()}>
             <div class="replay-head">
                 <h2 id="replay-title" tabindex="-1">{ word(lang, "card-replay") }</h2>
-                <ChoiceSelect label={word(lang, "replay-kind")} choices={view.kinds.clone()} />
-                if !view.values.is_empty() { <ChoiceSelect label={word(lang, "replay-value")} choices={view.values.clone()} /> }
+                <DropDown label={word(lang, "replay-kind")} choices={view.kinds.clone()} />
+                if !view.values.is_empty() { <DropDown label={word(lang, "replay-value")} choices={view.values.clone()} /> }
                 <Transport playing={props.playing} {lang} />
                 <b role="timer" aria-label={word(lang, "virtual-time")}>{ &props.moment.clock }</b>
                 <button class="ib" aria-label={close.clone()} title={close}

@@ -22,7 +22,7 @@ const MAP_AGE_STREAM: u64 = 102;
 
 /// Why an application has not recovered.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub(crate) enum ClientCause {
+pub enum ClientCause {
     /// The cluster stays down, or is down for longer than [`RECOVERY_LIMIT`].
     ClusterDown,
     /// One call has waited for its reply throughout the outage.
@@ -58,8 +58,8 @@ impl ClientCause {
 
 /// The result of one run for its applications.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) struct ClientOutcome {
-    pub(crate) downtime: Result<Millis, ClientCause>,
+pub struct ClientOutcome {
+    pub downtime: Result<Millis, ClientCause>,
     /// The last error that a caller got, in the library's words.
     pub(crate) error: Option<String>,
     /// The number of writes that were applied more than once. Like `failed_but_applied`, it is `None` if the history is

@@ -17,7 +17,6 @@ const MAX_LISTED: usize = 12;
 
 /// What happens to the nodes of a [`Case`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Fault {
     /// A node's process or a container is killed, or a host loses power. Nothing is restarted.
     Lose,
@@ -38,7 +37,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    pub(crate) const fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             Fault::Lose => "lose",
             Fault::Isolate => "isolate",
@@ -49,7 +48,7 @@ impl Fault {
     }
 
     /// The fault with this name or alias, if a report has cases for it.
-    pub(crate) fn named(word: &str) -> Option<Fault> {
+    pub fn named(word: &str) -> Option<Fault> {
         Some(match FaultKind::named(word)? {
             FaultKind::Kill | FaultKind::LoseHost => Fault::Lose,
             FaultKind::CutOff => Fault::Isolate,
@@ -184,7 +183,7 @@ impl Case {
     }
 
     /// Every loss, then every isolation.
-    pub(crate) fn singles(cluster: &Cluster) -> Vec<Case> {
+    pub fn singles(cluster: &Cluster) -> Vec<Case> {
         let losses = Case::losses(cluster);
         let isolations = losses
             .iter()
@@ -219,7 +218,7 @@ impl Case {
     }
 
     /// One case with this fault for each node.
-    pub(crate) fn of_each_node(cluster: &Cluster, fault: Fault) -> Vec<Case> {
+    pub fn of_each_node(cluster: &Cluster, fault: Fault) -> Vec<Case> {
         cluster
             .members
             .iter()
@@ -273,7 +272,7 @@ impl Case {
     }
 
     /// The case with this id. An empty id selects the isolation of the first master, which can also lose writes.
-    pub(crate) fn find(cluster: &Cluster, id: &str) -> Result<Case, Error> {
+    pub fn find(cluster: &Cluster, id: &str) -> Result<Case, Error> {
         let mut cases = [Case::singles(cluster), Case::crashes(cluster, true)].concat();
         cases.extend(Case::of_each_node(cluster, Fault::Freeze));
         match Case::new_addresses(cluster) {
@@ -325,7 +324,7 @@ impl Case {
     }
 
     /// All members that clients can no longer reach: the targets and the nodes that depend on them.
-    pub(crate) fn affected(&self, cluster: &Cluster) -> Vec<ContainerIx> {
+    pub fn affected(&self, cluster: &Cluster) -> Vec<ContainerIx> {
         [self.nodes.clone(), self.dependents(cluster)].concat()
     }
 

@@ -14,12 +14,12 @@ use crate::analysis::logins::logins;
 const MIN_INTERVAL: Millis = Millis(50);
 
 /// The arguments of AUTH for a server, as far as its configuration shows them.
-pub(crate) fn credentials(config: &Config) -> Vec<String> {
+pub fn credentials(config: &Config) -> Vec<String> {
     logins(config).into_iter().next().unwrap_or_default()
 }
 
 /// Sends a command to a server from its own container, with its password if it has one.
-pub(crate) fn command(world: &World, node: ContainerIx, words: &[&str]) -> Action {
+pub fn command(world: &World, node: ContainerIx, words: &[&str]) -> Action {
     let argv = words.iter().map(|word| (*word).to_owned());
     let at = Place::Container(node);
     if world.node(node).is_none_or(|it| credentials(it.config()).is_empty()) {

@@ -28,7 +28,7 @@ const ALL_TAGS: u32 = 200_000;
 
 /// A running member of the cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-pub(crate) struct Member {
+pub struct Member {
     pub(crate) ix: ContainerIx,
     pub(crate) id: NodeId,
     pub(crate) name: String,
@@ -62,7 +62,7 @@ pub struct Cluster {
     /// The network's rules, the oldest first.
     pub(super) rules: Vec<Rule>,
     /// The running nodes, in the order of their containers.
-    pub(crate) members: Vec<Member>,
+    pub members: Vec<Member>,
     /// The names of the nodes that the cluster knows, but that do not run.
     #[serde(default)]
     pub(super) absent: Vec<String>,
@@ -80,7 +80,7 @@ pub struct Cluster {
     #[serde(default)]
     pub(super) is_layout_only: bool,
     /// The hosts. Each lists only the servers that are in `members`.
-    pub(crate) hosts: Vec<Host>,
+    pub hosts: Vec<Host>,
     /// The hosts of the servers that a fix is going to start.
     #[serde(default)]
     pub(super) planned_hosts: Vec<Host>,
@@ -93,7 +93,7 @@ pub struct Cluster {
     pub(super) wait: u32,
     /// The library that clients use. Without one they find the current master at once.
     #[serde(default)]
-    pub(crate) client: Option<ClientConfig>,
+    pub client: Option<ClientConfig>,
     /// The assumed options of the library, which also apply to one that is chosen later.
     #[serde(default)]
     pub(super) client_options: Vec<(String, String)>,
@@ -210,7 +210,7 @@ impl Cluster {
     }
 
     /// Whether it comes from a pasted listing.
-    pub(crate) fn is_pasted(&self) -> bool {
+    pub fn is_pasted(&self) -> bool {
         self.members.iter().any(|member| listing::address(&self.spec, member.ix).is_some())
     }
 
@@ -249,7 +249,7 @@ impl Cluster {
     }
 
     /// A hash of everything on which the results of an analysis depend. It does not change while a cluster is idle.
-    pub(crate) fn signature(&self) -> u64 {
+    pub fn signature(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         (&self.members, &self.hosts, &self.rules, self.spec.latency).hash(&mut hasher);
         self.configs().for_each(|config| config.hash(&mut hasher));

@@ -38,19 +38,19 @@ enum Variant {
 
 /// One value and its runs.
 #[derive(Debug)]
-pub(crate) struct Row {
+pub struct Row {
     pub(crate) value: String,
     /// Whether the cluster has this value now.
-    pub(crate) is_current: bool,
+    pub is_current: bool,
     /// By seed: the outcome of the fault, and that of the pause.
-    pub(crate) runs: BTreeMap<u64, [Outcome; 2]>,
+    pub runs: BTreeMap<u64, [Outcome; 2]>,
     variant: Variant,
     next_seed: u64,
 }
 
 impl Row {
     /// Why this value cannot be tried.
-    pub(crate) fn error(&self) -> Option<&Error> {
+    pub fn error(&self) -> Option<&Error> {
         if let Variant::Failed(error) = &self.variant { Some(error) } else { None }
     }
 
@@ -59,7 +59,7 @@ impl Row {
     }
 
     /// The runs of the fault.
-    pub(crate) fn tally(&self) -> Tally {
+    pub fn tally(&self) -> Tally {
         self.tally_of(0)
     }
 
@@ -85,11 +85,11 @@ impl Row {
 /// writes. The other pauses a master, to see whether that causes an unnecessary failover.
 #[derive(Debug)]
 pub struct Comparison {
-    pub(crate) cluster: Arc<Cluster>,
-    pub(crate) setting: String,
+    pub cluster: Arc<Cluster>,
+    pub setting: String,
     /// The fault, and the pause of a master.
-    pub(crate) cases: [Case; 2],
-    pub(crate) rows: Vec<Row>,
+    pub cases: [Case; 2],
+    pub rows: Vec<Row>,
     pub(crate) seeds: Range<u64>,
 }
 
@@ -153,7 +153,7 @@ impl Comparison {
     }
 
     /// The run of a row's fault or pause with this seed, for replay.
-    pub(crate) fn recording(&self, row: usize, seed: u64, is_pause: bool) -> Option<Recording> {
+    pub fn recording(&self, row: usize, seed: u64, is_pause: bool) -> Option<Recording> {
         let Variant::Ready(cluster) = &self.rows.get(row)?.variant else { return None };
         Some(trial::record(cluster, &self.cases[usize::from(is_pause)], seed))
     }
@@ -170,7 +170,7 @@ impl Comparison {
             .any(|row| row.tally().has_unrecovered_client() || row.pause_tally().has_stuck_client())
     }
 
-    pub(crate) fn has_client(&self) -> bool {
+    pub fn has_client(&self) -> bool {
         self.cluster.client.is_some() || self.setting == CLIENT
     }
 
@@ -197,7 +197,7 @@ fn setting_name(cluster: &Cluster, text: &str) -> Result<String, Error> {
 }
 
 /// The usual values of a setting, and the present one.
-pub(crate) fn default_values(cluster: &Cluster, setting: &str) -> String {
+pub fn default_values(cluster: &Cluster, setting: &str) -> String {
     let current = cluster.setting(setting);
     let choices = cluster.client_option(setting).map_or(&[][..], |option| option.choices);
     let choices: Vec<String> = choices.iter().map(ToString::to_string).collect();

@@ -14,7 +14,7 @@ use slotlab_engine::sim::World;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Whether a project was made from a pasted listing.
-pub(crate) fn is_pasted(spec: &Spec) -> bool {
+pub fn is_pasted(spec: &Spec) -> bool {
     spec.containers.iter().any(|container| container.listed_address().is_some())
 }
 

@@ -12,31 +12,7 @@
 //! simulated clients write to it. Nothing runs until you call [`Analysis::run`], or distribute the
 //! analysis's [`Job`]s over threads yourself.
 //!
-//! ```
-//! use slotlab_common::model::Config;
-//! use slotlab_engine::sim::World;
-//! use crate::analysis::{Analysis, Cluster, Host, Report, Verdict};
-//! use slotlab_common::primitives::{Millis, Seed, Time};
-//!
-//! let config = Config { cluster_enabled: true, ..Config::default() };
-//! let mut world = World::ready(Time::from_unix_s(1_700_000_000), 3, 3, &config, Seed(1));
-//! world.run_until(world.now() + Millis::from_s(10), &mut ());
-//!
-//! // The first host has the masters, and the second their replicas.
-//! let servers: Vec<_> = world.container_ixs().collect();
-//! let hosts = [Host::new("a".into(), servers[..3].into()), Host::new("b".into(), servers[3..].into())];
-//! let mut report = Report::new(Cluster::capture(&world, &hosts)?, 0..2, false)?;
-//! report.run();
-//!
-//! let verdict = |id| report.cases().find(|(case, _)| case.id() == id).map(|(_, tally)| tally.verdict());
-//! assert_eq!(verdict("lose:host:a"), Some(Verdict::StaysDown));
-//! assert_eq!(verdict("lose:host:b"), Some(Verdict::StaysUp));
-//! assert_eq!(verdict("lose:node:7001"), Some(Verdict::FailsOver));
-//! # Ok::<(), crate::analysis::Error>(())
-//! ```
-//!
-//! Methods that produce text take a language: `slotlab_common::i18n::Lang::En` for English or `Lang::Ko`
-//! for Korean. `docs/reference/what-if.md` in the repository describes the method and the output.
+//! The module `what_if` of the `slotlab` crate has an example, and `docs/reference/what-if.md` describes the method.
 
 mod advice;
 mod application;
@@ -44,7 +20,7 @@ mod case;
 mod cause;
 mod clients;
 mod cluster;
-mod compare;
+pub mod compare;
 mod copy;
 mod data;
 mod equivalence;
@@ -65,13 +41,13 @@ pub mod remedy;
 pub mod report;
 mod search;
 mod service;
-mod settings;
+pub mod settings;
 mod simulation;
 pub mod size;
-pub(crate) mod survival;
+pub mod survival;
 mod tally;
 mod thresholds;
-mod trial;
+pub mod trial;
 
 pub use crate::hosts::{Host, Placement};
 pub use case::{Case, Fault, Scope};
@@ -79,7 +55,7 @@ pub use cluster::Cluster;
 pub use compare::Comparison;
 pub use error::Error;
 pub use job::{Analysis, Job, Output, Runner};
-pub(crate) use listing::is_pasted;
+pub use listing::is_pasted;
 pub use preconditions::check_listing;
 pub use procedure::Progress;
 pub use procedure::{Script, ScriptError};
@@ -92,16 +68,16 @@ pub use simulation::start_cluster;
 pub use tally::{Tally, Verdict};
 pub use thresholds::Thresholds;
 
-pub(crate) use advice::candidates::strictest;
-pub(crate) use clients::{command, credentials};
-pub(crate) use compare::default_values;
-pub(crate) use fix::apply::{Driver, apply};
-pub(crate) use fix::state::FixState;
-pub(crate) use report::OPTIONAL_FAULTS;
-pub(crate) use search::goal::Goal;
-pub(crate) use search::run::RUNS_PER_SEED;
-pub(crate) use search::schedule::SearchFault;
-pub(crate) use settings::client::{CLIENT, CLIENT_OPTION, option_setting};
-pub(crate) use settings::{
+pub use advice::candidates::strictest;
+pub use clients::{command, credentials};
+pub use compare::default_values;
+pub use fix::apply::{Driver, apply};
+pub use fix::state::FixState;
+pub use report::OPTIONAL_FAULTS;
+pub use search::goal::Goal;
+pub use search::run::RUNS_PER_SEED;
+pub use search::schedule::SearchFault;
+pub use settings::client::{CLIENT, CLIENT_OPTION, option_setting};
+pub use settings::{
     LATENCY, NODE_TIMEOUT, REPLICAS, SERVER, WAIT, WRITE_RATE, parse_number,
 };

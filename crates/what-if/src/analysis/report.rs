@@ -20,7 +20,7 @@ const JOB_TIME: Duration = Duration::from_millis(100);
 const MAX_SEED_TIME: Duration = Duration::from_secs(1);
 
 /// The faults that are tried on request.
-pub(crate) const OPTIONAL_FAULTS: [Fault; 3] =
+pub const OPTIONAL_FAULTS: [Fault; 3] =
     [Fault::Crash, Fault::Freeze, Fault::NewAddress { keeps_disk: true }];
 
 /// Every word that [`Report::with_faults`] accepts.
@@ -76,14 +76,14 @@ impl Selection {
 /// Above 12 nodes, cases that differ only in the names of their nodes share their runs.
 #[derive(Debug)]
 pub struct Report {
-    pub(crate) cluster: Arc<Cluster>,
-    pub(crate) cases: Vec<Case>,
-    pub(crate) tallies: Vec<Tally>,
+    pub cluster: Arc<Cluster>,
+    pub cases: Vec<Case>,
+    pub tallies: Vec<Tally>,
     pub(crate) seeds: Range<u64>,
-    pub(crate) fix: FixState,
+    pub fix: FixState,
     /// Client options that help. They are looked for after all runs, and before the fix.
-    pub(crate) advice: Option<Box<Advice>>,
-    pub(crate) thresholds: Thresholds,
+    pub advice: Option<Box<Advice>>,
+    pub thresholds: Thresholds,
     pub(super) selection: Selection,
     pub(super) classes: Vec<Class>,
     /// The seed and the first class of the next job.
@@ -226,7 +226,7 @@ impl Report {
     }
 
     /// Whether the cluster stayed down or lost data in any run so far.
-    pub(crate) fn has_fatal_case(&self) -> bool {
+    pub fn has_fatal_case(&self) -> bool {
         self.tallies.iter().any(Tally::is_fatal)
     }
 
@@ -255,7 +255,7 @@ impl Report {
     }
 
     /// Whether every case has all its runs. The search for a fix may still be running.
-    pub(crate) fn has_all_runs(&self) -> bool {
+    pub fn has_all_runs(&self) -> bool {
         self.runs == self.planned_runs()
     }
 

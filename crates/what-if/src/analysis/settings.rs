@@ -18,15 +18,15 @@ use slotlab_common::model::spec::Latency;
 use slotlab_common::primitives::{Millis, duration};
 use std::ops::{Range, RangeInclusive};
 
-pub(crate) const NODE_TIMEOUT: &str = "cluster-node-timeout";
+pub const NODE_TIMEOUT: &str = "cluster-node-timeout";
 /// The name of the setting for one-way network latency, in milliseconds.
-pub(crate) const LATENCY: &str = "latency";
-pub(crate) const WRITE_RATE: &str = "write-rate";
-pub(crate) const WAIT: &str = "wait";
+pub const LATENCY: &str = "latency";
+pub const WRITE_RATE: &str = "write-rate";
+pub const WAIT: &str = "wait";
 /// The version of all servers.
-pub(crate) const SERVER: &str = "server";
+pub const SERVER: &str = "server";
 /// Replicas per master. It changes the layout, so it can be compared but not assumed.
-pub(crate) const REPLICAS: &str = "replicas";
+pub const REPLICAS: &str = "replicas";
 
 /// The allowed node timeouts in milliseconds. They are limited because a run simulates several of them.
 const NODE_TIMEOUTS: RangeInclusive<u64> = 1..=600_000;
@@ -149,7 +149,7 @@ impl Cluster {
 
     /// A setting's present value, as [`Cluster::assume`] reads it; None if the nodes differ.
     /// A password is masked.
-    pub(crate) fn setting(&self, name: &str) -> Option<String> {
+    pub fn setting(&self, name: &str) -> Option<String> {
         let values: Vec<String> = match name {
             LATENCY if self.spec.latency == Latency::default() => vec!["0".into()],
             LATENCY => vec![millis(self.spec.latency.base_us)],
@@ -177,7 +177,7 @@ impl Cluster {
 }
 
 /// Microseconds as milliseconds, with as many decimals as it takes.
-pub(super) fn millis(micros: u64) -> String {
+pub fn millis(micros: u64) -> String {
     format!("{}.{:03}", micros / 1000, micros % 1000)
         .trim_end_matches('0')
         .trim_end_matches('.')
@@ -193,7 +193,7 @@ fn out_of_range(name: &str, value: &str, range: &RangeInclusive<u64>) -> Error {
     }
 }
 
-pub(crate) fn parse_number(
+pub fn parse_number(
     name: &str,
     value: &str,
     range: RangeInclusive<u64>,

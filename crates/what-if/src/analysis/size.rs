@@ -6,7 +6,7 @@ use slotlab_engine::diagnosis::{Cause, Diagnosis};
 use slotlab_engine::sim::World;
 
 /// The maximum number of nodes, and of open slots, for an automatic search.
-pub(crate) const MAX_AUTOMATIC: usize = 100;
+pub const MAX_AUTOMATIC: usize = 100;
 
 /// Whether the cluster is too large to search for a report's fix automatically.
 pub fn is_large_cluster(cluster: &Cluster) -> bool {
@@ -15,7 +15,7 @@ pub fn is_large_cluster(cluster: &Cluster) -> bool {
 }
 
 /// Whether the outage is too large to search for remedies automatically.
-pub(crate) fn is_large_outage(world: &World, diagnosis: &Diagnosis) -> bool {
+pub fn is_large_outage(world: &World, diagnosis: &Diagnosis) -> bool {
     let open_slots = diagnosis.causes().filter(|it| matches!(it, Cause::OpenSlot { .. })).count();
     MAX_AUTOMATIC < world.spec().servers().count().max(open_slots)
 }

@@ -11,11 +11,11 @@ use std::sync::{Arc, Mutex, PoisonError};
 const SEEDS: Range<u64> = 0..3;
 const MAX_CACHED: usize = 64;
 
-pub(crate) type SurvivalCache = Arc<Cache>;
+pub type SurvivalCache = Arc<Cache>;
 
 /// Cached results. A check is evaluated after every event, but the layout and the keys rarely change.
 #[derive(Debug, Default)]
-pub(crate) struct Cache {
+pub struct Cache {
     /// Verdicts by cluster signature and scope.
     verdicts: Mutex<BTreeMap<(u64, Scope), Verdict>>,
     census: Mutex<Arc<KeyCensus>>,
@@ -31,7 +31,7 @@ struct Context {
 }
 
 /// Gives the checks on this world their hosts and a cache.
-pub(crate) fn attach(world: &mut World, hosts: Option<Vec<Host>>, cache: SurvivalCache) {
+pub fn attach(world: &mut World, hosts: Option<Vec<Host>>, cache: SurvivalCache) {
     world.annotate(Arc::new(Context { hosts, cache }));
 }
 
@@ -44,7 +44,7 @@ pub(crate) fn census_of(world: &World) -> Arc<KeyCensus> {
 }
 
 /// The attached hosts, or else the hosts derived from the world's spec.
-pub(crate) fn hosts_of(world: &World) -> Vec<Host> {
+pub fn hosts_of(world: &World) -> Vec<Host> {
     let attached = world.annotation::<Context>().and_then(|it| it.hosts.clone());
     attached.unwrap_or_else(|| hosts::group(world.spec(), None, &|_| None))
 }

@@ -33,7 +33,7 @@ impl Verdict {
     pub(super) const OF_RUNS: [Verdict; 4] =
         [Verdict::StaysUp, Verdict::FailsOver, Verdict::StaysDown, Verdict::LosesData];
 
-    pub(crate) const fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             Verdict::StaysUp => "stays-up",
             Verdict::FailsOver => "fails-over",
@@ -237,7 +237,7 @@ impl Tally {
     }
 
     /// Whether the client has not recovered in some run, although the cluster recovers in every run.
-    pub(crate) fn has_stuck_client(&self) -> bool {
+    pub fn has_stuck_client(&self) -> bool {
         self.has_unrecovered_client() && !self.can_stay_down()
     }
 

@@ -52,7 +52,7 @@ impl Thresholds {
         })
     }
 
-    pub(crate) fn is_exceeded(self, tally: &Tally) -> bool {
+    pub fn is_exceeded(self, tally: &Tally) -> bool {
         self.exceeds_downtime(tally)
             || self.exceeds_client_downtime(tally)
             || self.exceeds_lost_writes(tally)

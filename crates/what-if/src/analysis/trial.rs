@@ -40,23 +40,23 @@ const WATCHED_AFTER_HEAL: Millis = Millis::from_s(20);
 
 /// The result of one run.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Outcome {
+pub struct Outcome {
     /// For how long any slot was not served; None if the cluster stays down.
-    pub(crate) downtime: Option<Millis>,
+    pub downtime: Option<Millis>,
     /// For how long no slot was served; None if that lasts.
-    pub(crate) full_outage: Option<Millis>,
+    pub full_outage: Option<Millis>,
     /// The slots that stay down, or else the most that were down at once.
     pub(crate) slots_down: u32,
     /// Acknowledged writes that are missing at the end; None if that cannot be known.
-    pub(crate) lost_writes: Option<u32>,
+    pub lost_writes: Option<u32>,
     /// Whether data from before the run is known to be missing.
     pub(crate) has_lost_data: bool,
-    pub(crate) promotions: u32,
+    pub promotions: u32,
     /// Why it stays down or loses data.
     pub(crate) causes: Vec<Cause>,
     /// Set if a client library is chosen.
     #[serde(default)]
-    pub(crate) client: Option<ClientOutcome>,
+    pub client: Option<ClientOutcome>,
 }
 
 /// The deadlines that decide when a run's outcome is certain, measured from the last disturbance.

@@ -49,7 +49,7 @@ impl Expression {
         self.value(seen) == Evaluated::Truth(true) && !self.is_unknown(seen)
     }
     /// Whether operations that the history lacks could change the value.
-    pub(crate) fn is_unknown(&self, seen: &CheckContext<'_>) -> bool {
+    pub fn is_unknown(&self, seen: &CheckContext<'_>) -> bool {
         if !lacks_writes(seen.world.history()) {
             return false;
         }
@@ -116,7 +116,7 @@ impl Expression {
     }
 
     /// The value, or `None` for an undefined calculation and for a property of a node or slot that does not exist.
-    pub(crate) fn defined_value(&self, seen: &CheckContext<'_>) -> Option<Evaluated> {
+    pub fn defined_value(&self, seen: &CheckContext<'_>) -> Option<Evaluated> {
         let Expression::Call(word, operands) = self else { return Some(self.value(seen)) };
         let args: Vec<_> =
             operands.iter().map(|it| it.defined_value(seen)).collect::<Option<_>>()?;
@@ -145,7 +145,7 @@ impl Expression {
     }
 
     /// Whether it is a call with computed arguments, which includes arithmetic.
-    pub(crate) fn is_computed(&self) -> bool {
+    pub fn is_computed(&self) -> bool {
         let Expression::Call(_, operands) = self else { return false };
         operands.iter().any(|it| !matches!(it, Expression::Just(_)))
     }
@@ -162,7 +162,7 @@ impl Expression {
     }
 
     /// The nodes, hosts and zones that it names in quotes.
-    pub(crate) fn names(&self) -> Vec<(NameKind, &str)> {
+    pub fn names(&self) -> Vec<(NameKind, &str)> {
         self.terms().into_iter().filter_map(Expression::own_name).collect()
     }
 

@@ -280,7 +280,7 @@ impl<'a> CheckContext<'a> {
         Evaluated::Truth(survival::survives(self.world, scope).is_ok())
     }
     /// The nodes, hosts or zones that keep a `survives_any_*` check from holding; None for another check.
-    pub(crate) fn fatal_losses(&self, check: &str) -> Option<String> {
+    pub fn fatal_losses(&self, check: &str) -> Option<String> {
         let scope = match check {
             "survives_any_node" => Scope::Node,
             "survives_any_host" => Scope::Host,
@@ -340,7 +340,7 @@ impl<'a> CheckContext<'a> {
     }
 
     /// The total time since the part began during which a slot was not served.
-    pub(crate) fn outage(&self, args: &[Evaluated]) -> Evaluated {
+    pub fn outage(&self, args: &[Evaluated]) -> Evaluated {
         let slot = slot_arg(args);
         let mut lasted = 0;
         for (nth, (at, service)) in self.services.iter().enumerate() {

@@ -2,7 +2,7 @@
 
 use super::arithmetic::{self, ABS, TO_NUMBER};
 use super::ask::Expression;
-use slotlab_app::formats::data_line::key_set;
+use super::key_pattern::key_set;
 use super::error::LessonError;
 use super::evaluated::Evaluated;
 use super::table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};

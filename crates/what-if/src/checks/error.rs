@@ -20,22 +20,22 @@ pub struct LessonError {
 }
 
 impl LessonError {
-    pub(super) fn new(line: usize, id: &'static str) -> LessonError {
+    pub fn new(line: usize, id: &'static str) -> LessonError {
         LessonError { line, id, args: Vec::new(), suggestion: None, client: None }
     }
-    pub(super) fn of_client(line: usize, error: ClientError) -> LessonError {
+    pub fn of_client(line: usize, error: ClientError) -> LessonError {
         LessonError { client: Some(Box::new(error)), ..LessonError::new(line, "wrong-directive") }
     }
     /// The error for a file in the `format` of a newer Slotlab.
-    pub(super) fn newer(line: usize, format: String) -> LessonError {
+    pub fn newer(line: usize, format: String) -> LessonError {
         LessonError::new(line, "wrong-newer").with("form", format)
     }
     /// The error for a repeated block or field that may occur only once.
-    pub(super) fn repeated(line: usize, name: &str) -> LessonError {
+    pub fn repeated(line: usize, name: &str) -> LessonError {
         LessonError::new(line, "wrong-only-once").with("name", name)
     }
     /// Adds an argument for the message.
-    pub(super) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> LessonError {
+    pub fn with(mut self, name: &'static str, value: impl Into<Arg>) -> LessonError {
         self.args.push((name, value.into()));
         self
     }
@@ -43,7 +43,7 @@ impl LessonError {
         LessonError { suggestion: near.map(str::to_owned), ..self }
     }
     /// The error for a word that is not among `known`, with the most similar one as a suggestion.
-    pub(super) fn unknown<'a>(
+    pub fn unknown<'a>(
         line: usize,
         id: &'static str,
         found: &str,

@@ -4,7 +4,7 @@ use super::ask::NO_VALUE;
 use super::ask::predicate::ExpressionType::{Number, Text};
 use super::ask::predicate::{Predicate, of_data, of_node, of_patterns, present_only, word};
 use super::check_context::{CheckContext, number, text};
-use slotlab_app::formats::data_line::key_set;
+use super::key_pattern::key_set;
 use super::evaluated::Evaluated;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;

@@ -1,6 +1,6 @@
 //! The table of functions that a lesson's checks can call. `docs/reference/checks.md` is generated from it.
 
-pub(crate) mod actions;
+pub mod actions;
 mod keys;
 mod requests;
 mod servers;

@@ -5,7 +5,7 @@ use slotlab_common::primitives::duration;
 
 /// A token of a check.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) enum ExpressionToken {
+pub enum ExpressionToken {
     /// `serves`, `and`, `CLUSTERDOWN`
     Name(String),
     /// `"user:1"`
@@ -27,7 +27,7 @@ const FOREIGN_OPERATORS: [(char, &str); 5] =
     [('=', "=="), ('&', "and"), ('|', "or"), ('!', "not"), ('\'', "\"")];
 
 /// Splits a check into tokens. `line` is its line in the file, for errors.
-pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonError> {
+pub fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonError> {
     let mut found = Vec::new();
     let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {
@@ -85,12 +85,12 @@ fn word(text: &str, line: usize) -> Result<ExpressionToken, LessonError> {
 }
 
 /// `10s`, `1.5s`, `500ms` in microseconds.
-pub(super) fn span(text: &str) -> Option<u64> {
+pub fn span(text: &str) -> Option<u64> {
     duration::parse_micros(text, None)
 }
 
 /// Splits `text => check` at the last arrow that is not in one of the check's strings.
-pub(super) fn split_at_arrow(line: &str) -> Option<(&str, &str)> {
+pub fn split_at_arrow(line: &str) -> Option<(&str, &str)> {
     let mut splits =
         line.rmatch_indices("=>").map(|(at, arrow)| (&line[..at], &line[at + arrow.len()..]));
     splits.find(|(_, check)| check.matches('"').count() % 2 == 0).or_else(|| line.rsplit_once("=>"))

@@ -10,7 +10,7 @@ use crate::analysis::survival::hosts_of;
 
 /// The kind of thing that a name in a check refers to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum NameKind {
+pub enum NameKind {
     Node,
     Host,
     Zone,
@@ -18,7 +18,7 @@ pub(crate) enum NameKind {
 
 impl NameKind {
     /// Its selector in the locale files.
-    pub(crate) fn key(self) -> &'static str {
+    pub fn key(self) -> &'static str {
         match self {
             NameKind::Node => "node",
             NameKind::Host => "host",
@@ -29,7 +29,7 @@ impl NameKind {
 
 impl<'a> CheckContext<'a> {
     /// The names of all nodes, hosts and zones, running or not.
-    pub(crate) fn names(&self) -> Vec<(NameKind, String)> {
+    pub fn names(&self) -> Vec<(NameKind, String)> {
         let mut names = Vec::new();
         for host in hosts_of(self.world) {
             names.extend(host.servers.iter().map(|ix| (NameKind::Node, (self.name)(*ix))));

@@ -33,7 +33,7 @@ pub enum DesignError {
 
 impl DesignError {
     /// Its message's id and arguments.
-    pub(crate) fn message(&self) -> (&'static str, Vec<(&'static str, Arg)>) {
+    pub fn message(&self) -> (&'static str, Vec<(&'static str, Arg)>) {
         let named = |name: &str| vec![("name", name.into())];
         match self {
             Self::UnknownWord(word) => ("design-error-word", named(word)),

@@ -6,7 +6,7 @@
 mod build;
 mod error;
 mod line;
-pub(crate) mod project;
+pub mod project;
 mod spec;
 
 pub use build::BuildTarget;
@@ -21,8 +21,8 @@ use slotlab_engine::sim::World;
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
-pub(crate) const MAX_HOSTS: usize = 6;
-pub(crate) const MAX_NODES: usize = 18;
+pub const MAX_HOSTS: usize = 6;
+pub const MAX_NODES: usize = 18;
 const PORTS: RangeInclusive<u16> = 7001..=7999;
 
 /// A cluster design, which may be incomplete. It is displayed and stored in the format of a lesson's `design` line.
@@ -80,11 +80,11 @@ impl Setting {
         }
     }
 
-    pub(crate) fn named(name: &str) -> Option<Setting> {
+    pub fn named(name: &str) -> Option<Setting> {
         Setting::ALL.into_iter().find(|it| it.name() == name)
     }
 
-    pub(crate) fn parse(self, text: &str) -> Result<u32, DesignError> {
+    pub fn parse(self, text: &str) -> Result<u32, DesignError> {
         let value = text.parse().ok().filter(|it| self.range().contains(it));
         value.ok_or(DesignError::OutOfRange(self))
     }
@@ -174,7 +174,7 @@ impl Design {
     }
 
     /// Checks that the design can be built.
-    pub(crate) fn validate(&self) -> Result<(), DesignError> {
+    pub fn validate(&self) -> Result<(), DesignError> {
         self.masters().next().ok_or(DesignError::NoMaster)?;
         self.check_pairs()
     }
@@ -190,7 +190,7 @@ impl Design {
 }
 
 /// The container of a design's node.
-pub(crate) fn container(world: &World, port: u16) -> Option<ContainerIx> {
+pub fn container(world: &World, port: u16) -> Option<ContainerIx> {
     world.spec().servers().find(|(_, server)| server.config.port == port).map(|(ix, _)| ix)
 }
 

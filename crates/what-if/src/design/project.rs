@@ -12,7 +12,7 @@ const SUBNET: &str = "10.20.0.0/24";
 
 /// How a project creates its cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Creation<'a> {
+pub enum Creation<'a> {
     /// With this `redis-cli --cluster create`.
     Command(&'a str),
     /// With `create.sh`.
@@ -21,15 +21,15 @@ pub(crate) enum Creation<'a> {
     Labelled,
 }
 
-pub(crate) fn host_name(host: usize) -> String {
+pub fn host_name(host: usize) -> String {
     format!("host-{}", host + 1)
 }
 
-pub(crate) fn host_address(host: usize) -> String {
+pub fn host_address(host: usize) -> String {
     format!("10.20.0.{}", host + 11)
 }
 
-pub(crate) fn service(port: u16) -> String {
+pub fn service(port: u16) -> String {
     format!("redis-{port}")
 }
 
@@ -45,7 +45,7 @@ impl Design {
     }
 }
 
-pub(crate) fn redis_conf(design: &Design) -> String {
+pub fn redis_conf(design: &Design) -> String {
     let text = format!(
         "cluster-enabled yes\ncluster-config-file nodes.conf\ncluster-node-timeout {}\nappendonly yes\n",
         design.get(Setting::NodeTimeout)
@@ -56,7 +56,7 @@ pub(crate) fn redis_conf(design: &Design) -> String {
     }
 }
 
-pub(crate) fn compose_file(
+pub fn compose_file(
     design: &Design,
     image: &str,
     creation: Creation<'_>,
@@ -101,7 +101,7 @@ pub(crate) fn compose_file(
 }
 
 /// A shell script with the commands that `--cluster create` would send, but with the design's roles.
-pub(crate) fn script(design: &Design, lang: Lang) -> String {
+pub fn script(design: &Design, lang: Lang) -> String {
     let cluster =
         |it: &DesignNode| format!("redis-cli -h {} -p {} cluster", host_address(it.host), it.port);
     let mut lines = vec![format!("# {}", word(lang, "build-file-script")), "sleep 3".into()];

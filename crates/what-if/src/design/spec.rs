@@ -38,13 +38,13 @@ impl Default for DesignSpec {
 
 impl DesignSpec {
     /// The editor's initial design, given the world in which the lesson's part begins.
-    pub(crate) fn first_draft(&self, begin: &World) -> Design {
+    pub fn first_draft(&self, begin: &World) -> Design {
         let given = self.start.clone().or_else(|| Design::of(begin));
         self.draft_of(given.unwrap_or_else(|| Design::new(0)))
     }
 
     /// A design with all of the task's hosts, and with its default settings.
-    pub(crate) fn draft_of(&self, mut design: Design) -> Design {
+    pub fn draft_of(&self, mut design: Design) -> Design {
         design.hosts = design.hosts.max(self.hosts);
         for (setting, values) in &self.settings {
             design.set(*setting, values.first().copied().unwrap_or(setting.initial()));
@@ -58,7 +58,7 @@ impl DesignSpec {
         design.validate()
     }
 
-    pub(crate) fn check_limits(&self, design: &Design) -> Result<(), DesignError> {
+    pub fn check_limits(&self, design: &Design) -> Result<(), DesignError> {
         if self.max_nodes < design.nodes.len() {
             return Err(DesignError::TooManyNodes(self.max_nodes));
         }

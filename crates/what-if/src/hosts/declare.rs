@@ -76,7 +76,7 @@ impl Host {
 }
 
 /// Moves a server to the host of this name, which is added if necessary, and marks that host's placement as known.
-pub(crate) fn move_server<'a>(
+pub fn move_server<'a>(
     hosts: &'a mut Vec<Host>,
     ix: ContainerIx,
     name: &str,

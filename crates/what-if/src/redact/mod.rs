@@ -38,7 +38,7 @@ use usage::Usage;
 ///
 /// let config = Config { requirepass: Some("hunter2".into()), ..Config::default() };
 /// let spec = Spec::loopback(Time::from_unix_s(0), &config, &[([127, 0, 0, 1].into(), 7001)]);
-/// let (shared, secrets) = crate::redact::redact(Recording::new(spec, Seed(1)));
+/// let (shared, secrets) = slotlab_what_if::redact::redact(Recording::new(spec, Seed(1)));
 ///
 /// assert!(!shared.to_json().contains("hunter2"));
 /// assert_eq!(secrets.replace("AUTH hunter2"), "AUTH password-1");

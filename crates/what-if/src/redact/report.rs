@@ -47,7 +47,7 @@ impl Secrets {
 
     /// Directives with a placeholder for each password. Comments are dropped, as they may hold former passwords.
     #[inline(never)]
-    pub(crate) fn replace_in_directives(&self, text: &str) -> String {
+    pub fn replace_in_directives(&self, text: &str) -> String {
         let (directives, mut secrets) = (parse_directives(text), self.clone());
         for (name, value) in &directives {
             map_passwords(name, value, &mut |password| {

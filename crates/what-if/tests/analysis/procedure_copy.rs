@@ -217,14 +217,12 @@ fn a_restart_on_a_copy_undoes_config_set() {
     let cluster = Cluster::capture(&world, &[]).expect("a cluster");
     let mut report = Report::new(cluster, 0..1, false).expect("a report");
     report.run();
-    let mut replay =
-        slotlab_app::simulation::run::replay::Replay::new(report.recording(0).expect("a run"));
-    let played = std::iter::repeat_with(|| replay.play().expect("it replays")).flatten().next();
+    let mut played = crate::what_if::replayed(&report.recording(0).expect("a run"));
     let text = format!(
         "set -e; {cli} get appendonly | grep -x no
         docker compose restart host-1b; {cli} get appendonly | grep -x yes"
     );
-    assert_eq!(run(&mut played.expect("a run").world().clone(), &files, &text), Ok(()));
+    assert_eq!(run(&mut played, &files, &text), Ok(()));
 }
 
 #[test]

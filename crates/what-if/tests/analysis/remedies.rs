@@ -364,7 +364,7 @@ fn broken_at_random(seed: u64) -> World {
 
 #[test]
 fn a_stated_result_follows_under_another_seed() {
-    let seeds = crate::support::seeds::count(12);
+    let seeds = crate::seeds::count(12);
     let (mut wrong, mut tried, mut uncertain) = (Vec::new(), 0, 0);
     for seed in 0..seeds {
         let world = broken_at_random(seed);

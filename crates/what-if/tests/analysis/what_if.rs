@@ -1,12 +1,11 @@
 //! Tests the what-if resilience report, its suggested fixes, and the comparison of settings.
 
-use crate::support::layout::{FIRST_PORT, Layout, Node, container};
+use crate::layout::{FIRST_PORT, Layout, Node, container};
 use serde_json::{Value, json};
-use slotlab_app::simulation::run::replay::Replay;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Millis, Rng, Seed};
 use slotlab_engine::script::fingerprint;
-use slotlab_engine::sim::Action;
+use slotlab_engine::sim::{Action, World};
 use slotlab_engine::timeline::Recording;
 use slotlab_what_if::analysis::{Analysis, Cluster, Comparison, Error, Report, Runner, Verdict};
 
@@ -200,15 +199,22 @@ fn results_do_not_depend_on_the_order_of_the_outputs() {
     assert_eq!(forward.to_json(), backward.to_json());
 }
 
+/// The world at the end of a recording.
+pub(crate) fn replayed(recording: &Recording) -> World {
+    let mut world = World::new(&recording.spec, recording.seed);
+    let start = world.now();
+    for (since, action) in &recording.actions {
+        world.run_until(start.plus_micros(*since), &mut ());
+        world.apply(action, &mut ()).expect("it replays");
+    }
+    world.run_until(start.plus_micros(recording.at), &mut ());
+    world
+}
+
 /// Replays a recording from its link, and checks that it ends as it was recorded.
 pub(crate) fn assert_replays(recording: &Recording) {
-    let mut replay =
-        Replay::new(Recording::read(&recording.to_short_link()).expect("its link opens"));
-    let run = std::iter::repeat_with(|| replay.play().expect("it replays"))
-        .flatten()
-        .next()
-        .expect("a run");
-    assert_eq!(Some(fingerprint(run.world(), &[])), recording.fingerprint);
+    let world = replayed(&Recording::read(&recording.to_short_link()).expect("its link opens"));
+    assert_eq!(Some(fingerprint(&world, &[])), recording.fingerprint);
 }
 
 #[test]

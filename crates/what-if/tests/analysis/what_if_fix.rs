@@ -1,7 +1,7 @@
 //! Tests the fixes that the what-if report suggests: which is planned, what its script does, and the text that
 //! introduces it.
 
-use crate::support::layout::{Layout, container};
+use crate::layout::{Layout, container};
 use crate::what_if::{SPREAD, random_layout};
 use serde_json::{Value, json};
 use slotlab_client_tools::compose::{self, Files};

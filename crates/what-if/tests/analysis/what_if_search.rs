@@ -1,6 +1,6 @@
 //! Tests that the what-if search finds the known ways to lose a write without being given them.
 
-use crate::support::layout::Layout;
+use crate::layout::Layout;
 use crate::what_if::{SPREAD, assert_replays};
 use serde_json::Value;
 use slotlab_common::i18n::Lang;

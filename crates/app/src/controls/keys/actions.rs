@@ -16,7 +16,7 @@ use slotlab_common::primitives::quote::for_shell;
 use slotlab_engine::sim::client::application::keys;
 use slotlab_engine::sim::service::{Silence, SlotAnswer};
 use slotlab_engine::sim::{Action, Place, World};
-use crate::formats::data_line::key_set_message;
+use slotlab_what_if::checks::key_pattern::key_set_message;
 use slotlab_what_if::analysis::credentials;
 use slotlab_client_tools::workload::keys::adding::{AddProgress, shell_line};
 use slotlab_client_tools::workload::keys::spec;

@@ -202,7 +202,7 @@ fn play_from_start(session: &mut Session) {
 }
 
 /// Shows the end of what is playing at once.
-pub(crate) fn skip_to_end(session: &mut Session) {
+pub fn skip_to_end(session: &mut Session) {
     let Some(figure) = &mut session.figure else { return };
     figure.holds_until = 0;
     let Some(run) = &session.run else { return };

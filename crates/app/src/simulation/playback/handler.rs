@@ -35,14 +35,15 @@ const CLIENT_WAIT_SPEED: u64 = 20;
 const ADDING_BUDGET: u64 = 6_000;
 
 /// Handles the playback messages: frames, seeking, speed and zoom.
-pub(crate) struct PlaybackHandler<'a> {
+pub struct PlaybackHandler<'a> {
     pub(crate) zoom: &'a mut TimelineZoom,
     pub(crate) card: &'a mut NarrationState,
     pub(crate) cx: Context<'a>,
 }
 
 impl PlaybackHandler<'_> {
-    pub(crate) fn open_card(&mut self, story: usize) {
+    /// Opens the summary of the failure with this index.
+    pub fn open_card(&mut self, story: usize) {
         self.cx.run.iter().for_each(|run| self.card.open_card(run, self.cx.playback, story));
     }
 

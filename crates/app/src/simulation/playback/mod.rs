@@ -2,7 +2,7 @@
 
 pub mod auto_speed;
 mod even_speed;
-pub(crate) mod handler;
+pub mod handler;
 pub(crate) mod lookahead;
 mod pace;
 pub(crate) mod scrubber;

@@ -1,7 +1,7 @@
 //! Computes the roles, slots and replica pairs that `--cluster create` assigns to a list of nodes, using the same
 //! functions as the simulated redis-cli.
 
-use slotlab::plan::Draft;
+use slotlab_client_tools::manager::draft::Draft;
 use slotlab_client_tools::manager::affinity::{Placement, Swap, optimise_observed};
 use slotlab_client_tools::manager::allocate::group_by_host;
 use slotlab_common::primitives::NodeId;

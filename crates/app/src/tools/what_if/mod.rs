@@ -6,6 +6,7 @@
 mod error;
 mod link;
 mod options;
+pub mod plot;
 mod scripts;
 pub(crate) mod snapshot;
 pub(crate) mod source;
@@ -332,7 +333,7 @@ impl WhatIf {
         let (name, text) = match self.analysis()? {
             ToolAnalysis::Report(report) => ("slotlab-report.csv", report.to_csv()),
             ToolAnalysis::Compare(comparison) if is_svg => {
-                ("slotlab-compare.svg", comparison.to_svg(lang))
+                ("slotlab-compare.svg", plot::to_svg(lang, comparison))
             }
             ToolAnalysis::Compare(comparison) => ("slotlab-compare.csv", comparison.to_csv()),
             ToolAnalysis::Rehearse(rehearsal) => ("slotlab-rehearsal.csv", rehearsal.to_csv()),

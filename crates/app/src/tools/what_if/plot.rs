@@ -250,12 +250,11 @@ fn escape(text: &str) -> String {
         .replace(char::is_control, " ")
 }
 
-impl Comparison {
     /// The results as dot plots in a standalone SVG document.
-    pub fn to_svg(&self, lang: Lang) -> String {
-        let plot = Plot::new(lang, self, FILE_WIDTH);
+    pub fn to_svg(lang: Lang, comparison: &Comparison) -> String {
+        let plot = Plot::new(lang, comparison, FILE_WIDTH);
         let (width, height, title) =
-            (plot.size.0 + 2.0 * LINE, plot.size.1 + 2.0 * LINE, escape(&headline(lang, self)));
+            (plot.size.0 + 2.0 * LINE, plot.size.1 + 2.0 * LINE, escape(&headline(lang, comparison)));
         let mut svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height:.0}\" font-family=\"sans-serif\" font-size=\"12\">\n\
              <title>{title}</title>\n<style>.b{{font-weight:700}}.sec{{fill:#404850}}.bad{{fill:#b8241a}}.mid{{text-anchor:middle}}\
@@ -285,4 +284,3 @@ impl Comparison {
         }
         svg + "</g>\n</svg>\n"
     }
-}

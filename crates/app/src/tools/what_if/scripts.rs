@@ -15,7 +15,7 @@ const STORAGE_KEY: &str = "what-if-script";
 
 macro_rules! example_file {
     ($name:literal) => {
-        include_str!(concat!("../../../../examples/procedures/", $name))
+        include_str!(concat!("../../../", env!("SLOTLAB_ASSETS"), "/examples/procedures/", $name))
     };
 }
 

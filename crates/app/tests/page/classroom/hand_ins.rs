@@ -108,7 +108,7 @@ pub(crate) fn grade(hand: HandIn) -> Result<Grade, HandInError> {
 }
 
 pub(crate) fn grade_for(exercise: &Lesson, hand: HandIn) -> Result<Grade, HandInError> {
-    Grading::of(exercise, hand).finish(5_000)
+    Grading::of(exercise, hand).finish(5_000).map(|(grade, _)| grade)
 }
 
 #[test]

@@ -100,7 +100,7 @@ fn status(session: &Session, question: usize) -> String {
 
 fn graded(attempt: ExerciseAttempt) -> (Grade, GradeDetails) {
     let grading = Grading::of(&parse_exercise(FILE).expect("it parses"), attempt);
-    grading.finish_with_details(5_000).expect("it can be played")
+    grading.finish(5_000).expect("it can be played")
 }
 
 #[test]
@@ -202,7 +202,7 @@ fn a_second_prediction_is_recorded_and_the_first_one_counts() {
     }
     let lesson = ada.session.class.open_lesson().expect("it is open").0.clone();
     let grading = Grading::of(&lesson, ada.hand_in());
-    let (grade, details) = grading.finish_with_details(5_000).expect("it can be played");
+    let (grade, details) = grading.finish(5_000).expect("it can be played");
     let answers: Vec<_> = details.answers.into_iter().map(|it| it.response).collect();
     assert_eq!((grade.guesses[0].guess, answers), (Some(1), vec![Prediction(1), Prediction(0)]));
 }

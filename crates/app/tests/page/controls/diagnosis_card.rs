@@ -2,7 +2,8 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab_app::labs::pasted_cluster::PasteMsg;
-use slotlab_app::backend::{Backend, Gauges, session_access};
+use slotlab_app::backend::{Backend, Gauges};
+use slotlab_app::inspect;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::FrameCadence;
 use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
@@ -48,7 +49,7 @@ fn remedies(tab: &Tab) -> RemediesView {
 }
 
 fn tried(tab: &mut Tab) -> Vec<RemedyRow> {
-    session_access::try_remedies(&mut tab.session);
+    inspect::try_remedies(&mut tab.session);
     remedies(tab).rows
 }
 
@@ -170,7 +171,7 @@ fn a_press_while_time_runs_takes_effect_once_this_moment_was_tried() {
     tab.play(1);
     send(&mut tab, DiagnosisMessage::Apply(best));
     assert_has(&remedies(&tab).notice, "Trying");
-    session_access::try_remedies(&mut tab.session);
+    inspect::try_remedies(&mut tab.session);
     assert_eq!(keys_later(&mut tab), (300, 0));
 }
 
@@ -214,7 +215,7 @@ fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
 #[test]
 fn remedies_wait_for_the_rest_of_the_program_and_start_without_a_press() {
     let mut session = without_majority(10).session;
-    session_access::set_partial(&mut session, true);
+    session.is_program_partial = true;
     let (mut backend, mut update) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
     let card = update.changes.diagnosis.open().flatten().and_then(|it| it.card).expect("a card");
     assert!(card.remedies.is_none() && backend.set_partial(true));

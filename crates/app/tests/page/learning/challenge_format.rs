@@ -117,7 +117,7 @@ impl Tab {
 /// The score that a replay gives.
 fn graded(file: &str, hand: HandIn) -> Option<u64> {
     let grading = Grading::of(&parse_exercise(file).expect("it parses"), hand);
-    let (grade, details) = grading.finish_with_details(1_500).expect("it replays");
+    let (grade, details) = grading.finish(1_500).expect("it replays");
     assert_eq!(grade.tasks[0].same, Some(true));
     assert_eq!(grade.is_solved(), !details.scores.is_empty());
     details.scores.first().map(|it| it.1)

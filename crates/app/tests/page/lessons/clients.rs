@@ -28,7 +28,7 @@ fn seeds(default: u64) -> std::ops::Range<u64> {
 /// The choice that comes true in each prediction.
 fn outcomes(lesson: &Lesson, seed: u64) -> Vec<Option<usize>> {
     let hand = HandIn { exercise: lesson.digest.clone(), seed, ..HandIn::default() };
-    let grade = Grading::of(lesson, hand).finish(50_000).expect("a grade");
+    let grade = Grading::of(lesson, hand).finish(50_000).expect("a grade").0;
     grade.guesses.iter().map(|guess| guess.happened).collect()
 }
 
@@ -95,7 +95,7 @@ fn every_students_solution_is_graded_as_solved_and_summarized() {
             assert_eq!(stage(&session), PartPhase::Solved, "{id}, {name}");
             let text = session.open_attempt().expect("it was handed out").hand.to_text();
             let hand = HandIn::read(&text).expect("a hand-in");
-            let grade = Grading::of(&lesson, hand).finish(5_000).expect("a grade");
+            let grade = Grading::of(&lesson, hand).finish(5_000).expect("a grade").0;
             let task = &grade.tasks[0];
             assert!(grade.is_solved() && task.same == Some(true), "{id}, {name}: {task:?}");
             assert_eq!(task.wrong, None, "{id}");

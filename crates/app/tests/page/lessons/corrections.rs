@@ -72,7 +72,7 @@ fn finish(browser: &mut Browser, session: &mut Session) {
     assert_eq!(stage(session), PartPhase::Solved);
     if let Some(given) = session.open_attempt() {
         assert_eq!(given.hand.exercise, hashing().digest);
-        let grade = Grading::of(&hashing(), given.hand.clone()).finish(5_000).expect("a grade");
+        let grade = Grading::of(&hashing(), given.hand.clone()).finish(5_000).expect("a grade").0;
         assert!(grade.is_solved() && !grade.is_borrowed, "{grade:?}");
     }
 }
@@ -108,7 +108,7 @@ fn correct_hand_ins_for_earlier_versions_stay_solved() {
         }
         digests.push(&lesson.digest);
         let fails = |hand: &&HandIn| {
-            let grade = Grading::of(lesson, (*hand).clone()).finish(5_000);
+            let grade = Grading::of(lesson, (*hand).clone()).finish(5_000).map(|(grade, _)| grade);
             !grade.is_ok_and(|grade| grade.is_solved() && !grade.is_borrowed)
         };
         let own = hands.iter().filter(|hand| digests.contains(&hand.exercise.as_str()));
@@ -191,7 +191,7 @@ fn an_earlier_solution_counts_only_for_its_own_version() {
         does(&mut browser, &mut session, &lines);
         browser.send(&mut session, Message::Class(ClassMsg::Next));
         let hand = session.open_attempt().expect("it is open").hand.clone();
-        let grade = |hand| Grading::of(&lesson, hand).finish(5_000).expect("a grade");
+        let grade = |hand| Grading::of(&lesson, hand).finish(5_000).expect("a grade").0;
         assert!(!grade(hand.clone()).is_solved());
         let earlier = grade(HandIn { exercise: "ecef1af4".into(), ..hand });
         assert_eq!(earlier.is_solved(), was_honest, "{lines:?}");
@@ -201,7 +201,7 @@ fn an_earlier_solution_counts_only_for_its_own_version() {
 
 /// The checks that hold in each exercise, and whether each guess was right.
 fn summary(lesson: &Lesson, hand: HandIn) -> String {
-    let grade = Grading::of(lesson, hand).finish(5_000).expect("a grade");
+    let grade = Grading::of(lesson, hand).finish(5_000).expect("a grade").0;
     assert!(!grade.is_borrowed);
     let checks: Vec<_> = grade.tasks.iter().map(|it| (it.part, &it.goals, &it.rules)).collect();
     let guessed = grade.guesses.iter().filter(|it| it.guess.is_some());
@@ -221,7 +221,7 @@ fn a_hand_in_keeps_its_grade_when_its_lesson_runs_other_lines() {
         let lesson = lessons.iter().find(|it| it.text.contains(&hand.exercise)).expect("a lesson");
         assert_eq!(summary(lesson, hand.clone()), *expected, "{}", hand.name);
         let carried_over = HandIn { exercise: lesson.digest.clone(), ..hand.clone() };
-        let is_solved = |hand| Grading::of(lesson, hand).finish(5_000).map(|it| it.is_solved());
+        let is_solved = |hand| Grading::of(lesson, hand).finish(5_000).map(|(grade, _)| grade).map(|it| it.is_solved());
         assert_eq!(is_solved(carried_over), is_solved(hand), "{}", lesson.id);
     });
 }
@@ -247,7 +247,7 @@ fn an_open_exercise_with_another_setup_stays_solved_or_begins_anew() {
         assert_eq!(stage(&session), PartPhase::Solved);
         let hand = session.open_attempt().expect("it is open").hand.clone();
         let lesson = session.class.named("ask").expect("it is built in");
-        let grade = Grading::of(lesson, hand).finish(5_000).expect("a grade");
+        let grade = Grading::of(lesson, hand).finish(5_000).expect("a grade").0;
         assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{grade:?}");
     }
 }

@@ -122,7 +122,7 @@ fn every_seed_has_the_outcome_that_the_text_explains() {
         let lesson = lesson(id);
         for seed in 0..12 {
             let hand = HandIn { exercise: lesson.digest.clone(), seed, ..HandIn::default() };
-            let grade = Grading::of(&lesson, hand).finish(50_000).expect("a grade");
+            let grade = Grading::of(&lesson, hand).finish(50_000).expect("a grade").0;
             let found: Vec<usize> = grade.guesses.iter().filter_map(|it| it.happened).collect();
             assert_eq!(found, *expected, "{id}, seed {seed}");
         }

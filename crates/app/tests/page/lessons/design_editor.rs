@@ -230,6 +230,6 @@ fn an_assigned_design_without_failures_is_solved_by_its_checks_and_replays() {
     let given = tab.session.open_attempt().expect("an attempt");
     let lesson = slotlab_app::formats::parse_exercise(&file("lab: empty\n", task)).expect("an exercise");
     let grading = slotlab_app::classroom::grading::Grading::of(&lesson, given.hand.clone());
-    let (grade, _) = grading.finish_with_details(1_500).expect("it replays");
+    let (grade, _) = grading.finish(1_500).expect("it replays");
     assert!(grade.is_solved());
 }

@@ -233,7 +233,7 @@ fn draw_with(
     let layout = unfolded.map_or(layout.clone(), |place| layout.unfolded(place));
     let shards: Vec<Option<usize>> =
         (0..cluster.count()).map(|place| Some(place % cluster.masters)).collect();
-    slotlab_app::backend::session_access::ring_of(&Scene {
+    slotlab_app::inspect::ring_of(&Scene {
         members: &members,
         parts: &parts,
         layout: &layout,

@@ -2,7 +2,7 @@
 //! reached.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::backend::session_access;
+use slotlab_app::inspect;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
@@ -193,7 +193,7 @@ fn a_diagnosis_outranks_the_failure_and_offers_its_best_remedy() {
     let trying = card(&tab);
     assert_eq!((trying.kind, trying.title.as_str()), (CardKind::Diagnosis, "No majority"));
     assert_eq!(trying.actions[0].button.message, None, "no remedy is offered before it was tried");
-    session_access::try_remedies(&mut tab.session);
+    inspect::try_remedies(&mut tab.session);
     let tried = card(&tab);
     assert!(matches!(&tried.block, Some(Block::Remedy(it)) if it.label == "Works"), "{tried:?}");
     assert_eq!(labels(&tried)[..2], ["Apply", "Watch"]);

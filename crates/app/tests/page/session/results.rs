@@ -6,7 +6,7 @@ use crate::controls::pins::{pin, write};
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::lessons::ClassMsg;
-use slotlab_app::backend::session_access;
+use slotlab_app::inspect;
 use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::card::CardKind;
@@ -80,7 +80,7 @@ fn an_applied_remedy_is_the_result_and_not_the_failover_before_it() {
     tab.skip(10_000);
     tab.send(Message::Diagnosis(slotlab_ui_protocol::view::diagnosis::DiagnosisMessage::Open));
     tab.send(PlaybackMessage::TogglePlay);
-    session_access::try_remedies(&mut tab.session);
+    inspect::try_remedies(&mut tab.session);
     super::card::press(&mut tab, "Apply");
     tab.skip(10_000);
     assert!(

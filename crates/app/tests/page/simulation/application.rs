@@ -4,7 +4,6 @@ use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::controls::partition_draft::PartitionMsg;
-use slotlab_app::backend::session_access::open_summary;
 use slotlab_client_tools::client::Preset;
 use slotlab_ui_protocol::msg::application::ApplicationMsg;
 use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
@@ -149,7 +148,7 @@ fn a_summary_leads_to_the_same_failure_with_a_library() {
     tab.say("set b 1");
     tab.play(25);
     let details =
-        slotlab_app::backend::session_access::card_with_details(&tab.session).and_then(|it| it.details);
+        slotlab_app::inspect::card_with_details(&tab.session).and_then(|it| it.details);
     assert_has(&format!("{details:?}"), "Try your client library");
     tab.send(ApplicationMsg::Show(true));
     tab.choose_entry(&tab.panel().libraries, "Lettuce 6.8");
@@ -171,7 +170,7 @@ fn the_panel_and_the_summary_agree_with_the_keys_for_every_library() {
         let mut tab = Tab::writing(preset.name());
         tab.kill("7001");
         tab.skip(20_000);
-        open_summary(&mut tab.session, 0);
+        tab.session.playback_handler().open_card(0);
         let is_back = tab
             .world()
             .history()
@@ -253,7 +252,7 @@ fn the_cluster_has_not_recovered_while_an_earlier_failure_lasts() {
 fn errors_with_another_cause_are_not_the_downtime_of_a_failure() {
     const FAILING: &str = "Some of your application’s writes do not succeed.";
     let downtime = |tab: &mut Tab| {
-        open_summary(&mut tab.session, 0);
+        tab.session.playback_handler().open_card(0);
         tab.send(ApplicationMsg::Show(false));
         let rows = view::summary(&tab.session).expect("a summary").rows;
         tab.send(ApplicationMsg::Show(true));
@@ -297,7 +296,7 @@ fn a_second_failure_continues_the_outage_of_the_first() {
         tab.skip(20_000);
     }
     assert_has(&tab.panel().explanation.to_text(), "still points to 7001");
-    open_summary(&mut tab.session, 1);
+    tab.session.playback_handler().open_card(1);
     tab.send(ApplicationMsg::Show(false));
     let rows = view::summary(&tab.session).expect("a summary").rows;
     let row = rows.iter().find(|it| it.label == "Application downtime").expect("a row");

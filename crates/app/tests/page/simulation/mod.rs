@@ -4,6 +4,7 @@ pub(crate) mod application;
 pub(crate) mod branches;
 pub(crate) mod console_after_failure;
 pub(crate) mod docker;
+mod durations;
 pub(crate) mod explanations;
 pub(crate) mod operations;
 pub(crate) mod operator;

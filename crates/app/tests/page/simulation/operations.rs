@@ -252,7 +252,7 @@ fn an_open_slot_can_be_fixed_only_when_every_master_is_reachable() {
     assert_has(&format!("{:?}", tab.view().diagnosis), "Slot 5 is open");
     tab.send(Message::Act(Action::Start(tab.node("7002"))));
     tab.skip(5_000);
-    slotlab_app::backend::session_access::try_remedies(&mut tab.session);
+    slotlab_app::inspect::try_remedies(&mut tab.session);
     crate::session::card::press(&mut tab, "Apply");
     tab.skip(5_000);
     assert!(tab.world().nodes().all(|(_, node)| node.cluster().all_migrating().next().is_none()));
@@ -284,7 +284,7 @@ fn move_by_hand(tab: &mut Tab, from: &str, commands: &[&str]) {
 /// The migration's view, read directly, because the diagnosis replaces its card while keys are left behind or a node is
 /// frozen.
 fn migration(tab: &Tab) -> MigrationView {
-    slotlab_app::backend::session_access::migration(&tab.session).expect("slots have moved")
+    slotlab_app::inspect::migration(&tab.session).expect("slots have moved")
 }
 
 #[test]

@@ -8,7 +8,7 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Workbench;
 use slotlab_app::view::summary_card::StoryCard;
-use slotlab_app::backend::session_access;
+use slotlab_app::inspect;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
@@ -172,7 +172,7 @@ fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_ov
     pass(&mut session, 30);
     let card = card(&session);
     assert!(card.stuck.contains("7001 cannot replace 7004"), "{}", card.stuck);
-    session_access::try_remedies(&mut session);
+    inspect::try_remedies(&mut session);
     assert_eq!(self::card(&session).help.map(|help| help.label).as_deref(), Some("Start 7004"));
 }
 

@@ -70,7 +70,7 @@ fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
     match name {
         "@lab" => tab.send(ProjectMessage::OpenLab(argument.into())),
         "@upload" => {
-            let folder = Path::new(ROOT).join(argument);
+            let folder = Path::new(ROOT).join("../..").join(argument);
             tab.send(ProjectMessage::Uploads(uploads(
                 &folder,
                 &folder.file_name().expect("a name").to_string_lossy(),

@@ -6,7 +6,8 @@
 use super::table::node;
 use super::{Call, Command, Outcome};
 use slotlab_keyspace::row::{CommandFlags, group, help, key, keys_from};
-use slotlab_keyspace::{CommandError, KeyPlaces, matches};
+use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_common::primitives::glob::matches;
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
 use slotlab_common::primitives::Reply;

@@ -1,7 +1,7 @@
 //! A searchable list over a diagram: requests, the keys of a node, or the items of a value.
 
 use slotlab_ui_kit::browser::focus_on;
-use slotlab_ui_kit::choice::segment;
+use slotlab_ui_kit::buttons::segment;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{step_among, trap_focus, use_field_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};

@@ -6,7 +6,7 @@ mod slot_grid;
 mod steps;
 
 pub(crate) use picture::{Picture, exported, shape};
-use slotlab_ui_kit::choice::{self, ChoiceSelect};
+use slotlab_ui_kit::buttons::{self, DropDown};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::Lang;
@@ -35,7 +35,7 @@ pub fn DiagramView(DiagramProps { diagram: shared, lang }: &DiagramProps) -> Htm
     let onscroll = use_follow_end(&scroller, growing);
     let Some(diagram) = &**shared else { return Html::from("") };
     let menu = |(label, choices): &(String, Vec<_>)| {
-        html! { <ChoiceSelect key={label.clone()} label={label.clone()} choices={choices.clone()} /> }
+        html! { <DropDown key={label.clone()} label={label.clone()} choices={choices.clone()} /> }
     };
     let body = html! {
         <div class="diagram-scroll" ref={scroller} {onscroll} tabindex={diagram.targets.iter().all(picture::is_static).then_some("0")}>
@@ -54,7 +54,7 @@ pub fn DiagramView(DiagramProps { diagram: shared, lang }: &DiagramProps) -> Htm
                 <div class="diagram-foot">
                     <p role="status">{ &diagram.status }</p>
                     <>{ for diagram.menus.iter().map(menu) }</>
-                    { for diagram.buttons.iter().map(|it| choice::button(it, &dispatch)) }
+                    { for diagram.buttons.iter().map(|it| buttons::button(it, &dispatch)) }
                 </div>
             }
         </div>

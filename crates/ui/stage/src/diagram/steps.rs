@@ -1,7 +1,7 @@
 //! A diagram with numbered steps: the caption above the picture, and a button for each step below it.
 
 use super::list::ListPanel;
-use slotlab_ui_kit::choice;
+use slotlab_ui_kit::buttons;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::on_press;
@@ -44,7 +44,7 @@ pub(super) fn view(
                 <div class="hops" role="group" aria-label={word(lang, "requests-hops")} {onkeydown}>
                     { for strip.steps.iter().enumerate().map(step) }
                 </div>
-                <>{ for diagram.buttons.iter().map(|it| choice::button(it, dispatch)) }</>
+                <>{ for diagram.buttons.iter().map(|it| buttons::button(it, dispatch)) }</>
             </div>
             if let Some(list) = diagram.list() { <ListPanel list={list.clone()} {lang} /> }
         </div>

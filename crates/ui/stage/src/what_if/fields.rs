@@ -1,6 +1,6 @@
 //! The options of an analysis. Enter in a text field runs it, and Ctrl+Enter in a text area.
 
-use slotlab_ui_kit::choice::{ChoiceSelect, button};
+use slotlab_ui_kit::buttons::{DropDown, button};
 use slotlab_ui_kit::input::{filter_messages, value};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
@@ -32,7 +32,7 @@ fn field(field: &Field, dispatch: &Callback<Message>) -> Html {
             }
         }
         Field::Select(label, choices) => {
-            html! { <ChoiceSelect key={label.clone()} label={label.clone()} choices={choices.clone()} /> }
+            html! { <DropDown key={label.clone()} label={label.clone()} choices={choices.clone()} /> }
         }
         Field::Checks(label, choices) => html! {
             <fieldset key={label.clone()}>

@@ -7,7 +7,7 @@ mod fields;
 
 use crate::diagram::{Picture, table};
 use slotlab_ui_kit::browser;
-use slotlab_ui_kit::choice::{ChoiceSelect, button, buttons};
+use slotlab_ui_kit::buttons::{DropDown, button, buttons};
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
@@ -64,7 +64,7 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang }: &WhatIfProps) -> Html {
     // Only a report has its options under Details. The fields of the other tools are their question.
     let has_form = view.question.is_some();
     let label = html! {
-        if is_full { <div class="questions"><ChoiceSelect label={word(lang, "what-if-tools")} choices={view.tools.clone()} /></div> }
+        if is_full { <div class="questions"><DropDown label={word(lang, "what-if-tools")} choices={view.tools.clone()} /></div> }
     };
     let title = view.question.as_ref().unwrap_or(&view.title).clone();
     let actions = actions(view, lang, dispatch);

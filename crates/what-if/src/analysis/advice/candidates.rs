@@ -45,7 +45,7 @@ fn stricter(latency: Millis, option: &ClientOption, present: OptionValue) -> Opt
 
 /// The client with all stricter options, for a network with little latency.
 #[inline(never)]
-pub(crate) fn strictest(mut client: ClientConfig) -> Option<ClientConfig> {
+pub fn strictest(mut client: ClientConfig) -> Option<ClientConfig> {
     for option in client.preset().options {
         if let Some(value) = stricter(Millis(0), option, client.value(option)) {
             client.set(option.name, &value.to_string()).ok()?;

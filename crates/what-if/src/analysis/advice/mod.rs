@@ -21,7 +21,7 @@ enum Stage {
 }
 
 #[derive(Debug)]
-pub(crate) struct Advice {
+pub struct Advice {
     stage: Stage,
     /// The cases that need advice, each with the number of cases that share its runs.
     cases: Vec<(Case, usize)>,
@@ -34,8 +34,8 @@ pub(crate) struct Advice {
 }
 
 /// The recommended client options, and their measured effect.
-pub(crate) struct Confirmed<'a> {
-    pub(crate) client: &'a ClientConfig,
+pub struct Confirmed<'a> {
+    pub client: &'a ClientConfig,
     /// The number of cases that needed advice, and of those in which the client now always recovers.
     pub(crate) cases: usize,
     pub(crate) recovered: usize,
@@ -127,7 +127,7 @@ impl Advice {
     }
 
     /// The options, if all their runs are done and they leave fewer problems.
-    pub(crate) fn confirmed(&self) -> Option<Confirmed<'_>> {
+    pub fn confirmed(&self) -> Option<Confirmed<'_>> {
         let Stage::Confirming(cluster) = &self.stage else { return None };
         let is_complete = self.after.iter().map(Tally::runs).sum::<u64>() == self.progress().1;
         let helps =

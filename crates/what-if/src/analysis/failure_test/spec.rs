@@ -114,7 +114,7 @@ impl FailureSpec {
 
 impl FailureCase {
     /// The nodes whose hosts lose power.
-    pub(crate) fn powered_off(&self) -> &[ContainerIx] {
+    pub fn powered_off(&self) -> &[ContainerIx] {
         let is_power_loss = self.kind == FailureKind::Loss && self.case.scope != Scope::Node;
         if is_power_loss { &self.case.nodes } else { &[] }
     }

@@ -9,7 +9,7 @@ use crate::analysis::simulation::{Simulation, TICK};
 use crate::analysis::{Cluster, Script, ScriptError};
 
 /// A world in which a script runs.
-pub(crate) trait Driver {
+pub trait Driver {
     fn world(&self) -> &World;
     fn act(&mut self, action: Action);
     fn advance(&mut self, span: Millis);
@@ -28,7 +28,7 @@ impl Driver for Simulation {
 }
 
 /// Carries out a plan in the run that `cluster` was captured from.
-pub(crate) fn apply(
+pub fn apply(
     cluster: &Cluster,
     plan: &Plan,
     driver: &mut dyn Driver,

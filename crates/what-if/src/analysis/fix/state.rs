@@ -16,7 +16,7 @@ const CHANGES_PER_STEP: usize = 5;
 
 /// The progress of the search for a fix.
 #[derive(Debug)]
-pub(crate) enum FixState {
+pub enum FixState {
     /// No fix was requested.
     Off,
     /// A fix will be searched for if a case can stay down or lose data.
@@ -28,8 +28,8 @@ pub(crate) enum FixState {
 }
 
 #[derive(Debug)]
-pub(crate) struct Fix {
-    pub(crate) plan: Plan,
+pub struct Fix {
+    pub plan: Plan,
     pub(crate) rehearsal: Rehearsal,
     /// The report on the cluster after the script.
     pub(crate) report: Report,
@@ -136,7 +136,7 @@ impl Report {
     }
 
     /// The report on the cluster after the fix. It may still be running.
-    pub(crate) fn fixed(&self) -> Option<&Report> {
+    pub fn fixed(&self) -> Option<&Report> {
         self.fix.found().map(|fix| &fix.report)
     }
 }

@@ -4,9 +4,9 @@
 mod faults;
 mod findings;
 mod listed;
-pub(crate) mod next_step;
+pub mod next_step;
 mod output;
-pub(crate) mod pasted;
+pub mod pasted;
 mod startup;
 mod terminal;
 

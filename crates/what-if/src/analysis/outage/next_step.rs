@@ -25,7 +25,7 @@ done > cluster.txt 2>&1"#;
 
 /// The advice that is shown instead of tested remedies.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum NextStep {
+pub enum NextStep {
     /// Collect the output of every node.
     Collect,
     /// Repair the first cause, which the copy does not reproduce.
@@ -40,7 +40,7 @@ pub(crate) enum NextStep {
 
 impl NextStep {
     /// None if the remedies can be tried on the copy.
-    pub(crate) fn of(spec: &Spec, diagnosis: &Diagnosis) -> Option<NextStep> {
+    pub fn of(spec: &Spec, diagnosis: &Diagnosis) -> Option<NextStep> {
         let is_unclear = |it: &Cause| matches!(it, Cause::Unreachable { .. } | Cause::NoPod { .. });
         match diagnosis.causes().next()? {
             cause if is_only_in_text(cause) => Some(NextStep::Repair),
@@ -62,7 +62,7 @@ impl NextStep {
     }
 
     /// The possible causes, the usual remedies, and last the step itself.
-    pub(crate) fn sentences(
+    pub fn sentences(
         self,
         wording: Wording<'_>,
         spec: &Spec,
@@ -91,7 +91,7 @@ impl NextStep {
     }
 
     /// The shell command that carries it out, if there is one.
-    pub(crate) fn command(self, spec: &Spec) -> Option<String> {
+    pub fn command(self, spec: &Spec) -> Option<String> {
         matches!(self, NextStep::Collect | NextStep::CheckSilentNodes).then(|| {
             let address = |(ix, _)| {
                 let server = Some(listed(spec, ix)).filter(|it| !it.has_no_address)?;
@@ -166,7 +166,7 @@ fn may_have_better_files(spec: &Spec, cause: &Cause) -> bool {
 }
 
 /// Whether the text lists a node as failed or suspected, so that its copy begins stopped.
-pub(crate) fn is_listed_down(spec: &Spec, ix: ContainerIx) -> bool {
+pub fn is_listed_down(spec: &Spec, ix: ContainerIx) -> bool {
     spec.container(ix).is_some_and(|it| it.down)
 }
 

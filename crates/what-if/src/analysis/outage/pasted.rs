@@ -8,7 +8,7 @@ use slotlab_engine::sim::World;
 
 /// The findings for a pasted cluster: those of its copy and of its text, with only the evidence that the text shows.
 #[inline(never)]
-pub(crate) fn diagnose(world: &World, mut diagnosis: Diagnosis) -> Diagnosis {
+pub fn diagnose(world: &World, mut diagnosis: Diagnosis) -> Diagnosis {
     let (spec, gaps) = (world.spec(), blocking_gaps(world.spec()));
     if diagnosis.is_healthy() && gaps.is_empty() {
         return diagnosis;

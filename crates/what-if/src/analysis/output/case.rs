@@ -168,7 +168,7 @@ pub(super) fn empty_masters(lang: Lang, cluster: &Cluster) -> Option<String> {
 }
 
 /// Why the worst run of a case ends as it does.
-pub(crate) fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Tally) -> String {
+pub fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Tally) -> String {
     let Some((_, worst)) = tally.worst() else { return String::new() };
     let mut sentences = why(lang, cluster, worst, !case.unreachable(cluster).is_empty());
     match Verdict::of(worst) {

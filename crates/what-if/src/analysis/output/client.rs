@@ -39,7 +39,7 @@ pub(super) fn title(cluster: &Cluster) -> &'static str {
 }
 
 /// The median and the range of the client's downtime, or a statement that it does not recover.
-pub(crate) fn downtime(lang: Lang, tally: &Tally) -> String {
+pub fn downtime(lang: Lang, tally: &Tally) -> String {
     let args = [("count", tally.client.unrecovered_runs().into()), ("runs", tally.runs().into())];
     match tally.client_downtime() {
         Some(range) => time_range(lang, range),
@@ -58,7 +58,7 @@ pub(super) fn cause_label(lang: Lang, tally: &Tally) -> String {
 }
 
 /// The cause, and the writes that were applied twice or although they failed.
-pub(crate) fn diagnostics(lang: Lang, tally: &Tally) -> String {
+pub fn diagnostics(lang: Lang, tally: &Tally) -> String {
     let counts = [
         ("what-if-duplicated", tally.duplicated_writes()),
         ("what-if-failed-but-applied", tally.failed_but_applied_writes()),

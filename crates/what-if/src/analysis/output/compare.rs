@@ -14,11 +14,11 @@ use crate::analysis::{Analysis, CLIENT, Comparison, LATENCY, NODE_TIMEOUT, Tally
 use serde::Serialize;
 use std::ops::Range;
 
-pub(crate) fn headline(lang: Lang, comparison: &Comparison) -> String {
+pub fn headline(lang: Lang, comparison: &Comparison) -> String {
     text(lang, "what-if-compare-title", &[("setting", comparison.setting.as_str().into())])
 }
 
-pub(crate) fn intro(lang: Lang, comparison: &Comparison) -> String {
+pub fn intro(lang: Lang, comparison: &Comparison) -> String {
     text(
         lang,
         "what-if-compare-intro",
@@ -27,7 +27,7 @@ pub(crate) fn intro(lang: Lang, comparison: &Comparison) -> String {
 }
 
 /// A row's value with its unit.
-pub(crate) fn value(lang: Lang, comparison: &Comparison, row: &Row) -> String {
+pub fn value(lang: Lang, comparison: &Comparison, row: &Row) -> String {
     match (comparison.setting.as_str(), row.value.parse()) {
         (NODE_TIMEOUT, Ok(millis)) => exact_seconds(lang, Millis(millis)),
         (crate::analysis::SERVER, _) => row
@@ -42,13 +42,13 @@ pub(crate) fn value(lang: Lang, comparison: &Comparison, row: &Row) -> String {
 }
 
 /// A row's value with its unit, marked if it is the cluster's current value.
-pub(super) fn label(lang: Lang, comparison: &Comparison, row: &Row) -> String {
+pub fn label(lang: Lang, comparison: &Comparison, row: &Row) -> String {
     let value = value(lang, comparison, row);
     if row.is_current { text(lang, "what-if-current", &[("value", value.into())]) } else { value }
 }
 
 /// How many runs had an unnecessary failover, such as `12 of 20`.
-pub(super) fn needless_failovers(lang: Lang, row: &Row) -> String {
+pub fn needless_failovers(lang: Lang, row: &Row) -> String {
     text(
         lang,
         "what-if-share",
@@ -57,7 +57,7 @@ pub(super) fn needless_failovers(lang: Lang, row: &Row) -> String {
 }
 
 /// The headings, and a line for each value that has runs.
-pub(crate) fn table(lang: Lang, comparison: &Comparison) -> Vec<Vec<String>> {
+pub fn table(lang: Lang, comparison: &Comparison) -> Vec<Vec<String>> {
     let has_client = comparison.has_client();
     let mut columns = vec!["what-if-result", "what-if-downtime"];
     columns.extend(has_client.then_some("what-if-client-downtime"));
@@ -85,14 +85,14 @@ pub(crate) fn table(lang: Lang, comparison: &Comparison) -> Vec<Vec<String>> {
 }
 
 /// A caption that names the fault and the pause with which the table's columns were measured.
-pub(crate) fn caption(lang: Lang, comparison: &Comparison) -> String {
+pub fn caption(lang: Lang, comparison: &Comparison) -> String {
     let [fault, pause] = comparison.cases.each_ref().map(|case| case_title(lang, case));
     text(lang, "what-if-compare-caption", &[("fault", fault.into()), ("pause", pause.into())])
 }
 
 /// The sentence on how clients are simulated. `None` without a client library, or if the cluster's own assumptions
 /// already include it.
-pub(crate) fn client_assumption(lang: Lang, comparison: &Comparison) -> Option<String> {
+pub fn client_assumption(lang: Lang, comparison: &Comparison) -> Option<String> {
     (comparison.has_client() && comparison.cluster.client.is_none())
         .then(|| client::assumption(lang, &comparison.cluster))
 }

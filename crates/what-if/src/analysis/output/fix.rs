@@ -21,20 +21,20 @@ const MAX_NAMED: usize = 6;
 
 /// The localized description of a fix, or of why there is none.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct FixText {
-    pub(crate) title: String,
+pub struct FixText {
+    pub title: String,
     /// Each step's action and its effect.
-    pub(crate) steps: Vec<(String, String)>,
+    pub steps: Vec<(String, String)>,
     /// The results of the verification, and the problems that remain.
-    pub(crate) result: Vec<String>,
+    pub result: Vec<String>,
     /// The prerequisites and the risks, to be shown above the script.
-    pub(crate) warnings: Vec<String>,
+    pub warnings: Vec<String>,
     /// The bash script. Empty until the fix is verified.
-    pub(crate) script: String,
+    pub script: String,
 }
 
 /// None while no case is fatal, or no fix is looked for.
-pub(crate) fn describe(lang: Lang, report: &Report) -> Option<FixText> {
+pub fn describe(lang: Lang, report: &Report) -> Option<FixText> {
     let titled = |id, result| FixText { title: word(lang, id), result, ..FixText::default() };
     let fix = match &report.fix {
         FixState::Off | FixState::Wanted => return None,

@@ -17,7 +17,7 @@ const TLS: [&str; 3] = ["tls-port", "tls-cluster", "tls-replication"];
 pub struct Headline {
     /// The verdict.
     pub title: String,
-    pub(crate) details: Vec<String>,
+    pub details: Vec<String>,
 }
 
 impl Headline {

@@ -1,17 +1,16 @@
 //! Formats analysis results as sentences and tables for the page and the command line, and as JSON, CSV and SVG. This
 //! file has the shared helpers.
 
-pub(crate) mod case;
-pub(crate) mod client;
+pub mod case;
+pub mod client;
 pub mod columns;
-pub(crate) mod compare;
-pub(crate) mod fix;
+pub mod compare;
+pub mod fix;
 pub mod headline;
-pub(crate) mod plot;
 pub mod rehearsal;
 pub mod report;
-pub(crate) mod search;
-pub(crate) mod table;
+pub mod search;
+pub mod table;
 pub mod terminal;
 pub mod wrap;
 
@@ -33,7 +32,7 @@ fn tenths(span: Millis) -> String {
 }
 
 /// A measured time: `7.5 s`. A short one is not rounded to zero.
-pub(crate) fn seconds(lang: Lang, span: Millis) -> String {
+pub fn seconds(lang: Lang, span: Millis) -> String {
     if (1..50).contains(&span.0) {
         return exact_seconds(lang, span);
     }
@@ -59,7 +58,7 @@ pub fn estimate(lang: Lang, time: Duration) -> String {
 }
 
 /// The median and the range. Runs without downtime count only if there are no others.
-pub(crate) fn downtime(lang: Lang, tally: &Tally) -> String {
+pub fn downtime(lang: Lang, tally: &Tally) -> String {
     match tally.outage().or(tally.downtime()) {
         None if tally.runs() == 0 => word(lang, "what-if-unknown"),
         None => word(lang, "what-if-until-repaired"),
@@ -79,7 +78,7 @@ fn count_range((min, max): (u32, u32)) -> String {
     if min == max { min.to_string() } else { format!("{min}–{max}") }
 }
 
-pub(crate) fn lost_writes(lang: Lang, tally: &Tally) -> String {
+pub fn lost_writes(lang: Lang, tally: &Tally) -> String {
     match tally.lost_writes() {
         _ if case::causes(tally).contains(&Cause::KeysMissing) => {
             word(lang, "what-if-existing-data")
@@ -94,7 +93,7 @@ pub(crate) fn lost_writes(lang: Lang, tally: &Tally) -> String {
 }
 
 /// The share of the slots that are down. It is rounded to neither 0% nor 100%.
-pub(crate) fn slots_down(lang: Lang, tally: &Tally) -> String {
+pub fn slots_down(lang: Lang, tally: &Tally) -> String {
     let (down, all) = (tally.slots_down, u32::from(Slot::COUNT));
     match (down * 100 + all / 2) / all {
         _ if down == 0 && tally.downtime() != Some([Millis(0); 3]) => word(lang, "what-if-unknown"),
@@ -104,7 +103,7 @@ pub(crate) fn slots_down(lang: Lang, tally: &Tally) -> String {
 }
 
 /// Joins at most `max` names, as in `a, b and 3 more`.
-pub(crate) fn list(lang: Lang, names: &[String], max: usize) -> String {
+pub fn list(lang: Lang, names: &[String], max: usize) -> String {
     let shown = names[..names.len().min(max)].join(", ");
     match names.len().saturating_sub(max) {
         0 => shown,
@@ -124,7 +123,7 @@ fn servers(cluster: &Cluster) -> String {
     profiles(cluster).iter().map(Profile::to_string).collect::<Vec<_>>().join(", ")
 }
 
-pub(crate) fn scope(lang: Lang, scope: Scope) -> String {
+pub fn scope(lang: Lang, scope: Scope) -> String {
     let id = match scope {
         Scope::Host => "what-if-host",
         Scope::Zone => "what-if-zone",
@@ -144,7 +143,7 @@ fn target_name(lang: Lang, case: &Case) -> String {
 }
 
 /// The title of a case, such as `If host-1 fails`.
-pub(crate) fn case_title(lang: Lang, case: &Case) -> String {
+pub fn case_title(lang: Lang, case: &Case) -> String {
     let target = ("target", target_name(lang, case).into());
     match case.fault {
         Fault::Lose if case.scope == Scope::Container => {
@@ -165,7 +164,7 @@ pub(crate) fn case_title(lang: Lang, case: &Case) -> String {
 }
 
 /// The settings that matter most, and those that were assumed.
-pub(crate) fn settings(lang: Lang, cluster: &Cluster) -> String {
+pub fn settings(lang: Lang, cluster: &Cluster) -> String {
     let args = [
         ("server", servers(cluster).into()),
         ("timeout", exact_seconds(lang, cluster.node_timeout()).into()),
@@ -189,7 +188,7 @@ pub(crate) fn settings(lang: Lang, cluster: &Cluster) -> String {
 }
 
 /// The sentences that state the assumptions behind every result.
-pub(crate) fn assumptions(lang: Lang, cluster: &Cluster) -> Vec<String> {
+pub fn assumptions(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let has_zones = cluster.hosts.iter().any(|host| !host.zone.is_empty());
     let ids = [
         "what-if-assume-copy",

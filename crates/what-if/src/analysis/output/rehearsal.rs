@@ -153,7 +153,7 @@ fn advice(lang: Lang, rehearsal: &Rehearsal) -> Vec<String> {
 }
 
 /// The sentences that describe which runs were made.
-pub(crate) fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
+pub fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
     let Some(first) = &rehearsal.first else { return String::new() };
     let args = [
         ("runs", (rehearsal.seeds.end - rehearsal.seeds.start).into()),
@@ -176,7 +176,7 @@ pub(crate) fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
 }
 
 /// The assumptions of a rehearsal, in addition to those of every result.
-pub(crate) fn assumptions(lang: Lang) -> String {
+pub fn assumptions(lang: Lang) -> String {
     text(lang, "what-if-assume-script", &[("time", exact_seconds(lang, MAX_WAIT).into())])
 }
 
@@ -232,7 +232,7 @@ fn worst_of(lang: Lang, rehearsal: &Rehearsal, mut row: Row) -> Row {
 
 /// The tables: the undisturbed runs, the findings at each line, the failures that are fatal without the script, and
 /// those from which the cluster recovers.
-pub(crate) fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
+pub fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
     let builder = RowBuilder { lang, cluster: rehearsal.named(), thresholds: rehearsal.thresholds };
     let table = |title: String, entries: &[Entry<'_>]| {
         let rows = builder.rows(entries, &|_| String::new()).into_iter();
@@ -271,7 +271,7 @@ pub(crate) fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
 }
 
 /// The title of the run with this index.
-pub(crate) fn run_title(lang: Lang, rehearsal: &Rehearsal, index: usize) -> String {
+pub fn run_title(lang: Lang, rehearsal: &Rehearsal, index: usize) -> String {
     let Some((moment, case)) = rehearsal.key(index) else {
         return word(lang, "what-if-undisturbed");
     };

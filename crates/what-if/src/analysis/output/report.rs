@@ -107,7 +107,7 @@ pub(super) fn headline_with(lang: Lang, report: &Report, advice: Option<String>)
 }
 
 /// The sentences that describe which runs were made.
-pub(crate) fn intro(lang: Lang, report: &Report) -> String {
+pub fn intro(lang: Lang, report: &Report) -> String {
     let args = [
         ("runs", report.seeds.end.saturating_sub(report.seeds.start).into()),
         ("count", report.classes.len().into()),
@@ -123,7 +123,7 @@ pub(crate) fn intro(lang: Lang, report: &Report) -> String {
 }
 
 /// A table for each fault. With `is_grouped`, cases with the same roles and result share a row.
-pub(crate) fn tables(lang: Lang, report: &Report, is_grouped: bool) -> Vec<Table> {
+pub fn tables(lang: Lang, report: &Report, is_grouped: bool) -> Vec<Table> {
     let builder = RowBuilder { lang, cluster: &report.cluster, thresholds: report.thresholds };
     let key = |(index, case, tally): &Entry<'_>| {
         if !is_grouped {

@@ -11,7 +11,7 @@ use crate::analysis::{Analysis, Cluster, Goal, Search};
 use serde::Serialize;
 use std::ops::Range;
 
-pub(crate) fn headline(lang: Lang, search: &Search) -> String {
+pub fn headline(lang: Lang, search: &Search) -> String {
     let id = match &search.hit {
         None => "what-if-not-found",
         Some(hit) if hit.schedule.iter().all(|(_, event)| matches!(event, Event::Write { .. })) => {
@@ -23,7 +23,7 @@ pub(crate) fn headline(lang: Lang, search: &Search) -> String {
 }
 
 /// A note on what the result does and does not show.
-pub(crate) fn intro(lang: Lang, search: &Search) -> String {
+pub fn intro(lang: Lang, search: &Search) -> String {
     let id = match (&search.goal, &search.cluster.client) {
         _ if search.has_hit() => "what-if-found.note",
         (Goal::DuplicateWrite, None) => "what-if-no-resend.default",
@@ -44,7 +44,7 @@ fn client_notes(lang: Lang, search: &Search) -> Vec<String> {
 }
 
 /// A goal's localized name. A goal that is a lesson check is returned unchanged.
-pub(crate) fn goal_label(lang: Lang, name: &str) -> String {
+pub fn goal_label(lang: Lang, name: &str) -> String {
     match name {
         Goal::LOST_WRITE => word(lang, "what-if-goal-lost-write"),
         Goal::TWO_MASTERS => word(lang, "what-if-goal-two-masters"),
@@ -119,7 +119,7 @@ fn finding_text(lang: Lang, search: &Search, finding: &Finding) -> String {
 }
 
 /// The time and description of each step, followed by those of the finding that the steps lead to.
-pub(crate) fn story(lang: Lang, search: &Search) -> Vec<(String, String)> {
+pub fn story(lang: Lang, search: &Search) -> Vec<(String, String)> {
     let Some(Hit { schedule, finding }) = &search.hit else { return Vec::new() };
     let steps = schedule
         .iter()

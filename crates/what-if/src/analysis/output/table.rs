@@ -12,25 +12,25 @@ use std::cmp::Reverse;
 /// The maximum number of targets that a passing row names.
 const MAX_TARGETS: usize = 3;
 
-pub(crate) struct Table {
-    pub(crate) title: String,
-    pub(crate) rows: Vec<Row>,
+pub struct Table {
+    pub title: String,
+    pub rows: Vec<Row>,
 }
 
 /// One case, or several with the same result.
-pub(crate) struct Row {
+pub struct Row {
     /// The index of its worst case, for the `recording` of its analysis.
-    pub(crate) index: usize,
-    pub(crate) scope: String,
-    pub(crate) roles: String,
-    pub(crate) targets: Vec<String>,
-    pub(crate) tally: Tally,
+    pub index: usize,
+    pub scope: String,
+    pub roles: String,
+    pub targets: Vec<String>,
+    pub tally: Tally,
     /// Whether it stays down, loses data, exceeds a limit or leaves the client stuck.
-    pub(crate) fails: bool,
-    pub(crate) verdict: String,
-    pub(crate) reason: String,
-    pub(crate) downtime: String,
-    pub(crate) explanation: String,
+    pub fails: bool,
+    pub verdict: String,
+    pub reason: String,
+    pub downtime: String,
+    pub explanation: String,
     /// The title of its worst case.
     case: String,
     /// Whether the row is redundant: its targets are guessed hosts with one node each, and those nodes have a row with

@@ -45,13 +45,13 @@ pub(crate) struct Runs {
 /// on. For a long script the failures take turns over the seeds.
 #[derive(Debug)]
 pub struct Rehearsal {
-    pub(crate) cluster: Arc<Cluster>,
+    pub cluster: Arc<Cluster>,
     pub(crate) script: Arc<Script>,
     pub(crate) seeds: Range<u64>,
     pub(crate) thresholds: Thresholds,
     /// The undisturbed run of the first seed, from which the failures are planned.
     pub(crate) first: Option<Undisturbed>,
-    pub(crate) undisturbed: Tally,
+    pub undisturbed: Tally,
     /// The error with which the undisturbed script exits, for the lowest seed at which it does.
     pub(crate) exit_error: Option<(u64, ScriptError)>,
     pub(crate) cases: Vec<Case>,
@@ -173,7 +173,7 @@ impl Rehearsal {
 
     /// A recording of the worst of the runs with this index. `None` if the run ends differently once its passwords are
     /// replaced.
-    pub(crate) fn recording(&self, index: usize) -> Option<Recording> {
+    pub fn recording(&self, index: usize) -> Option<Recording> {
         let key = self.key(index);
         let runs = key.and_then(|key| self.runs.get(&key));
         let (seed, _) = runs.map_or(&self.undisturbed, |runs| &runs.tally).worst()?;

@@ -6,7 +6,7 @@ use crate::analysis::Error;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) enum Goal {
+pub enum Goal {
     /// An acknowledged write is missing after the cluster has recovered.
     LostWrite,
     /// Two running nodes each consider themselves the master of one slot.
@@ -18,9 +18,9 @@ pub(crate) enum Goal {
 }
 
 impl Goal {
-    pub(crate) const LOST_WRITE: &str = "lost-write";
-    pub(crate) const TWO_MASTERS: &str = "two-masters";
-    pub(crate) const DUPLICATE_WRITE: &str = "duplicate-write";
+    pub const LOST_WRITE: &str = "lost-write";
+    pub const TWO_MASTERS: &str = "two-masters";
+    pub const DUPLICATE_WRITE: &str = "duplicate-write";
 
     /// Parses the name of a built-in goal, or else a lesson check.
     pub(super) fn parse(text: &str) -> Result<Goal, Error> {
@@ -37,7 +37,7 @@ impl Goal {
         }
     }
 
-    pub(crate) fn name(&self) -> &str {
+    pub fn name(&self) -> &str {
         match self {
             Goal::LostWrite => Goal::LOST_WRITE,
             Goal::TwoMasters => Goal::TWO_MASTERS,

@@ -23,8 +23,8 @@ use std::time::Duration;
 /// it to a simpler sequence that still reaches the goal.
 #[derive(Debug)]
 pub struct Search {
-    pub(crate) cluster: Arc<Cluster>,
-    pub(crate) goal: Goal,
+    pub cluster: Arc<Cluster>,
+    pub goal: Goal,
     pub(crate) kinds: Vec<SearchFault>,
     pub(crate) seeds: Range<u64>,
     /// The hit after shrinking.

@@ -15,7 +15,7 @@ use crate::analysis::{Cluster, Error, application, data, survival};
 use serde::{Deserialize, Serialize};
 
 /// How many schedules are played on the copy of one seed.
-pub(crate) const RUNS_PER_SEED: u64 = 10;
+pub const RUNS_PER_SEED: u64 = 10;
 /// The first of the RNG streams of a seed's schedules.
 const SCHEDULE_STREAM: u64 = 200;
 /// A run ends when the cluster has been healthy for this long after the last action.

@@ -16,7 +16,7 @@ const LEAD_IN: u64 = 1000;
 
 /// A kind of fault that a search may use.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) enum SearchFault {
+pub enum SearchFault {
     Kill,
     Restart,
     Pause,
@@ -26,7 +26,7 @@ pub(crate) enum SearchFault {
 }
 
 impl SearchFault {
-    pub(crate) const ALL: [SearchFault; 6] = [
+    pub const ALL: [SearchFault; 6] = [
         SearchFault::Kill,
         SearchFault::Restart,
         SearchFault::Pause,
@@ -35,7 +35,7 @@ impl SearchFault {
         SearchFault::Disconnect,
     ];
 
-    pub(crate) const fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             SearchFault::Kill => "kill",
             SearchFault::Restart => "restart",
@@ -47,7 +47,7 @@ impl SearchFault {
     }
 
     /// The search's name for a fault's name or alias. Any other word is returned as it is.
-    pub(crate) fn own_name(word: &str) -> &str {
+    pub fn own_name(word: &str) -> &str {
         let own = match FaultKind::named(word.trim()) {
             Some(FaultKind::Kill) => SearchFault::Kill,
             Some(FaultKind::Restart | FaultKind::Crash) => SearchFault::Restart,

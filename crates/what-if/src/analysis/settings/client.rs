@@ -5,9 +5,9 @@ use slotlab_common::i18n::{Lang, word};
 use crate::analysis::{Cluster, Error};
 
 /// The name of the setting that chooses a client library and its version.
-pub(crate) const CLIENT: &str = "client";
+pub const CLIENT: &str = "client";
 /// The name of the setting that sets one option of that library, as `NAME=VALUE`.
-pub(crate) const CLIENT_OPTION: &str = "client-option";
+pub const CLIENT_OPTION: &str = "client-option";
 /// The setting `client.NAME` is the library's option `NAME`.
 const OPTION_PREFIX: &str = "client.";
 
@@ -22,7 +22,7 @@ fn no_client() -> Error {
 }
 
 /// The setting that stands for an option.
-pub(crate) fn option_setting(option: &ClientOption) -> String {
+pub fn option_setting(option: &ClientOption) -> String {
     [OPTION_PREFIX, option.name].concat()
 }
 

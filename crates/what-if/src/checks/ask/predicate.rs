@@ -49,15 +49,15 @@ pub struct Predicate {
     /// A one-sentence description for lesson authors.
     pub says: &'static str,
     /// Whether it counts or searches the history of operations, which may have dropped some.
-    pub(crate) reads_history: bool,
+    pub reads_history: bool,
     /// Whether its first argument is the name of a node.
     pub(crate) takes_node: bool,
     /// Whether its arguments are key patterns.
     pub(crate) takes_patterns: bool,
     /// The kind of name that it returns (node, host or zone), if it returns a name.
-    pub(crate) result_name: Option<NameKind>,
+    pub result_name: Option<NameKind>,
     /// Whether its result is from a key's name or value, where case matters.
-    pub(crate) gives_data: bool,
+    pub gives_data: bool,
     pub evaluate: fn(&CheckContext<'_>, &[Evaluated]) -> Evaluated,
 }
 
@@ -84,7 +84,7 @@ impl Predicate {
     }
 }
 
-pub const fn word(
+pub(crate) const fn word(
     name: &'static str,
     args: &'static [ExpressionType],
     gives: ExpressionType,
@@ -108,31 +108,31 @@ pub const fn word(
 }
 
 /// Marks a function that can be evaluated only at the present time.
-pub const fn present_only(word: Predicate) -> Predicate {
+pub(crate) const fn present_only(word: Predicate) -> Predicate {
     Predicate { past: false, ..word }
 }
 
-pub const fn of_history(word: Predicate) -> Predicate {
+pub(crate) const fn of_history(word: Predicate) -> Predicate {
     Predicate { reads_history: true, ..word }
 }
 
-pub const fn of_node(word: Predicate) -> Predicate {
+pub(crate) const fn of_node(word: Predicate) -> Predicate {
     Predicate { takes_node: true, ..word }
 }
 
-pub const fn of_patterns(word: Predicate) -> Predicate {
+pub(crate) const fn of_patterns(word: Predicate) -> Predicate {
     Predicate { takes_patterns: true, ..word }
 }
 
-pub const fn naming(kind: NameKind, word: Predicate) -> Predicate {
+pub(crate) const fn naming(kind: NameKind, word: Predicate) -> Predicate {
     Predicate { result_name: Some(kind), ..word }
 }
 
-pub const fn of_data(word: Predicate) -> Predicate {
+pub(crate) const fn of_data(word: Predicate) -> Predicate {
     Predicate { gives_data: true, ..word }
 }
 
-pub const fn one_of(
+pub(crate) const fn one_of(
     values: &'static [&'static str],
     word: Predicate,
 ) -> Predicate {

@@ -177,7 +177,7 @@ fn nodes_out(seen: &CheckContext<'_>, fault: &Action, later: &[&Action]) -> Vec<
 }
 
 /// Whether `faults` counts this action.
-pub(crate) fn injects_fault(action: &Action) -> bool {
+pub fn injects_fault(action: &Action) -> bool {
     action.is_fault() && !is_repair(action)
 }
 

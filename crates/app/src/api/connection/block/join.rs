@@ -1,7 +1,6 @@
 //! Detects that a node has started to join a cluster, and when the nodes agree again, so that an article's next command
 //! can wait for that.
 
-use slotlab::agrees_with;
 use slotlab_common::model::Fact;
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::{Slot, Time};
@@ -33,7 +32,7 @@ pub(super) fn has_settled(world: &World) -> bool {
     nodes.iter().enumerate().all(|(own, node)| {
         let mut peers = (0..nodes.len()).filter(|peer| known[own][*peer] && known[*peer][own]);
         !is_about_to_serve(node)
-            && peers.all(|peer| known[own] == known[peer] && agrees_with(node, &[nodes[peer]]))
+            && peers.all(|peer| known[own] == known[peer] && node.agrees_with(nodes[peer]))
     })
 }
 

@@ -46,7 +46,7 @@ fn the_designs_of_the_grading_benchmark_have_their_verdicts() {
     let all = hand_ins.lines().zip(DESIGNS);
     for (text, (design, survives)) in all.take(if rewrites { DESIGNS.len() } else { 2 }) {
         let grading = Grading::of(&lesson, ExerciseAttempt::read(text).expect("a hand-in"));
-        let tasks = grading.finish(1_500).expect("it can be played").tasks;
+        let tasks = grading.finish(1_500).expect("it can be played").0.tasks;
         assert_eq!((tasks[0].is_solved(), tasks[1].is_solved()), (survives, true), "{design}");
     }
 }

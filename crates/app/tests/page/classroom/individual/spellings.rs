@@ -72,7 +72,7 @@ fn only_another_node_uses_a_try_and_the_grader_agrees() {
     ada.reload();
     assert_eq!(ada.answer(0, &id), "Correct.");
     let grading = Grading::of(&parse_exercise(&file).expect("it parses"), ada.hand_in());
-    assert!(grading.finish(5_000).expect("it can be played").is_solved());
+    assert!(grading.finish(5_000).expect("it can be played").0.is_solved());
 }
 
 /// As an earlier version recorded it, where any text used a try.
@@ -98,7 +98,7 @@ fn an_earlier_hand_in_gains_refused_answers_and_loses_none() {
             &parse_exercise(&file).expect("it parses"),
             recorded(&file, "Ada", answers),
         );
-        assert_eq!(grading.finish(5_000).expect("it plays").is_solved(), is_solved, "{answers:?}");
+        assert_eq!(grading.finish(5_000).expect("it plays").0.is_solved(), is_solved, "{answers:?}");
     }
 }
 

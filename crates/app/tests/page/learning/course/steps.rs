@@ -6,7 +6,7 @@ use crate::tab::assert_has;
 use crate::view;
 use slotlab_app::lessons::view::lesson_panel::TaskView;
 use slotlab_app::lessons::{ClassMsg, PartPhase};
-use slotlab_app::backend::session_access;
+use slotlab_app::inspect;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::course::CourseMsg;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, OperationMessage, PlaybackMessage, UndoMessage};
@@ -307,7 +307,7 @@ fn a_replica_that_is_not_elected_despite_a_majority_gets_its_reason() {
 fn the_applications_map_is_drawn_and_follows_a_moved_slot() {
     let mut tab = Tab::at("course=shop-redirects.slot-map");
     let mapped = |tab: &Tab| {
-        let map = session_access::drawn_client(&tab.session).expect("it runs").1;
+        let map = inspect::drawn_client(&tab.session).expect("it runs").1;
         map.iter()
             .find(|it| (it.first.index()..=it.last.index()).contains(&6299))
             .and_then(|it| it.node)

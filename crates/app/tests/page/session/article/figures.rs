@@ -5,7 +5,7 @@ use crate::view;
 use serde_json::json;
 use slotlab_app::api::{ArticleConnection, ClusterStatus};
 use slotlab_app::Session;
-use slotlab_app::backend::session_access;
+use slotlab_app::inspect;
 use slotlab_ui_protocol::msg::figure::FigureMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message};
 use slotlab_ui_protocol::view::figure::FigureView;
@@ -327,7 +327,7 @@ fn a_replay_takes_about_as_long_as_the_exported_animation_and_can_be_scrubbed() 
     let (played, end) = (finish(&mut session), state(&session));
     assert!(caption(&session).contains("7005"), "{}", caption(&session));
     let look = slotlab_ui_protocol::view::reel::PictureOptions { moves: true, ..Default::default() };
-    let reel = session_access::reel(&session.recording().expect("a run").to_json(), look)
+    let reel = slotlab_app::view::animation::of_recording(&session.recording().expect("a run").to_json(), look)
         .expect("it opens");
     let exported: u64 = reel.shots.iter().map(|it| it.lasts).sum();
     assert!((exported * 2 / 3..exported * 4 / 3).contains(&played), "{played} and {exported} ms");

@@ -7,7 +7,7 @@ use super::probe::{ALL_SLOTS, Cluster, key_in, slot_of};
 use crate::tab::Tab;
 use crate::view::View;
 use slotlab_app::simulation::run::Run;
-use slotlab_app::backend::session_access::drawn_client;
+use slotlab_app::inspect::drawn_client;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Reply;
 use slotlab_ui_protocol::view::data::{DrawnHop, KeyMark};

@@ -8,7 +8,7 @@ use crate::session::article::screens;
 use crate::tab::Tab;
 use crate::view::View;
 use slotlab_app::simulation::run::Run;
-use slotlab_app::backend::session_access::drawn_client;
+use slotlab_app::inspect::drawn_client;
 use slotlab_common::primitives::Reply;
 use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace, Topic};

@@ -6,7 +6,7 @@ use crate::session::article::figures;
 use crate::tab::Tab;
 use crate::view;
 use slotlab_app::lessons::ClassMsg;
-use slotlab_app::backend::session_access;
+use slotlab_app::inspect;
 use slotlab_common::model::action::ClockChange;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::application::{ApplicationMsg, ReplayMsg};
@@ -243,7 +243,7 @@ fn press(tab: &mut Tab, label: &str, times: usize) {
         tab.browser.settle(&mut tab.session);
         tab.send(Message::Frame { elapsed: FRAME_MS * 1000 / 2 });
     }
-    session_access::skip_to_end(&mut tab.session);
+    slotlab_app::session::figure::skip_to_end(&mut tab.session);
     (0..10).for_each(|_| tab.send(Message::Frame { elapsed: FRAME_MS * 1000 }));
     tab.browser.settle(&mut tab.session);
 }

@@ -2,7 +2,6 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::backend::session_access::open_summary;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::partition::{PartitionMsg, Scope};
 use slotlab_ui_protocol::msg::{Message, OperationMessage, PlaybackMessage, ProjectMessage};
@@ -40,9 +39,9 @@ fn why(tab: &mut Tab, story: usize, label: &str) -> String {
         let rows = view::figures(&tab.session).rows;
         rows.into_iter().find(|row| row.label.contains(label)).expect(label)
     };
-    open_summary(&mut tab.session, story);
+    tab.session.playback_handler().open_card(story);
     tab.send(PlaybackMessage::Seek(row(tab).at.expect("a moment")));
-    open_summary(&mut tab.session, story);
+    tab.session.playback_handler().open_card(story);
     row(tab).why
 }
 

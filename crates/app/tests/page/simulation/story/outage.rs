@@ -3,8 +3,7 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::view::summary_card::StoryCard;
-use slotlab_app::backend::session_access;
-use slotlab_app::backend::session_access::open_summary;
+use slotlab_app::inspect;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::card::CardKind;
@@ -19,14 +18,14 @@ fn without_majority(seconds: u64) -> Tab {
 }
 
 fn summary(tab: &mut Tab, story: usize) -> StoryCard {
-    open_summary(&mut tab.session, story);
+    tab.session.playback_handler().open_card(story);
     view::summary(&tab.session).expect("a summary")
 }
 
 #[test]
 fn a_restart_that_would_leave_the_cluster_down_is_not_offered() {
     let mut tab = without_majority(75);
-    session_access::try_remedies(&mut tab.session);
+    inspect::try_remedies(&mut tab.session);
     let card = summary(&mut tab, 0);
     assert_has(&card.stuck, "Still down since");
     assert_has(&card.plain, "data is too old");

@@ -1,4 +1,4 @@
-//! Functions on a session that the worker, the command line and the tests need.
+//! Reads from a session what its view does not show, for `slotlab test` and the session tests.
 
 use crate::Session;
 use crate::controls::nodes;
@@ -7,22 +7,15 @@ use crate::picture::stage::view::node_text::{LabelSource, NodeDetails};
 use crate::picture::stage::view::scene::Scene;
 use crate::picture::stage::view::{node_labels, ring, slot_labels};
 use crate::session::block_command::is_redis;
-use crate::session::{diagnosis, figure};
+use crate::session::diagnosis;
 use crate::simulation::console::failure::{Failure, failures};
 use crate::simulation::run::view::server_state::Members;
 use crate::simulation::run::view::slot_owners;
-use crate::view::animation::{self, PictureFrames, PictureOptions};
-use crate::view::frame::Moment;
-use crate::view::{self, View};
+use crate::view;
 use slotlab_client_tools::client::CachedRange;
 use slotlab_ui_protocol::view::card::Card;
 use slotlab_ui_protocol::view::nodes_panel::MigrationView;
 use slotlab_engine::sim::Place;
-
-/// Does what `Backend::set_partial` does, for the first view of a session.
-pub fn set_partial(session: &mut Session, is_partial: bool) {
-    session.is_program_partial = is_partial;
-}
 
 /// Tries the remedies of the card "Why is it down?" to the end, as `Backend` does over several frames.
 pub fn try_remedies(session: &mut Session) {
@@ -43,52 +36,10 @@ pub fn card_with_details(session: &Session) -> Option<Card> {
     view::card::view::draw(session, &members, &view::of(session), true)
 }
 
-/// The parts of the view that change on every frame.
-pub fn moment(session: &Session, view: &View) -> Moment {
-    view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
-}
-
-/// The captured frames of a recording. The error is a sentence for the user.
-pub fn reel(recording: &str, look: PictureOptions) -> Result<PictureFrames, String> {
-    animation::of_recording(recording, look)
-}
-
-/// The frames of the still of a figure that has not been pressed. `None` if the session is no figure.
-pub fn still(session: &mut Session) -> Option<PictureFrames> {
-    animation::still(session, String::new())
-}
-
-/// Shows the end of what a figure is playing.
-pub fn skip_to_end(session: &mut Session) {
-    figure::skip_to_end(session);
-}
-
-/// The typed lines that neither the shell nor Redis could run, such as a misspelt fault.
-pub fn mistyped_lines(session: &Session) -> Vec<String> {
-    let failed = session.run.iter().flat_map(|run| failures(run, 0));
-    let is_mistyped = |(line, failure): &(&str, Failure<'_>)| match failure {
-        Failure::ExitStatus => true,
-        // A script's `wait` without a unit reaches Redis as `WAIT`.
-        Failure::Rejected(Some("ERR")) if line.split_whitespace().next() == Some("wait") => true,
-        Failure::Rejected(_) => !line.split_whitespace().next().is_some_and(is_redis),
-    };
-    failed.filter(is_mistyped).map(|(line, _)| line.to_owned()).collect()
-}
-
 /// Where the client in the centre of the ring runs, and its cached slot map.
 pub fn drawn_client(session: &Session) -> Option<(Place, Vec<CachedRange>)> {
     let client = session.current_client(session.run.as_ref()?);
     Some((client.place, client.map))
-}
-
-/// The `<img>` of a figure's still, as the embed dialog writes it.
-pub fn still_image(source: &str, description: &str) -> String {
-    view::embed_snippets::still_image(source, description)
-}
-
-/// Opens the summary of the failure with this index, as closing its replay does.
-pub fn open_summary(session: &mut Session, story: usize) {
-    session.playback_handler().open_card(story);
 }
 
 /// The labelled ring of a scene that has no run behind it.
@@ -112,4 +63,16 @@ pub fn ring_of(scene: &Scene<'_>) -> Stage {
     }
     ring::label_slots(&labels, &mut stage, &mut layout);
     stage
+}
+
+/// The typed lines that neither the shell nor Redis could run, such as a misspelt fault.
+pub fn mistyped_lines(session: &Session) -> Vec<String> {
+    let failed = session.run.iter().flat_map(|run| failures(run, 0));
+    let is_mistyped = |(line, failure): &(&str, Failure<'_>)| match failure {
+        Failure::ExitStatus => true,
+        // A script's `wait` without a unit reaches Redis as `WAIT`.
+        Failure::Rejected(Some("ERR")) if line.split_whitespace().next() == Some("wait") => true,
+        Failure::Rejected(_) => !line.split_whitespace().next().is_some_and(is_redis),
+    };
+    failed.filter(is_mistyped).map(|(line, _)| line.to_owned()).collect()
 }

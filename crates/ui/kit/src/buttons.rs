@@ -1,4 +1,4 @@
-//! Buttons and drop-down lists for the choices that a view offers.
+//! Draws a view's `Button`s: alone, in a row, as segments or as a drop-down list.
 
 use crate::dispatch::use_dispatch;
 use crate::input::{filter_messages, on_press, value};
@@ -7,27 +7,27 @@ use slotlab_ui_protocol::view::button::Button;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// A button; the primary one if the choice is on.
-pub fn button(choice: &Button, dispatch: &Callback<Message>) -> Html {
-    let onclick = on_press(dispatch, choice);
-    html! { <button class={classes!("btn", choice.is_on.then_some("pri"))} {onclick}>{ &choice.label }</button> }
+/// A button; the primary one if it is on.
+pub fn button(item: &Button, dispatch: &Callback<Message>) -> Html {
+    let onclick = on_press(dispatch, item);
+    html! { <button class={classes!("btn", item.is_on.then_some("pri"))} {onclick}>{ &item.label }</button> }
 }
 
 /// A row of buttons. Each keeps its element when one is added: without keys, Yew matches a list from its end.
-pub fn buttons(choices: &[Button], dispatch: &Callback<Message>) -> Html {
-    let keyed = |(index, choice)| html! { <key={index}>{ button(choice, dispatch) }</> };
-    html! { <p class="row-of">{ for choices.iter().enumerate().map(keyed) }</p> }
+pub fn buttons(items: &[Button], dispatch: &Callback<Message>) -> Html {
+    let keyed = |(index, item)| html! { <key={index}>{ button(item, dispatch) }</> };
+    html! { <p class="row-of">{ for items.iter().enumerate().map(keyed) }</p> }
 }
 
 /// One of several buttons in a `.seg` group.
-pub fn segment(choice: &Button, dispatch: &Callback<Message>) -> Html {
-    let onclick = on_press(dispatch, choice);
-    html! { <button aria-pressed={choice.is_on.to_string()} {onclick}>{ &choice.label }</button> }
+pub fn segment(item: &Button, dispatch: &Callback<Message>) -> Html {
+    let onclick = on_press(dispatch, item);
+    html! { <button aria-pressed={item.is_on.to_string()} {onclick}>{ &item.label }</button> }
 }
 
-/// Properties of [`ChoiceSelect`].
+/// Properties of [`DropDown`].
 #[derive(Properties, PartialEq)]
-pub struct ChoiceSelectProps {
+pub struct DropDownProps {
     /// Its label.
     pub label: String,
     /// Its entries; the one that is on is selected.
@@ -36,7 +36,7 @@ pub struct ChoiceSelectProps {
 
 /// A labelled drop-down list.
 #[component]
-pub fn ChoiceSelect(ChoiceSelectProps { label, choices }: &ChoiceSelectProps) -> Html {
+pub fn DropDown(DropDownProps { label, choices }: &DropDownProps) -> Html {
     let dispatch = use_dispatch();
     let (list, selected) = (use_node_ref(), choices.iter().position(|choice| choice.is_on));
     // Once the user has chosen, the `selected` attribute no longer decides.

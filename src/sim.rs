@@ -1,0 +1,12 @@
+//! The simulated cluster: servers, containers, networks and clients in virtual time.
+//!
+//! Change a [`World`] by applying an [`Action`], such as killing a server, and by advancing its time. It reports each event
+//! as an [`Entry`] to a [`Log`] that you provide. A *container* runs one program, usually a server.
+//!
+//! A server's own view ([`World::node`]) can be out of date. For the actual state of the cluster, use [`World::state`],
+//! [`World::service`] and [`World::history`].
+
+pub use slotlab_engine::sim::{
+    Action, Cause, ClientId, ClientView, ClockChange, ContainerState, DialState, Done, Entry, EntryData, EntryId, EntryKind, Group,
+    Life, Log, Place, Refusal, Rule, Service, Verdict, Who, World,
+};
